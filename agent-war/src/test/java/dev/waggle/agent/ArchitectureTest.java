@@ -1,7 +1,7 @@
 package dev.waggle.agent;
 
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
-import static dev.waggle.arch.Verdict.bites;
+import static dev.waggle.arch.Verdict.assertFinds;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
@@ -70,13 +70,13 @@ class ArchitectureTest {
 
   @Test
   void an_import_against_the_layers_of_the_engine_is_found() {
-    bites(
+    assertFinds(
         engineIsLayered(), "runtimes", "PortKnowsDocker", "HostKnowsDocker", "ProcessKnowsDocker");
   }
 
   @Test
   void a_core_class_that_knows_the_engines_client_is_found() {
-    bites(Layering.frameworksStayAtTheEdge(), "engineclient", "KnowsDockerJava");
+    assertFinds(Layering.frameworksStayAtTheEdge(), "engineclient", "KnowsDockerJava");
   }
 
   /** Runtimes depend on host, and host on the port. Runtimes do not depend on each other. */

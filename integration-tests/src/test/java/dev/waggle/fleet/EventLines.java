@@ -17,9 +17,9 @@ final class EventLines {
 
   /** Caches the latest network table events by their prefix. */
   static final class Shared {
-    private static final int MOST = 64;
+    private static final int MAX = 64;
 
-    private final Map<String, EventText> texts = new LinkedHashMap<>(MOST, 1, true);
+    private final Map<String, EventText> texts = new LinkedHashMap<>(MAX, 1, true);
     private final byte[] piece = new byte[64 << 10];
 
     private EventText like(EventText begun) {
@@ -30,7 +30,7 @@ final class EventLines {
         return begun;
       }
       EventText found = texts.computeIfAbsent(beginning, first -> begun);
-      if (texts.size() > MOST) {
+      if (texts.size() > MAX) {
         texts.remove(texts.keySet().iterator().next());
       }
       return found;
@@ -44,9 +44,9 @@ final class EventLines {
 
   void take(ByteBuf chunk) {
     while (chunk.isReadable()) {
-      int most = Math.min(chunk.readableBytes(), at < BEGINNING ? BEGINNING - at : 64 << 10);
-      int end = chunk.bytesBefore(most, (byte) '\n');
-      int size = end < 0 ? most : end;
+      int max = Math.min(chunk.readableBytes(), at < BEGINNING ? BEGINNING - at : 64 << 10);
+      int end = chunk.bytesBefore(max, (byte) '\n');
+      int size = end < 0 ? max : end;
       chunk.readBytes(shared.piece, 0, size);
       text = text.with(at, shared.piece, 0, size);
       boolean wasShort = at < BEGINNING;

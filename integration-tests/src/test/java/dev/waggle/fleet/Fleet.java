@@ -46,15 +46,15 @@ public final class Fleet {
    * The answer to each command. {@link Tally} describes the other fields.
    *
    * @param tables the number of distinct tables among the live agents
-   * @param leastServing the lowest number of serving members in any of those tables
+   * @param minServing the lowest number of serving members in any of those tables
    * @param running the number of tasks that run on the live agents
    */
   record Count(
       int alive,
       long inSession,
       long tables,
-      int leastServing,
-      int mostServing,
+      int minServing,
+      int maxServing,
       long assigned,
       long started,
       long running,

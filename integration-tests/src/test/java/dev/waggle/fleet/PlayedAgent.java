@@ -51,7 +51,7 @@ final class PlayedAgent {
   private List<ManagerAddress> managers;
   private PlayedTable table = PlayedTable.EMPTY;
   private long applied;
-  private int toldSize;
+  private int announcedSize;
   private boolean hasSample;
   private @Nullable Session session;
   private @Nullable Future<?> alarm;
@@ -140,7 +140,7 @@ final class PlayedAgent {
   }
 
   private int swarmSize() {
-    return Math.max(toldSize, table.nodes());
+    return Math.max(announcedSize, table.nodes());
   }
 
   private void step() {
@@ -184,9 +184,9 @@ final class PlayedAgent {
     tally.sessions++;
     session = opened;
     managers = started.managers();
-    toldSize = started.nodes().orElse(0);
+    announcedSize = started.nodes().orElse(0);
     stepper.opened(started.heartbeatPeriod(), nowMillis());
-    EventLines lines = new EventLines(texts, text -> told(opened, text));
+    EventLines lines = new EventLines(texts, text -> onEvent(opened, text));
     opened.hangUp =
         connections.send(
             Connections.request(
@@ -212,7 +212,7 @@ final class PlayedAgent {
     }
   }
 
-  private void told(Session from, EventText text) {
+  private void onEvent(Session from, EventText text) {
     if (session != from) {
       return;
     }
@@ -257,8 +257,8 @@ final class PlayedAgent {
       tally.heartbeats++;
       Heartbeat beat =
           node.heartbeat(in.sequence, applied)
-              .waiting(SessionStepper.patience(swarmSize()))
-              .reporting(hasSample ? Optional.of(tasks.sample()) : Optional.empty());
+              .withTimeout(SessionStepper.timeout(swarmSize()))
+              .withUsage(hasSample ? Optional.of(tasks.sample()) : Optional.empty());
       hasSample = false;
       if (in.beats == null) {
         request(in, beat);
@@ -266,7 +266,7 @@ final class PlayedAgent {
       }
       in.beats.accept(in.codec.write(beat));
     }
-    stepper.beaten(nowMillis());
+    stepper.heartbeatDone(nowMillis());
     loop.execute(this::step);
   }
 
@@ -297,7 +297,7 @@ final class PlayedAgent {
         beat,
         SessionStepper.BEAT_LIMIT.plus(SessionStepper.leeway(swarmSize())),
         (status, body) -> {
-          stepper.beaten(nowMillis());
+          stepper.heartbeatDone(nowMillis());
           endIfOver(in, status);
           step();
         });

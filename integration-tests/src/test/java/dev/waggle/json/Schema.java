@@ -88,7 +88,7 @@ final class Schema {
     }
     types.put(name, new Type("begun", Map.of()));
     if (type.isEnum()) {
-      WordForm words = new WordForm(type);
+      EnumForm words = new EnumForm(type);
       put(name, "words", Stream.of(type.getEnumConstants()), words::wordOf, word -> "word");
     } else if (type.isSealed()) {
       put(name, "kinds", kinds(type), Class::getSimpleName, this::define);

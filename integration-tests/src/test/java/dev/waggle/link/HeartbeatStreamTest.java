@@ -27,7 +27,7 @@ import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
@@ -133,7 +133,7 @@ class HeartbeatStreamTest {
   @Test
   void a_ping_repeats_the_last_heartbeat_without_its_sample() throws Exception {
     Heartbeat sampled =
-        FIRST.reporting(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of())));
+        FIRST.withUsage(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of())));
 
     assertThat(sent(session, FIRST)).isEqualTo(Way.NEWS);
     assertThat(sent(session, FIRST)).isEqualTo(Way.QUIET);
@@ -203,7 +203,7 @@ class HeartbeatStreamTest {
 
   private HttpManagers client() throws GeneralSecurityException {
     HttpManagers client = HttpManagers.over(NodeTls.of(credentials(Role.WORKER), SWARM));
-    client.allow(Duration.ofMinutes(1));
+    client.extendTimeouts(Duration.ofMinutes(1));
     return client;
   }
 
@@ -216,19 +216,20 @@ class HeartbeatStreamTest {
 
   private final class Manager implements LeaderView, HeartbeatReceiver, Certificates {
     @Override
-    public void take(NodeId node, SessionId id, Heartbeat beat, Consumer<Heard> answer) {
+    public void receive(
+        NodeId node, SessionId id, Heartbeat beat, Consumer<HeartbeatResult> answer) {
       taken.add(new Taken(node, id, beat, Way.REQUEST));
-      answer.accept(leads ? Heard.GOES_ON : Heard.NO_SESSION);
+      answer.accept(leads ? HeartbeatResult.ACCEPTED : HeartbeatResult.NO_SESSION);
     }
 
     @Override
-    public boolean note(NodeId node, SessionId id, Heartbeat beat, boolean hasNews) {
+    public boolean receiveOneWay(NodeId node, SessionId id, Heartbeat beat, boolean hasNews) {
       return leads && taken.add(new Taken(node, id, beat, hasNews ? Way.NEWS : Way.QUIET));
     }
 
     @Override
-    public Certificates.Worth of(X509Certificate shown) {
-      return Certificates.Worth.VALID;
+    public Certificates.CertificateStatus of(X509Certificate shown) {
+      return Certificates.CertificateStatus.VALID;
     }
 
     @Override

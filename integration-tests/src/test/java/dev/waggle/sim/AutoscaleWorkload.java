@@ -139,8 +139,8 @@ final class AutoscaleWorkload {
   }
 
   private void load(String name) {
-    long most = dice.oneOf(List.of(1, 5, 10));
-    Use load = Use.of(dice.between(0, most * CPU), dice.between(0, most * MEMORY));
+    long max = dice.oneOf(List.of(1, 5, 10));
+    Use load = Use.of(dice.between(0, max * CPU), dice.between(0, max * MEMORY));
     ServiceId id = Operator.service(world.state(), name).id();
     world.load().set(id, load);
     checks.loaded(id, load);

@@ -171,7 +171,7 @@ class ForecastSimTest {
         await("loss", witness, () -> NodeStanding.isLost(world.state(), lost.id()));
       } else {
         SimHost added = world.swarm().join("added" + number, Role.WORKER);
-        witness.calls(added.name(), "new-1");
+        witness.addAlias(added.name(), "new-1");
         await(
             "session",
             witness,

@@ -27,10 +27,10 @@ import java.util.function.Consumer;
  * the steps target the previous step's machine, to catch it in the middle of a change.
  */
 final class MembershipWorkload {
-  private static final int MOST_HOSTS = 9;
+  private static final int MAX_HOSTS = 9;
 
   /** The longest backoff of a node that has failed, and a change of epochs, twice. */
-  private static final long HEALS_WITHIN = 2 * (60_000 + Budgets.OTHER_LIFE);
+  private static final long HEALS_WITHIN = 2 * (60_000 + Budgets.OTHER_EPOCH);
 
   private final Simulation world;
   private final Dice dice;
@@ -89,7 +89,7 @@ final class MembershipWorkload {
   }
 
   private void add(Consumer<SimHost> then) {
-    if (world.hosts().size() < MOST_HOSTS) {
+    if (world.hosts().size() < MAX_HOSTS) {
       last = world.swarm().machine("n" + world.hosts().size());
       then.accept(last);
     }

@@ -45,7 +45,7 @@ class NetworksSimTest {
     world.faults().everything();
     for (int i = 0; i < 6; i++) {
       deploy(operator, i % 2);
-      createGuests(world, "t" + i);
+      createStandaloneContainers(world, "t" + i);
       work.worstTrouble();
       requireDistinctContainers(world);
       requireLeases(world);
@@ -55,7 +55,7 @@ class NetworksSimTest {
     }
     work.healAndSettle();
     requireLeases(world);
-    world.hosts().forEach(host -> host.guests().clear());
+    world.hosts().forEach(host -> host.standaloneAddresses().clear());
     deploy(operator, 0);
     operator.awaitRunning("app0", REPLICAS, Budgets.STUCK + Budgets.ATTEMPTS);
     StatedTables.await(world);
@@ -96,9 +96,9 @@ class NetworksSimTest {
   }
 
   /** Removes some standalone containers, and schedules new ones during the coming faults. */
-  private static void createGuests(Simulation world, String round) {
+  private static void createStandaloneContainers(Simulation world, String round) {
     for (SimHost host : world.hosts()) {
-      host.guests().removeIf(any -> world.workDice().chance(0.3));
+      host.standaloneAddresses().removeIf(any -> world.workDice().chance(0.3));
       for (int i = 0; i < 3; i++) {
         String ticket = round + host.name() + "x" + i;
         network(world.state(), 1)
@@ -110,7 +110,8 @@ class NetworksSimTest {
                         () ->
                             host.agent()
                                 .ifPresent(
-                                    agent -> agent.table().guests().create(ticket, network.id()))));
+                                    agent ->
+                                        agent.table().standalone().create(ticket, network.id()))));
       }
     }
   }
@@ -126,11 +127,13 @@ class NetworksSimTest {
                 .map(lease -> MemberRow.Address.of(lease.network(), lease.ip()))
                 .toList();
         List<MemberRow.Address> used =
-            host.guests().stream().filter(at -> state.networks().contains(at.network())).toList();
+            host.standaloneAddresses().stream()
+                .filter(at -> state.networks().contains(at.network()))
+                .toList();
         world
             .invariants()
             .require(
-                world.log().life() > 1 || leased.containsAll(used),
+                world.log().epochCount() > 1 || leased.containsAll(used),
                 host + " uses " + used + " and has leased " + leased);
       }
     }
@@ -155,7 +158,7 @@ class NetworksSimTest {
     world
         .invariants()
         .require(
-            world.log().life() > 1 || Set.copyOf(inUse).size() == inUse.size(),
+            world.log().epochCount() > 1 || Set.copyOf(inUse).size() == inUse.size(),
             "two containers with one address: " + inUse);
   }
 }

@@ -26,7 +26,7 @@ class NewLifeSimTest {
   @Test
   void old_peers_that_come_back_take_nothing_over() {
     needs(
-        Bug.LIVES_NOT_ASKED,
+        Bug.EPOCHS_NOT_ASKED,
         work -> {
           Simulation world = world(work);
           SimHost survivor = work.managers().get(0);

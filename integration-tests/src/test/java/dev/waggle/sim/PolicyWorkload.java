@@ -350,8 +350,8 @@ final class PolicyWorkload {
                     task.state() == TaskState.RUNNING && !TaskDirt.isDirty(state, service, task));
   }
 
-  private boolean until(long most, BooleanSupplier condition) {
-    long end = world.now() + most;
+  private boolean until(long max, BooleanSupplier condition) {
+    long end = world.now() + max;
     while (world.now() < end && !condition.getAsBoolean()) {
       world.pass(250);
     }

@@ -44,7 +44,7 @@ import java.util.Optional;
 /** Random requests of all kinds that can be planned, for services of all modes and sizes. */
 final class RandomRequests {
   private static final String SECRET = "password";
-  private static final int MOST_SERVICES = 5;
+  private static final int MAX_SERVICES = 5;
 
   private final Simulation world;
   private final Dice dice;
@@ -96,7 +96,7 @@ final class RandomRequests {
     }
     Service service = dice.oneOf(services);
     return switch ((int) dice.between(0, 11)) {
-      case 0, 1 -> services.size() < MOST_SERVICES ? create(state) : remove(service);
+      case 0, 1 -> services.size() < MAX_SERVICES ? create(state) : remove(service);
       case 2, 3, 4 -> availability(state);
       case 5 -> SecretCommands.replace(SECRET, bytes(), Optional.empty());
       case 6 -> AllOrNone.of(List.of(change(service), availability(state)));

@@ -55,7 +55,7 @@ class SecretsSimTest {
             Map.of(secret.id(), secret),
             Map.of());
 
-    assertThatThrownBy(() -> new SecretReach(world).told(world.hosts().get(0), told))
+    assertThatThrownBy(() -> new SecretReach(world).checkAssigned(world.hosts().get(0), told))
         .hasMessageContaining("knows secret stray, which no task of it uses");
   }
 

@@ -39,7 +39,7 @@ final class Witness {
   }
 
   /** Maps a host name to the name that the plan uses for an added node. */
-  void calls(String hostname, String alias) {
+  void addAlias(String hostname, String alias) {
     aliases.put(hostname, alias);
   }
 
@@ -64,7 +64,7 @@ final class Witness {
         });
     moves.clear();
     moves.putAll(running);
-    fewest.replaceAll((service, least) -> Math.min(least, runningOf(service)));
+    fewest.replaceAll((service, min) -> Math.min(min, runningOf(service)));
   }
 
   private static boolean hasRun(Task task) {

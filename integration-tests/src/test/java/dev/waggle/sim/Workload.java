@@ -252,7 +252,7 @@ final class Workload {
     // A worker whose clock is set back before it follows would refuse the restore.
     world.await(
         "workers of the restored swarm",
-        2 * Budgets.OTHER_LIFE,
+        2 * Budgets.OTHER_EPOCH,
         () ->
             world
                 .leader()
@@ -306,7 +306,7 @@ final class Workload {
     world.passPauses();
     world.hosts().forEach(world.trouble()::plugIn);
     world.hosts().forEach(host -> host.engine().answerAgain());
-    world.pass(Budgets.SESSION + (world.log().life() > 1 ? Budgets.OTHER_LIFE : 0));
+    world.pass(Budgets.SESSION + (world.log().epochCount() > 1 ? Budgets.OTHER_EPOCH : 0));
     for (SimHost host : world.hosts()) {
       operator.availability(host, Availability.ACTIVE);
     }

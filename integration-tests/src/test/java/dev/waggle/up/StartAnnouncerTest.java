@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartAnnouncerTest {
 
   private static final NodeId NODE = new NodeId("ddddddddddddddddddddddddd");
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final NodeIdentity LEADER =
       new NodeIdentity(
           NodeIdentity.FORMAT,
@@ -68,7 +68,7 @@ class StartAnnouncerTest {
     try (announcer;
         MachineProbes probes = new MachineProbes(new PeerHttp(Optional::empty))) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 probes.probe(LEADER, List.of(new ProbeRequest(NODE, address, 1)), results::add);
@@ -77,7 +77,7 @@ class StartAnnouncerTest {
       assertThat(Greetings.starting(LEADER.nodeId(), address)).as("of another node").isEmpty();
     }
 
-    await().atMost(PATIENCE).until(() -> Greetings.starting(NODE, address).isEmpty());
+    await().atMost(TIMEOUT).until(() -> Greetings.starting(NODE, address).isEmpty());
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.waggle.manager;
 
-import static dev.waggle.arch.Verdict.bites;
+import static dev.waggle.arch.Verdict.assertFinds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -95,7 +95,7 @@ class ArchitectureTest {
 
   @Test
   void a_core_class_that_knows_a_framework_is_found() {
-    bites(
+    assertFinds(
         Layering.frameworksStayAtTheEdge(),
         "framework",
         "KnowsJGroups",
@@ -105,23 +105,23 @@ class ArchitectureTest {
 
   @Test
   void consensus_that_knows_its_carrier_or_a_clock_is_found() {
-    bites(Layering.frameworksStayAtTheEdge(), "consensus", "KnowsItsCarrier");
-    bites(Layering.coreUsesOnlyItsOwn(), "consensus", "KnowsItsCarrier", "TimesItsElections");
-    bites(Layering.coreHasNoClockNoChanceNoThread(), "consensus", "TimesItsElections");
+    assertFinds(Layering.frameworksStayAtTheEdge(), "consensus", "KnowsItsCarrier");
+    assertFinds(Layering.coreUsesOnlyItsOwn(), "consensus", "KnowsItsCarrier", "TimesItsElections");
+    assertFinds(Layering.coreHasNoClockNoChanceNoThread(), "consensus", "TimesItsElections");
   }
 
   @Test
   void an_entity_outside_the_history_is_found() {
-    bites(Layering.frameworksStayAtTheEdge(), "entity", "ServiceEntity");
+    assertFinds(Layering.frameworksStayAtTheEdge(), "entity", "ServiceEntity");
   }
 
   @Test
   void an_injected_field_is_found() {
-    bites(Layering.noFieldIsInjected(), "injection", "IsInjected");
+    assertFinds(Layering.noFieldIsInjected(), "injection", "IsInjected");
   }
 
   @Test
   void a_resource_that_keeps_something_is_found() {
-    bites(Layering.resourcesKeepNothing(), "resource", "KeepsSomething");
+    assertFinds(Layering.resourcesKeepNothing(), "resource", "KeepsSomething");
   }
 }

@@ -16,7 +16,7 @@ final class AgentKeeper implements AutoCloseable {
   private static final long LONGEST_PAUSE_MILLIS = 60_000;
 
   /** A loop that has run this long resets the restart backoff. */
-  private static final Duration WELL = Duration.ofMinutes(5);
+  private static final Duration STABLE_AFTER = Duration.ofMinutes(5);
 
   private final AgentConfig config;
   private final AgentPorts ports;
@@ -54,7 +54,7 @@ final class AgentKeeper implements AutoCloseable {
           last);
       try {
         Thread.sleep(pause);
-        beginAnew(last);
+        restart(last);
         return;
       } catch (InterruptedException e) {
         LOG.log(Level.DEBUG, "the agent stops");
@@ -66,13 +66,13 @@ final class AgentKeeper implements AutoCloseable {
   }
 
   private synchronized long pause() {
-    boolean wasWell = System.nanoTime() - begunNanos > WELL.toNanos();
-    long pause = wasWell ? FIRST_PAUSE_MILLIS : pauseMillis;
+    boolean wasStable = System.nanoTime() - begunNanos > STABLE_AFTER.toNanos();
+    long pause = wasStable ? FIRST_PAUSE_MILLIS : pauseMillis;
     pauseMillis = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
     return pause;
   }
 
-  private synchronized void beginAnew(Throwable fault) {
+  private synchronized void restart(Throwable fault) {
     if (!closed) {
       String remark = "its agent has failed and was restarted: " + fault;
       loop = new AgentLoop(config, ports, self, Optional.of(remark), this::failed);

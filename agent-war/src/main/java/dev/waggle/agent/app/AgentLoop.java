@@ -117,13 +117,13 @@ final class AgentLoop
     this.disks = new DiskWatch(config.dataDir(), DiskWatch::measure);
     this.images =
         new ImageCleaner(
-            config.dataDir(), ports.images(), runner::askPatiently, inbox::add, this::nowMillis);
+            config.dataDir(), ports.images(), runner::runBlocking, inbox::add, this::nowMillis);
     this.volumes =
         new VolumeRunner(
-            config.dataDir(), ports.storage(), runner::askPatiently, inbox::add, this::nowMillis);
+            config.dataDir(), ports.storage(), runner::runBlocking, inbox::add, this::nowMillis);
     this.epochs = new EpochChoice(config.dataDir(), tasks, swarm);
     runner.use(new DriverValues(swarm::secretValue));
-    engine.recall(kept);
+    engine.restoreContainerIds(kept);
     ports.networks().onReport(() -> inbox.add(() -> {})); // wakes the loop to publish the report
   }
 
@@ -185,9 +185,9 @@ final class AgentLoop
   private void turn() throws InterruptedException {
     Runnable first = inbox.poll(waitMillis(), TimeUnit.MILLISECONDS);
     if (first != null) {
-      List<Runnable> told = new ArrayList<>(List.of(first));
-      inbox.drainTo(told);
-      told.forEach(Runnable::run);
+      List<Runnable> events = new ArrayList<>(List.of(first));
+      inbox.drainTo(events);
+      events.forEach(Runnable::run);
       flush();
     }
     if (pollMembership() || first != null || nowMillis() >= turnAtMillis) {
@@ -208,11 +208,11 @@ final class AgentLoop
     ports.meter().measure(all.values(), swarm::measured);
     images.step(all, engineDirectories().stream().findFirst());
     volumes.step(all, swarm.hasSession(), engine.trouble().isEmpty());
-    boolean well = show();
-    requireEngineOfStranger();
+    boolean healthy = publishStatus();
+    requireEngineUnlessMember();
     turnAtMillis =
         LongStream.concat(tasks.nextWakeUp().stream(), swarm.nextReportMillis(tasks).stream())
-            .reduce(nowMillis() + (well ? IDLE_MILLIS : MEMBERSHIP_MILLIS), Math::min);
+            .reduce(nowMillis() + (healthy ? IDLE_MILLIS : MEMBERSHIP_MILLIS), Math::min);
   }
 
   private long waitMillis() {
@@ -238,11 +238,12 @@ final class AgentLoop
       leave();
     }
     if (!knowsMembership) {
-      Inheritance kept = Inheritance.of(tasks, now.map(Member::identity), membership::hasEnded);
-      if (kept == Inheritance.UNKNOWN) {
+      StoredTaskOwner kept =
+          StoredTaskOwner.of(tasks, now.map(Member::identity), membership::hasEnded);
+      if (kept == StoredTaskOwner.UNKNOWN) {
         return;
       }
-      if (kept == Inheritance.OF_A_FORMER_SELF) {
+      if (kept == StoredTaskOwner.ENDED_MEMBERSHIP) {
         leave();
       }
       now.ifPresent(m -> perform(tasks.disown(m.identity().nodeId(), m.identity().clusterId())));
@@ -304,8 +305,8 @@ final class AgentLoop
   }
 
   /** Publishes the node's status. Returns true if all is healthy, so that the loop may idle. */
-  private boolean show() {
-    swarm.holds(tasks.work().highest());
+  private boolean publishStatus() {
+    swarm.setHighestFence(tasks.work().highest());
     Optional<String> notReady =
         effects.trouble().or(engine::trouble).or(runner::trouble).or(ports.condition()::deadPart);
     NodeFaults faults = engine.absence().faults(ports.networks().broken(), nowMillis());
@@ -325,12 +326,12 @@ final class AgentLoop
                 tasks.sequence(),
                 tasks.refused(),
                 notReady.or(tasks::whyNotReady),
-                tasks.beside(),
+                tasks.otherNodes(),
                 remarks(),
                 ports.networks().report())
             .with(faults)
-            .answering(volumes.core().outcomes())
-            .asking(images.sweeper().question()));
+            .withVolumes(volumes.core().outcomes())
+            .withImages(images.sweeper().question()));
     ports
         .condition()
         .set(
@@ -359,7 +360,7 @@ final class AgentLoop
   }
 
   /** Exits if a node outside any swarm finds no engine. A member waits for its engine. */
-  private void requireEngineOfStranger() {
+  private void requireEngineUnlessMember() {
     if (config.exitOnFailure() && knowsMembership && member.isEmpty() && engine.neverAnswered()) {
       StartFailure.end(
           "no Docker Engine answers at "
@@ -389,8 +390,8 @@ final class AgentLoop
   }
 
   @Override
-  public void foundBeside(SortedMap<NodeId, Set<TaskId>> containers) {
-    perform(tasks.foundBeside(containers));
+  public void foundOfOtherNodes(SortedMap<NodeId, Set<TaskId>> containers) {
+    perform(tasks.foundOfOtherNodes(containers));
   }
 
   @Override
@@ -401,19 +402,19 @@ final class AgentLoop
   }
 
   @Override
-  public void told(ManagerMessage message) {
+  public void onMessage(ManagerMessage message) {
     if (member.filter(m -> epochs.rejects(message, m.identity().nodeId())).isPresent()) {
       swarm.reject();
     } else if (message instanceof ManagerMessage.UnusedImages answer) {
       images.sweeper().answered(answer, tasks.work());
     } else if (!(message instanceof ManagerMessage.Networks table)) {
-      perform(tasks.told(message, now()));
-      volumes.core().told(message, tasks.work(), nowMillis());
-      member.ifPresent(m -> epochs.heard(m.identity().nodeId(), now()));
+      perform(tasks.onMessage(message, now()));
+      volumes.core().onMessage(message, tasks.work(), nowMillis());
+      member.ifPresent(m -> epochs.onLeaderMessage(m.identity().nodeId(), now()));
     } else if (!AssignmentReducer.isAdmitted(tasks.work(), table.fence())) {
       ports.networks().expectWhole();
     } else if (member.isPresent()
-        && !ports.networks().told(table, member.get().identity().nodeId())) {
+        && !ports.networks().onTable(table, member.get().identity().nodeId())) {
       swarm.resync();
     }
   }

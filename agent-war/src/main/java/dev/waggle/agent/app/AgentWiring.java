@@ -27,16 +27,16 @@ import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.app.network.NetworkKeeper;
 import dev.waggle.agent.app.network.NetworkedEngine;
 import dev.waggle.agent.core.image.ImageStore;
-import dev.waggle.agent.core.lease.Tenants;
+import dev.waggle.agent.core.lease.StandaloneAddresses;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.usage.Gauges;
 import dev.waggle.agent.os.SystemShutdown;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.usage.UsageReport;
 import dev.waggle.node.AgentSocket;
+import dev.waggle.node.ClassLoaderLeaks;
 import dev.waggle.node.EnginePlugins;
 import dev.waggle.node.Hosting;
-import dev.waggle.node.Leftovers;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.ServerStart;
 import dev.waggle.node.SharedSocket;
@@ -142,7 +142,10 @@ public class AgentWiring {
     condition.needs("networks", wiring::isAlive);
     LeaseKeeper keeper =
         new LeaseKeeper(
-            coordinator, chosen instanceof DockerEngine docker ? docker.tenants() : Tenants.NONE);
+            coordinator,
+            chosen instanceof DockerEngine docker
+                ? docker.standaloneAddresses()
+                : StandaloneAddresses.NONE);
     leases = Optional.of(keeper);
     keeper.start();
     condition.needs("leases", keeper::isAlive);
@@ -177,7 +180,7 @@ public class AgentWiring {
                   NodeTls tls = NodeTls.of(credentials, identity.clusterId());
                   managers.use(HttpManagers.over(tls));
                   standby.use(identity.nodeId(), tls);
-                  return new AgentPorts.Link(reached, tls.shown());
+                  return new AgentPorts.Link(reached, tls.tlsInfo());
                 },
                 store,
                 new NodeDirectory(config.dataDir()),
@@ -218,7 +221,7 @@ public class AgentWiring {
   void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object context) {
     stop();
     if (Hosting.shared()) {
-      Leftovers.sweep();
+      ClassLoaderLeaks.sweep();
     }
   }
 

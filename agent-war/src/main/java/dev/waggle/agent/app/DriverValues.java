@@ -1,7 +1,7 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.core.content.ContentFault;
-import dev.waggle.agent.core.content.DrivenSecrets;
+import dev.waggle.agent.core.content.DriverSecrets;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.model.object.Secret;
 import dev.waggle.node.CallCounts;
@@ -14,10 +14,10 @@ import java.util.function.Function;
 /** Fetches the values of a task's secrets that have a driver. It keeps none. Thread-safe. */
 final class DriverValues {
   /** Each call takes one of the node's connections to the leader, which its session needs, too. */
-  private static final int MOST_OF_DRIVER = 16;
+  private static final int MAX_OF_DRIVER = 16;
 
-  private static final int MOST_OF_SECRET = 4;
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final int MAX_OF_SECRET = 4;
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final Function<SecretValue.Wanted, SecretValue> leader;
   private final CallCounts calls = new CallCounts();
@@ -33,16 +33,16 @@ final class DriverValues {
    */
   NodeSupply addedTo(NodeSupply supply, AssignedTask task) {
     NodeSupply filled = supply;
-    for (Secret secret : DrivenSecrets.of(task, supply)) {
-      filled = DrivenSecrets.filled(filled, secret, fetch(task, secret));
+    for (Secret secret : DriverSecrets.of(task, supply)) {
+      filled = DriverSecrets.filled(filled, secret, fetch(task, secret));
     }
     return filled;
   }
 
   private SecretValue fetch(AssignedTask task, Secret secret) {
     Map<Object, Integer> limits =
-        Map.of(secret.id(), MOST_OF_SECRET, secret.spec().driverName(), MOST_OF_DRIVER);
-    if (!calls.enter(limits, PATIENCE)) {
+        Map.of(secret.id(), MAX_OF_SECRET, secret.spec().driverName(), MAX_OF_DRIVER);
+    if (!calls.enter(limits, TIMEOUT)) {
       return SecretValue.BUSY;
     }
     try {

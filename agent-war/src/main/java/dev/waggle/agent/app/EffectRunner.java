@@ -6,7 +6,7 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.core.node.Effect;
-import dev.waggle.agent.core.node.Unwritten;
+import dev.waggle.agent.core.node.PendingEffects;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
@@ -37,7 +37,7 @@ final class EffectRunner {
   private final Engine engine;
   private final EngineRunner runner;
   private final Outcomes outcomes;
-  private final Unwritten unwritten;
+  private final PendingEffects unwritten;
   private final Set<TaskRef> removing = ConcurrentHashMap.newKeySet();
   private Optional<String> trouble = Optional.empty();
   private long retryAtMillis;
@@ -57,7 +57,7 @@ final class EffectRunner {
       EngineRunner runner,
       Outcomes outcomes) {
     this.store = store;
-    this.unwritten = new Unwritten(kept);
+    this.unwritten = new PendingEffects(kept);
     this.engine = engine;
     this.runner = runner;
     this.outcomes = outcomes;
@@ -78,15 +78,15 @@ final class EffectRunner {
       unwritten.written().forEach(effect -> begin(effect, node));
       return;
     }
-    Unwritten.Refused refused = unwritten.refused(nowMillis);
+    PendingEffects.Refused refused = unwritten.refused(nowMillis);
     refused.now().forEach(effect -> begin(effect, node));
     StepOutcome waits = new StepOutcome.Progress("waiting for the node's disk", trouble);
-    refused.heldUp().forEach(held -> tell(held, waits));
-    refused.brokenOff().forEach(held -> tell(held, NOT_BEGUN));
-    refused.givenUp().forEach(held -> tell(held, StepOutcome.fatal(trouble.orElse(""))));
+    refused.heldUp().forEach(held -> report(held, waits));
+    refused.brokenOff().forEach(held -> report(held, NOT_BEGUN));
+    refused.givenUp().forEach(held -> report(held, StepOutcome.fatal(trouble.orElse(""))));
   }
 
-  private void tell(Effect.Begin held, StepOutcome outcome) {
+  private void report(Effect.Begin held, StepOutcome outcome) {
     outcomes.finished(held.task().id(), held.action(), outcome);
   }
 
@@ -132,9 +132,9 @@ final class EffectRunner {
     } else if (effect instanceof Effect.Cancel cancel) {
       runner.cancel(cancel.task());
     } else if (effect instanceof Effect.RemoveStray stray) {
-      node.ifPresent(n -> runner.askPatiently(() -> removeStray(new TaskRef(n, stray.task()))));
+      node.ifPresent(n -> runner.runBlocking(() -> removeStray(new TaskRef(n, stray.task()))));
     } else if (effect instanceof Effect.RemoveOrphan orphan) {
-      runner.askPatiently(() -> removeStray(new TaskRef(orphan.node(), orphan.task())));
+      runner.runBlocking(() -> removeStray(new TaskRef(orphan.node(), orphan.task())));
     } else if (effect instanceof Effect.Store put) {
       LOG.log(Level.DEBUG, "task {0} is {1}", put.task().id(), put.task().state());
     } else if (!effect.isKept() && !(effect instanceof Effect.Resync)) { // handled by the loop

@@ -33,7 +33,7 @@ final class EngineLink implements AutoCloseable {
   private static final long RETRY_MILLIS = 1_000;
 
   /** Short, because requests are lost meanwhile. A false alarm only shifts traffic briefly. */
-  private static final Duration DOUBTED_AFTER = Duration.ofMillis(250);
+  private static final Duration SUSPECT_AFTER = Duration.ofMillis(250);
 
   private static final Duration AWAY_AFTER = Duration.ofSeconds(5);
 
@@ -71,7 +71,7 @@ final class EngineLink implements AutoCloseable {
     void found(Set<TaskId> tasks);
 
     /** Tasks that have containers with the labels of other nodes. */
-    void foundBeside(SortedMap<NodeId, Set<TaskId>> tasks);
+    void foundOfOtherNodes(SortedMap<NodeId, Set<TaskId>> tasks);
 
     long nowMillis();
   }
@@ -85,18 +85,18 @@ final class EngineLink implements AutoCloseable {
   }
 
   /** Registers the container ids of the stored tasks with the engine adapter. */
-  void recall(Collection<LocalTask> kept) {
-    kept.forEach(task -> recall(engine, task));
+  void restoreContainerIds(Collection<LocalTask> kept) {
+    kept.forEach(task -> restoreContainerIds(engine, task));
   }
 
   /** Registers the container id from the task's status, if any, with the engine adapter. */
-  static void recall(Engine engine, LocalTask task) {
+  static void restoreContainerIds(Engine engine, LocalTask task) {
     if (task.assigned().task().nodeId().isPresent()) {
       task.status()
           .containerStatus()
           .map(ContainerStatus::containerId)
           .filter(id -> !id.isEmpty())
-          .ifPresent(id -> engine.recall(TaskRef.of(task.assigned()), id));
+          .ifPresent(id -> engine.restoreContainerId(TaskRef.of(task.assigned()), id));
     }
   }
 
@@ -145,7 +145,7 @@ final class EngineLink implements AutoCloseable {
     if (!describing && now >= describeAtMillis) {
       describing = true;
       boolean known = facts.isPresent();
-      asking(() -> describe(known), this::described, this::notDescribed);
+      queryAsync(() -> describe(known), this::described, this::notDescribed);
     }
     node.ifPresent(n -> tick(now, n, tasks));
   }
@@ -156,19 +156,20 @@ final class EngineLink implements AutoCloseable {
     }
     if (now >= listAtMillis) {
       listAtMillis = now + NodeTasks.LIST_MILLIS;
-      asking(() -> engine.tasksOf(current), listener::found, this::complain);
-      asking(() -> engine.tasksBeside(current), listener::foundBeside, this::complain);
+      queryAsync(() -> engine.tasksOf(current), listener::found, this::logFailure);
+      queryAsync(
+          () -> engine.tasksOfOtherNodes(current), listener::foundOfOtherNodes, this::logFailure);
     }
     if (now >= pollAtMillis) {
       pollAtMillis = now + NodeTasks.POLL_MILLIS;
-      asking(
+      queryAsync(
           () -> engine.runningOf(current),
           running -> {
-            tasks.doubtful(running).forEach(checks::check);
+            tasks.toInspect(running).forEach(checks::check);
             checks.unexplainedExits().forEach(checks::check);
             absence.listed(listener.nowMillis());
           },
-          this::complain);
+          this::logFailure);
     }
   }
 
@@ -218,13 +219,13 @@ final class EngineLink implements AutoCloseable {
   private void beginToWatch(NodeId current) {
     beginningToWatch = true;
     AtomicBoolean broken = new AtomicBoolean();
-    asking(
+    queryAsync(
         () -> engine.watch(current, checks, () -> loop.execute(() -> broken(broken))),
         begun -> watching(current, new Begun(begun, broken)),
         why -> {
           beginningToWatch = false;
           watchAtMillis = listener.nowMillis() + RETRY_MILLIS;
-          complain(why);
+          logFailure(why);
         });
   }
 
@@ -252,9 +253,9 @@ final class EngineLink implements AutoCloseable {
   private void ping() {
     if (!pinging && trouble.isEmpty()) {
       pinging = true;
-      asking(
+      queryAsync(
           () -> {
-            engine.ping(DOUBTED_AFTER);
+            engine.ping(SUSPECT_AFTER);
             return true;
           },
           this::pinged,
@@ -270,12 +271,12 @@ final class EngineLink implements AutoCloseable {
     }
   }
 
-  private <T> void asking(Supplier<T> question, Consumer<T> answer, Consumer<String> failed) {
+  private <T> void queryAsync(Supplier<T> question, Consumer<T> answer, Consumer<String> failed) {
     runner.query(
         () -> {
           try {
-            T told = question.get();
-            loop.execute(() -> answer.accept(told));
+            T result = question.get();
+            loop.execute(() -> answer.accept(result));
           } catch (RuntimeException e) {
             String why = GuardedEngine.words(e);
             loop.execute(() -> failed.accept(why));
@@ -286,7 +287,7 @@ final class EngineLink implements AutoCloseable {
         });
   }
 
-  private void complain(String why) {
+  private void logFailure(String why) {
     LOG.log(Level.DEBUG, "{0}", why);
   }
 }

@@ -7,7 +7,7 @@ import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.content.ContentFault;
-import dev.waggle.agent.core.content.DrivenSecrets;
+import dev.waggle.agent.core.content.DriverSecrets;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;
 import dev.waggle.agent.core.task.ContainerView;
@@ -51,7 +51,7 @@ final class EngineRunner implements AutoCloseable {
   private static final Logger LOG = System.getLogger(EngineRunner.class.getName());
 
   /** The cap on concurrent short engine calls, however many CPUs the machine has. */
-  private static final int MOST_CHANGES = 64;
+  private static final int MAX_CHANGES = 64;
 
   private static final int CHANGES_AT_ONCE = 16;
   private static final int QUERIES_AT_ONCE = 16;
@@ -83,9 +83,9 @@ final class EngineRunner implements AutoCloseable {
   EngineRunner(Engine engine, EngineCalls calls, int atOnce, Supplier<Duration> idle) {
     this.engine = engine;
     this.calls = calls;
-    int most = Math.min(MOST_CHANGES, Math.max(CHANGES_AT_ONCE, atOnce));
-    changes = threads("waggle-engine", most);
-    starts = new StartLimiter(Math.min(most, atOnce), idle);
+    int max = Math.min(MAX_CHANGES, Math.max(CHANGES_AT_ONCE, atOnce));
+    changes = threads("waggle-engine", max);
+    starts = new StartLimiter(Math.min(max, atOnce), idle);
   }
 
   /** Sets the node facts, secrets and configs for later actions. */
@@ -111,7 +111,7 @@ final class EngineRunner implements AutoCloseable {
   void begin(LocalTask task, TaskAction action, Consumer<StepOutcome> whenDone) {
     Operation operation = new Operation(task.id(), whenDone);
     underWay.put(task.id(), operation);
-    EngineLink.recall(engine, task);
+    EngineLink.restoreContainerIds(engine, task);
     AssignedTask assigned = mounts.bound(task.assigned());
     NodeSupply now = supply;
     Optional<String> obstacle = mounts.obstacle(assigned, action);
@@ -145,7 +145,7 @@ final class EngineRunner implements AutoCloseable {
   }
 
   /** Runs a call that may block for long, on its own thread. */
-  void askPatiently(Runnable question) {
+  void runBlocking(Runnable question) {
     waits.execute(question);
   }
 
@@ -161,8 +161,8 @@ final class EngineRunner implements AutoCloseable {
     waits.shutdownNow();
   }
 
-  private StepOutcome pulled(AssignedTask task, Consumer<StepOutcome> told) {
-    engine.pull(task, told::accept);
+  private StepOutcome pulled(AssignedTask task, Consumer<StepOutcome> progress) {
+    engine.pull(task, progress::accept);
     return StepOutcome.done();
   }
 
@@ -180,7 +180,7 @@ final class EngineRunner implements AutoCloseable {
     AtomicReference<NodeSupply> own = new AtomicReference<>(now);
     Runnable start =
         () -> limited(operation, () -> started(task, Objects.requireNonNull(own.get()), operation));
-    if (DrivenSecrets.of(task, now).isEmpty()) {
+    if (DriverSecrets.of(task, now).isEmpty()) {
       start.run();
       return;
     }
@@ -370,8 +370,8 @@ final class EngineRunner implements AutoCloseable {
     }
   }
 
-  private static ExecutorService threads(String name, int most) {
-    return pool(name, most, most, new LinkedBlockingQueue<>());
+  private static ExecutorService threads(String name, int max) {
+    return pool(name, max, max, new LinkedBlockingQueue<>());
   }
 
   /** Returns an unbounded pool for blocking calls. */
@@ -380,12 +380,12 @@ final class EngineRunner implements AutoCloseable {
   }
 
   private static ExecutorService pool(
-      String name, int least, int most, BlockingQueue<Runnable> queue) {
+      String name, int min, int max, BlockingQueue<Runnable> queue) {
     AtomicInteger number = new AtomicInteger();
     ThreadPoolExecutor threads =
         new ThreadPoolExecutor(
-            least,
-            most,
+            min,
+            max,
             30,
             TimeUnit.SECONDS,
             queue,

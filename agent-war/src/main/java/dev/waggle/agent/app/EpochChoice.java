@@ -46,8 +46,8 @@ final class EpochChoice {
   }
 
   /** Records a message from the session's leader. */
-  void heard(NodeId self, Tick now) {
-    OptionalLong epoch = steering.heard(now);
+  void onLeaderMessage(NodeId self, Tick now) {
+    OptionalLong epoch = steering.onLeaderMessage(now);
     if (epoch.isPresent()) {
       try {
         LastLeader.file(data).write(LastLeader.now(self, epoch.getAsLong()));

@@ -118,8 +118,8 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
-  public void recall(TaskRef task, String container) {
-    engine().recall(task, container);
+  public void restoreContainerId(TaskRef task, String container) {
+    engine().restoreContainerId(task, container);
   }
 
   @Override
@@ -129,10 +129,10 @@ public class GuardedEngine implements Engine {
 
   /** The grace period and a minute: whose container hangs is told so, and it is tried again. */
   private <T> T limited(StopRule rule, String done, Supplier<T> call) {
-    Duration most = rule.graceOrDefault().plus(afterGrace);
+    Duration max = rule.graceOrDefault().plus(afterGrace);
     return limit.within(
-        most,
-        "the engine has not " + done + " the container for " + most.toSeconds() + " s: retrying",
+        max,
+        "the engine has not " + done + " the container for " + max.toSeconds() + " s: retrying",
         call);
   }
 
@@ -167,8 +167,8 @@ public class GuardedEngine implements Engine {
       jitter = 50,
       retryOn = EngineFailure.class,
       abortOn = EngineFailure.Fatal.class)
-  public SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node) {
-    return engine().tasksBeside(node);
+  public SortedMap<NodeId, Set<TaskId>> tasksOfOtherNodes(NodeId node) {
+    return engine().tasksOfOtherNodes(node);
   }
 
   @Override

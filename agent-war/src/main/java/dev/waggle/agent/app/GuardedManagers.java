@@ -57,8 +57,8 @@ public class GuardedManagers implements ManagerClient {
   }
 
   @Override
-  public void allow(Duration leeway) {
-    managers.ifPresent(reached -> reached.allow(leeway));
+  public void extendTimeouts(Duration leeway) {
+    managers.ifPresent(reached -> reached.extendTimeouts(leeway));
   }
 
   @Override

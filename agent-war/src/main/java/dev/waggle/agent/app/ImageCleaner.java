@@ -53,10 +53,10 @@ final class ImageCleaner {
     try {
       result = store.remove(removal);
     } finally {
-      ImageStore.Result told = result;
+      ImageStore.Result outcome = result;
       loop.execute(
           () -> {
-            sweeper.finished(removal, told, clock.getAsLong());
+            sweeper.finished(removal, outcome, clock.getAsLong());
             measureAtMillis = Long.MIN_VALUE;
           });
     }

@@ -44,6 +44,6 @@ final class NodeDescriber {
   }
 
   private static long share(Optional<Long> asked, long there) {
-    return asked.map(most -> Math.min(most, there)).orElse(there);
+    return asked.map(max -> Math.min(max, there)).orElse(there);
   }
 }

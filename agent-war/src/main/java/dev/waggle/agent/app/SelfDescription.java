@@ -21,8 +21,8 @@ final class SelfDescription implements AutoCloseable {
   private final AgentConfig config;
   private final String processId = UUID.randomUUID().toString();
   private final ProbePort probe = new ProbePort();
-  private final Made<Optional<AgentMessage.Hello>> hello = new Made<>();
-  private final Made<NodeSupply> supply = new Made<>();
+  private final Memoized<Optional<AgentMessage.Hello>> hello = new Memoized<>();
+  private final Memoized<NodeSupply> supply = new Memoized<>();
 
   SelfDescription(AgentConfig config) {
     this.config = config;
@@ -64,7 +64,7 @@ final class SelfDescription implements AutoCloseable {
   }
 
   /** Caches a value until one of its inputs changes, compared by identity. */
-  private static final class Made<T> {
+  private static final class Memoized<T> {
     private List<Object> parts = List.of();
     private Optional<T> made = Optional.empty();
 

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 final class StartLimiter {
   /** How often a waiting start checks the processors. */
-  static final Duration GLANCE = Duration.ofMillis(250);
+  static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
 
   private static final double NANOS_PER_PROCESSOR = 1e9;
 
@@ -24,7 +24,7 @@ final class StartLimiter {
   private static final int IDLE_SHARE = 2;
 
   /** A permit that is older than this does not count any more. */
-  static final Duration PATIENCE = Duration.ofSeconds(5);
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final int atOnce;
   private final Supplier<Duration> idle;
@@ -97,10 +97,10 @@ final class StartLimiter {
     waiting++;
     try {
       while (underWay.size() >= atOnce && !processorsIdle()) {
-        if (nanoTime.getAsLong() - underWay.getFirst().began >= PATIENCE.toNanos()) {
+        if (nanoTime.getAsLong() - underWay.getFirst().began >= TIMEOUT.toNanos()) {
           underWay.removeFirst();
         } else {
-          TimeUnit.NANOSECONDS.timedWait(this, GLANCE.toNanos());
+          TimeUnit.NANOSECONDS.timedWait(this, SAMPLE_INTERVAL.toNanos());
         }
       }
     } finally {
@@ -111,7 +111,7 @@ final class StartLimiter {
   /** Admits one extra start per sample, so that the next sample sees its load. */
   private boolean processorsIdle() {
     long past = nanoTime.getAsLong() - sampledAt;
-    if (past < GLANCE.toNanos()) {
+    if (past < SAMPLE_INTERVAL.toNanos()) {
       return false;
     }
     Duration before = idleThen;

@@ -11,8 +11,8 @@ import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.session.StatusReporter;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.usage.UsageReport;
+import dev.waggle.node.AssignedRole;
 import dev.waggle.node.Threads;
-import dev.waggle.node.ToldRole;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.AgentMessage.Statuses;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 
 /**
  * The loop's side of the manager session. It publishes the state that the session's threads read,
- * and receives their events through {@link SessionMail}. Methods run on the loop's thread unless
+ * and receives their events through {@link SessionMailbox}. Methods run on the loop's thread unless
  * noted otherwise.
  */
 final class SwarmLink implements AutoCloseable {
@@ -51,7 +51,7 @@ final class SwarmLink implements AutoCloseable {
   private static final Duration STOPPING = Duration.ofSeconds(8);
 
   /** How long the farewell of a leaving node may delay stopping its tasks. */
-  private static final Duration SHORTLY = Duration.ofSeconds(1);
+  private static final Duration FIRST_LEAVE_WAIT = Duration.ofSeconds(1);
 
   private static final Duration LEAVING = Duration.ofSeconds(30);
 
@@ -69,7 +69,7 @@ final class SwarmLink implements AutoCloseable {
   private final AtomicReference<Optional<Sample>> unsent = new AtomicReference<>(Optional.empty());
   private volatile Optional<ManagerSession> session = Optional.empty();
   private Optional<ManagerSession> leaving = Optional.empty();
-  private Optional<SessionMail> mail = Optional.empty();
+  private Optional<SessionMailbox> mail = Optional.empty();
   private volatile Optional<ManagerClient> managers = Optional.empty();
   private volatile Optional<ManagerClient.Session> current = Optional.empty();
   private Optional<Hello> introduced = Optional.empty();
@@ -91,7 +91,7 @@ final class SwarmLink implements AutoCloseable {
   interface Listener {
     void sessionOpened();
 
-    void told(ManagerMessage message);
+    void onMessage(ManagerMessage message);
 
     /** Called when a manager of a later epoch refuses the session. */
     void refusedByLaterEpoch(long epoch, ManagerAddress by);
@@ -142,17 +142,17 @@ final class SwarmLink implements AutoCloseable {
             .map(
                 seat ->
                     new ManagerAddress(
-                        member.identity().nodeId(), member.identity().listeners().fromHere()));
+                        member.identity().nodeId(), member.identity().listeners().localAddress()));
     if (managers.filter(m -> m == reached).isPresent() && session.isPresent()) {
       return;
     }
     close();
     leaving.ifPresent(ManagerSession::close);
     leaving = Optional.empty();
-    SessionMail told = new SessionMail(this, loop);
-    ManagerSession fresh = new ManagerSession(reached, told, random);
+    SessionMailbox mailbox = new SessionMailbox(this, loop);
+    ManagerSession fresh = new ManagerSession(reached, mailbox, random);
     managers = Optional.of(reached);
-    mail = Optional.of(told);
+    mail = Optional.of(mailbox);
     session = Optional.of(fresh);
     fresh.start();
   }
@@ -186,9 +186,9 @@ final class SwarmLink implements AutoCloseable {
    * at once. Without a leader it retries in the background, until a timeout or the next join.
    */
   void leave() {
-    boolean told = isHeardElsewhere();
+    boolean notifies = hasOtherManager();
     Optional<ManagerSession> left = detached();
-    if (told && left.filter(s -> !s.farewell(Farewell.LEAVING, SHORTLY)).isPresent()) {
+    if (notifies && left.filter(s -> !s.farewell(Farewell.LEAVING, FIRST_LEAVE_WAIT)).isPresent()) {
       leaving = left;
       left.ifPresent(SwarmLink::goOnLeaving);
     } else {
@@ -215,16 +215,16 @@ final class SwarmLink implements AutoCloseable {
 
   /** Tells the managers that this process stops and will be back, and ends the session. */
   void stop() {
-    boolean told = isHeardElsewhere();
+    boolean notifies = hasOtherManager();
     Optional<ManagerSession> ended = detached();
-    if (told) {
+    if (notifies) {
       ended.ifPresent(s -> s.farewell(Farewell.STOPPING, STOPPING));
     }
     ended.ifPresent(ManagerSession::close);
   }
 
   /** Whether the swarm has a manager other than this node. */
-  private boolean isHeardElsewhere() {
+  private boolean hasOtherManager() {
     Optional<NodeId> self = hello.map(Hello::nodeId);
     return known.stream().anyMatch(manager -> !self.equals(Optional.of(manager.nodeId())));
   }
@@ -238,7 +238,7 @@ final class SwarmLink implements AutoCloseable {
   /** Stops event delivery and returns the session, which the caller must close. */
   private Optional<ManagerSession> detached() {
     Optional<ManagerSession> ended = session;
-    mail.ifPresent(SessionMail::close);
+    mail.ifPresent(SessionMailbox::close);
     managers.ifPresent(reached -> reached.standBy(List.of()));
     session = Optional.empty();
     mail = Optional.empty();
@@ -249,12 +249,12 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Sets the highest accepted fence. */
-  void holds(Optional<Fence> fence) {
+  void setHighestFence(Optional<Fence> fence) {
     highest = fence;
   }
 
   /** Whether a message with this fence is neither stale nor of a refused epoch; any thread. */
-  boolean isHeard(Optional<Fence> from) {
+  boolean isCurrent(Optional<Fence> from) {
     return from.map(
             offered -> AssignmentReducer.isAdmitted(highest, offered) && !isRefused(offered))
         .orElse(true);
@@ -320,7 +320,7 @@ final class SwarmLink implements AutoCloseable {
   /** Reopens the session, because a message was lost or the node's description has changed. */
   void resync() {
     current.ifPresent(open -> session.ifPresent(s -> s.end(open)));
-    over();
+    clearSession();
   }
 
   /** When {@link #report} has something to send; empty while nothing is to be sent. */
@@ -334,15 +334,15 @@ final class SwarmLink implements AutoCloseable {
     reporter.next(tasks, listener.nowMillis()).ifPresent(this::send);
   }
 
-  private void send(Statuses said) {
-    SessionMail answers = mail.orElseThrow();
-    session.orElseThrow().report(said, taken -> answers.post(() -> reported(said, taken)));
+  private void send(Statuses sent) {
+    SessionMailbox answers = mail.orElseThrow();
+    session.orElseThrow().report(sent, taken -> answers.post(() -> reported(sent, taken)));
   }
 
-  private void reported(Statuses said, boolean taken) {
-    reporter.answered(said, taken, listener.nowMillis());
+  private void reported(Statuses sent, boolean taken) {
+    reporter.answered(sent, taken, listener.nowMillis());
     if (taken) {
-      listener.acknowledged(said.updates());
+      listener.acknowledged(sent.updates());
     }
   }
 
@@ -375,7 +375,7 @@ final class SwarmLink implements AutoCloseable {
 
   /** Returns the next heartbeat and consumes the pending usage sample; any thread. */
   Heartbeat takeHeartbeat() {
-    return heartbeat.reporting(
+    return heartbeat.withUsage(
         unsent
             .getAndSet(Optional.empty())
             .filter(sample -> listener.nowMillis() - sample.atMillis() <= FRESH_MILLIS)
@@ -407,7 +407,7 @@ final class SwarmLink implements AutoCloseable {
 
   /** Handles a new session, which was opened with the given hello. */
   void opened(
-      ManagerClient.Session open, ManagerMessage.SessionStarted started, Optional<Hello> said) {
+      ManagerClient.Session open, ManagerMessage.SessionStarted started, Optional<Hello> sent) {
     LOG.log(
         Level.INFO,
         "session {0} with manager {1} at {2}",
@@ -415,17 +415,17 @@ final class SwarmLink implements AutoCloseable {
         open.route().manager().nodeId(),
         open.route().manager().addr());
     current = Optional.of(open);
-    introduced = said;
+    introduced = sent;
     reporter.opened(listener.nowMillis());
     knownBeforeSession = known;
     remember(started.managers());
-    said.ifPresent(this::rememberProbe);
+    sent.ifPresent(this::rememberProbe);
     noteUnlisted(false);
     standBy();
     listener.sessionOpened();
   }
 
-  void told(ManagerClient.Session from, ManagerMessage message) {
+  void onMessage(ManagerClient.Session from, ManagerMessage message) {
     if (!current.equals(Optional.of(from))) {
       return;
     }
@@ -436,16 +436,17 @@ final class SwarmLink implements AutoCloseable {
       remember(changed.managers());
       standBy();
     } else if (message instanceof ManagerMessage.RoleAssigned assigned) {
-      remember(Optional.of(new ToldRole(ToldRole.FORMAT, assigned.role(), assigned.trust())));
+      remember(
+          Optional.of(new AssignedRole(AssignedRole.FORMAT, assigned.role(), assigned.trust())));
     } else {
-      listener.told(message);
+      listener.onMessage(message);
     }
   }
 
   void ended(ManagerClient.Session ended, String why) {
     if (current.equals(Optional.of(ended))) {
       LOG.log(Level.INFO, "session {0} closed: {1}", ended.id(), why);
-      over();
+      clearSession();
     }
   }
 
@@ -453,7 +454,7 @@ final class SwarmLink implements AutoCloseable {
     managers.ifPresent(reached -> reached.standBy(followedManagers()));
   }
 
-  private void over() {
+  private void clearSession() {
     current = Optional.empty();
     reporter.ended();
   }
@@ -480,14 +481,14 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Saved only once a session is open. Until then the managers probe the old process's port. */
-  private void rememberProbe(Hello said) {
-    if (!said.probeAddress().equals(probe)) {
-      probe = said.probeAddress();
-      probe.ifPresent(address -> files.write(PROBE, () -> store.putProbe(said.nodeId(), address)));
+  private void rememberProbe(Hello sent) {
+    if (!sent.probeAddress().equals(probe)) {
+      probe = sent.probeAddress();
+      probe.ifPresent(address -> files.write(PROBE, () -> store.putProbe(sent.nodeId(), address)));
     }
   }
 
-  private void remember(Optional<ToldRole> role) {
+  private void remember(Optional<AssignedRole> role) {
     files.write("the role of this node", () -> store.putRole(role));
   }
 

@@ -41,7 +41,7 @@ final class UsageMeter implements AutoCloseable {
   static final int AT_ONCE = 64;
 
   /** The backoff for an unresponsive container ends at one request in 32 samples. */
-  private static final int MOST_DOUBLINGS = 5;
+  private static final int MAX_DOUBLINGS = 5;
 
   private static final Logger LOG = System.getLogger(UsageMeter.class.getName());
 
@@ -154,7 +154,7 @@ final class UsageMeter implements AutoCloseable {
       return Optional.empty();
     }
     askedAt.put(task, System.nanoTime());
-    int doublings = last == null ? 0 : Math.min(last.doublings() + 1, MOST_DOUBLINGS);
+    int doublings = last == null ? 0 : Math.min(last.doublings() + 1, MAX_DOUBLINGS);
     // Noted first, because the call may never return.
     unanswered.put(task, new Backoff(samples.get(), doublings));
     Optional<Counters> answer = gauges.ask(container);

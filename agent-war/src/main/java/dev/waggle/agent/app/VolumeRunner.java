@@ -108,7 +108,8 @@ final class VolumeRunner {
             () -> own.describe(plugin),
             info ->
                 info.ifPresent(
-                    said -> hasUnsavedPlugins |= !said.equals(described.put(plugin.name(), said))));
+                    latest ->
+                        hasUnsavedPlugins |= !latest.equals(described.put(plugin.name(), latest))));
       }
     }
   }

@@ -38,23 +38,23 @@ public final class Programs {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Serves a program's streams on other threads, so that the caller stays interruptible. */
-  private static final Executor BESIDE =
+  private static final Executor PIPE_THREADS =
       work -> Threads.daemon("waggle-network-pipe", work).start();
 
   /** How a program ended. */
   public record Ended(String program, int status, String out, String err) {
-    public boolean isWell() {
+    public boolean succeeded() {
       return status == 0;
     }
 
     /** Returns the first line of stderr, or else the exit status, for an error message. */
-    public String complaint() {
+    public String errorLine() {
       return program + ": " + err.strip().lines().findFirst().orElse("status " + status);
     }
 
     public String orThrow() {
-      if (!isWell()) {
-        throw new NetworkFailure(complaint());
+      if (!succeeded()) {
+        throw new NetworkFailure(errorLine());
       }
       return out;
     }
@@ -138,7 +138,7 @@ public final class Programs {
       if (input.length() <= FITS_A_PIPE) {
         feed(process, input);
       } else {
-        BESIDE.execute(() -> feed(process, input));
+        PIPE_THREADS.execute(() -> feed(process, input));
       }
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
         throw new TimeoutException();
@@ -170,6 +170,6 @@ public final class Programs {
             throw new UncheckedIOException(e);
           }
         },
-        BESIDE);
+        PIPE_THREADS);
   }
 }

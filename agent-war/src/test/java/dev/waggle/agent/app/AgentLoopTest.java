@@ -80,7 +80,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the whole agent without CDI: real processes, real files, and HTTP to a fake manager. */
 @EnabledOnOs(OS.LINUX)
 class AgentLoopTest {
-  private final UsageMeter meter = new UsageMeter(new PlayedGauges(), Duration.ofMillis(200));
+  private final UsageMeter meter = new UsageMeter(new FakeGauges(), Duration.ofMillis(200));
   private final NetworkCoordinator networks = new NetworkCoordinator();
 
   private static final Duration BUDGET = Duration.ofSeconds(60);
@@ -190,7 +190,7 @@ class AgentLoopTest {
   }
 
   private void say(AssignedTask... tasks) {
-    manager.say(complete(fence(1, 5), tasks));
+    manager.send(complete(fence(1, 5), tasks));
   }
 
   private void awaitSession(int number) {
@@ -254,7 +254,7 @@ class AgentLoopTest {
     awaitReport(id(2), TaskState.FAILED);
     awaitReport(id(3), TaskState.COMPLETE);
     assertThat(reported(id(2)).orElseThrow().err()).contains("task: non-zero exit (3)");
-    manager.say(
+    manager.send(
         new ManagerMessage.Incremental(
             AssignmentChange.ofTasks(
                 fence(1, 6),
@@ -298,13 +298,13 @@ class AgentLoopTest {
     AssignedTask kept = task(1, TaskState.RUNNING, "sleep 100");
     join("", TestTasks.worker(manager.address()).withEpoch(new Epoch(9, "restored")));
     awaitSession(1);
-    manager.say(complete(new Fence(TestTasks.SWARM, 9, 1, 5), kept));
+    manager.send(complete(new Fence(TestTasks.SWARM, 9, 1, 5), kept));
     awaitReport(id(1), TaskState.RUNNING);
     long pid = reported(id(1)).orElseThrow().containerStatus().orElseThrow().pid();
     await().atMost(BUDGET).until(() -> LastLeader.file(data).read().isPresent());
 
     try (TestManager original = new TestManager('b')) {
-      manager.answerFromLaterLife(9);
+      manager.answerFromLaterEpoch(9);
       Optional<WayBack> back = Optional.of(new WayBack(1, original.address()));
       RestoreFiles.write(
           data,
@@ -313,7 +313,7 @@ class AgentLoopTest {
               .with(new Refusal(10, "drill:2377", Instant.now(), Optional.empty())));
       await().atMost(BUDGET).until(() -> !original.heartbeats.isEmpty());
       assertThat(original.hellos.get(0).life()).hasValue(1);
-      original.say(
+      original.send(
           complete(
               new Fence(TestTasks.SWARM, 1, 3, 2), kept, task(2, TaskState.RUNNING, "sleep 100")));
       await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).contains(id(2)));
@@ -399,7 +399,7 @@ class AgentLoopTest {
     join();
     awaitSession(1);
     say();
-    manager.say(
+    manager.send(
         new ManagerMessage.Incremental(
             AssignmentChange.ofTasks(fence(1, 9), 5, List.of(), List.of())));
     awaitSession(2);
@@ -533,10 +533,10 @@ class AgentLoopTest {
     awaitSession(1);
     say(task(1, TaskState.RUNNING, "sleep 100"));
     awaitReport(id(1), TaskState.RUNNING);
-    manager.say(new ManagerMessage.NodeRemoved(Optional.of(fence(1, 4))));
+    manager.send(new ManagerMessage.NodeRemoved(Optional.of(fence(1, 4))));
     awaitSession(2);
     assertThat(engine.tasksOf(NODE)).as("an old leader is not heard").containsExactly(id(1));
-    manager.say(new ManagerMessage.NodeRemoved(Optional.of(fence(1, 6))));
+    manager.send(new ManagerMessage.NodeRemoved(Optional.of(fence(1, 6))));
     await().atMost(BUDGET).until(() -> engine.tasksOf(NODE).isEmpty());
     await().atMost(BUDGET).until(() -> new AgentDirectory(data).isRemoved(NODE));
   }
@@ -564,7 +564,7 @@ class AgentLoopTest {
               manager.heartbeats.stream()
                   .flatMap(beat -> beat.images().stream())
                   .reduce((older, newer) -> newer)
-                  .ifPresent(open -> manager.say(Answers.all(open, Duration.ofMinutes(1))));
+                  .ifPresent(open -> manager.send(Answers.all(open, Duration.ofMinutes(1))));
               return file.read().images().isEmpty();
             });
   }
@@ -587,7 +587,7 @@ class AgentLoopTest {
         .atMost(BUDGET)
         .until(() -> manager.heartbeats.stream().anyMatch(b -> b.beside().equals(List.of(former))));
     assertThat(engine.tasksOf(former)).containsExactly(id(1));
-    manager.say(new ManagerMessage.NodesGone(fence(1, 6), List.of(former)));
+    manager.send(new ManagerMessage.NodesGone(fence(1, 6), List.of(former)));
     await().atMost(BUDGET).until(() -> engine.tasksOf(former).isEmpty());
   }
 
@@ -628,7 +628,7 @@ class AgentLoopTest {
     awaitSession(1);
     say(task(1, TaskState.RUNNING, "sleep 100"));
     awaitReport(id(1), TaskState.RUNNING);
-    manager.say(
+    manager.send(
         new ManagerMessage.Complete(
             new AssignmentSet(fence(0, 9), 2, List.of(), List.of(), List.of())));
     await()
@@ -669,7 +669,7 @@ class AgentLoopTest {
             TaskState.RUNNING,
             ContainerSpec.of("alpine").withSecrets(List.of(reference)));
     Secret secret = new Secret(id, Version.NONE, TestTasks.THEN, TestTasks.THEN, spec);
-    manager.say(
+    manager.send(
         new ManagerMessage.Complete(
             new AssignmentSet(fence(1, 5), 1, List.of(task), List.of(secret), List.of())));
     awaitReport(id(1), TaskState.RUNNING);
@@ -689,8 +689,8 @@ class AgentLoopTest {
     awaitSession(1);
     say();
 
-    manager.say(new ManagerMessage.Networks(fence(0, 9), true, NetworkTable.EMPTY, List.of()));
-    manager.say(new ManagerMessage.Networks(fence(1, 6), false, NetworkTable.EMPTY, List.of()));
+    manager.send(new ManagerMessage.Networks(fence(0, 9), true, NetworkTable.EMPTY, List.of()));
+    manager.send(new ManagerMessage.Networks(fence(1, 6), false, NetworkTable.EMPTY, List.of()));
 
     awaitSession(2); // the agent has no table to apply the change to
   }

@@ -127,8 +127,8 @@ class DamagedFilesTest {
         assertThat(highest).as("%s: %s", file, how).contains(fence(3, 40));
       }
       NodeTasks tasks = new NodeTasks(highest, store.tasks());
-      assertThat(Inheritance.of(tasks, Optional.of(TestTasks.worker(MANAGER)), node -> false))
-          .isEqualTo(Inheritance.OURS);
+      assertThat(StoredTaskOwner.of(tasks, Optional.of(TestTasks.worker(MANAGER)), node -> false))
+          .isEqualTo(StoredTaskOwner.OURS);
       assertThat(whatBecomesOf(tasks)).as("%s: %s", file, how).isEmpty();
     } finally {
       Files.write(file, whole);

@@ -66,7 +66,7 @@ class EngineLinkTest implements EngineLink.Listener {
     LocalTask ended = TestTasks.local(4, TaskState.SHUTDOWN, TaskState.FAILED);
     LocalTask gone = TestTasks.local(5, TaskState.SHUTDOWN, TaskState.FAILED);
     engine.started.add(ended.id());
-    engine.ill.add(ended.id());
+    engine.unhealthy.add(ended.id());
     link.follow(Optional.of(TestTasks.NODE));
     NodeTasks some = new NodeTasks(Optional.empty(), List.of(ended, gone, lost));
     kept = some;
@@ -79,7 +79,7 @@ class EngineLinkTest implements EngineLink.Listener {
   void the_engine_is_told_which_containers_the_process_before_this_one_had_found() {
     LocalTask ran =
         running.withStatus(running.status().withContainerStatus(new ContainerStatus("c1", 7, 0)));
-    link.recall(List.of(ran, starting));
+    link.restoreContainerIds(List.of(ran, starting));
     assertThat(engine.recalled).containsExactly(Map.entry(TaskRef.of(ran.assigned()), "c1"));
   }
 
@@ -244,7 +244,7 @@ class EngineLinkTest implements EngineLink.Listener {
   }
 
   @Override
-  public void foundBeside(SortedMap<NodeId, Set<TaskId>> containers) {
+  public void foundOfOtherNodes(SortedMap<NodeId, Set<TaskId>> containers) {
     // containers of other nodes are tested elsewhere
   }
 

@@ -50,7 +50,7 @@ class GuardedEngineTest {
     try (StuckEngine stuck = new StuckEngine(directory.resolve("e.sock"));
         DockerEngine docker = new DockerEngine(stuck.address(), directory)) {
       guarded.use(docker);
-      guarded.recall(TASK, "c1");
+      guarded.restoreContainerId(TASK, "c1");
       assertThatThrownBy(() -> guarded.stop(TASK, AT_ONCE))
           .isInstanceOf(EngineFailure.Temporary.class)
           .hasMessageStartingWith("the engine has not stopped the container for ");

@@ -28,7 +28,7 @@ class StartLimiterTest {
 
   private void glance(Duration idleMeanwhile) {
     idle.addAndGet(idleMeanwhile.toNanos());
-    now.addAndGet(StartLimiter.GLANCE.toNanos());
+    now.addAndGet(StartLimiter.SAMPLE_INTERVAL.toNanos());
   }
 
   @AfterEach
@@ -97,7 +97,7 @@ class StartLimiterTest {
     await().atMost(BUDGET).until(() -> limiter.waiting() == 3);
     assertWaiting(waiting);
     for (int left = 2; left >= 0; left--) {
-      glance(StartLimiter.GLANCE.multipliedBy(2).dividedBy(3));
+      glance(StartLimiter.SAMPLE_INTERVAL.multipliedBy(2).dividedBy(3));
       await().atMost(BUDGET).until(() -> waiting.removeIf(Future::isDone));
       assertThat(waiting).hasSize(left);
       assertWaiting(waiting);
@@ -110,7 +110,7 @@ class StartLimiterTest {
     limiter.take();
     Future<StartLimiter.Permit> second = takes(limiter);
     await().atMost(BUDGET).until(() -> limiter.waiting() == 1);
-    glance(StartLimiter.GLANCE.dividedBy(3));
+    glance(StartLimiter.SAMPLE_INTERVAL.dividedBy(3));
     assertWaiting(List.of(second));
   }
 
@@ -128,7 +128,7 @@ class StartLimiterTest {
     StartLimiter.Permit stuck = limiter.take();
     Future<StartLimiter.Permit> second = takes(limiter);
     assertWaiting(List.of(second));
-    now.addAndGet(StartLimiter.PATIENCE.toNanos());
+    now.addAndGet(StartLimiter.TIMEOUT.toNanos());
     awaitTurn(second);
     Future<StartLimiter.Permit> third = takes(limiter);
     stuck.end();

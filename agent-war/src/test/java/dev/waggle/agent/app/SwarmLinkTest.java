@@ -18,9 +18,9 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.model.usage.UsageReport;
 import dev.waggle.model.usage.Use;
+import dev.waggle.node.AssignedRole;
 import dev.waggle.node.HeartbeatCodec;
 import dev.waggle.node.RestoreFiles;
-import dev.waggle.node.ToldRole;
 import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
@@ -76,7 +76,7 @@ class SwarmLinkTest {
         }
 
         @Override
-        public void told(ManagerMessage message) {
+        public void onMessage(ManagerMessage message) {
           told.add(message.getClass().getSimpleName());
         }
 
@@ -139,8 +139,8 @@ class SwarmLinkTest {
 
     assertThat(following.hasSession()).isTrue();
     assertThat(told).containsExactly("opened");
-    assertThat(ToldRole.read(data).map(ToldRole.Read::role)).contains(Role.MANAGER);
-    assertThat(ToldRole.read(data).flatMap(ToldRole.Read::trust)).contains("mark");
+    assertThat(AssignedRole.read(data).map(AssignedRole.Read::role)).contains(Role.MANAGER);
+    assertThat(AssignedRole.read(data).flatMap(AssignedRole.Read::trust)).contains("mark");
   }
 
   @Test
@@ -212,11 +212,11 @@ class SwarmLinkTest {
   void a_restored_manager_is_tried_from_its_call_until_its_epoch_is_followed() throws IOException {
     ManagerAddress restored = new ManagerAddress(new NodeId("r".repeat(25)), "127.0.0.1:2");
     SwarmLink following = following(new OneSession());
-    following.holds(Optional.of(new Fence(TestTasks.SWARM, 1, 1, 1)));
+    following.setHighestFence(Optional.of(new Fence(TestTasks.SWARM, 1, 1, 1)));
     RestoreFiles.write(data, new RestoredManager(RestoredManager.FORMAT, NODE, 9, restored, false));
     assertThat(following.knownManagers()).containsExactly(MANAGER, restored);
 
-    following.holds(Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1)));
+    following.setHighestFence(Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1)));
     assertThat(following.knownManagers()).containsExactly(MANAGER);
   }
 
@@ -328,7 +328,7 @@ class SwarmLinkTest {
               following.report(tasks);
               assertThat(store.managers()).hasSize(2);
             });
-    assertThat(ToldRole.read(data).flatMap(ToldRole.Read::trust)).contains("mark");
+    assertThat(AssignedRole.read(data).flatMap(AssignedRole.Read::trust)).contains("mark");
   }
 
   @Test
@@ -344,7 +344,7 @@ class SwarmLinkTest {
 
     assertThat(following.hasSession()).isFalse();
     assertThat(told).isEmpty();
-    assertThat(ToldRole.read(data)).isEmpty();
+    assertThat(AssignedRole.read(data)).isEmpty();
     assertThat(new LocalTaskStore(data).managers()).isEmpty();
   }
 
@@ -365,7 +365,7 @@ class SwarmLinkTest {
   void a_refused_restore_cannot_remove_the_node() throws IOException {
     SwarmLink following = following(new OneSession());
     Optional<Fence> restored = Optional.of(new Fence(TestTasks.SWARM, 9, 1, 1));
-    assertThat(following.isHeard(restored)).isTrue();
+    assertThat(following.isCurrent(restored)).isTrue();
 
     RestoreFiles.write(
         data,
@@ -373,7 +373,7 @@ class SwarmLinkTest {
             .with(
                 new RefusedRestores.Refusal(9, MANAGER.addr(), TestTasks.THEN, Optional.empty())));
 
-    assertThat(following.isHeard(restored)).isFalse();
+    assertThat(following.isCurrent(restored)).isFalse();
   }
 
   @Test
@@ -436,7 +436,7 @@ class SwarmLinkTest {
   @Test
   void the_largest_sample_fits_a_heartbeat_unless_that_is_crowded() {
     SwarmLink apart = withoutSession();
-    UsageReport largest = sampleOf(UsageReport.MOST_TASKS);
+    UsageReport largest = sampleOf(UsageReport.MAX_TASKS);
     apart.measured(largest);
     assertThat(sentSample(apart)).contains(largest);
 

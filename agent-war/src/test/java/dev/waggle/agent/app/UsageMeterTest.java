@@ -44,7 +44,7 @@ class UsageMeterTest {
   void the_engine_is_asked_for_the_rest_and_a_failure_costs_one_figure()
       throws InterruptedException {
     Gauges gauges =
-        new PlayedGauges() {
+        new FakeGauges() {
           @Override
           public Optional<Counters> ask(ContainerStatus container) {
             if (container.containerId().equals("c1")) {
@@ -57,7 +57,7 @@ class UsageMeterTest {
       UsageReport report = meter.sample(tasks(2));
       assertThat(report.tasks().values())
           .map(use -> use.memoryBytes().orElseThrow())
-          .containsExactly(PlayedGauges.READ, PlayedGauges.ASKED);
+          .containsExactly(FakeGauges.READ, FakeGauges.ASKED);
       assertThat(report.disk()).isPresent();
     }
   }
@@ -66,7 +66,7 @@ class UsageMeterTest {
   void an_engine_and_a_disk_that_hang_cost_their_figures_and_a_fixed_number_of_threads()
       throws InterruptedException {
     Gauges gauges =
-        new PlayedGauges() {
+        new FakeGauges() {
           @Override
           public Optional<Counters> ask(ContainerStatus container) {
             stuck.acquireUninterruptibly();
@@ -99,7 +99,7 @@ class UsageMeterTest {
   void containers_that_never_answer_do_not_starve_the_others() {
     int last = 2 * UsageMeter.AT_ONCE + 1;
     Gauges gauges =
-        new PlayedGauges() {
+        new FakeGauges() {
           @Override
           public Optional<Counters> ask(ContainerStatus container) {
             try {
@@ -122,7 +122,7 @@ class UsageMeterTest {
       throws InterruptedException {
     AtomicInteger asked = new AtomicInteger();
     Gauges gauges =
-        new PlayedGauges() {
+        new FakeGauges() {
           @Override
           public Optional<Counters> ask(ContainerStatus container) {
             if (asked.incrementAndGet() <= 7) {

@@ -36,7 +36,7 @@ final class WillingEngine implements Engine {
   final List<TaskId> stopping = new CopyOnWriteArrayList<>();
   final List<StopRule> removing = new CopyOnWriteArrayList<>();
   final List<TaskId> started = new CopyOnWriteArrayList<>();
-  final List<TaskId> ill = new CopyOnWriteArrayList<>();
+  final List<TaskId> unhealthy = new CopyOnWriteArrayList<>();
   final List<TaskId> inspected = new CopyOnWriteArrayList<>();
   final Map<TaskId, List<ContainerFile>> given = new ConcurrentHashMap<>();
   final Map<TaskRef, String> recalled = new ConcurrentHashMap<>();
@@ -104,7 +104,7 @@ final class WillingEngine implements Engine {
   }
 
   @Override
-  public void recall(TaskRef task, String container) {
+  public void restoreContainerId(TaskRef task, String container) {
     recalled.put(task, container);
   }
 
@@ -137,14 +137,14 @@ final class WillingEngine implements Engine {
   }
 
   @Override
-  public SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node) {
+  public SortedMap<NodeId, Set<TaskId>> tasksOfOtherNodes(NodeId node) {
     return new TreeMap<>();
   }
 
   @Override
   public Map<TaskId, Boolean> runningOf(NodeId node) {
     return tasksOf(node).stream()
-        .collect(Collectors.toMap(task -> task, task -> !ill.contains(task)));
+        .collect(Collectors.toMap(task -> task, task -> !unhealthy.contains(task)));
   }
 
   @Override

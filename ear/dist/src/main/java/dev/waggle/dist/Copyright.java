@@ -55,7 +55,7 @@ final class Copyright {
           notices, also of what OpenJDK embeds. The sources are at https://github.com/openjdk, and
           those of this build with its maker.
         """
-        .formatted(runtime.version(), runtime.vendor(), JavaRuntime.LICENCE, JavaRuntime.PLACE);
+        .formatted(runtime.version(), runtime.vendor(), JavaRuntime.LICENCE, JavaRuntime.DIRECTORY);
   }
 
   /** Lists each distinct notice once, below the paths of the jars that contain it. */

@@ -35,18 +35,18 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
       Pattern.compile("(?i)(.*/)?[^/.]*(licen[cs]e|notice)[^/.]*(\\.txt|\\.md|\\.markdown)?");
   private static final String MANIFEST = "META-INF/MANIFEST.MF";
 
-  static boolean isNamedSo(String path) {
+  static boolean isArchive(String path) {
     return ARCHIVE.matcher(path).matches();
   }
 
   /** Reads a jar and all jars nested in it. */
   static List<Jar> read(String path, byte[] bytes) throws IOException {
-    SortedMap<String, byte[]> entries = telling(bytes);
+    SortedMap<String, byte[]> entries = relevantEntries(bytes);
     List<Library> libraries = new ArrayList<>(unlabelled(path, entries));
     List<String> notices = new ArrayList<>();
     List<Jar> jars = new ArrayList<>();
     for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
-      if (isNamedSo(entry.getKey())) {
+      if (isArchive(entry.getKey())) {
         jars.addAll(read(path + "!/" + entry.getKey(), entry.getValue()));
       } else if (entry.getKey().endsWith("/pom.properties")) {
         libraries.add(labelled(entry.getValue()));
@@ -62,7 +62,7 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
     return jars;
   }
 
-  private static SortedMap<String, byte[]> telling(byte[] bytes) throws IOException {
+  private static SortedMap<String, byte[]> relevantEntries(byte[] bytes) throws IOException {
     SortedMap<String, byte[]> entries = new TreeMap<>();
     try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bytes))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -70,7 +70,7 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
         if (!name.endsWith(".class")
             && (name.equals(MANIFEST)
                 || name.endsWith("/pom.properties")
-                || isNamedSo(name)
+                || isArchive(name)
                 || NOTICE.matcher(name).matches())) {
           entries.put(name, zip.readAllBytes());
         }

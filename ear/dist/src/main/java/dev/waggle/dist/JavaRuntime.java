@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 record JavaRuntime(String vendor, String version) {
   /** The runtime's directory in an installation, where {@code bin/waggle} looks for it. */
-  static final String PLACE = "lib/runtime";
+  static final String DIRECTORY = "lib/runtime";
 
   static final String LICENCE = "GPL-2.0-only WITH Classpath-exception-2.0";
 
@@ -32,7 +32,7 @@ record JavaRuntime(String vendor, String version) {
 
   static JavaRuntime linkInto(Path tree) throws IOException, InterruptedException {
     Path jdk = Path.of(System.getProperty("java.home"));
-    Path home = tree.resolve(PLACE);
+    Path home = tree.resolve(DIRECTORY);
     // No compression: the package is compressed anyway, and it would slow each start.
     Stage.output(
         tree,

@@ -32,7 +32,7 @@ final class Sbom {
   }
 
   private static void describe(JavaRuntime runtime, ObjectNode component) {
-    component.put("type", "platform").put("bom-ref", JavaRuntime.PLACE).put("name", "openjdk");
+    component.put("type", "platform").put("bom-ref", JavaRuntime.DIRECTORY).put("name", "openjdk");
     component.put("version", runtime.version()).put("publisher", runtime.vendor());
     component.put("purl", "pkg:generic/openjdk@" + runtime.release());
     component.put("cpe", "cpe:2.3:a:oracle:openjdk:" + runtime.release() + ":*:*:*:*:*:*:*");

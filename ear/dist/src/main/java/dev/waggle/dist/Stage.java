@@ -92,7 +92,7 @@ public final class Stage {
   private void describeLibraries(List<Library> others) throws IOException {
     List<Jar> jars = new ArrayList<>();
     for (String file : files(tree)) {
-      if (Jar.isNamedSo(file) && !file.startsWith(JavaRuntime.PLACE)) {
+      if (Jar.isArchive(file) && !file.startsWith(JavaRuntime.DIRECTORY)) {
         jars.addAll(Jar.read(file, Files.readAllBytes(tree.resolve(file))));
       }
     }

@@ -201,9 +201,9 @@ class ArchiveIT {
 
   @Test
   void each_stays_under_150_megabytes_and_a_java_adds_less_than_50() {
-    long most = Shell.OWN_JAVA ? 200_000_000 : 150_000_000;
-    assertThat(ARCHIVE.toFile().length()).isBetween(1L, most);
-    assertThat(PACKAGE.toFile().length()).isBetween(1L, most);
+    long max = Shell.OWN_JAVA ? 200_000_000 : 150_000_000;
+    assertThat(ARCHIVE.toFile().length()).isBetween(1L, max);
+    assertThat(PACKAGE.toFile().length()).isBetween(1L, max);
   }
 
   @Test

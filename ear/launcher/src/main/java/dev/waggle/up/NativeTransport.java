@@ -20,7 +20,7 @@ final class NativeTransport {
   private NativeTransport() {}
 
   /** Extracts the library from an unpacked WAR, if present. Writes only files that differ. */
-  static void keep(Path war, Path data) {
+  static void install(Path war, Path data) {
     Path directory = data.resolve(DIRECTORY);
     try (DirectoryStream<Path> jars =
         Files.newDirectoryStream(

@@ -36,7 +36,7 @@ public final class NodeLauncher {
   private static final String LIBRARIES = "fish.payara.micro.UnpackDir";
 
   /** The server's directories of which each run gets its own writable copy. */
-  private static final List<String> OWN = List.of("config", "lib");
+  private static final List<String> PER_RUN_DIRECTORIES = List.of("config", "lib");
 
   private static final Pattern WAR = Pattern.compile("(.*/([a-z]+)\\.war)(:.*)");
 
@@ -104,7 +104,7 @@ public final class NodeLauncher {
   static Path rootDirectory(Path server, Path root) {
     try {
       Files.createDirectories(root);
-      for (String name : OWN) {
+      for (String name : PER_RUN_DIRECTORIES) {
         copy(server.resolve(name), root.resolve(name));
       }
       return root;
@@ -123,7 +123,7 @@ public final class NodeLauncher {
       Matcher war = WAR.matcher(arguments[at]);
       if (arguments[at - 1].equals("--deploy") && war.matches()) {
         Path directory = unpack(Path.of(war.group(1)), war.group(2), data, run);
-        NativeTransport.keep(data.resolve(directory), data);
+        NativeTransport.install(data.resolve(directory), data);
         changed[at] = directory + war.group(3);
       }
     }

@@ -54,7 +54,7 @@ final class RunDirectory implements AutoCloseable {
       FileChannel held = locked(data, all.resolve(LOCK));
       try {
         requireNoOther(data);
-        requireThere(own);
+        requireExists(own);
         Path applications = data.resolve(APPLICATIONS);
         if (!Files.isDirectory(applications, LinkOption.NOFOLLOW_LINKS)) {
           delete(applications); // the lock does not cover a symlink's target
@@ -127,7 +127,7 @@ final class RunDirectory implements AutoCloseable {
   }
 
   /** If two nodes start at once, one may delete the other's run directory as a leftover. */
-  private static void requireThere(Path own) {
+  private static void requireExists(Path own) {
     if (!Files.isDirectory(own)) {
       throw new CannotStart(own + " is gone: another node started at the same time; try again");
     }

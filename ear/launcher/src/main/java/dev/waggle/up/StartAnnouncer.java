@@ -86,8 +86,8 @@ final class StartAnnouncer implements AutoCloseable {
 
   private static void greet(ServerSocket listener, String greeting) {
     while (!listener.isClosed()) {
-      try (Socket guest = listener.accept()) {
-        guest.getOutputStream().write(greeting.getBytes(US_ASCII));
+      try (Socket connection = listener.accept()) {
+        connection.getOutputStream().write(greeting.getBytes(US_ASCII));
       } catch (IOException e) {
         // A plain probe closes the connection without reading.
       }

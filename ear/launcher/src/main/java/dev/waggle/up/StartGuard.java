@@ -14,7 +14,7 @@ final class StartGuard {
   private static final Duration STEP = Duration.ofMillis(100);
 
   /** CPU time that counts as progress. An idle server uses less than this within the timeout. */
-  private static final Duration WORK = Duration.ofSeconds(1);
+  private static final Duration PROGRESS_CPU_TIME = Duration.ofSeconds(1);
 
   private final Path data;
   private final Duration limit;
@@ -28,12 +28,12 @@ final class StartGuard {
   static void watch(Path data) {
     Thread starter = Thread.currentThread();
     StartGuard guard = new StartGuard(data, SOCKET_TIMEOUT);
-    Thread thread = new Thread(() -> guard.exitIfClosed(starter), "start-guard");
+    Thread thread = new Thread(() -> guard.exitIfNoSocket(starter), "start-guard");
     thread.setDaemon(true);
     thread.start();
   }
 
-  private void exitIfClosed(Thread starter) {
+  private void exitIfNoSocket(Thread starter) {
     try {
       if (!opensItsSocket(starter)) {
         Console.say(
@@ -54,14 +54,14 @@ final class StartGuard {
    */
   boolean opensItsSocket(Thread starter) throws InterruptedException {
     starter.join();
-    long moved = System.nanoTime();
+    long lastProgress = System.nanoTime();
     Duration worked = processorTime();
     while (!Files.exists(data.resolve("waggle.sock"))) {
-      if (processorTime().minus(worked).compareTo(WORK) > 0) {
+      if (processorTime().minus(worked).compareTo(PROGRESS_CPU_TIME) > 0) {
         worked = processorTime();
-        moved = System.nanoTime();
+        lastProgress = System.nanoTime();
       }
-      if (System.nanoTime() - moved > limit.toNanos()) {
+      if (System.nanoTime() - lastProgress > limit.toNanos()) {
         return false;
       }
       TimeUnit.NANOSECONDS.sleep(STEP.toNanos());

@@ -27,7 +27,7 @@ final class Background implements AutoCloseable {
   }
 
   /** Returns the complete lines printed so far. */
-  String said() {
+  String printed() {
     try {
       String text = Files.readString(output);
       return text.substring(0, text.lastIndexOf('\n') + 1);
@@ -36,19 +36,19 @@ final class Background implements AutoCloseable {
     }
   }
 
-  void awaitSaid(String text) {
-    eventually(text).untilAsserted(() -> assertThat(said()).contains(text));
+  void awaitPrinted(String text) {
+    eventually(text).untilAsserted(() -> assertThat(printed()).contains(text));
   }
 
   void awaitMoreLines(int count) {
-    long enough = said().lines().count() + count;
-    eventually(count + " more lines").until(() -> said().lines().count() >= enough);
+    long enough = printed().lines().count() + count;
+    eventually(count + " more lines").until(() -> printed().lines().count() >= enough);
   }
 
   /** Ends the program and returns its output. */
   String end() {
     close();
-    return said();
+    return printed();
   }
 
   @Override

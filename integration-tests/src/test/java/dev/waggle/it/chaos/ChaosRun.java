@@ -54,7 +54,7 @@ final class ChaosRun {
   private final ConfigClients clients;
   private final Deque<Kind> deck = new ArrayDeque<>();
   private final List<Disturbance> faults = new ArrayList<>();
-  private final List<String> told = new ArrayList<>();
+  private final List<String> logLines = new ArrayList<>();
   private int leader;
   private int newLeaders;
 
@@ -72,7 +72,7 @@ final class ChaosRun {
     int managers = swarm.managers().size();
     Path directory = Path.of("target/chaos", plan.seed() + "-" + managers).toAbsolutePath();
     ChaosRun run = new ChaosRun(swarm, plan);
-    run.tell(
+    run.log(
         "%d managers, started at %s. The same faults again: make chaos SEED=%d MANAGERS=%d FAULTS=%s"
             .formatted(
                 managers,
@@ -92,13 +92,13 @@ final class ChaosRun {
   private void record() throws InterruptedException {
     try (clients) {
       long end = plan.length().toNanos();
-      long latest = end + FaultSwarm.PATIENCE.toNanos();
+      long latest = end + FaultSwarm.TIMEOUT.toNanos();
       while (clients.now() < end || (clients.now() < latest && !evidence().gaps().isEmpty())) {
         round();
       }
     }
     clients.readAll();
-    eventually("a whole swarm").untilAsserted(swarm::awaitWhole);
+    eventually("a whole swarm").untilAsserted(swarm::awaitHealthy);
   }
 
   private void round() throws InterruptedException {
@@ -112,7 +112,7 @@ final class ChaosRun {
         if (kind == Kind.DEMOTION) {
           demoted.add(order.get(0));
         }
-        tell(fault.what());
+        log(fault.what());
         Thread.sleep(4_000 + random.nextInt(5_000));
         if (inForce.size() == 1) {
           awaitWrites(inForce.getFirst().since());
@@ -125,7 +125,7 @@ final class ChaosRun {
     int before = leader;
     leader = swarm.leader();
     newLeaders += leader == before ? 0 : 1;
-    tell("healed, " + leader + " leads; " + evidence().summary());
+    log("healed, " + leader + " leads; " + evidence().summary());
     Thread.sleep(random.nextInt(2_000));
   }
 
@@ -162,9 +162,9 @@ final class ChaosRun {
 
   private void keep(Path directory) throws IOException {
     HistoryFiles.write(directory, "history", clients.calls(), faults);
-    Files.write(directory.resolve("faults.txt"), told);
+    Files.write(directory.resolve("faults.txt"), logLines);
     swarm.nodes().keepLogs(swarm.machines().size(), directory);
-    tell("the history and the managers' logs are in " + directory);
+    log("the history and the managers' logs are in " + directory);
   }
 
   private void judge(Path directory) throws IOException {
@@ -184,12 +184,12 @@ final class ChaosRun {
         .as("the planted %s", planted.read())
         .singleElement()
         .matches(anomaly -> anomaly.group() == planted.read().group() && anomaly.proven());
-    tell("linearizable, and the planted stale read was found; " + evidence().summary());
+    log("linearizable, and the planted stale read was found; " + evidence().summary());
   }
 
-  private void tell(String what) {
+  private void log(String what) {
     String line = "chaos %5.1f s: %s".formatted(clients.now() / 1e9, what);
-    told.add(line);
+    logLines.add(line);
     System.out.println(line);
   }
 }

@@ -39,7 +39,7 @@ class DetectionFaultsIT {
     } finally {
       List.of(worker, leader).forEach(host -> swarm.nodes().signal(host, "CONT"));
     }
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
     running.awaitAll(1);
     running.assertUntouched(before, 1);
   }
@@ -97,7 +97,7 @@ class DetectionFaultsIT {
     } finally {
       loss.heal(swarm, gone);
     }
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
     running.awaitAll(1);
     running.assertUntouched(before, 1);
     eventually("what was replaced is stopped")
@@ -124,7 +124,7 @@ class DetectionFaultsIT {
     } finally {
       swarm.workers().forEach(worker -> swarm.hosts().mend(leader, worker));
     }
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
     running.assertUntouched(before, 1);
   }
 
@@ -149,7 +149,7 @@ class DetectionFaultsIT {
                           assertThat(task.at("/Status/State").asText()).isEqualTo("failed");
                           assertThat(task.at("/Status/Err").asText()).contains("restarted");
                         }));
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
     running.awaitAll(1);
     running.assertUntouched(before, 1);
     swarm.delete(1, "/services/spread");

@@ -88,7 +88,7 @@ class EngineFaultsIT {
     } finally {
       signalEngine("CONT", FAULTY, swarm);
     }
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
     running.assertUntouched(before, FIRST);
     running.awaitOnly(List.of(FIRST, FAULTY), FIRST);
     running.scale(4);
@@ -106,7 +106,7 @@ class EngineFaultsIT {
     Map<Integer, Map<String, String>> before = running.processes(swarm.allBut(host));
     signalEngine("KILL", host, swarm);
     swarm.hosts().startEngine(host);
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
     running.awaitAll(FIRST);
     running.awaitOnly(swarm.machines(), FIRST);
     running.assertUntouched(before, FIRST);
@@ -119,7 +119,7 @@ class EngineFaultsIT {
       swarm.nodes().end(FAULTY, signal);
       swarm.nodes().launch(FAULTY);
       swarm.nodes().awaitAnswer(FAULTY);
-      swarm.awaitWhole();
+      swarm.awaitHealthy();
       running.assertUntouched(before, FIRST);
     }
   }

@@ -27,7 +27,7 @@ import org.awaitility.core.ConditionFactory;
 /** One swarm: the first machines are its managers, the others its workers. */
 public final class FaultSwarm implements AutoCloseable {
   /** A generous timeout that only turns a hang into a failure. */
-  static final Duration PATIENCE = Duration.ofMinutes(4);
+  static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   /** The default heartbeat period. The failure detection timeouts derive from it. */
   private static final Duration HEARTBEAT = Duration.ofSeconds(5);
@@ -105,7 +105,7 @@ public final class FaultSwarm implements AutoCloseable {
    * Starts three managers with engines and three times the heartbeat period, so that a node that
    * restarts slowly on a busy build machine is not marked Down.
    */
-  static FaultSwarm ofPatientManagers() {
+  static FaultSwarm ofSlowManagers() {
     return begun(new FaultSwarm(Swarms.hosts("fltq", "10.55.0"), 3, 0), HEARTBEAT.multipliedBy(3));
   }
 
@@ -128,7 +128,7 @@ public final class FaultSwarm implements AutoCloseable {
   private static FaultSwarm begun(FaultSwarm swarm, Duration heartbeat) {
     try {
       swarm.nodes.start(swarm.machines);
-      swarm.found(heartbeat);
+      swarm.initAndJoin(heartbeat);
       return swarm;
     } catch (RuntimeException | AssertionError e) {
       swarm.close();
@@ -136,7 +136,7 @@ public final class FaultSwarm implements AutoCloseable {
     }
   }
 
-  private void found(Duration heartbeat) {
+  private void initAndJoin(Duration heartbeat) {
     post(
         1,
         "/swarm/init",
@@ -146,13 +146,13 @@ public final class FaultSwarm implements AutoCloseable {
     for (int host = 2; host <= machines; host++) {
       join(host, 1);
     }
-    awaitWhole();
+    awaitHealthy();
   }
 
   /** Runs the upgrade with a longer grace period, as an operator of slow machines would. */
-  void patiently(Runnable upgrade) {
+  void withLongGrace(Runnable upgrade) {
     Duration before = Duration.ofNanos(get(1, SETTINGS).path("Grace").asLong());
-    setGrace(PATIENCE);
+    setGrace(TIMEOUT);
     try {
       upgrade.run();
     } finally {
@@ -224,7 +224,7 @@ public final class FaultSwarm implements AutoCloseable {
 
   public static ConditionFactory eventually(String what) {
     return await(what)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(200))
         .ignoreExceptionsInstanceOf(IOException.class);
   }
@@ -307,7 +307,7 @@ public final class FaultSwarm implements AutoCloseable {
   }
 
   /** Waits until every manager lists all nodes ready and reachable. Asserts a single leader. */
-  public void awaitWhole() {
+  public void awaitHealthy() {
     for (int asked : managers()) {
       eventually("all ready, asked at machine " + asked)
           .untilAsserted(() -> assertThat(unwell(asked)).isEmpty());

@@ -25,7 +25,7 @@ final class Guest implements AutoCloseable {
   static final Path ROOT = Path.of(System.getProperty("waggle.root")).normalize();
 
   /** A generous timeout that only turns a hang into a failure. */
-  private static final Duration PATIENCE = Duration.ofMinutes(20);
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
   private final String kept = System.getProperty("waggle.vm.dir", "");
   private final Path directory;
@@ -63,7 +63,7 @@ final class Guest implements AutoCloseable {
   void load(Path engine, String image) {
     String line = "docker -H \"unix://$1\" save \"$2\" | \"$0\" run docker load";
     new Command(List.of("sh", "-c", line, script(), engine.toString(), image), environment)
-        .run(PATIENCE)
+        .run(TIMEOUT)
         .required();
   }
 
@@ -91,7 +91,7 @@ final class Guest implements AutoCloseable {
   private Command.Answer tool(String... arguments) {
     return new Command(
             Stream.concat(Stream.of(script()), Stream.of(arguments)).toList(), environment)
-        .run(PATIENCE);
+        .run(TIMEOUT);
   }
 
   private static String script() {

@@ -89,7 +89,7 @@ class Ipv6HostsIT {
   void nodes_join_by_address_and_by_a_name_of_both_families() {
     join(2, "manager", "--advertise-addr FD00:51:0::2 '[fd00:51:0::1]'");
     join(3, "worker", "both.test");
-    swarm.faults().awaitWhole();
+    swarm.faults().awaitHealthy();
     swarm.docker("node promote six3");
 
     for (int host : ALL) {
@@ -197,7 +197,7 @@ class Ipv6HostsIT {
 
     soon(() -> assertThat(swarm.faults().leaderAt(leader % 3 + 1)).isNotEqualTo(leader));
     nodes.awaitAnswer(leader);
-    swarm.faults().awaitWhole();
+    swarm.faults().awaitHealthy();
     assertThat(swarm.awaitTasks("talker", 1)).isEqualTo(tasks);
   }
 

@@ -110,10 +110,10 @@ class ManagerFaultsIT {
         awaitTasksElsewhere(struck, swarm, running);
       }
       struck.forEach((host, fault) -> fault.heal(swarm, host));
-      swarm.awaitWhole();
+      swarm.awaitHealthy();
       swarm.managers().forEach(host -> writers.awaitMore(host, 3));
     }
-    writers.assertOneTruth();
+    writers.assertConsistent();
     running.awaitOnly(swarm.machines(), 1);
     running.assertUntouched(before, 1);
   }
@@ -169,11 +169,11 @@ class ManagerFaultsIT {
         swarm.managers().forEach(host -> swarm.nodes().signal(host, "KILL"));
         swarm.managers().forEach(host -> swarm.nodes().end(host, "KILL"));
         order.forEach(swarm.nodes()::launch);
-        swarm.awaitWhole();
+        swarm.awaitHealthy();
         swarm.managers().forEach(host -> writers.awaitMore(host, 5));
       }
     }
-    writers.assertOneTruth();
+    writers.assertConsistent();
     running.awaitAll(1);
     running.assertUntouched(before, 1);
   }
@@ -194,7 +194,7 @@ class ManagerFaultsIT {
 
   @Test
   void nobody_notices_a_rolling_restart_who_tries_once_more(FaultSwarm swarm) {
-    swarm.patiently(() -> rollingRestart(swarm));
+    swarm.withLongGrace(() -> rollingRestart(swarm));
   }
 
   private static void rollingRestart(FaultSwarm swarm) {
@@ -207,7 +207,7 @@ class ManagerFaultsIT {
         swarm.nodes().end(host, "TERM");
         swarm.nodes().launch(host);
         swarm.nodes().awaitAnswer(host);
-        swarm.awaitWhole();
+        swarm.awaitHealthy();
       }
     } finally {
       clients.forEach(RetryingClient::close);
@@ -218,7 +218,7 @@ class ManagerFaultsIT {
               assertThat(client.failures()).isEmpty();
               assertThat(client.done()).isPositive();
             });
-    writers.assertOneTruth();
+    writers.assertConsistent();
     running.assertUntouched(before, 1);
   }
 }

@@ -47,7 +47,7 @@ class OverlayLoadIT {
 
   @BeforeEach
   void a_task_on_each_machine() {
-    swarm.faults().awaitWhole();
+    swarm.faults().awaitHealthy();
     swarm.create(
         "web",
         "--replicas 3 --network app -p 8080:80 --health-cmd 'nc 127.0.0.1 80 -e true' --health-interval 3s");
@@ -114,12 +114,12 @@ class OverlayLoadIT {
   void the_restart_of_a_node_loses_no_request(int host, String signal) {
     swarm
         .faults()
-        .patiently(
+        .withLongGrace(
             () ->
                 nothingIsLost(
                     () -> {
                       restart(host, signal);
-                      swarm.faults().awaitWhole();
+                      swarm.faults().awaitHealthy();
                       scale(4); // shows that the new process has taken the rules over
                     }));
   }
@@ -172,7 +172,7 @@ class OverlayLoadIT {
   }
 
   private static void servesAgain(int host) {
-    swarm.faults().awaitWhole();
+    swarm.faults().awaitHealthy();
     swarm.awaitServing("web", 3, PORT);
     scale(4);
     List<String> tasks = swarm.awaitTasks("web", 4);

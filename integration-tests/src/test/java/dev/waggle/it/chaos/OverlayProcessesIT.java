@@ -33,7 +33,7 @@ class OverlayProcessesIT {
     List<String> tasks = serveAndAsk(ALL);
     swarm
         .faults()
-        .patiently(
+        .withLongGrace(
             () ->
                 Reply.answered(
                     swarm.underLoad(
@@ -43,7 +43,7 @@ class OverlayProcessesIT {
                           swarm.faults().nodes().end(2, "KILL");
                           swarm.faults().nodes().launch(2);
                           swarm.faults().nodes().awaitAnswer(2);
-                          swarm.faults().awaitWhole(); // until then its tasks are doubted
+                          swarm.faults().awaitHealthy(); // until then its tasks are doubted
                           askByName("again", tasks);
                         })));
     removeAll(ALL);
@@ -62,7 +62,7 @@ class OverlayProcessesIT {
     up("setpriv --reuid 65534 --regid 65534 --clear-groups", 1);
     String create = " service create --no-resolve-image --name web -p 8080:80 none sleep 100";
     new Background(hosts, 1, "docker -H unix://" + swarm.client(1).socket() + create)
-        .awaitSaid("--publish mode=host,published=N,target=N");
+        .awaitPrinted("--publish mode=host,published=N,target=N");
     assertThat(swarm.docker("service ps web")).contains("ports need root or Docker");
     swarm.docker("service rm web");
 
@@ -87,7 +87,7 @@ class OverlayProcessesIT {
             1,
             "cd %s && mount --bind -o ro node node && HOME=$PWD XDG_STATE_HOME=$PWD WAGGLE_HOME=$PWD/node WAGGLE_ENGINE=unix://$PWD/none %s bin/waggle up --nodes %d"
                 .formatted(home, asUser, nodes))
-        .awaitSaid("tasks of hello run");
+        .awaitPrinted("tasks of hello run");
     swarm.manageBy(home.resolve("waggle/up/1/waggle.sock"));
   }
 

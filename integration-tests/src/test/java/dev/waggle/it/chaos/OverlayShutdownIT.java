@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
 import dev.waggle.it.compat.WaggleSwarm;
-import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.ExitMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class OverlayShutdownIT {
 
   /** Returns the process of the slow task, which ignores its stop signal. */
   private static ProcessHandle deploy(int host) {
-    swarm.faults().awaitWhole();
+    swarm.faults().awaitHealthy();
     swarm.create(
         "web",
         "--replicas 3 -p 8080:80 --health-cmd 'nc 127.0.0.1 80 -e true' --health-interval 3s");
@@ -124,7 +124,7 @@ class OverlayShutdownIT {
 
     assertThat(lost).filteredOn(reply -> reply.began().isAfter(noticed.get())).isEmpty();
     if (held) { // else the node may be Down first
-      assertThat(swarm.docker("service ps --no-trunc web")).contains(ExitWords.SHUT_DOWN);
+      assertThat(swarm.docker("service ps --no-trunc web")).contains(ExitMessages.SHUT_DOWN);
     }
   }
 
@@ -152,7 +152,7 @@ class OverlayShutdownIT {
       nodes.powerOff(host);
       hosts.wipe(host);
       nodes.powerOn(host);
-      swarm.faults().awaitWhole();
+      swarm.faults().awaitHealthy();
     }
     swarm.awaitTasks("slow", 1);
     swarm.awaitServing("web", 3, PORT);
@@ -167,7 +167,7 @@ class OverlayShutdownIT {
     nodes.end(2, "TERM");
     assertThat(swarm.status(2)).contains("its tasks run on");
     nodes.launch(2);
-    swarm.faults().awaitWhole();
+    swarm.faults().awaitHealthy();
 
     assertThat(swarm.awaitServing("web", 3, PORT)).hasSameElementsAs(before);
   }

@@ -226,7 +226,7 @@ class OverlayStackIT {
                   .map(Reply::task)
                   .hasSameElementsAs(tasks));
       swarm.ask(2, "shop_web", "db:80");
-      plain.awaitSaid("clear");
+      plain.awaitPrinted("clear");
       assertThat(secret.end()).contains("handshake").doesNotContain("clear");
     }
     swarm.docker("service rm the_vault");

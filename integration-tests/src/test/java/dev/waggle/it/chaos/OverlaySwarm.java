@@ -65,7 +65,7 @@ final class OverlaySwarm implements AutoCloseable {
               "swarm join %s --token %s %s"
                   .formatted(ofNode.apply(host), token, hosts.address(1, 2377)));
     }
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
   }
 
   /** Directs further commands to a manager that the test has started itself. */
@@ -226,7 +226,7 @@ final class OverlaySwarm implements AutoCloseable {
   /** Searches the packets on a machine's {@code eth0} for a word. */
   Background sniff(int host, String word) {
     Background wire = new Background(hosts, host, hosts.traffic() + " sniff eth0 " + word);
-    wire.awaitSaid("listening");
+    wire.awaitPrinted("listening");
     return wire;
   }
 

@@ -128,7 +128,7 @@ class OverlayUpkeepIT {
     // Datagrams, since TCP would send a lost packet again.
     try (Background wire = swarm.sniff(3, "the_vault");
         Background load = new Background(hosts, 2, teller + "traffic load 0.05 the_vault:80/udp")) {
-      wire.awaitSaid("handshake");
+      wire.awaitPrinted("handshake");
       load.awaitMoreLines(200);
       Reply.answered(load.end());
       assertThat(wire.end()).doesNotContain("clear");

@@ -23,7 +23,7 @@ class PoliciesIT {
 
   @BeforeAll
   static void form() {
-    user = new StackUser(FaultSwarm.ofPatientManagers());
+    user = new StackUser(FaultSwarm.ofSlowManagers());
   }
 
   @AfterEach

@@ -56,8 +56,8 @@ class PowerCutFaultsIT {
     Collections.shuffle(order, random);
     order.forEach(swarm.nodes()::launch);
     eventually("a leader").until(() -> swarm.api(1).get("/services").status() == 200);
-    swarm.awaitWhole();
-    writers.assertOneTruth();
+    swarm.awaitHealthy();
+    writers.assertConsistent();
     assertThat(swarm.services(1).values())
         .as("what was removed before the cut stays removed")
         .allMatch(name -> name.startsWith(story + "-"));

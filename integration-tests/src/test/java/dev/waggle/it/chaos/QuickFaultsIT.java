@@ -26,7 +26,7 @@ class QuickFaultsIT {
   @BeforeAll
   static void start() throws IOException {
     Hosts.assumePossible();
-    swarm = FaultSwarm.ofPatientManagers();
+    swarm = FaultSwarm.ofSlowManagers();
     Running.steady(swarm);
   }
 

@@ -213,7 +213,7 @@ class RealHostIT {
       assertNamesResolve();
 
       System.out.println(count(forbidden) + " at the closed port");
-      assertThat(forbidden.said().lines().map(Reply::of).filter(reply -> !reply.lost()).count())
+      assertThat(forbidden.printed().lines().map(Reply::of).filter(reply -> !reply.lost()).count())
           .as("served at the closed port%n%s", doctor)
           .isZero();
       assertThat(doctor).contains("the rules in DOCKER-USER are in effect");

@@ -36,9 +36,9 @@ class RecoveryFaultsIT {
       eventually("the lost one is Down").until(() -> swarm.stateOf(lost, other).equals("down"));
       demoteAndRemove(swarm, lost, other);
       comeAsNew(swarm, lost, other);
-      swarm.awaitWhole();
+      swarm.awaitHealthy();
     }
-    writers.assertOneTruth();
+    writers.assertConsistent();
     running.awaitAll(other);
   }
 
@@ -121,7 +121,7 @@ class RecoveryFaultsIT {
       demoteAndRemove(swarm, host, survivor);
       swarm.join(host, survivor);
     }
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
     assertThat(swarm.services(1)).containsAllEntriesOf(services);
     running.awaitAll(1);
     running.assertUntouched(before, 1);

@@ -64,7 +64,7 @@ class RollingUpgradeIT {
           ported.map(tasks -> tasks.processes(swarm.machines())).orElse(Map.of());
       Writers writers = Writers.start(swarm, "upgrade");
       try (writers) {
-        swarm.patiently(
+        swarm.withLongGrace(
             () -> {
               losingNoConnection(swarm, () -> replaceAll(swarm, writers));
               JsonNode given = swarm.get(1, "/services/ported").path("Endpoint");
@@ -74,7 +74,7 @@ class RollingUpgradeIT {
             });
         swarm.managers().forEach(host -> writers.awaitMore(host, 5));
       }
-      writers.assertOneTruth();
+      writers.assertConsistent();
       running.awaitOnly(swarm.machines(), 1);
       running.assertUntouched(before, 1);
       ported.ifPresent(tasks -> tasks.assertUntouched(portedBefore, 1));
@@ -102,12 +102,12 @@ class RollingUpgradeIT {
       swarm.nodes().end(host, "TERM");
       if (fromFirst) {
         // That version's gate forwards the 408 of a paused leader as a refusal.
-        writers.excuseTimeouts(host);
+        writers.tolerateTimeouts(host);
       }
       swarm.nodes().install(host, Swarms.present());
       swarm.nodes().launch(host);
       swarm.nodes().awaitAnswer(host);
-      swarm.awaitWhole();
+      swarm.awaitHealthy();
       replaced.add(host);
       for (boolean present : List.of(false, true)) {
         if (swarm.managers().stream().anyMatch(manager -> replaced.contains(manager) == present)) {
@@ -172,7 +172,7 @@ class RollingUpgradeIT {
               } finally {
                 swarm.nodes().signal(leader, "CONT");
               }
-              swarm.awaitWhole();
+              swarm.awaitHealthy();
               return false;
             });
   }
@@ -191,6 +191,6 @@ class RollingUpgradeIT {
     swarm.machines().forEach(host -> swarm.nodes().signal(host, "KILL"));
     swarm.machines().forEach(host -> swarm.nodes().end(host, "KILL"));
     swarm.machines().forEach(swarm.nodes()::launch);
-    swarm.awaitWhole();
+    swarm.awaitHealthy();
   }
 }

@@ -160,14 +160,14 @@ final class Running {
     before.forEach(
         (machine, processes) -> {
           assertThat(now.get(machine))
-              .as(() -> "machine " + machine + " of " + stories(asked))
+              .as(() -> "machine " + machine + " of " + describeTasks(asked))
               .containsAllEntriesOf(processes);
           assertThat(wanted).as("of machine %s", machine).containsAll(processes.keySet());
         });
   }
 
   /** Describes the state of each task, one per line. */
-  private String stories(int asked) {
+  private String describeTasks(int asked) {
     return tasks(asked).stream()
         .map(
             task ->

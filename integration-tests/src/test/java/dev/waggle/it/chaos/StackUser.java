@@ -134,7 +134,7 @@ final class StackUser implements AutoCloseable {
       meanwhile.run();
     } finally {
       swarm.nodes().powerOn(host);
-      swarm.awaitWhole();
+      swarm.awaitHealthy();
     }
   }
 

@@ -28,7 +28,7 @@ class StacksIT {
 
   @BeforeAll
   static void form() {
-    user = new StackUser(FaultSwarm.ofPatientManagers());
+    user = new StackUser(FaultSwarm.ofSlowManagers());
   }
 
   @AfterEach
@@ -129,7 +129,7 @@ class StacksIT {
   void neither_a_killed_client_nor_a_waiting_one_blocks_the_next() {
     try (Background killed = stack.start(STUCK, "deploy" + APP)) {
       awaitRevision(1);
-      ProcessHandle.of(Long.parseLong(killed.said().lines().findFirst().orElseThrow()))
+      ProcessHandle.of(Long.parseLong(killed.printed().lines().findFirst().orElseThrow()))
           .orElseThrow()
           .destroyForcibly();
       assertThat(killed.end()).endsWith("exit 137\n");

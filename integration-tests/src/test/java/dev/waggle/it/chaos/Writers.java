@@ -17,30 +17,30 @@ import java.util.stream.Stream;
 final class Writers implements AutoCloseable {
   private final FaultSwarm swarm;
   private final SortedMap<Integer, List<ServiceWriter>> writers = new TreeMap<>();
-  private final Set<String> excused = new HashSet<>();
+  private final Set<String> tolerated = new HashSet<>();
 
   private Writers(FaultSwarm swarm) {
     this.swarm = swarm;
   }
 
   /** Starts one client for each manager. */
-  static Writers start(FaultSwarm swarm, String story) {
-    return start(swarm, story, 1);
+  static Writers start(FaultSwarm swarm, String prefix) {
+    return start(swarm, prefix, 1);
   }
 
   /**
    * Starts the clients and waits until each manager has acknowledged writes.
    *
-   * @param story the prefix of the service names; unique for each test
+   * @param prefix the prefix of the service names; unique for each test
    * @param clients the number of clients for each manager
    */
-  static Writers start(FaultSwarm swarm, String story, int clients) {
+  static Writers start(FaultSwarm swarm, String prefix, int clients) {
     Writers all = new Writers(swarm);
     for (int host : swarm.managers()) {
       all.writers.put(
           host,
           IntStream.rangeClosed(1, clients)
-              .mapToObj(n -> story + "-" + host + "-" + n)
+              .mapToObj(n -> prefix + "-" + host + "-" + n)
               .map(name -> ServiceWriter.start(name, swarm.api(host)))
               .toList());
     }
@@ -72,11 +72,11 @@ final class Writers implements AutoCloseable {
   }
 
   /** Allows the writes that this manager has answered with 408 so far to have taken effect. */
-  void excuseTimeouts(int host) {
+  void tolerateTimeouts(int host) {
     writers.getOrDefault(host, List.of()).stream()
         .flatMap(writer -> writer.refused().entrySet().stream())
         .filter(refusal -> refusal.getValue().startsWith("408 "))
-        .forEach(refusal -> excused.add(refusal.getKey()));
+        .forEach(refusal -> tolerated.add(refusal.getKey()));
   }
 
   private Stream<ServiceWriter> all() {
@@ -93,14 +93,14 @@ final class Writers implements AutoCloseable {
    * Asserts that every manager's own state has each acknowledged write once, and no refused write.
    * Call it after all writers have stopped.
    */
-  void assertOneTruth() {
+  void assertConsistent() {
     Map<String, String> listed = swarm.services(1);
     assertThat(listed.values()).doesNotHaveDuplicates();
     for (ServiceWriter writer : all().toList()) {
       assertThat(listed.values()).as(writer.name()).containsAll(writer.acknowledged());
       Map<String, String> doneAllTheSame = new TreeMap<>(writer.refused());
       doneAllTheSame.keySet().retainAll(listed.values());
-      doneAllTheSame.keySet().removeAll(excused);
+      doneAllTheSame.keySet().removeAll(tolerated);
       assertThat(doneAllTheSame).as("refused and there").isEmpty();
     }
     swarm.awaitSameEverywhere("/services");

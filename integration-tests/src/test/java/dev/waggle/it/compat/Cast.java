@@ -9,14 +9,14 @@ import java.util.stream.Stream;
  */
 final class Cast {
   private final Swarm swarm;
-  private final Storyteller teller;
+  private final CommandRecorder recorder;
   private int swarm1 = 1;
   private int swarm2 = 2;
   private int swarm3 = 3;
 
-  Cast(Swarm swarm, Storyteller teller) {
+  Cast(Swarm swarm, CommandRecorder recorder) {
     this.swarm = swarm;
-    this.teller = teller;
+    this.recorder = recorder;
     name(swarm1, swarm2, swarm3);
   }
 
@@ -41,7 +41,7 @@ final class Cast {
     swarm1 = first;
     swarm2 = second;
     swarm3 = third;
-    teller.nameMachines(all());
+    recorder.nameMachines(all());
   }
 
   /** The machine's own host name. */
@@ -58,13 +58,13 @@ final class Cast {
   }
 
   /** Returns whether tasks on machines that stayed on must keep running. */
-  boolean sparesTheRest() {
-    return swarm.sparesTheRest();
+  boolean keepsSurvivingTasks() {
+    return swarm.keepsSurvivingTasks();
   }
 
   /** Returns the leader's machine according to the manager {@code asked}. */
   int leader(int asked) {
-    Table nodes = Table.of(teller.docker(asked, "node ls").required());
+    Table nodes = Table.of(recorder.docker(asked, "node ls").required());
     String leader = Views.row(nodes, "MANAGER STATUS", "Leader").get("HOSTNAME");
     return all().stream()
         .filter(host -> nameOf(host).equals(leader))

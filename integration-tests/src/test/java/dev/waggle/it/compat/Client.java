@@ -8,13 +8,13 @@ import java.util.Map;
 /**
  * The stock docker command, whichever is on the PATH, pointed at one socket.
  *
- * @param patience the time limit of each command
+ * @param timeout the time limit of each command
  */
-public record Client(Path socket, Duration patience) {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+public record Client(Path socket, Duration timeout) {
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   public Client(Path socket) {
-    this(socket, PATIENCE);
+    this(socket, TIMEOUT);
   }
 
   public Client within(Duration limit) {
@@ -31,6 +31,6 @@ public record Client(Path socket, Duration patience) {
     return new Command(
             List.of("sh", "-c", line),
             Map.of("DOCKER_HOST", "unix://" + socket, "DOCKER_CLI_HINTS", "false"))
-        .run(patience);
+        .run(timeout);
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A program that is run to its end. */
 public record Command(List<String> line, Map<String, String> environment) {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   /** What a program wrote, how it ended and how long it ran. */
   public record Answer(int exitCode, String output, String errors, Duration took) {
@@ -36,11 +36,11 @@ public record Command(List<String> line, Map<String, String> environment) {
 
   /** Fails if the program does not end in three minutes. */
   public Answer run() {
-    return run(PATIENCE);
+    return run(TIMEOUT);
   }
 
   /** Fails if the program does not end in time. Its input is empty. */
-  public Answer run(Duration patience) {
+  public Answer run(Duration timeout) {
     long start = System.nanoTime();
     ProcessBuilder builder = new ProcessBuilder(line);
     builder.environment().putAll(environment);
@@ -49,9 +49,9 @@ public record Command(List<String> line, Map<String, String> environment) {
       CompletableFuture<String> output = read(process.getInputStream());
       CompletableFuture<String> errors = read(process.getErrorStream());
       process.getOutputStream().close();
-      if (!process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new AssertionError("did not end in " + patience + ": " + this);
+        throw new AssertionError("did not end in " + timeout + ": " + this);
       }
       Duration took = Duration.ofNanos(System.nanoTime() - start);
       return new Answer(process.exitValue(), output.join(), errors.join(), took);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** An ordinary user who may use the engine types {@code bin/waggle up} and deploys a stack. */
 class LaptopIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(8);
+  private static final Duration TIMEOUT = Duration.ofMinutes(8);
   private static final String STOCK = "curl -sS -m 30 localhost:8080/cgi-bin/stock 2>&1";
 
   private final Hosts hosts = Swarms.hosts("lap", "10.55.91");
@@ -89,13 +89,13 @@ class LaptopIT {
     String pid = typed("ss -Hltnp sport = 8080").replaceFirst("(?s).*pid=(\\d+).*", "$1");
     ProcessHandle holder = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
     holder.destroyForcibly();
-    await().atMost(PATIENCE).until(() -> !holder.isAlive());
+    await().atMost(TIMEOUT).until(() -> !holder.isAlive());
     awaitOutput(STOCK, "in stock");
   }
 
   private void awaitOutput(String line, String wanted) {
     await(line)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(() -> assertThat(shell(line).output()).contains(wanted));
   }

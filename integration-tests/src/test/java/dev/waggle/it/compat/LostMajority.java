@@ -10,13 +10,13 @@ final class LostMajority {
   private static final String NO_LEADER = "The swarm does not have a leader.";
 
   private final Cast cast;
-  private final Storyteller teller;
+  private final CommandRecorder recorder;
   private final Tasks tasks;
 
-  LostMajority(Cast cast, Storyteller teller) {
+  LostMajority(Cast cast, CommandRecorder recorder) {
     this.cast = cast;
-    this.teller = teller;
-    this.tasks = new Tasks(teller);
+    this.recorder = recorder;
+    this.tasks = new Tasks(recorder);
   }
 
   /** Runs the scenario. Expects five helloworld tasks on two machines, and swarm1 as leader. */
@@ -25,13 +25,13 @@ final class LostMajority {
     long lost = cast.statesAt(before, cast.swarm1()).count();
     List<String> containers = cast.containersOf(cast.swarm2());
     cast.powerOff(cast.swarm1());
-    teller.awaitAnswer(
+    recorder.awaitAnswer(
         "without a leader: node ls",
         cast.swarm2(),
         "node ls",
         answer -> answer.errors().contains(NO_LEADER));
     everythingIsRefused();
-    teller.note(
+    recorder.note(
         "containers run on without a leader", cast.containersOf(cast.swarm2()).equals(containers));
     cast.powerOn(cast.swarm1());
     allIsWell(lost);
@@ -52,7 +52,7 @@ final class LostMajority {
     refused(
         "info",
         "info --format '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}} {{.Swarm.Error}}'");
-    teller.tell(
+    recorder.run(
         "without a leader: the machine's own containers",
         cast.swarm2(),
         "ps --format '{{.Image}} {{.Command}}'",
@@ -60,23 +60,24 @@ final class LostMajority {
   }
 
   private void refused(String what, String words) {
-    teller.tellSoon("without a leader: " + what, cast.swarm2(), words);
+    recorder.runWithShortTimeout("without a leader: " + what, cast.swarm2(), words);
   }
 
   /** Waits until the swarm has recovered and has replaced the tasks of the lost machine. */
   private void allIsWell(long lost) {
-    teller.awaitTable(
+    recorder.awaitTable(
         "a leader again",
         cast.swarm2(),
         "node ls",
         nodes -> Cast.allReady(nodes, "Leader", "Reachable"));
-    teller.awaitTable(
+    recorder.awaitTable(
         "five tasks, and a successor for none but those that were lost",
         cast.swarm2(),
         "service ps helloworld",
         table ->
-            Tasks.allRun(table, 5) && (!cast.sparesTheRest() || table.rows().size() == 5 + lost));
-    teller.await(
+            Tasks.allRun(table, 5)
+                && (!cast.keepsSurvivingTasks() || table.rows().size() == 5 + lost));
+    recorder.await(
         "nothing was accepted: service ps",
         cast.swarm2(),
         "service ps --filter desired-state=running helloworld",
@@ -85,7 +86,7 @@ final class LostMajority {
     int leader = cast.leader(cast.swarm2());
     int other = leader == cast.swarm1() ? cast.swarm2() : cast.swarm1();
     cast.name(other, leader, cast.swarm3());
-    teller.tell("nothing was accepted: node ls", cast.swarm2(), "node ls", Views.NODES);
+    recorder.run("nothing was accepted: node ls", cast.swarm2(), "node ls", Views.NODES);
     tasks.awaitReplicas("nothing was accepted: service ls", cast.swarm2(), "5/5");
   }
 }

@@ -36,7 +36,7 @@ public interface Swarm {
    * Returns whether tasks keep running on a machine that stayed on. Docker reschedules them if the
    * machine's heartbeat is late after a period without a leader.
    */
-  default boolean sparesTheRest() {
+  default boolean keepsSurvivingTasks() {
     return true;
   }
 
@@ -66,7 +66,7 @@ public interface Swarm {
     }
 
     @Override
-    public boolean sparesTheRest() {
+    public boolean keepsSurvivingTasks() {
       return false;
     }
 

@@ -6,14 +6,14 @@ import java.util.List;
 final class Tasks {
   private static final String ALL = "service ps helloworld";
 
-  private final Storyteller teller;
+  private final CommandRecorder recorder;
 
-  Tasks(Storyteller teller) {
-    this.teller = teller;
+  Tasks(CommandRecorder recorder) {
+    this.recorder = recorder;
   }
 
   Table shown(int asked) {
-    return Table.of(teller.docker(asked, ALL).required());
+    return Table.of(recorder.docker(asked, ALL).required());
   }
 
   /** Returns whether exactly {@code count} tasks run and all others are shut down or replaced. */
@@ -23,11 +23,11 @@ final class Tasks {
   }
 
   void await(String title, int asked, int count) {
-    teller.await(title, asked, ALL, Views.TASKS, tasks -> allRun(tasks, count));
+    recorder.await(title, asked, ALL, Views.TASKS, tasks -> allRun(tasks, count));
   }
 
   void awaitReplicas(String title, int asked, String replicas) {
-    teller.await(
+    recorder.await(
         title,
         asked,
         "service ls",
@@ -39,10 +39,10 @@ final class Tasks {
    * Records whether REPLICAS follows this swarm's rule: Docker still counts the tasks of a machine
    * that is off. The number itself depends on scheduling ties, so it is not compared.
    */
-  void tellReplicas(String title, int asked, String lost, int wanted, boolean countsLost) {
+  void recordReplicas(String title, int asked, String lost, int wanted, boolean countsLost) {
     long atLost = Views.at(shown(asked), lost).filter(s -> s.startsWith("Running")).count();
-    Table services = Table.of(teller.docker(asked, "service ls").required());
+    Table services = Table.of(recorder.docker(asked, "service ls").required());
     String expected = wanted + (countsLost ? atLost : 0) + "/" + wanted;
-    teller.note(title, atLost > 0 && services.column("REPLICAS").equals(List.of(expected)));
+    recorder.note(title, atLost > 0 && services.column("REPLICAS").equals(List.of(expected)));
   }
 }

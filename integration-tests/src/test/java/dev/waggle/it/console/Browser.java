@@ -32,8 +32,8 @@ final class Browser implements AutoCloseable {
   private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
   private static final boolean FIREFOX = "firefox".equals(System.getProperty("waggle.browser"));
-  static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final int MOST_TABS = 150;
+  static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final int MAX_TABS = 150;
 
   /** Finds the visible, enabled control of that name, within the open dialog if there is one. */
   private static final String CONTROL =
@@ -65,7 +65,7 @@ final class Browser implements AutoCloseable {
     SELENIUM.setLevel(Level.SEVERE);
     program = FIREFOX ? new Firefox() : new Chromium();
     driver = program.driver();
-    driver.manage().timeouts().scriptTimeout(PATIENCE);
+    driver.manage().timeouts().scriptTimeout(TIMEOUT);
     program.emulate("light", 1280);
   }
 
@@ -80,7 +80,7 @@ final class Browser implements AutoCloseable {
   /** Waits for the page to update. Ignores errors from elements that are redrawn meanwhile. */
   static ConditionFactory soon(String what) {
     return await(what)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(100))
@@ -153,7 +153,7 @@ final class Browser implements AutoCloseable {
   void tabTo(String name) {
     soon("a control named " + name).until(() -> run(CONTROL, name) != null);
     for (int tabs = 0; !driver.switchTo().activeElement().equals(run(CONTROL, name)); tabs++) {
-      assertThat(tabs).as("presses of Tab to reach %s", name).isLessThan(MOST_TABS);
+      assertThat(tabs).as("presses of Tab to reach %s", name).isLessThan(MAX_TABS);
       press(Keys.TAB);
     }
     enter();

@@ -40,7 +40,7 @@ final class Chromium implements BrowserProgram {
         new ChromeDriver(
             new ChromeDriverService.Builder()
                 .usingDriverExecutable(BrowserProgram.onPath("chromedriver"))
-                .withTimeout(Browser.PATIENCE)
+                .withTimeout(Browser.TIMEOUT)
                 .build(),
             options);
   }

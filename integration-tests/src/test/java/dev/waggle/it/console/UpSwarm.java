@@ -26,7 +26,7 @@ final class UpSwarm implements AutoCloseable {
   static final List<Integer> NODES = List.of(1, 2, 3);
 
   /** A generous timeout that only turns a hang into a failure. */
-  private static final Duration PATIENCE = Duration.ofMinutes(8);
+  private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
   private static final Path SCRIPT = Path.of(System.getProperty("waggle.root"), "bin/waggle");
   private static final Pattern LINK = Pattern.compile("https?://\\S+/ui/#\\S+");
@@ -51,7 +51,7 @@ final class UpSwarm implements AutoCloseable {
     reader.setDaemon(true);
     reader.start();
     await("the link of bin/waggle up")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> !reader.isAlive() || lines.stream().anyMatch(LINK.asPredicate()));
     return linkIn(String.join("\n", lines));
   }
@@ -171,7 +171,7 @@ final class UpSwarm implements AutoCloseable {
   void stop(int node) {
     ProcessHandle process = process(node);
     process.destroy();
-    await().atMost(PATIENCE).until(() -> !process.isAlive());
+    await().atMost(TIMEOUT).until(() -> !process.isAlive());
   }
 
   /** Finds the task processes that outlive their nodes, by this directory in their arguments. */

@@ -73,7 +73,7 @@ class BadInputIT {
   }
 
   private List<String> log() throws IOException {
-    List<String> lines = new ArrayList<>(node.said().lines().toList());
+    List<String> lines = new ArrayList<>(node.printed().lines().toList());
     Path log = node.data().resolve("log/server.0.log");
     lines.addAll(Files.readAllLines(log, StandardCharsets.ISO_8859_1));
     return lines;

@@ -28,7 +28,7 @@ class BusyMachineFaultsIT {
   private static final int WRITES = 30;
 
   /** A generous timeout that only catches hangs. */
-  private static final Duration PATIENCE = Duration.ofMinutes(25);
+  private static final Duration TIMEOUT = Duration.ofMinutes(25);
 
   private final List<Process> busy = new ArrayList<>();
   @TempDir private Path dir;
@@ -64,7 +64,7 @@ class BusyMachineFaultsIT {
           .as("after a restart of all")
           .containsAll(IntStream.range(0, WRITES).mapToObj(i -> "w" + i).toList());
       node(1).send("DELETE", "/services/hello", "");
-      await("end of the tasks").atMost(PATIENCE).until(() -> listed("/tasks", "/ID").isEmpty());
+      await("end of the tasks").atMost(TIMEOUT).until(() -> listed("/tasks", "/ID").isEmpty());
     } finally {
       end(up);
     }
@@ -85,7 +85,7 @@ class BusyMachineFaultsIT {
 
   private void awaitRunning(Process up) throws IOException {
     await("three tasks")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> !up.isAlive() || said().contains("3 of 3 tasks of hello run"));
     assertThat(up.isAlive()).as(said()).isTrue();
   }
@@ -116,7 +116,7 @@ class BusyMachineFaultsIT {
           "TaskTemplate":{"ContainerSpec":{"Image":"alpine"}}}"""
               .formatted(i);
       await("write " + i)
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(() -> Set.of(201, 409).contains(node.post("/services/create", spec).status()));
     }
@@ -129,7 +129,7 @@ class BusyMachineFaultsIT {
   private Set<String> listed(String path, String field) {
     JsonNode listed =
         await(path)
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .ignoreExceptionsInstanceOf(IOException.class)
             .until(() -> node(1).get(path), answer -> answer.status() == 200)
             .json();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.waggle.it.container.FakeEngine.Mood;
+import dev.waggle.it.container.FakeEngine.FailureMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A node whose engine fails: what it asks of it, what it says, and what it starts afterwards. */
 @Timeout(600)
 class EngineBreakerIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final long REST_NANOS = Duration.ofSeconds(5).toNanos();
   private static final int REPLICAS = 8;
   private static final String SPEC =
@@ -69,7 +69,7 @@ class EngineBreakerIT {
   }
 
   private static ConditionFactory eventually(String what) {
-    return await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(200));
+    return await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(200));
   }
 
   private static List<JsonNode> wanted(String service) throws IOException {
@@ -128,7 +128,7 @@ class EngineBreakerIT {
   void an_engine_that_fails_again_and_again_is_spared_and_then_tried_by_one_call_at_a_time()
       throws IOException {
     int before = engine.creations().size();
-    engine.become(Mood.FAILING);
+    engine.become(FailureMode.FAILING);
     create("late");
     awaitTrouble("the engine fails again and again: the engine does not answer");
     int opened = engine.creations().size();
@@ -144,7 +144,7 @@ class EngineBreakerIT {
             task ->
                 assertThat(task.at("/Status/Err").asText()).contains("the engine does not answer"));
 
-    engine.become(Mood.WELL);
+    engine.become(FailureMode.WELL);
     awaitRunning("late");
     awaitReady();
     assertNothingTwice();
@@ -154,12 +154,12 @@ class EngineBreakerIT {
 
   @Test
   void no_other_call_reaches_the_engine_during_a_trial_call() throws IOException {
-    engine.become(Mood.FAILING);
+    engine.become(FailureMode.FAILING);
     create("waiting");
     awaitTrouble("the engine fails again and again");
     int opened = engine.creations().size();
     eventually("a trial call fails").until(() -> engine.creations().size() > opened);
-    engine.become(Mood.STALLING);
+    engine.become(FailureMode.STALLING);
     eventually("a trial call stalls").until(() -> engine.stalled() > 0);
     eventually("it stays the only one")
         .failFast(() -> assertThat(engine.stalled()).as("trial calls").isOne())
@@ -167,7 +167,7 @@ class EngineBreakerIT {
         .until(() -> status().path("State").asText().equals("unknown"));
 
     engine.stop();
-    engine.become(Mood.WELL);
+    engine.become(FailureMode.WELL);
     engine.open();
     awaitRunning("waiting");
     awaitReady();
@@ -190,16 +190,16 @@ class EngineBreakerIT {
     "WELL, the engine does not answer"
   })
   void an_engine_that_answers_nothing_is_named_as_the_reason_and_nothing_is_touched(
-      Mood mood, String reason) throws IOException {
+      FailureMode mood, String reason) throws IOException {
     Map<String, String> before = awaitRunning("steady");
     int starts = engine.starts().size();
-    if (mood == Mood.WELL) {
+    if (mood == FailureMode.WELL) {
       engine.stop();
     }
     engine.become(mood);
     awaitTrouble(reason);
-    engine.become(Mood.WELL);
-    if (mood == Mood.WELL) {
+    engine.become(FailureMode.WELL);
+    if (mood == FailureMode.WELL) {
       engine.open();
     }
     awaitReady();

@@ -33,10 +33,10 @@ import java.util.stream.StreamSupport;
  */
 final class FakeEngine implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   /** The engine's failure mode. */
-  enum Mood {
+  enum FailureMode {
     WELL,
     /** Closes the connection on container creates, and answers all other requests. */
     FAILING,
@@ -67,17 +67,17 @@ final class FakeEngine implements AutoCloseable {
   }
 
   /** A container, with the labels that it was created with. */
-  record Made(String id, String name, Map<String, String> labels, boolean runs) {}
+  record FakeContainer(String id, String name, Map<String, String> labels, boolean runs) {}
 
   private final Path socket;
   private final EpollEventLoopGroup loop = new EpollEventLoopGroup(1);
   private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-  private final Map<String, Made> containers = new ConcurrentSkipListMap<>();
+  private final Map<String, FakeContainer> containers = new ConcurrentSkipListMap<>();
   private final List<Long> creations = new CopyOnWriteArrayList<>();
   private final List<String> starts = new CopyOnWriteArrayList<>();
   private final AtomicInteger stalled = new AtomicInteger();
   private Optional<Channel> listener = Optional.empty();
-  private volatile Mood mood = Mood.WELL;
+  private volatile FailureMode failureMode = FailureMode.WELL;
   private int made;
 
   private FakeEngine(Path socket) {
@@ -107,7 +107,7 @@ final class FakeEngine implements AutoCloseable {
                     connections.add(channel);
                     channel
                         .pipeline()
-                        .addLast(new HttpServerCodec(), new HttpObjectAggregator(MOST_BYTES))
+                        .addLast(new HttpServerCodec(), new HttpObjectAggregator(MAX_BYTES))
                         .addLast(new FakeEngineConnection(FakeEngine.this));
                   }
                 });
@@ -122,8 +122,8 @@ final class FakeEngine implements AutoCloseable {
     connections.close().syncUninterruptibly();
   }
 
-  void become(Mood now) {
-    mood = now;
+  void become(FailureMode now) {
+    failureMode = now;
   }
 
   /** Removes a container without an API request. */
@@ -131,7 +131,7 @@ final class FakeEngine implements AutoCloseable {
     containers.remove(container);
   }
 
-  Map<String, Made> containers() {
+  Map<String, FakeContainer> containers() {
     return Map.copyOf(containers);
   }
 
@@ -140,7 +140,7 @@ final class FakeEngine implements AutoCloseable {
     return List.copyOf(creations);
   }
 
-  /** How many requests {@link Mood#STALLING} has left unanswered. */
+  /** How many requests {@link FailureMode#STALLING} has left unanswered. */
   int stalled() {
     return stalled.get();
   }
@@ -158,7 +158,7 @@ final class FakeEngine implements AutoCloseable {
     if (creates) {
       creations.add(System.nanoTime());
     }
-    return switch (mood) {
+    return switch (failureMode) {
       case HANGING -> Reply.NONE;
       case BROKEN -> Reply.error(500, "the store is damaged");
       case FAILING -> creates ? Reply.END : done(what, query, body);
@@ -202,7 +202,7 @@ final class FakeEngine implements AutoCloseable {
         .toList();
   }
 
-  private static boolean hasAll(Made made, JsonNode labels) {
+  private static boolean hasAll(FakeContainer made, JsonNode labels) {
     return StreamSupport.stream(labels.spliterator(), false)
         .map(label -> label.asText().split("=", 2))
         .allMatch(
@@ -219,14 +219,14 @@ final class FakeEngine implements AutoCloseable {
     String id = "%064x".formatted(++made);
     Map<String, String> labels = new LinkedHashMap<>();
     spec.path("Labels").properties().forEach(l -> labels.put(l.getKey(), l.getValue().asText()));
-    containers.put(id, new Made(id, name, labels, false));
+    containers.put(id, new FakeContainer(id, name, labels, false));
     return new Reply(201, Map.of("Id", id, "Warnings", List.of()));
   }
 
   /** {@code POST /containers/ID/start} and the like. */
   private Reply withContainer(String what) {
     List<String> words = Stream.of(what.split("[ /]+")).toList();
-    Made one = words.size() > 2 ? containers.get(words.get(2)) : null;
+    FakeContainer one = words.size() > 2 ? containers.get(words.get(2)) : null;
     if (one == null) {
       return Reply.error(404, "no such thing: " + what);
     }
@@ -235,7 +235,7 @@ final class FakeEngine implements AutoCloseable {
       case "GET json" -> new Reply(200, description(one));
       case "POST start" -> {
         starts.add(one.id());
-        containers.put(one.id(), new Made(one.id(), one.name(), one.labels(), true));
+        containers.put(one.id(), new FakeContainer(one.id(), one.name(), one.labels(), true));
         yield new Reply(204, Map.of());
       }
       case "POST stop", "DELETE" -> {
@@ -246,7 +246,7 @@ final class FakeEngine implements AutoCloseable {
     };
   }
 
-  private static Map<String, Object> description(Made one) {
+  private static Map<String, Object> description(FakeContainer one) {
     return Map.of(
         "Id",
         one.id(),

@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
 /** Reads a node's history through its API. */
 record History(MicroNode node) {
   /** A generous timeout that only turns a hang into a failure. */
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   static History of(MicroNode node) {
     return new History(node);
@@ -21,7 +21,7 @@ record History(MicroNode node) {
   /** Waits until the rows match, and returns them, newest first. */
   List<JsonNode> await(String query, Predicate<List<JsonNode>> wanted) {
     return Awaitility.await("history of " + node.name() + ": " + query)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(() -> rows(query), wanted);
   }

@@ -88,7 +88,7 @@ class ManagerClusterContainerIT {
   @BeforeEach
   void found() throws IOException {
     if (trio == null) {
-      trio = NodeTrio.found(controller, deployer);
+      trio = NodeTrio.formSwarm(controller, deployer);
     }
   }
 

@@ -25,7 +25,7 @@ final class MarkedSwarm {
 
   static final String IMAGE = "marked:1";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** JSON with single quotes. {@code ~} stands for {@link #SPEC}, {@code ^} for {@link #NEVER}. */
   private static final String SERVICE =
@@ -119,7 +119,7 @@ final class MarkedSwarm {
     updated("rolled", "rollback", check);
     for (Map.Entry<String, String> service : errors.entrySet()) {
       await("the error of " + service.getKey())
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(ended(service.getKey()))
@@ -129,7 +129,7 @@ final class MarkedSwarm {
     assertThat(ended("start").get(0)).contains("command " + SPEC).doesNotContainPattern("\\p{Cc}");
     for (Map.Entry<String, String> end :
         Map.of("paused", "paused", "rolled", "rollback").entrySet()) {
-      await().atMost(PATIENCE).until(() -> updateState(end.getKey()).contains(end.getValue()));
+      await().atMost(TIMEOUT).until(() -> updateState(end.getKey()).contains(end.getValue()));
     }
   }
 
@@ -201,7 +201,7 @@ final class MarkedSwarm {
 
   private void updated(String name, String action, String container) throws IOException {
     accepted("/services/create", SERVICE.formatted(name, action, "", SLEEPS));
-    await().atMost(PATIENCE).until(() -> statuses(name).toString().contains("\"running\""));
+    await().atMost(TIMEOUT).until(() -> statuses(name).toString().contains("\"running\""));
     JsonNode version = api.get("/services/" + name).json().at("/Version/Index");
     accepted(
         "/services/" + name + "/update?version=" + version,

@@ -178,7 +178,7 @@ class MarkedValuesIT {
   /** Skips the agent's files, which hold task specs so that it can run without a manager. */
   private void readFiles(NodeProcess node) throws IOException {
     int round = open.containsKey("output 0") ? 1 : 0;
-    open.put("output " + round, node.said());
+    open.put("output " + round, node.printed());
     // A running node renames files while they are listed.
     await()
         .ignoreExceptionsMatching(

@@ -30,9 +30,9 @@ final class NodeProcess implements AutoCloseable {
       List.of("--runtime", "process", "--hostname", NAME, "--heap", "192m");
 
   /** A generous timeout that only turns a hang into a failure. */
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  private static final int MOST_OF_LOG = 50_000;
+  private static final int MAX_OF_LOG = 50_000;
 
   private static final String INIT =
       "{\"ListenAddr\":\"0.0.0.0:2377\",\"AdvertiseAddr\":\"127.0.0.1\"}";
@@ -129,10 +129,10 @@ final class NodeProcess implements AutoCloseable {
     boolean answers = false;
     try {
       await("answer of the node, see " + node.console())
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(() -> !node.process.isAlive() || node.api().get("/_ping").status() == 200);
-      assertThat(node.process.isAlive()).as(node.said()).isTrue();
+      assertThat(node.process.isAlive()).as(node.printed()).isTrue();
       answers = true;
       return node;
     } finally {
@@ -151,7 +151,7 @@ final class NodeProcess implements AutoCloseable {
     return dir.resolve("console");
   }
 
-  String said() {
+  String printed() {
     try {
       return Files.readString(console());
     } catch (IOException e) {
@@ -165,12 +165,12 @@ final class NodeProcess implements AutoCloseable {
       new ProcessBuilder("kill", "-QUIT", Long.toString(pid())).start().waitFor();
       Thread.sleep(1_000); // the threads are printed by the node itself
       String log = Files.readString(log(), StandardCharsets.ISO_8859_1);
-      return said() + log.substring(Math.max(0, log.length() - MOST_OF_LOG));
+      return printed() + log.substring(Math.max(0, log.length() - MAX_OF_LOG));
     } catch (IOException e) {
-      return said() + e;
+      return printed() + e;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return said();
+      return printed();
     }
   }
 
@@ -182,7 +182,7 @@ final class NodeProcess implements AutoCloseable {
   List<String> stackTraces() {
     Path log = log();
     try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
-      return Stream.concat(said().lines(), lines).filter(l -> l.startsWith("\tat ")).toList();
+      return Stream.concat(printed().lines(), lines).filter(l -> l.startsWith("\tat ")).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

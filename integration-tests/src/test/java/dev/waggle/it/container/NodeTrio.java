@@ -22,7 +22,7 @@ import org.jboss.arquillian.container.test.api.Deployer;
 /** Three nodes, all of them managers of one swarm. */
 final class NodeTrio {
   /** A generous timeout that only turns a hang into a failure. */
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final Path dir;
   private final ContainerController controller;
@@ -38,7 +38,7 @@ final class NodeTrio {
   }
 
   /** Starts the nodes. The first initializes the swarm, and the others join it. */
-  static NodeTrio found(ContainerController controller, Deployer deployer) throws IOException {
+  static NodeTrio formSwarm(ContainerController controller, Deployer deployer) throws IOException {
     NodeTrio trio = new NodeTrio(controller, deployer);
     for (MicroNode node : trio.nodes) {
       trio.start(node);
@@ -77,7 +77,7 @@ final class NodeTrio {
     node.start(controller, deployer);
     running.add(node);
     await("answer of " + node.name())
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(() -> node.api().get("/_ping").status() == 200);
   }
@@ -95,7 +95,7 @@ final class NodeTrio {
   /** The leader as all running nodes see it. */
   MicroNode leader() {
     return await("one leader")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(this::leaders, leaders -> leaders.size() == 1 && running.containsAll(leaders))
         .iterator()
@@ -118,7 +118,7 @@ final class NodeTrio {
   void awaitReachable(List<MicroNode> expected) {
     for (MicroNode asked : running()) {
       await("reachable managers, asked at " + asked.name())
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(IOException.class)
           .until(() -> reachable(asked), names -> names.containsAll(names(expected)));
     }
@@ -151,7 +151,7 @@ final class NodeTrio {
   Map<String, String> services(MicroNode asked) {
     Answer answer =
         await("services, asked at " + asked.name())
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .ignoreExceptionsInstanceOf(IOException.class)
             .until(() -> asked.api().get("/services"), got -> got.status() == 200);
     Map<String, String> services = new TreeMap<>();
@@ -160,10 +160,10 @@ final class NodeTrio {
     return services;
   }
 
-  /** Starts a writer for each node. {@code story} prefixes service names and must be unique. */
-  List<ServiceWriter> writers(String story) {
+  /** Starts a writer for each node. {@code prefix} prefixes service names and must be unique. */
+  List<ServiceWriter> writers(String prefix) {
     return nodes.stream()
-        .map(node -> ServiceWriter.start(story + "-" + node.name(), node.api()))
+        .map(node -> ServiceWriter.start(prefix + "-" + node.name(), node.api()))
         .toList();
   }
 
@@ -171,7 +171,7 @@ final class NodeTrio {
   static void awaitMore(ServiceWriter writer, int more) {
     int enough = writer.acknowledged().size() + more;
     await("acknowledged writes")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> writer.acknowledged().size() >= enough);
   }
 

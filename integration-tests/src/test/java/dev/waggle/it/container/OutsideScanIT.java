@@ -135,19 +135,19 @@ class OutsideScanIT {
   void no_port_answers_without_the_right_certificate() throws Exception {
     String before = node.api().get("/services").body();
     int stackTraces = node.stackTraces().size();
-    List<Stranger> strangers =
+    List<PortClient> clients =
         List.of(
-            Stranger.plain(),
-            Stranger.anonymous(),
-            Stranger.forged(swarm.path("ID").asText(), self),
-            Stranger.worker(node.clusterAddress(), token("Worker")));
+            PortClient.plain(),
+            PortClient.anonymous(),
+            PortClient.forged(swarm.path("ID").asText(), self),
+            PortClient.worker(node.clusterAddress(), token("Worker")));
     Set<String> answered = new TreeSet<>();
     for (int port : ListeningPorts.of(node.pid()).keySet()) {
-      for (Stranger stranger : strangers) {
+      for (PortClient client : clients) {
         for (String route : ROUTES) {
-          String said = stranger.say(port, request(route, FORGED));
+          String said = client.send(port, request(route, FORGED));
           if (!isRefusal(said)) {
-            answered.add(port + " " + stranger + " " + route + ": " + said);
+            answered.add(port + " " + client + " " + route + ": " + said);
           }
         }
       }
@@ -171,24 +171,24 @@ class OutsideScanIT {
   @Test
   void everybody_may_read_the_root_and_nothing_else_so_the_scan_would_notice_an_open_route()
       throws Exception {
-    Stranger anonymous = Stranger.anonymous();
+    PortClient anonymous = PortClient.anonymous();
 
-    String root = anonymous.say(node.clusterPort(), request("GET /waggle/v1/ca", ""));
+    String root = anonymous.send(node.clusterPort(), request("GET /waggle/v1/ca", ""));
     assertThat(root).startsWith("HTTP/1.1 200 ").contains("BEGIN CERTIFICATE");
     assertThat(isRefusal(root)).isFalse();
-    assertThat(anonymous.say(node.clusterPort(), request("POST /waggle/v1/join", "")))
+    assertThat(anonymous.send(node.clusterPort(), request("POST /waggle/v1/join", "")))
         .startsWith("HTTP/1.1 4");
   }
 
   @Test
   void a_manager_that_sends_a_request_again_is_answered_as_before() throws Exception {
-    Stranger manager = Stranger.manager(node.data().resolve("node"));
-    String first = manager.say(node.clusterPort(), forwarded("scan-once", "4712"));
+    PortClient manager = PortClient.manager(node.data().resolve("node"));
+    String first = manager.send(node.clusterPort(), forwarded("scan-once", "4712"));
     assertThat(first).startsWith("HTTP/1.1 201 ");
     try {
-      String again = manager.say(node.clusterPort(), forwarded("scan-once", "4712 repeated"));
+      String again = manager.send(node.clusterPort(), forwarded("scan-once", "4712 repeated"));
       assertThat(bodyOf(again)).isEqualTo(bodyOf(first)).contains("\"ID\"");
-      assertThat(manager.say(node.clusterPort(), forwarded("scan-once", "4713")))
+      assertThat(manager.send(node.clusterPort(), forwarded("scan-once", "4713")))
           .as("another request")
           .startsWith("HTTP/1.1 409 ");
     } finally {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(900)
 class ReleasedDataIT {
   /** A generous timeout that only catches hangs. */
-  private static final Duration PATIENCE = Duration.ofMinutes(6);
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -144,7 +144,7 @@ class ReleasedDataIT {
             "--passphrase-file=" + passphrase,
             "--advertise-addr=" + ADDRESS,
             "--data-dir=" + data);
-    new Command(restore.command(), restore.environment()).run(PATIENCE).required();
+    new Command(restore.command(), restore.environment()).run(TIMEOUT).required();
 
     for (String kind : List.of("services", "secrets", "configs", "networks")) {
       assertThat(comparable(answer(api, "/" + kind), true))
@@ -174,7 +174,7 @@ class ReleasedDataIT {
         NodeProcess.builder(
             "stack", "plan", "--exit-code", "--data-dir=" + data, "-c", file.toString(), "store");
     plan.environment().put("RELEASE", "two");
-    new Command(plan.command(), plan.environment()).run(PATIENCE).required();
+    new Command(plan.command(), plan.environment()).run(TIMEOUT).required();
   }
 
   private void assertAllThere(UnixHttp api, String version, Instant stored, boolean networks)
@@ -220,7 +220,7 @@ class ReleasedDataIT {
 
   private JsonNode answer(UnixHttp api, String path) {
     return await(path + ", see " + console())
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(() -> api.get(path), answer -> answer.status() == 200)
         .json();
@@ -258,7 +258,7 @@ class ReleasedDataIT {
   private void awaitRunning(Map<String, Integer> expected) {
     UnixHttp api = new UnixHttp(dir.resolve("waggle/up/1/waggle.sock"));
     await("running tasks, see " + console())
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .untilAsserted(
             () -> {

@@ -45,10 +45,10 @@ final class RouteWalk {
         channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
-        long patience = ANSWER_MILLIS;
-        while (selector.select(key -> {}, patience) > 0 && channel.read(buffer.clear()) >= 0) {
+        long timeout = ANSWER_MILLIS;
+        while (selector.select(key -> {}, timeout) > 0 && channel.read(buffer.clear()) >= 0) {
           answer.write(buffer.array(), 0, buffer.position());
-          patience = target.contains("/events") ? SILENCE_MILLIS : ANSWER_MILLIS;
+          timeout = target.contains("/events") ? SILENCE_MILLIS : ANSWER_MILLIS;
         }
         return answer.toString(UTF_8);
       }

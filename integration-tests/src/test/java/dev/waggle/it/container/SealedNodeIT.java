@@ -33,7 +33,7 @@ class SealedNodeIT {
           swarm.path("Spec").toString());
 
       assertThat(api.get("/swarm/unlockkey").body()).contains("SWMKEY-1-").isNotEqualTo(first);
-      assertThat(swarm + api.get("/info").body() + node.said()).doesNotContain("SWMKEY");
+      assertThat(swarm + api.get("/info").body() + node.printed()).doesNotContain("SWMKEY");
       assertThat(node.data().resolve("node")).isDirectoryNotContaining("glob:**{key.pem,raft.key}");
     } finally {
       node.leave();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.node.AgentDirectory;
-import dev.waggle.node.ToldRole;
+import dev.waggle.node.AssignedRole;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -111,7 +111,7 @@ class SwarmCyclesIT {
     Path fence = node.data().resolve(AgentDirectory.NAME).resolve(AgentDirectory.FENCE);
     await("the agent has left, too")
         .atMost(Duration.ofMinutes(2))
-        .until(() -> !Files.exists(ToldRole.file(node.data())) && !Files.exists(fence));
+        .until(() -> !Files.exists(AssignedRole.file(node.data())) && !Files.exists(fence));
     await("its networks are forgotten")
         .atMost(Duration.ofMinutes(2))
         .until(() -> OF_A_MEMBER.stream().map(node.data()::resolve).noneMatch(Files::exists));

@@ -21,7 +21,7 @@ record Terminal(Hosts hosts, int host, Path socket) {
   /** A log of all commands and their output, as a user would see them. */
   static final Path TRANSCRIPT = Path.of("target", "data-transcript.txt");
 
-  private static final Duration PATIENCE = Duration.ofMinutes(6);
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
   static Terminal ofEngine(Hosts hosts, int host) {
     return new Terminal(hosts, host, hosts.engineSocket(host));
@@ -38,8 +38,7 @@ record Terminal(Hosts hosts, int host, Path socket) {
         "export DOCKER_HOST=unix://%s WAGGLE_HOME=%s PATH=%s:$PATH; exec 2>&1; %s"
             .formatted(socket, build.node(), build.script().getParent(), line);
     Command.Answer answer =
-        new Command(hosts.on(host, List.of("sh", "-ec", script)), hosts.environment())
-            .run(PATIENCE);
+        new Command(hosts.on(host, List.of("sh", "-ec", script)), hosts.environment()).run(TIMEOUT);
     String shown =
         "%s$ %s%n%s%s".formatted(hosts.name(host), line, answer.output(), answer.errors());
     try {

@@ -72,7 +72,7 @@ class GateEngineIT {
                 new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
                 Optional::empty,
                 Optional::empty,
-                shown -> Certificates.Worth.VALID,
+                shown -> Certificates.CertificateStatus.VALID,
                 Clients.NONE,
                 People.NONE,
                 () -> Optional.of("ours"),

@@ -45,8 +45,8 @@ final class Disguise {
   }
 
   /** Replaces the recorded replica count with a random one in the given range. */
-  JsonNode replicas(JsonNode call, int recorded, int least, int most) {
-    int drawn = new SplittableRandom(seed * 31 + recorded).nextInt(least, most + 1);
+  JsonNode replicas(JsonNode call, int recorded, int min, int max) {
+    int drawn = new SplittableRandom(seed * 31 + recorded).nextInt(min, max + 1);
     Pattern count =
         Pattern.compile(
             "(?<=--replicas |[a-z]=|scaled to |progress: |out of |scale\\(|Replicas\": |Replicas:\t|\\b\\d/)"

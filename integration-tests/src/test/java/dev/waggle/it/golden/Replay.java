@@ -25,7 +25,7 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Runs the steps of a {@link Walk} on a swarm, also after a failure, and writes a transcript. */
 final class Replay {
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private record Begun(JsonNode expected, Clients.Running call) {}
 
@@ -91,7 +91,7 @@ final class Replay {
         }
       }
       case RUN, ALWAYS, INSTEAD -> shell(step.text());
-      case AWAIT -> patiently().untilAsserted(() -> shell(step.text()));
+      case AWAIT -> eventually().untilAsserted(() -> shell(step.text()));
       case LET -> {
         String value = Matcher.quoteReplacement(shell(step.rest()));
         replace(step.firstWord(), found -> value);
@@ -129,7 +129,7 @@ final class Replay {
       }
       case REPEAT -> {
         try {
-          patiently().until(() -> accepted.test(finish(name, begin(name))));
+          eventually().until(() -> accepted.test(finish(name, begin(name))));
         } catch (ConditionTimeoutException e) {
           transcript.addFailure(name + " did not become what was recorded");
         }
@@ -150,7 +150,7 @@ final class Replay {
   }
 
   private void awaitText(String name, String regex) {
-    patiently().until(() -> begun.get(name).call().reached(Pattern.compile(regex)));
+    eventually().until(() -> begun.get(name).call().reached(Pattern.compile(regex)));
   }
 
   private void replace(String regex, Function<MatchResult, String> by) {
@@ -194,11 +194,11 @@ final class Replay {
         .strip();
   }
 
-  private static ConditionFactory patiently() {
+  private static ConditionFactory eventually() {
     return await()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(400))
-        .atMost(PATIENCE);
+        .atMost(TIMEOUT);
   }
 }

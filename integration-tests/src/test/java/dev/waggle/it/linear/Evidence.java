@@ -11,31 +11,31 @@ import java.util.function.Predicate;
  * linearizable and proves nothing.
  */
 public record Evidence(List<Call> calls, List<Disturbance> faults, int managers, int newLeaders) {
-  private static final int LEAST_WRITES = 100;
-  private static final int LEAST_OF_EACH = 10;
+  private static final int MIN_WRITES = 100;
+  private static final int MIN_OF_EACH = 10;
 
   /** Returns the minimum counts that the run has not reached; empty if it is conclusive. */
   public List<String> gaps() {
     List<String> gaps = new ArrayList<>();
     need(gaps, 1, newLeaders, "changes of the leader");
     long writes = count(Call::isAcknowledgedWrite);
-    long least = Math.max(LEAST_WRITES, count(call -> call.outcome() == Outcome.UNKNOWN));
-    need(gaps, least, writes, "acknowledged writes");
-    need(gaps, LEAST_OF_EACH, writesUnderFaults(), "acknowledged writes under a fault");
+    long min = Math.max(MIN_WRITES, count(call -> call.outcome() == Outcome.UNKNOWN));
+    need(gaps, min, writes, "acknowledged writes");
+    need(gaps, MIN_OF_EACH, writesUnderFaults(), "acknowledged writes under a fault");
     for (Kind kind : Kind.values()) {
       long done = count(call -> call.request().kind() == kind && call.outcome() == Outcome.OK);
-      need(gaps, LEAST_OF_EACH, done, "successful calls of " + kind);
+      need(gaps, MIN_OF_EACH, done, "successful calls of " + kind);
     }
     for (int manager = 1; manager <= managers; manager++) {
-      need(gaps, LEAST_OF_EACH, served(manager, true), "writes at manager " + manager);
-      need(gaps, LEAST_OF_EACH, served(manager, false), "reads at manager " + manager);
+      need(gaps, MIN_OF_EACH, served(manager, true), "writes at manager " + manager);
+      need(gaps, MIN_OF_EACH, served(manager, false), "reads at manager " + manager);
     }
     return gaps;
   }
 
-  private static void need(List<String> gaps, long least, long seen, String what) {
-    if (seen < least) {
-      gaps.add("%s: %d of at least %d".formatted(what, seen, least));
+  private static void need(List<String> gaps, long min, long seen, String what) {
+    if (seen < min) {
+      gaps.add("%s: %d of at least %d".formatted(what, seen, min));
     }
   }
 

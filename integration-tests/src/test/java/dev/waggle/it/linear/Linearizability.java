@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class Linearizability {
   /** About 300 MB. A group that needs more is reported, never passed. */
-  private static final int MOST_POINTS = 1_000_000;
+  private static final int MAX_POINTS = 1_000_000;
 
   /**
    * A group for which no order was found.
@@ -43,21 +43,21 @@ public final class Linearizability {
 
   /** Returns the anomalies; empty if the history is linearizable. */
   public static List<Anomaly> anomalies(List<Call> history) {
-    return anomalies(history, MOST_POINTS);
+    return anomalies(history, MAX_POINTS);
   }
 
-  static List<Anomaly> anomalies(List<Call> history, int mostPoints) {
+  static List<Anomaly> anomalies(List<Call> history, int maxPoints) {
     List<Anomaly> found = new ArrayList<>();
     history.stream()
         .filter(call -> call.outcome() != Outcome.FAILED)
         .collect(Collectors.groupingBy(Call::group, TreeMap::new, Collectors.toList()))
         .forEach(
             (group, calls) ->
-                new Linearizability(calls).search(group, mostPoints).ifPresent(found::add));
+                new Linearizability(calls).search(group, maxPoints).ifPresent(found::add));
     return found;
   }
 
-  private Optional<Anomaly> search(int group, int mostPoints) {
+  private Optional<Anomaly> search(int group, int maxPoints) {
     Point furthest = new Point(new BitSet(), ConfigModel.EMPTY);
     Set<Point> seen = new HashSet<>();
     Deque<Point> open = new ArrayDeque<>(List.of(furthest));
@@ -66,7 +66,7 @@ public final class Linearizability {
       if (left(point) == 0) {
         return Optional.empty();
       }
-      if (seen.size() > mostPoints) {
+      if (seen.size() > maxPoints) {
         return Optional.of(new Anomaly(group, false, explain(furthest)));
       }
       furthest = left(point) < left(furthest) ? point : furthest;

@@ -28,10 +28,10 @@ record Machine(Hosts hosts, int number, int user) {
   private static final String JAVA_HOME = System.getProperty("java.home");
 
   /** A generous timeout that only turns a hang into a failure. */
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   static ConditionFactory eventually(String what) {
-    return await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(500));
+    return await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(500));
   }
 
   /** Where the server, the EAR and the node's data are. */
@@ -72,7 +72,7 @@ record Machine(Hosts hosts, int number, int user) {
     environment.put("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE", "1");
     environment.put("JAVA_HOME", JAVA_HOME);
     environment.put("PATH", JAVA_HOME + "/bin:" + System.getenv("PATH"));
-    return new Command(hosts.on(number, words), environment).run(PATIENCE);
+    return new Command(hosts.on(number, words), environment).run(TIMEOUT);
   }
 
   void put(String name, Path file) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 /** Each server as an ordinary user without an engine: wrong settings, processes, a restart. */
 class UnprivilegedServersIT {
   private static final int NOBODY = 65_534;
-  private static final int STRANGER = 4_711;
+  private static final int OTHER_USER = 4_711;
 
   private final Hosts hosts = Hosts.bare(Machine.TOOL, "wau", "10.72.0", Path.of("/tmp/wau-hosts"));
   private final Machine machine = new Machine(hosts, 1, NOBODY);
@@ -63,7 +63,7 @@ class UnprivilegedServersIT {
 
     assertThat(machine.run("stat -c '%a %g' w w/waggle.sock")).isEqualTo("710 65534\n660 65534");
     String ping = "curl -sf --unix-socket w/waggle.sock http://x/_ping";
-    assertThat(machine.tryAs(STRANGER, ping).ok()).isFalse();
+    assertThat(machine.tryAs(OTHER_USER, ping).ok()).isFalse();
     assertThat(machine.run("setpriv --reuid=4711 --regid=4711 --groups=65534 " + ping))
         .isEqualTo("OK");
 

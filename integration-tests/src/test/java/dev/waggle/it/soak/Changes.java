@@ -74,9 +74,9 @@ record Changes(Site site, Shop shop, Images images, Clients clients) {
     } finally {
       clients.surge(false);
     }
-    int most = replicas();
+    int max = replicas();
     awaitLeast();
-    return "to " + most + " replicas and back";
+    return "to " + max + " replicas and back";
   }
 
   private void awaitLeast() {

@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param outage the allowed outage; if empty, no request may fail
  */
 record Episode(String name, Instant start, Instant end, Optional<Outage> outage) {
-  boolean excuses(Request request) {
-    return request.start().isBefore(end) && outage.filter(it -> it.excuses(request)).isPresent();
+  boolean allowsFailureOf(Request request) {
+    return request.start().isBefore(end)
+        && outage.filter(it -> it.allowsFailureOf(request)).isPresent();
   }
 }

@@ -11,12 +11,13 @@ import java.util.Set;
 record Failures(List<Episode> episodes, List<Request> requests) {
   private static final String ROW = "%-44s %6s %8s %6s %7s %11s %11s";
 
-  List<Request> unexcused() {
-    return requests.stream().filter(this::isUnexcused).toList();
+  List<Request> unexpected() {
+    return requests.stream().filter(this::isUnexpected).toList();
   }
 
-  private boolean isUnexcused(Request request) {
-    return !request.ok() && episodes.stream().noneMatch(episode -> episode.excuses(request));
+  private boolean isUnexpected(Request request) {
+    return !request.ok()
+        && episodes.stream().noneMatch(episode -> episode.allowsFailureOf(request));
   }
 
   List<Long> acknowledged() {
@@ -48,7 +49,7 @@ record Failures(List<Episode> episodes, List<Request> requests) {
         seconds(episode.start(), episode.end()) + " s",
         during.size(),
         failed.size(),
-        failed.stream().filter(this::isUnexcused).count(),
+        failed.stream().filter(this::isUnexpected).count(),
         outage.map(it -> use(it, failed, true)).orElse("none"),
         outage.map(it -> use(it, failed, false)).orElse("none"));
   }

@@ -29,7 +29,7 @@ class FailuresTest {
   }
 
   private static boolean excused(Episode episode, int machine, long second) {
-    return new Failures(List.of(episode), List.of(failed(machine, second))).unexcused().isEmpty();
+    return new Failures(List.of(episode), List.of(failed(machine, second))).unexpected().isEmpty();
   }
 
   @Test

@@ -81,12 +81,12 @@ record Gauges(Site site) {
     Map<String, Map<Figure, Long>> all = new TreeMap<>();
     for (int sample = 1; sample <= SAMPLES; sample++) {
       for (int host : site.swarm().machines()) {
-        Map<Figure, Long> least =
+        Map<Figure, Long> min =
             all.computeIfAbsent(site.name(host), name -> new EnumMap<>(Figure.class));
         for (Figure figure : Figure.values()) {
           Reading reading = read(host, figure);
-          if (reading.value() < least.getOrDefault(figure, Long.MAX_VALUE)) {
-            least.put(figure, reading.value());
+          if (reading.value() < min.getOrDefault(figure, Long.MAX_VALUE)) {
+            min.put(figure, reading.value());
             Files.writeString(directory.resolve(site.name(host) + "." + figure), reading.detail());
           }
         }

@@ -12,7 +12,7 @@ import java.util.List;
 /** Builds the stack's images on the first machine, and leaves them only in the registry. */
 final class Images {
   private static final Path TREE = Site.RESULTS.resolve("tree.tar");
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   private final Client engine;
   private final HostRegistries registry;
@@ -23,12 +23,12 @@ final class Images {
     Path tool = Path.of("tools/soak-tree");
     if (!Files.exists(TREE)
         || Files.getLastModifiedTime(TREE).compareTo(Files.getLastModifiedTime(tool)) < 0) {
-      Command.of(tool.toString(), TREE.toString()).run(PATIENCE).required();
+      Command.of(tool.toString(), TREE.toString()).run(TIMEOUT).required();
     }
   }
 
   Images(Site site, HostRegistries registry) {
-    this.engine = new Client(site.hosts().engineSocket(1), PATIENCE);
+    this.engine = new Client(site.hosts().engineSocket(1), TIMEOUT);
     this.registry = registry;
     engine
         .docker(

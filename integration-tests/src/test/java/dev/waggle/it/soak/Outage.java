@@ -22,7 +22,7 @@ record Outage(int machine, boolean database, Instant struck, Instant healed) {
     return database || asked == machine ? healed.plus(RECOVERY) : struck.plus(FAILOVER);
   }
 
-  boolean excuses(Request request) {
+  boolean allowsFailureOf(Request request) {
     return !request.end().isBefore(struck) && !request.start().isAfter(bound(request.machine()));
   }
 }

@@ -83,7 +83,7 @@ final class Shop {
   }
 
   void awaitRunning() {
-    site.swarm().awaitWhole();
+    site.swarm().awaitHealthy();
     soon(
         "all tasks run",
         () -> {

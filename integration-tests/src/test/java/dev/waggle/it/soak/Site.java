@@ -23,7 +23,7 @@ final class Site implements AutoCloseable {
   private static final String DISK = "mounted";
 
   /** A generous timeout that only turns a hang into a failure. */
-  private static final Duration PATIENCE = Duration.ofMinutes(6);
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
   private final FaultSwarm swarm;
 
@@ -108,13 +108,13 @@ final class Site implements AutoCloseable {
   }
 
   private Client manager() {
-    return new Client(nodes().socket(1), PATIENCE);
+    return new Client(nodes().socket(1), TIMEOUT);
   }
 
   /** Polls seldom: the swarm needs the CPU time. */
   static void soon(String what, ThrowingRunnable assertion) {
     FaultSwarm.eventually(what)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(2))
         .pollInSameThread()

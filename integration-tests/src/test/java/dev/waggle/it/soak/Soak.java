@@ -87,7 +87,8 @@ final class Soak {
   private void play(Event event) {
     List<Integer> all = site.swarm().machines();
     int any = event.pick(all);
-    int mortal = event.pick(all.stream().filter(host -> !witnesses.containsKey(host)).toList());
+    int restartable =
+        event.pick(all.stream().filter(host -> !witnesses.containsKey(host)).toList());
     Kind kind = event.kind();
     String name = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     switch (kind) {
@@ -102,10 +103,12 @@ final class Soak {
       case AUTOSCALE -> episode(name, changes::autoscale);
       case BACKUP -> episode(name, changes::backup);
       case DRAIN_AND_REBALANCE -> episode(at(name, any), () -> faults.drainAndRebalance(any));
-      case STOP_NODE -> episode(at(name, mortal), () -> changes.restartNode(mortal, "TERM"));
-      case KILL_NODE -> episode(at(name, mortal), () -> changes.restartNode(mortal, "KILL"));
+      case STOP_NODE ->
+          episode(at(name, restartable), () -> changes.restartNode(restartable, "TERM"));
+      case KILL_NODE ->
+          episode(at(name, restartable), () -> changes.restartNode(restartable, "KILL"));
       case RESTART_ENGINE -> episode(at(name, any), () -> faults.restartEngine(any));
-      case POWER_CUT -> episode(at(name, mortal), () -> faults.powerCut(mortal));
+      case POWER_CUT -> episode(at(name, restartable), () -> faults.powerCut(restartable));
       case FULL_DISK -> episode(at(name, any), () -> faults.fullDisk(any));
     }
   }
@@ -135,9 +138,9 @@ final class Soak {
                 seen,
                 requests.stream().filter(request -> !request.ok()).count(),
                 requests.size()));
-    List<Request> unexcused = new Failures(episodes, requests).unexcused();
-    if (!unexcused.isEmpty()) {
-      report.violation(name + ": requests failed outside its bound: " + some(unexcused));
+    List<Request> unexpected = new Failures(episodes, requests).unexpected();
+    if (!unexpected.isEmpty()) {
+      report.violation(name + ": requests failed outside its bound: " + some(unexpected));
     }
   }
 
@@ -205,12 +208,12 @@ final class Soak {
       report.violation("acknowledged rows are lost: " + some(lost));
     }
     return "%d rows were acknowledged, and %d of them are lost. %d requests failed outside a bound."
-        .formatted(failures.acknowledged().size(), lost.size(), failures.unexcused().size());
+        .formatted(failures.acknowledged().size(), lost.size(), failures.unexpected().size());
   }
 
   /** Checks the cron job. It may miss a run in each minute that an outage touches. */
   private String judgeCron() {
-    long excused =
+    long tolerated =
         episodes.stream()
             .filter(episode -> episode.outage().isPresent())
             .mapToLong(episode -> Duration.between(episode.start(), episode.end()).toMinutes() + 2)
@@ -218,7 +221,7 @@ final class Soak {
     int ticks = changes.ticks();
     assertThat((long) ticks)
         .as("minutes with a run")
-        .isGreaterThanOrEqualTo(minutes() - excused - 1);
+        .isGreaterThanOrEqualTo(minutes() - tolerated - 1);
     return "The cron job wrote in " + ticks + " minutes.";
   }
 

@@ -90,7 +90,7 @@ public final class SimAgent {
     }
     NodeFaults faults = absence.faults(List.copyOf(host.kernel().broken()), host.millis());
     if (world.hasNetworks()) {
-      table.knows(
+      table.correct(
           tasks.tasks().values().stream()
               .filter(task -> task.withdrawn() || task.state().isTerminal())
               .map(task -> task.id().value())
@@ -128,7 +128,7 @@ public final class SimAgent {
       Set<TaskId> known = host.containers().known();
       SortedMap<NodeId, Set<TaskId>> beside = host.containers().beside();
       afterAnswer(() -> run(tasks.found(known)));
-      afterAnswer(() -> run(tasks.foundBeside(beside)));
+      afterAnswer(() -> run(tasks.foundOfOtherNodes(beside)));
     }
     host.later(host.engine().answers() ? NodeTasks.LIST_MILLIS : LIST_AGAIN, this::list);
   }
@@ -150,7 +150,7 @@ public final class SimAgent {
       absence.answered();
       afterAnswer(
           () -> {
-            tasks.doubtful(running).forEach(this::inspect);
+            tasks.toInspect(running).forEach(this::inspect);
             absence.listed(host.millis());
           });
     }
@@ -197,8 +197,8 @@ public final class SimAgent {
 
   /** Receives a message on the stream of the session that {@code attempt} opened. */
   public void streamed(int attempt, byte[] bytes) {
-    if (session.hears(attempt) && !left) {
-      told(table.expanded(Wire.managerMessage(bytes)));
+    if (session.receivedOn(attempt) && !left) {
+      receive(table.expanded(Wire.managerMessage(bytes)));
     }
   }
 
@@ -269,7 +269,7 @@ public final class SimAgent {
     steering.offered(epoch, by, tick());
   }
 
-  private void told(ManagerMessage message) {
+  private void receive(ManagerMessage message) {
     if (steering.rejects(message, this::refusals)) {
       session.reject();
       return;
@@ -285,7 +285,7 @@ public final class SimAgent {
     }
     if (message instanceof ManagerMessage.Networks news) {
       if (AssignmentReducer.isAdmitted(tasks.work(), news.fence())
-          && !table.told(news, session::beatNow)) {
+          && !table.receive(news, session::beatNow)) {
         session.resync();
       }
       return;
@@ -297,17 +297,17 @@ public final class SimAgent {
     } else if (message instanceof ManagerMessage.UnusedImages answer) {
       host.engine().images().answered(answer);
     }
-    long life = tasks.work().highest().map(Fence::epoch).orElse(0L);
+    long before = tasks.work().highest().map(Fence::epoch).orElse(0L);
     if (!(message instanceof ManagerMessage.NodesGone) || !world.has(Bug.FORMER_SELF_FORGOTTEN)) {
-      run(tasks.told(message, tick()));
+      run(tasks.onMessage(message, tick()));
     }
-    volumes.core().told(message, tasks.work(), host.millis());
-    steering.heard(tick()).ifPresent(host.rejoin()::heardLeader);
-    reach.told(host, tasks.work());
+    volumes.core().onMessage(message, tasks.work(), host.millis());
+    steering.onLeaderMessage(tick()).ifPresent(host.rejoin()::heardLeader);
+    reach.checkAssigned(host, tasks.work());
     world
         .invariants()
         .require(
-            tasks.work().highest().map(Fence::epoch).orElse(0L) >= life,
+            tasks.work().highest().map(Fence::epoch).orElse(0L) >= before,
             "an older life of the swarm is obeyed on " + host);
   }
 
@@ -318,12 +318,12 @@ public final class SimAgent {
   // --- the engine
 
   private void run(List<Effect> effects) {
-    long life = host.life();
+    long before = host.incarnation();
     for (Effect effect : effects) {
       if (world.faults().strikes(Fault.KILLED_BETWEEN_EFFECTS)) {
         host.restartProcess();
       }
-      if (host.life() != life) {
+      if (host.incarnation() != before) {
         return; // the process was killed
       }
       run(effect);

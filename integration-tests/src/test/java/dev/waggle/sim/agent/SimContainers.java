@@ -44,7 +44,7 @@ public final class SimContainers {
     return containers.computeIfAbsent(task, t -> ContainerView.created(id));
   }
 
-  void is(TaskId task, ContainerView container) {
+  void put(TaskId task, ContainerView container) {
     containers.put(task, container);
   }
 

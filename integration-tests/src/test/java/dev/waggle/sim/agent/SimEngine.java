@@ -287,7 +287,7 @@ public final class SimEngine {
       return StepOutcome.fatal("cannot start container");
     }
     ContainerView running = ContainerView.running(container.get().id(), 1_000 + made);
-    containers.is(id, running);
+    containers.put(id, running);
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " runs");
     world.invariants().started(host, id);
     host.volumes().started(id);
@@ -328,17 +328,17 @@ public final class SimEngine {
     }
     containers.end(id, exitCode);
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " " + how);
-    tell(id);
+    notifyAgent(id);
   }
 
   /** Removes a container as a user's {@code docker rm -f} would. */
   public void lose(TaskId id) {
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " is removed");
     containers.remove(id);
-    tell(id);
+    notifyAgent(id);
   }
 
-  private void tell(TaskId id) {
+  private void notifyAgent(TaskId id) {
     if (answers()) {
       host.process(() -> host.agent().ifPresent(agent -> agent.inspect(id)));
     }

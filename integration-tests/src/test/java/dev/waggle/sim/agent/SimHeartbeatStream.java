@@ -22,7 +22,7 @@ final class SimHeartbeatStream {
   private final SimHost manager;
   private final SessionId session;
   private final String bootId;
-  private final long managerLife;
+  private final long managerIncarnation;
   private final HeartbeatCodec writer = new HeartbeatCodec();
   private final HeartbeatCodec reader = new HeartbeatCodec();
   private final List<byte[]> unsent = new ArrayList<>();
@@ -34,7 +34,7 @@ final class SimHeartbeatStream {
     this.manager = manager;
     this.session = session;
     this.bootId = host.bootId();
-    this.managerLife = manager.life();
+    this.managerIncarnation = manager.incarnation();
   }
 
   /** Returns false if the stream is reset, so the heartbeat must be sent as a request. */
@@ -49,7 +49,9 @@ final class SimHeartbeatStream {
   }
 
   private void transmit(long retry) {
-    if (retry > LAST_RETRY || manager.life() != managerLife || !host.bootId().equals(bootId)) {
+    if (retry > LAST_RETRY
+        || manager.incarnation() != managerIncarnation
+        || !host.bootId().equals(bootId)) {
       reset = true;
     } else if (world.network().answersProbe(manager, host)) {
       unsent.forEach(line -> manager.process(() -> arrive(line)));

@@ -67,7 +67,7 @@ public final class SimKernel {
     if (told.table().nodes().stream().noneMatch(node -> node.id().equals(told.self()))) {
       return;
     }
-    NetworkTable table = TableCorrections.living(told, ended, blind, Reach.UNKNOWN);
+    NetworkTable table = TableCorrections.withBestMembers(told, ended, blind, Reach.UNKNOWN);
     MeshPlan plan = MeshPlan.of(told.with(table));
     leads = new HashMap<>();
     balanced = new HashMap<>();
@@ -115,7 +115,7 @@ public final class SimKernel {
    * another service. Skipped after a forced new cluster, which may have lost allocations.
    */
   public void check(Stream<StoredObject> holders) {
-    if (!leads.isEmpty() && world.log().life() == 1) {
+    if (!leads.isEmpty() && world.log().epochCount() == 1) {
       holders.forEach(this::check);
     }
   }

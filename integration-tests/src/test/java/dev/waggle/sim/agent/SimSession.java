@@ -251,7 +251,7 @@ final class SimSession {
   }
 
   /** Returns whether that attempt's session is current, and if so resets its idle timer. */
-  boolean hears(int ofAttempt) {
+  boolean receivedOn(int ofAttempt) {
     Optional<Session> heard = session.filter(s -> s.attempt() == ofAttempt);
     heard.ifPresent(s -> s.heard()[0] = world.now());
     return heard.isPresent();
@@ -294,16 +294,16 @@ final class SimSession {
                 tasks.sequence(),
                 tasks.refused(),
                 notReady(),
-                tasks.beside(),
+                tasks.otherNodes(),
                 Optional.empty(),
                 agent.table().report())
             .with(agent.faults())
-            .answering(agent.volumes().core().outcomes())
-            .asking(host.engine().images().question())
-            .waiting(SessionStepper.patience(agent.table().nodes()))
-            .reporting(sample());
+            .withVolumes(agent.volumes().core().outcomes())
+            .withImages(host.engine().images().question())
+            .withTimeout(SessionStepper.timeout(agent.table().nodes()))
+            .withUsage(sample());
     if (attempt == open.attempt() && beats.filter(stream -> stream.send(beat)).isPresent()) {
-      stepper.beaten(host.millis());
+      stepper.heartbeatDone(host.millis());
       return;
     }
     AtomicBoolean over = new AtomicBoolean();
@@ -315,7 +315,7 @@ final class SimSession {
           if (!answered && again) {
             host.later(BEAT_AGAIN, () -> beat(open, false));
           } else {
-            stepper.beaten(host.millis());
+            stepper.heartbeatDone(host.millis());
             step();
           }
         };

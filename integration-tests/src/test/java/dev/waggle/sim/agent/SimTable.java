@@ -23,7 +23,7 @@ public final class SimTable {
 
   private final Simulation world;
   private final SimHost host;
-  private final SimGuests guests;
+  private final SimStandaloneContainers standalone;
   private NetworkTable rows = NetworkTable.EMPTY;
   private NetworkTable offered = NetworkTable.EMPTY;
   private NetworkTable streamed = NetworkTable.EMPTY;
@@ -37,12 +37,13 @@ public final class SimTable {
   SimTable(Simulation world, SimHost host) {
     this.world = world;
     this.host = host;
-    this.guests =
-        new SimGuests(world, host, () -> fence.map(at -> new Site(at.swarm(), host.id(), rows)));
+    this.standalone =
+        new SimStandaloneContainers(
+            world, host, () -> fence.map(at -> new Site(at.swarm(), host.id(), rows)));
   }
 
-  public SimGuests guests() {
-    return guests;
+  public SimStandaloneContainers standalone() {
+    return standalone;
   }
 
   NetworkTable rows() {
@@ -57,7 +58,7 @@ public final class SimTable {
   }
 
   /** Corrects the table with local facts: ended tasks, and whether the engine is unusable. */
-  void knows(Set<String> nowEnded, boolean nowBlind) {
+  void correct(Set<String> nowEnded, boolean nowBlind) {
     if (!nowEnded.equals(ended) || nowBlind != blind) {
       ended = nowEnded;
       blind = nowBlind;
@@ -100,7 +101,7 @@ public final class SimTable {
       return Optional.empty();
     }
     NetworkReport report =
-        NetworkFixtures.report(host.name()).withApplied(applied).withLeases(guests.claims());
+        NetworkFixtures.report(host.name()).withApplied(applied).withLeases(standalone.claims());
     return Optional.of(
         host.name().startsWith("m")
             ? report.withAddress(report.address() + "0").withUsed(List.of("10.0.0.0/24"))
@@ -108,7 +109,7 @@ public final class SimTable {
   }
 
   /** Applies a table message. Returns false for a delta that precedes the full table. */
-  public boolean told(ManagerMessage.Networks sent, Runnable hurry) {
+  public boolean receive(ManagerMessage.Networks sent, Runnable hurry) {
     ManagerMessage.Networks news = sent.kept().isEmpty() ? sent : sent.completedFrom(offered);
     hasWhole |= news.whole();
     if (!hasWhole) {

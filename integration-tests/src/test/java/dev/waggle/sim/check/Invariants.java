@@ -210,8 +210,8 @@ public final class Invariants {
   private void checkAttempts(Task task) {
     Service service = task.serviceId().flatMap(newest.services()::get).orElseThrow();
     RestartPolicy policy = service.spec().taskTemplateOrEmpty().restartOrDefault();
-    long most = policy.maxAttemptsOrZero();
-    if (most == 0 || task.bookkeeping().handover().isPresent() || !policy.windowOrZero().isZero()) {
+    long max = policy.maxAttemptsOrZero();
+    if (max == 0 || task.bookkeeping().handover().isPresent() || !policy.windowOrZero().isZero()) {
       return;
     }
     String slot =
@@ -224,7 +224,7 @@ public final class Invariants {
             + placeOf(task);
     Set<TaskId> made = attempts.computeIfAbsent(slot, key -> new TreeSet<>());
     made.add(task.id());
-    require(made.size() <= most + 1, made.size() + " attempts, not 1 + " + most + ": " + slot);
+    require(made.size() <= max + 1, made.size() + " attempts, not 1 + " + max + ": " + slot);
   }
 
   private void checkTask(Task before, Task after) {
@@ -321,7 +321,8 @@ public final class Invariants {
           newest
               .tasks()
               .get(update.taskId())
-              .filter(t -> world.log().life() == 1 || t.nodeId().equals(Optional.of(host.id())));
+              .filter(
+                  t -> world.log().epochCount() == 1 || t.nodeId().equals(Optional.of(host.id())));
       require(
           task.filter(t -> t.state().isBefore(update.status().state())).isEmpty(),
           () -> "acknowledged to " + host + " and not written: " + update + ", but " + task);

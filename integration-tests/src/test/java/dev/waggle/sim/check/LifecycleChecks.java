@@ -141,7 +141,9 @@ public final class LifecycleChecks {
     Optional<SimLog> log = host.home().identity().map(self -> world.logOf(self.epoch()));
     Optional<Node> listed =
         log.filter(own -> knowsAVoter(host, own))
-            .filter(own -> host.disk().fence().filter(held -> held.epoch() > own.life()).isEmpty())
+            .filter(
+                own ->
+                    host.disk().fence().filter(held -> held.epoch() > own.epochCount()).isEmpty())
             .flatMap(SimLog::leader)
             .flatMap(SimHost::manager)
             .flatMap(leader -> leader.state().nodes().get(host.id()));

@@ -40,7 +40,7 @@ public final class SecretReach {
   }
 
   /** Asserts after each message that the node has only the secrets and configs of its tasks. */
-  public void told(SimHost host, AssignedWork work) {
+  public void checkAssigned(SimHost host, AssignedWork work) {
     work.tasks().values().forEach(task -> checkLogin(host, task));
     Set<String> secrets =
         named(

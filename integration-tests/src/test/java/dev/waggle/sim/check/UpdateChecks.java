@@ -41,7 +41,7 @@ final class UpdateChecks {
                 task -> task.bookkeeping().trial().filter(t -> t.run() == run.number()).isPresent())
             .toList();
     starting.stream()
-        .filter(task -> task.status().err().isPresent() && !isOwed(task))
+        .filter(task -> task.status().err().isPresent() && !replacesStoppedTask(task))
         .forEach(task -> withoutNode.add(placeIn(run, service, task)));
     List<Task> undecided =
         starting.stream()
@@ -56,12 +56,12 @@ final class UpdateChecks {
             .updateStatus()
             .filter(status -> status.state() == UpdateState.ROLLBACK_STARTED)
             .isPresent();
-    long most =
+    long max =
         (goesBack ? service.spec().rollbackOrDefault() : service.spec().updateOrDefault())
             .parallelismOrZero();
     invariants.require(
-        most == 0 || undecided.size() <= Math.max(most, found),
-        undecided.size() + " slots at a time are updated, not " + most);
+        max == 0 || undecided.size() <= Math.max(max, found),
+        undecided.size() + " slots at a time are updated, not " + max);
   }
 
   private static String placeIn(UpdateRun run, Service service, Task task) {
@@ -69,7 +69,7 @@ final class UpdateChecks {
   }
 
   /** Returns whether this task replaces one that was stopped on a usable node. */
-  private boolean isOwed(Task task) {
+  private boolean replacesStoppedTask(Task task) {
     ClusterState state = invariants.newest();
     Optional<TaskId> stopped = task.bookkeeping().awaits();
     return stopped.isPresent()

@@ -6,8 +6,8 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.NodeIdentity.Stage;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.SimHost;
@@ -89,11 +89,11 @@ record SimCalls(Simulation world, SimHost host) {
             () -> reply.accept(Optional.empty()));
   }
 
-  void lives(
+  void epochStatuses(
       List<ManagerAddress> managers,
-      boolean patiently,
-      Consumer<Map<ManagerAddress, ManagerLife>> then) {
-    toAll(managers, patiently ? SimNetwork.TIME_OUT : SHORT, this::life, then);
+      boolean longTimeout,
+      Consumer<Map<ManagerAddress, EpochStatus>> then) {
+    toAll(managers, longTimeout ? SimNetwork.TIME_OUT : SHORT, this::epochStatus, then);
   }
 
   void locked(List<ManagerAddress> managers, Consumer<Map<ManagerAddress, Optional<Epoch>>> then) {
@@ -109,7 +109,7 @@ record SimCalls(Simulation world, SimHost host) {
         then);
   }
 
-  private Optional<ManagerLife> life(SimHost other) {
+  private Optional<EpochStatus> epochStatus(SimHost other) {
     SimNode node = other.node().orElseThrow();
     Optional<ClusterState> state = node.facts().applied();
     return other
@@ -118,7 +118,7 @@ record SimCalls(Simulation world, SimHost host) {
         .filter(its -> other.listens() && its.role() == Role.MANAGER)
         .map(
             its ->
-                new ManagerLife(
+                new EpochStatus(
                     its.epoch().count(),
                     its.epoch().nonce(),
                     Optional.of(node.facts().hasLeader()),
@@ -126,7 +126,7 @@ record SimCalls(Simulation world, SimHost host) {
                     state.map(ClusterState::appliedIndex).orElse(0L),
                     its.notOurs(),
                     state.filter(known -> FormerManagers.wasRemoved(known, host.id())).isPresent(),
-                    Optional.of(new ManagerLife.LogFault(true, Optional.empty()))
+                    Optional.of(new EpochStatus.LogFault(true, Optional.empty()))
                         .filter(any -> node.state() instanceof Recovering)));
   }
 

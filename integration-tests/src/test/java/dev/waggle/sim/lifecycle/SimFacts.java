@@ -86,7 +86,7 @@ record SimFacts(Simulation world, SimHost host) implements NodeFacts {
 
     @Override
     public boolean isReachable(NodeId other) {
-      return host.log().group().heardBy(host).contains(other);
+      return host.log().group().reachedBy(host).contains(other);
     }
 
     @Override

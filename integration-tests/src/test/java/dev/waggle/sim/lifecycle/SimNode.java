@@ -29,7 +29,7 @@ public final class SimNode {
 
   private final Simulation world;
   private final SimHost host;
-  private final long life;
+  private final long incarnation;
   private final NodeFacts facts;
   private final NodeStepper stepper;
   private final SimActions actions;
@@ -44,7 +44,7 @@ public final class SimNode {
   public SimNode(Simulation world, SimHost host) {
     this.world = world;
     this.host = host;
-    this.life = host.life();
+    this.incarnation = host.incarnation();
     this.facts = new SimFacts(world, host);
     this.stepper = new NodeStepper(facts);
     this.status =
@@ -90,7 +90,7 @@ public final class SimNode {
       return;
     }
     isStepping = true;
-    while (!inbox.isEmpty() && host.life() == life) {
+    while (!inbox.isEmpty() && host.incarnation() == incarnation) {
       stepper.step(inbox.remove()).forEach(this::carryOut);
     }
     isStepping = false;

@@ -31,8 +31,8 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.RestoredManager;
 import dev.waggle.sim.agent.SimDisk;
@@ -141,22 +141,23 @@ final class SimQueries {
 
   private void askManagers(NodeQuery<?> query, SimNode.Job job) {
     if (query instanceof Epochs ask) {
-      boolean blind = world.has(Bug.LIVES_NOT_ASKED);
-      calls.lives(blind ? List.of() : ask.managers(), ask.patiently(), job.of(ask));
+      boolean blind = world.has(Bug.EPOCHS_NOT_ASKED);
+      calls.epochStatuses(blind ? List.of() : ask.managers(), ask.beforeForce(), job.of(ask));
     } else if (query instanceof LockedManagers ask) {
       calls.locked(ask.managers(), job.of(ask));
     } else if (query instanceof TryCertificate ask) {
-      calls.lives(List.of(ask.manager()), true, told -> job.of(ask).accept(!told.isEmpty()));
+      calls.epochStatuses(
+          List.of(ask.manager()), true, told -> job.of(ask).accept(!told.isEmpty()));
     } else if (query instanceof SurveyManagers ask) {
       NodeIdentity self = ask.self();
-      calls.lives(self.managers(), false, told -> job.of(ask).accept(survey(self, told)));
+      calls.epochStatuses(self.managers(), false, told -> job.of(ask).accept(survey(self, told)));
     } else {
       throw new AssertionError("not simulated: " + query);
     }
   }
 
   private static List<Leaderless.Voter> survey(
-      NodeIdentity self, Map<ManagerAddress, ManagerLife> told) {
+      NodeIdentity self, Map<ManagerAddress, EpochStatus> told) {
     return self.managers().stream()
         .map(
             one ->

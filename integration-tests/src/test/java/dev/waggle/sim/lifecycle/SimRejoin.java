@@ -78,7 +78,11 @@ public final class SimRejoin {
       Followed.Call call = new Followed.Call(host.address().addr(), OptionalLong.of(age), at);
       RestoredManager self =
           new RestoredManager(
-              RestoredManager.FORMAT, absent.id(), leader.log().life(), host.address(), false);
+              RestoredManager.FORMAT,
+              absent.id(),
+              leader.log().epochCount(),
+              host.address(),
+              false);
       calls.to(
           absent.bookkeeping().clusterAddr().orElseThrow(),
           (node, reply) -> node.rejoin().follow(self, call),
@@ -112,11 +116,11 @@ public final class SimRejoin {
     LongPredicate counts = rule().countsBelow(restored.epoch());
     List<ManagerAddress> managers = host.knownManagers();
     List<Sighting> all = new ArrayList<>();
-    calls.lives(
+    calls.epochStatuses(
         managers,
         true,
-        lives -> {
-          lives.forEach((by, life) -> all.add(Sighting.answered(by.addr(), life, counts)));
+        statuses -> {
+          statuses.forEach((by, status) -> all.add(Sighting.answered(by.addr(), status, counts)));
           calls.locked(
               managers,
               locked -> {

@@ -79,7 +79,7 @@ public final class SimGroup {
   }
 
   /** The voters that answer that manager now. */
-  public List<NodeId> heardBy(SimHost manager) {
+  public List<NodeId> reachedBy(SimHost manager) {
     List<NodeId> heard = new ArrayList<>();
     for (SimHost member : open.keySet()) {
       if (votesNow(member)
@@ -93,7 +93,7 @@ public final class SimGroup {
   }
 
   public boolean hasMajority(SimHost host) {
-    return heardBy(host).size() * 2 > voters.size();
+    return reachedBy(host).size() * 2 > voters.size();
   }
 
   /** Returns whether the other unpaused voters are a majority, and so can elect a leader. */

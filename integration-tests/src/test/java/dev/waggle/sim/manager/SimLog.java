@@ -2,7 +2,7 @@ package dev.waggle.sim.manager;
 
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.OwnEntries;
-import dev.waggle.manager.core.agents.dispatch.HeardByLog;
+import dev.waggle.manager.core.agents.dispatch.RaftContacts;
 import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.raft.RaftTuning;
 import dev.waggle.manager.core.state.ClusterState;
@@ -36,7 +36,7 @@ public final class SimLog {
   public static final long ELECTED_WITHIN = 2_000;
 
   /** The interval at which a manager refreshes which other managers it reaches. */
-  public static final long HEARD_EVERY = HeardByLog.EVERY_MILLIS;
+  public static final long HEARD_EVERY = RaftContacts.EVERY_MILLIS;
 
   /** One committed entry; empty bytes are a leader's first entry. */
   public static final class Entry {
@@ -103,7 +103,7 @@ public final class SimLog {
     return group;
   }
 
-  public long life() {
+  public long epochCount() {
     return epoch.count();
   }
 
@@ -139,7 +139,7 @@ public final class SimLog {
     return group.isOpen(member)
         && world.network().connects(member, other)
         && (group.votesNow(other)
-            || !FormerManagers.keptOutOfLog(
+            || !FormerManagers.isRefusedOnRaftPort(
                 member.manager().orElseThrow().state(),
                 group.seenBy(member),
                 leader.isPresent(),

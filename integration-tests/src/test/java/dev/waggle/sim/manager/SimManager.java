@@ -3,7 +3,7 @@ package dev.waggle.sim.manager;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.OwnEntries;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
 import dev.waggle.manager.core.agents.dispatch.UnreadBeats;
 import dev.waggle.manager.core.leader.ClusterClock;
@@ -279,8 +279,8 @@ public final class SimManager {
     againAtMillis = turn.againAtMillis();
     turn.probes().forEach(probes::send);
     turn.stepDown().ifPresent(why -> host.later(1, () -> log().stepDown(host, why)));
-    if (turn.listens() && (leader.isLeading() || !world.has(Bug.EARLIER_SILENCE_FORGOTTEN))) {
-      leader.heardByLog(log().group().heardBy(host), host.millis(), clock.millis());
+    if (turn.pollRaft() && (leader.isLeading() || !world.has(Bug.EARLIER_SILENCE_FORGOTTEN))) {
+      leader.onRaftContact(log().group().reachedBy(host), host.millis(), clock.millis());
     }
   }
 
@@ -404,13 +404,15 @@ public final class SimManager {
 
   public void heartbeat(SimHost from, SessionId id, Heartbeat beat, Consumer<Boolean> answer) {
     readBeats();
-    answer.accept(leader.heartbeat(from.id(), id, told(beat), clock.millis()) == Heard.GOES_ON);
+    answer.accept(
+        leader.heartbeat(from.id(), id, withPlantedBug(beat), clock.millis())
+            == HeartbeatResult.ACCEPTED);
     poke();
   }
 
   /** Receives a line of a heartbeat stream. Returns false if this manager does not lead. */
   public boolean note(SimHost from, SessionId id, HeartbeatCodec.Read read) {
-    unread.add(from.id(), id, told(read.beat()), host.millis());
+    unread.add(from.id(), id, withPlantedBug(read.beat()), host.millis());
     if (read.hasNews()) {
       poke();
     }
@@ -421,7 +423,7 @@ public final class SimManager {
     leader.heartbeats(unread.take(), host.millis(), clock.millis());
   }
 
-  private Heartbeat told(Heartbeat beat) {
+  private Heartbeat withPlantedBug(Heartbeat beat) {
     return world.has(Bug.DEAF_STREAM_TRUSTED)
         ? new Heartbeat(Long.MAX_VALUE, beat.refused(), beat.notReady(), beat.beside())
         : beat;

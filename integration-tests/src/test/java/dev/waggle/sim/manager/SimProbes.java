@@ -13,12 +13,12 @@ final class SimProbes {
 
   private final Simulation world;
   private final SimHost leader;
-  private final Consumer<ProbeResult> heard;
+  private final Consumer<ProbeResult> onResult;
 
-  SimProbes(Simulation world, SimHost leader, Consumer<ProbeResult> heard) {
+  SimProbes(Simulation world, SimHost leader, Consumer<ProbeResult> onResult) {
     this.world = world;
     this.leader = leader;
-    this.heard = heard;
+    this.onResult = onResult;
   }
 
   void send(ProbeRequest request) {
@@ -54,7 +54,7 @@ final class SimProbes {
             takes,
             () -> {
               if (world.network().connects(judge, leader)) {
-                leader.process(() -> heard.accept(result));
+                leader.process(() -> onResult.accept(result));
               }
             });
   }

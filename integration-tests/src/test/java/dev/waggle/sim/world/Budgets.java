@@ -29,7 +29,7 @@ public final class Budgets {
       LEADER + 2 * (SimNetwork.TIME_OUT + SessionStepper.LONGEST_PAUSE_MILLIS);
 
   /** Time for an agent to switch to a leader of another epoch that has already answered it. */
-  public static final long OTHER_LIFE = FollowedEpoch.PATIENCE_MILLIS + SESSION;
+  public static final long OTHER_EPOCH = FollowedEpoch.TIMEOUT_MILLIS + SESSION;
 
   /** Time for one task attempt: slow pull, predecessor's stop, start, crash and reports. */
   public static final long ATTEMPT =
@@ -44,7 +44,7 @@ public final class Budgets {
 
   /** A slot waits for the end of its last task no longer than this. */
   public static final long STUCK =
-      ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.plus(RestartRule.STOP_PATIENCE).toMillis();
+      ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.plus(RestartRule.STOP_TIMEOUT).toMillis();
 
   /** How long the scheduler avoids a node after tasks have failed there. */
   public static final long FAILURES = Scheduler.FAILURE_WINDOW.toMillis();

@@ -46,7 +46,7 @@ public enum Bug {
   /** An agent calls no plugin while a call for another volume is under way. */
   ONE_VOLUME_AT_A_TIME,
   /** A returning manager does not ask the others whether a later epoch has begun. */
-  LIVES_NOT_ASKED,
+  EPOCHS_NOT_ASKED,
   /** A container is reported stopped as soon as its stop is requested. */
   END_TOLD_TOO_EARLY,
   /** A manager whose log is missing starts with an empty one, under the raft id that it had. */

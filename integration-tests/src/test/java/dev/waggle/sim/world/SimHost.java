@@ -35,7 +35,7 @@ public final class SimHost {
   /** How long a stopping process waits for a manager to acknowledge its stop. */
   public static final long FAREWELL_TAKES = 8_000;
 
-  private final List<MemberRow.Address> guests = new ArrayList<>();
+  private final List<MemberRow.Address> standaloneAddresses = new ArrayList<>();
   private final Simulation world;
   private final String name;
   private final NodeId id;
@@ -56,7 +56,7 @@ public final class SimHost {
 
   private SimLog log;
 
-  private long life;
+  private long incarnation;
   private long pausedUntil;
   private int boots;
   private long processSince;
@@ -110,8 +110,8 @@ public final class SimHost {
   }
 
   /** Returns a counter that grows whenever the process starts or ends. */
-  public long life() {
-    return life;
+  public long incarnation() {
+    return incarnation;
   }
 
   /** Returns when the current process started. */
@@ -242,8 +242,8 @@ public final class SimHost {
       return;
     }
     if (world.now() < pausedUntil) {
-      long then = life;
-      world.queue().at(pausedUntil, () -> inLife(then, what));
+      long then = incarnation;
+      world.queue().at(pausedUntil, () -> inIncarnation(then, what));
     } else {
       what.run();
     }
@@ -251,14 +251,14 @@ public final class SimHost {
 
   /** Runs the action after a delay, unless the process has ended or restarted by then. */
   public void later(long millis, Runnable what) {
-    long then = life;
-    world.queue().after(millis, () -> inLife(then, what));
+    long then = incarnation;
+    world.queue().after(millis, () -> inIncarnation(then, what));
   }
 
-  private void inLife(long then, Runnable what) {
+  private void inIncarnation(long then, Runnable what) {
     process(
         () -> {
-          if (life == then) {
+          if (incarnation == then) {
             what.run();
           }
         });
@@ -277,7 +277,7 @@ public final class SimHost {
     world.trace().line(name, "power off");
     powered = false;
     up = false;
-    life++;
+    incarnation++;
     endProcess();
     engine.powerOff();
     kernel.powerOff();
@@ -287,10 +287,10 @@ public final class SimHost {
   /** Stops the process gracefully and restarts it after {@code away}. Containers run on. */
   public void stopProcess(long away) {
     world.trace().line(name, "process told to stop");
-    long then = life;
+    long then = incarnation;
     Runnable end =
         () -> {
-          if (life == then) {
+          if (incarnation == then) {
             restartProcess(away);
           }
         };
@@ -305,7 +305,7 @@ public final class SimHost {
 
   private void restartProcess(long away) {
     world.trace().line(name, "process restart");
-    life++;
+    incarnation++;
     endProcess();
     engine.processGone();
     log.hostGone(this);
@@ -326,13 +326,13 @@ public final class SimHost {
   public void launch(long takes) {
     world.trace().line(name, "process starting");
     starting = true;
-    long then = life;
+    long then = incarnation;
     world
         .queue()
         .after(
             takes,
             () -> {
-              if (life == then) {
+              if (incarnation == then) {
                 up = true;
                 startProcess();
               }
@@ -342,7 +342,7 @@ public final class SimHost {
   /** The process dies and does not start again; containers run on, and the kernel answers. */
   public void killProcess() {
     world.trace().line(name, "process killed");
-    life++;
+    incarnation++;
     endProcess();
     engine.processGone();
     log.hostGone(this);
@@ -388,7 +388,7 @@ public final class SimHost {
   }
 
   private void startProcess() {
-    life++;
+    incarnation++;
     starting = false;
     pausedUntil = 0;
     processSince = world.now();
@@ -447,7 +447,7 @@ public final class SimHost {
   }
 
   /** The addresses of its engine's standalone containers, which outlast every restart. */
-  public List<MemberRow.Address> guests() {
-    return guests;
+  public List<MemberRow.Address> standaloneAddresses() {
+    return standaloneAddresses;
   }
 }

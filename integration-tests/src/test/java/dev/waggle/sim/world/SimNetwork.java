@@ -49,11 +49,11 @@ public final class SimNetwork {
 
   /** Returns whether messages pass in both directions. */
   public boolean connects(SimHost from, SimHost to) {
-    return hears(from, to) && hears(to, from);
+    return reaches(from, to) && reaches(to, from);
   }
 
   /** Whether what {@code from} sends arrives at {@code to}. */
-  private boolean hears(SimHost from, SimHost to) {
+  private boolean reaches(SimHost from, SimHost to) {
     return from.isUp() && to.isUp() && isWired(from, to);
   }
 
@@ -90,7 +90,7 @@ public final class SimNetwork {
     if (lost) {
       from.messageLost();
     }
-    if (lost || !hears(from, to)) {
+    if (lost || !reaches(from, to)) {
       queue.after(dice.between(5, 400), () -> exchange.end(failed));
       return;
     }
@@ -107,7 +107,7 @@ public final class SimNetwork {
     boolean lost = to != exchange.from && faults.strikes(Fault.REPLY_LOST);
     if (lost) {
       exchange.from.messageLost();
-    } else if (hears(to, exchange.from)) {
+    } else if (reaches(to, exchange.from)) {
       queue.after(delay(), () -> exchange.end(answer));
     }
   }
@@ -120,18 +120,18 @@ public final class SimNetwork {
   /** A pending request. It completes once, and only if the sending process still runs. */
   private static final class Exchange {
     private final SimHost from;
-    private final long life;
+    private final long incarnation;
     private boolean over;
 
     Exchange(SimHost from) {
       this.from = from;
-      this.life = from.life();
+      this.incarnation = from.incarnation();
     }
 
     public void end(Runnable how) {
       from.process(
           () -> {
-            if (!over && from.life() == life) {
+            if (!over && from.incarnation() == incarnation) {
               over = true;
               how.run();
             }

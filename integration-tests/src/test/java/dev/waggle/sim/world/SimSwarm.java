@@ -39,7 +39,7 @@ public final class SimSwarm {
   public static final NodeRequest FORCE = new NodeRequest.Force(Optional.empty(), Optional.empty());
 
   private static final long ASK_AGAIN = 100;
-  private static final long PATIENCE = 10 * Budgets.SESSION;
+  private static final long TIMEOUT = 10 * Budgets.SESSION;
 
   private final Simulation world;
 
@@ -131,7 +131,7 @@ public final class SimSwarm {
 
   /** Asks the node, again after a refusal or a kill, until it works and the condition holds. */
   private void achieve(SimHost host, Supplier<NodeRequest> request, BooleanSupplier done) {
-    long end = world.now() + PATIENCE;
+    long end = world.now() + TIMEOUT;
     while (!(done.getAsBoolean() && works(host))) {
       world.invariants().require(world.now() < end, host + " does not do as it is asked");
       if (!host.isPaused()

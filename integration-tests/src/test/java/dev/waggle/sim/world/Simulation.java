@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 
 /** A simulated swarm with its hosts, network and virtual time, determined by one seed. */
 public final class Simulation {
-  private static final Instant BIRTH = Instant.parse("2026-11-24T07:00:00Z");
+  private static final Instant START = Instant.parse("2026-11-24T07:00:00Z");
   private static final long CRASH_POLL = 500;
 
   private final long seed;
@@ -111,7 +111,7 @@ public final class Simulation {
   }
 
   public Instant wallClock() {
-    return BIRTH.plusMillis(queue.now());
+    return START.plusMillis(queue.now());
   }
 
   public EventQueue queue() {

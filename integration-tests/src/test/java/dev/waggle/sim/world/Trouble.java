@@ -27,12 +27,12 @@ public final class Trouble {
   public void shutDown(SimHost host) {
     world.trace().line(host.name(), "shuts down");
     host.agent().ifPresentOrElse(agent -> agent.handOver(host::killProcess), host::killProcess);
-    powerOffAfter(host, host.life());
+    powerOffAfter(host, host.incarnation());
   }
 
-  private void powerOffAfter(SimHost host, long life) {
-    if (host.life() == life && host.isUp()) {
-      world.queue().after(50, () -> powerOffAfter(host, life));
+  private void powerOffAfter(SimHost host, long incarnation) {
+    if (host.incarnation() == incarnation && host.isUp()) {
+      world.queue().after(50, () -> powerOffAfter(host, incarnation));
     } else {
       powerOff(host);
     }
@@ -77,13 +77,13 @@ public final class Trouble {
   public void startSlowly(SimHost host, long away, long takes) {
     world.faults().happened(Fault.SLOW_START);
     host.killProcess();
-    long killed = host.life();
+    long killed = host.incarnation();
     world
         .queue()
         .after(
             away,
             () -> {
-              if (host.life() == killed && host.isPowered()) {
+              if (host.incarnation() == killed && host.isPowered()) {
                 host.launch(takes);
               }
             });

@@ -2,8 +2,8 @@ package dev.waggle.manager.app;
 
 import dev.waggle.manager.adapter.gate.GateFilter;
 import dev.waggle.manager.adapter.gate.upstream.LocalServer;
+import dev.waggle.node.ClassLoaderLeaks;
 import dev.waggle.node.Hosting;
-import dev.waggle.node.Leftovers;
 import dev.waggle.node.ServerStart;
 import jakarta.servlet.ServletContext;
 import java.util.function.BooleanSupplier;
@@ -33,12 +33,12 @@ final class Deployment implements AutoCloseable {
     Hosting.heap(
         SharedServer.heap(
             ManagerConfig.text(settings, "waggle.heap"), Runtime.getRuntime().maxMemory()));
-    Leftovers.startJdkThreads();
+    ClassLoaderLeaks.startJdkThreads();
     return new Deployment(startAside(settings, server), server::listens, servlets);
   }
 
   private static ManagerNode startAside(Config settings, LocalServer server) {
-    return Leftovers.aside(() -> ManagerNode.start(settings, server));
+    return ClassLoaderLeaks.onOwnThread(() -> ManagerNode.start(settings, server));
   }
 
   private void open() {
@@ -58,10 +58,10 @@ final class Deployment implements AutoCloseable {
   public void close() {
     opening.close();
     if (Hosting.shared()) {
-      Leftovers.aside(
+      ClassLoaderLeaks.onOwnThread(
           () -> {
             node.close();
-            Leftovers.sweep();
+            ClassLoaderLeaks.sweep();
             return node;
           });
     } else {

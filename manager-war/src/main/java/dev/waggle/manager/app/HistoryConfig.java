@@ -17,8 +17,8 @@ import org.eclipse.microprofile.config.Config;
  * {@code .password} or {@code .password.file} it is copied into PostgreSQL.
  */
 final class HistoryConfig {
-  private static final long MOST_ROWS = 100_000_000;
-  private static final long MOST_DAYS = 36_500;
+  private static final long MAX_ROWS = 100_000_000;
+  private static final long MAX_DAYS = 36_500;
 
   private HistoryConfig() {}
 
@@ -28,9 +28,9 @@ final class HistoryConfig {
   static HistorySettings from(Config config, Path dataDir) {
     return new HistorySettings(
         dataDir.resolve("history"),
-        number(config, "waggle.history.rows", HistorySettings.DEFAULT_ROWS, MOST_ROWS),
+        number(config, "waggle.history.rows", HistorySettings.DEFAULT_ROWS, MAX_ROWS),
         Duration.ofDays(
-            number(config, "waggle.history.days", HistorySettings.DEFAULT_AGE.toDays(), MOST_DAYS)),
+            number(config, "waggle.history.days", HistorySettings.DEFAULT_AGE.toDays(), MAX_DAYS)),
         HistorySettings.QUEUED_ROWS,
         text(config, "waggle.history.url")
             .map(
@@ -39,15 +39,15 @@ final class HistoryConfig {
                         url.strip(), text(config, "waggle.history.user"), password(config))));
   }
 
-  private static long number(Config config, String key, long otherwise, long most) {
+  private static long number(Config config, String key, long otherwise, long max) {
     Optional<String> text = text(config, key);
     if (text.isEmpty()) {
       return otherwise;
     }
     long number = text.get().matches("\\d{1,9}") ? Long.parseLong(text.get()) : 0;
-    if (number < 1 || number > most) {
+    if (number < 1 || number > max) {
       throw new IllegalArgumentException(
-          key + " must be between 1 and " + most + ", not " + text.get());
+          key + " must be between 1 and " + max + ", not " + text.get());
     }
     return number;
   }

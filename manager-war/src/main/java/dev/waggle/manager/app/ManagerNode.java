@@ -21,7 +21,7 @@ import dev.waggle.manager.app.console.ConsoleCertificate;
 import dev.waggle.manager.app.console.ConsolePort;
 import dev.waggle.manager.app.console.KnownSessions;
 import dev.waggle.manager.app.console.LeaderStore;
-import dev.waggle.manager.app.console.Reception;
+import dev.waggle.manager.app.console.LoginService;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.DataSearcher;
 import dev.waggle.manager.app.membership.NodeAddresses;
@@ -61,7 +61,7 @@ final class ManagerNode implements AutoCloseable {
   private final NodeMembership membership;
   private final LocalHost host;
   private final RemoteClients clients;
-  private final Reception.Parts console;
+  private final LoginService.Parts console;
   private final ViewSource views;
   private final Gate gate;
   private final List<DataSearcher> searchers;
@@ -99,7 +99,7 @@ final class ManagerNode implements AutoCloseable {
     ConsoleCertificate certificate =
         new ConsoleCertificate(config.console(), home.directory(), clients::named);
     this.console =
-        new Reception.Parts(
+        new LoginService.Parts(
             sessions,
             new ConsolePort(config.console(), home.directory(), this::gate, sessions, certificate),
             new LeaderStore(current, membership.peers()),
@@ -267,7 +267,7 @@ final class ManagerNode implements AutoCloseable {
 
   /** The console's links and sessions, for one request. */
   ConsoleLogins console(Asker asker) {
-    return new Reception(console, asker);
+    return new LoginService(console, asker);
   }
 
   long consoleRefusals() {

@@ -162,7 +162,7 @@ public class ManagerWiring {
   @Produces
   @Singleton
   MachineProbe machineProbe() {
-    return Prober::answer;
+    return Prober::probeAll;
   }
 
   @Produces

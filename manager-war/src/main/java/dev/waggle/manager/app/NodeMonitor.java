@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 /** Collects health checks and metrics from the parts of a node. Thread-safe. */
 final class NodeMonitor implements Monitor {
   /** Well below the 10 s that Prometheus waits for a scrape. */
-  private static final Duration AGENT = Duration.ofSeconds(3);
+  private static final Duration AGENT_TIMEOUT = Duration.ofSeconds(3);
 
   private final Supplier<ManagerNode> node;
 
@@ -103,7 +103,7 @@ final class NodeMonitor implements Monitor {
     try {
       HttpAnswer answer =
           new LocalHttp(AgentSocket.in(node.get().dataDir()))
-              .post(AgentSocket.CONDITION, "{}", AGENT);
+              .post(AgentSocket.CONDITION, "{}", AGENT_TIMEOUT);
       if (answer.isSuccess()) {
         return EngineJson.log().fromJson(answer.body(), Condition.class);
       }

@@ -27,10 +27,10 @@ final class SharedServer implements LocalServer {
   private static final List<Integer> USUAL_PORTS = List.of(8080, 9080);
 
   /** A server may open its port only when all its applications have started. */
-  private static final Duration QUIET = Duration.ofSeconds(20);
+  private static final Duration WARN_AFTER = Duration.ofSeconds(20);
 
   private static final Pattern SIZE = Pattern.compile("(\\d{1,12})([kmg]?)");
-  private static final long LEAST_HEAP = 128L << 20;
+  private static final long MIN_HEAP = 128L << 20;
 
   private final String root;
   private final List<Integer> ports;
@@ -67,7 +67,7 @@ final class SharedServer implements LocalServer {
         size.matches()
             ? Long.parseLong(size.group(1)) * Math.pow(1024, " kmg".indexOf(size.group(2)))
             : 0;
-    if (bytes < LEAST_HEAP) {
+    if (bytes < MIN_HEAP) {
       throw new IllegalArgumentException(
           "waggle.heap must be a size of at least 128m, such as 512m or 2g, not " + setting.get());
     }
@@ -81,7 +81,7 @@ final class SharedServer implements LocalServer {
         ports.stream()
             .flatMap(port -> own.stream().filter(at -> at.address().getPort() == port))
             .findFirst();
-    if (found.isEmpty() && !warned && System.nanoTime() - sinceNanos > QUIET.toNanos()) {
+    if (found.isEmpty() && !warned && System.nanoTime() - sinceNanos > WARN_AFTER.toNanos()) {
       warned = true;
       LOG.log(
           Level.WARNING,

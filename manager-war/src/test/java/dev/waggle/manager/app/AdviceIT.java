@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the recovery advice of real managers without a leader, and that following it works. */
 class AdviceIT {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir private Path dir;
   private final List<LoopbackNode> nodes = new ArrayList<>();
@@ -37,7 +37,7 @@ class AdviceIT {
 
   private static void awaitAdvice(LoopbackNode node, String... parts) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> assertThat(node.local().error() + node.current().whyNoLeader()).contains(parts));
   }
@@ -57,7 +57,7 @@ class AdviceIT {
     LoopbackNode third = known(new LoopbackNode(dir, "m3").start());
     second.join(first, Role.MANAGER);
     third.join(first, Role.MANAGER);
-    await().atMost(PATIENCE).until(() -> second.identity().orElseThrow().managers().size() == 3);
+    await().atMost(TIMEOUT).until(() -> second.identity().orElseThrow().managers().size() == 3);
     second.close();
     third.close();
     cutLog(second);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Managers with autolock, their real logs and directories. */
 class AutolockIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir private Path dir;
   private final List<LoopbackNode> nodes = new ArrayList<>();
@@ -56,14 +56,14 @@ class AutolockIT {
     LoopbackNode node = known(before.restarted());
     assertThat(node.local().state()).isEqualTo(LocalSwarm.State.LOCKED);
     await("its greeting")
-        .atMost(PATIENCE)
-        .until(() -> LockedGreeting.hear(node.id(), node.clusterAddress()).isPresent());
+        .atMost(TIMEOUT)
+        .until(() -> LockedGreeting.read(node.id(), node.clusterAddress()).isPresent());
     return node;
   }
 
   private void awaitShownLocked(LoopbackNode node) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(String.valueOf(swarm.leader().current().shown().get(node.id())))
@@ -86,7 +86,7 @@ class AutolockIT {
     LoopbackNode leader = swarm.leader();
     leader.lifecycle().handedOut(key);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> leader.home().lockSetting(),
             kept -> kept.key().equals(Optional.of(key)) && kept.heldKeys().isEmpty());
@@ -95,7 +95,7 @@ class AutolockIT {
 
   private void updated(boolean on) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(RejectedException.class)
         .untilAsserted(
             () -> {
@@ -145,7 +145,7 @@ class AutolockIT {
     fetched();
 
     // As if the log had been put back from a backup.
-    last.home().keep(new LockSetting(Optional.of(former), 2, 1_000_000));
+    last.home().applyLockSetting(new LockSetting(Optional.of(former), 2, 1_000_000));
     last.lifecycle().awaitSealed();
     assertThat(key()).isEqualTo(former);
     String next = rotated(true);
@@ -167,14 +167,14 @@ class AutolockIT {
     updated(true);
     updated(true);
     Optional<String> unfetched = Optional.of(key());
-    await().atMost(PATIENCE).until(() -> joined.home().lockSetting().key(), unfetched::equals);
+    await().atMost(TIMEOUT).until(() -> joined.home().lockSetting().key(), unfetched::equals);
 
     List<LoopbackNode> both = List.of(locked(joined), locked(one));
     both.forEach(node -> node.lifecycle().unlock(first));
-    await().atMost(PATIENCE).until(() -> Optional.of(key()), unfetched::equals);
+    await().atMost(TIMEOUT).until(() -> Optional.of(key()), unfetched::equals);
     String last = fetched();
-    await().atMost(PATIENCE).until(() -> both.get(0).home().lockSetting().heldKeys().isEmpty());
-    await().atMost(PATIENCE).until(() -> both.get(1).home().lockSetting().heldKeys().isEmpty());
+    await().atMost(TIMEOUT).until(() -> both.get(0).home().lockSetting().heldKeys().isEmpty());
+    await().atMost(TIMEOUT).until(() -> both.get(1).home().lockSetting().heldKeys().isEmpty());
 
     LoopbackNode again = locked(both.get(0));
     assertThatThrownBy(() -> again.lifecycle().unlock(first))
@@ -191,7 +191,7 @@ class AutolockIT {
 
     LoopbackNode next = known(node.restarted());
 
-    await().atMost(PATIENCE).until(next::local, LocalSwarm.INACTIVE::equals);
+    await().atMost(TIMEOUT).until(next::local, LocalSwarm.INACTIVE::equals);
   }
 
   @Test
@@ -224,7 +224,7 @@ class AutolockIT {
     assertThatThrownBy(() -> away.lifecycle().unlock(key))
         .hasMessageEndingWith("invalid key provided");
     away.lifecycle().unlock(former);
-    await().atMost(PATIENCE).until(() -> away.home().lockSetting().key(), Optional.of(key)::equals);
+    await().atMost(TIMEOUT).until(() -> away.home().lockSetting().key(), Optional.of(key)::equals);
 
     swarm.order(Role.WORKER, away);
     swarm.awaitWorker(away);
@@ -233,7 +233,7 @@ class AutolockIT {
     assertThatThrownBy(() -> founder.init(true)).hasMessageContaining("online and locked");
     other.lifecycle().unlock(key);
     rotated(false);
-    await().atMost(PATIENCE).until(() -> Files.exists(joined.directory().resolve("node/key.pem")));
+    await().atMost(TIMEOUT).until(() -> Files.exists(joined.directory().resolve("node/key.pem")));
   }
 
   @Test
@@ -252,9 +252,7 @@ class AutolockIT {
 
     locked(founder);
     leftOut.lifecycle().unlock(key);
-    await()
-        .atMost(PATIENCE)
-        .until(leftOut::local, local -> local.error().contains("was recreated"));
+    await().atMost(TIMEOUT).until(leftOut::local, local -> local.error().contains("was recreated"));
     assertThat(leftOut.current().group()).isEmpty();
   }
 
@@ -265,10 +263,10 @@ class AutolockIT {
     LoopbackNode follower = started("m2");
     follower.join(founder, Role.MANAGER);
 
-    follower.home().keep(new LockSetting(Optional.of(key()), 1, 1_000_000));
-    await().atMost(PATIENCE).until(() -> follower.home().lockSetting().index() < 1_000_000);
+    follower.home().applyLockSetting(new LockSetting(Optional.of(key()), 1, 1_000_000));
+    await().atMost(TIMEOUT).until(() -> follower.home().lockSetting().index() < 1_000_000);
 
     Optional<String> next = Optional.of(rotated(true));
-    await().atMost(PATIENCE).until(() -> follower.home().lockSetting().key(), next::equals);
+    await().atMost(TIMEOUT).until(() -> follower.home().lockSetting().key(), next::equals);
   }
 }

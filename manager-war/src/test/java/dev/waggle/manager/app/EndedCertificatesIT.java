@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A swarm that was off until its certificates expired must recover automatically. */
 class EndedCertificatesIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
   private final List<LoopbackNode> nodes = new ArrayList<>();
@@ -60,7 +60,7 @@ class EndedCertificatesIT {
 
   private void awaitValid(LoopbackNode node) {
     await(node.directory() + " has a certificate that is valid")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 NodeCertificate.of(node.home().credentials().orElseThrow())
@@ -86,7 +86,7 @@ class EndedCertificatesIT {
 
     nodes.forEach(this::awaitValid);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 nodes.stream()
@@ -109,7 +109,7 @@ class EndedCertificatesIT {
 
     nodes.replaceAll(node -> node == left ? left : node.restarted());
     for (LoopbackNode other : nodes.subList(1, 3)) {
-      await().atMost(PATIENCE).until(() -> !other.local().error().isEmpty());
+      await().atMost(TIMEOUT).until(() -> !other.local().error().isEmpty());
       assertThat(other.current().group()).isEmpty();
     }
     assertThat(left.current().log().voters()).hasSize(1);

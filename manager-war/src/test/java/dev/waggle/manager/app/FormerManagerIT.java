@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
  * the node is a manager in the local state, which may be stale.
  */
 class FormerManagerIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final byte[] KEY = new byte[32];
 
   private final List<LoopbackNode> nodes = new ArrayList<>();
@@ -77,7 +77,7 @@ class FormerManagerIT {
     LoopbackNode node = started(new LoopbackNode(dir, name));
     node.join(leader, Role.MANAGER);
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 leader.current().log().voters().size() == voters
@@ -120,7 +120,7 @@ class FormerManagerIT {
     other.dieAfter(1);
     swarm.order(Role.WORKER, other);
 
-    assertThat(other.dead().await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(other.dead().await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(other.steps()).containsExactly(Step.CLOSED);
     assertThat(other.local().state()).isEqualTo(LocalSwarm.State.ACTIVE);
     assertThat(other.local().controlAvailable()).isFalse();
@@ -133,7 +133,7 @@ class FormerManagerIT {
 
     List<Boolean> said = new ArrayList<>();
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(5))
         .until(
             () -> {
@@ -166,7 +166,7 @@ class FormerManagerIT {
     LoopbackNode back = other.restarted();
     nodes.add(back);
 
-    Awaitility.await().atMost(PATIENCE).until(() -> !back.local().error().isEmpty());
+    Awaitility.await().atMost(TIMEOUT).until(() -> !back.local().error().isEmpty());
     assertThat(back.local().controlAvailable()).isFalse();
     assertThatThrownBy(() -> back.current().read())
         .isInstanceOf(RejectedException.class)
@@ -187,13 +187,13 @@ class FormerManagerIT {
 
     LoopbackNode again = back.restarted();
     nodes.add(again);
-    Awaitility.await().atMost(PATIENCE).until(() -> again.current().group().isPresent());
+    Awaitility.await().atMost(TIMEOUT).until(() -> again.current().group().isPresent());
     LoopbackNode unheardOf = fourth.restarted();
     nodes.add(unheardOf);
 
-    Awaitility.await().atMost(PATIENCE).until(() -> unheardOf.current().thisNodeLeads());
+    Awaitility.await().atMost(TIMEOUT).until(() -> unheardOf.current().thisNodeLeads());
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> again.current().stale().nodes().get(unheardOf.id()).isPresent());
   }
 
@@ -203,8 +203,8 @@ class FormerManagerIT {
     back.close();
     for (int renewals = 0; renewals < 2; renewals++) {
       Optional<NodeCredentials> before = other.home().credentials();
-      Swarm.tell(other, Role.WORKER); // renews, but keeps its role
-      Awaitility.await().atMost(PATIENCE).until(() -> !other.home().credentials().equals(before));
+      Swarm.writeAssignedRole(other, Role.WORKER); // renews, but keeps its role
+      Awaitility.await().atMost(TIMEOUT).until(() -> !other.home().credentials().equals(before));
     }
     other.close();
     leader.close();
@@ -214,7 +214,7 @@ class FormerManagerIT {
     nodes.add(again);
 
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> again.current().leaderNode().isPresent() && again.local().controlAvailable());
   }
 
@@ -285,7 +285,7 @@ class FormerManagerIT {
         .hasMessageEndingWith("stop it first");
 
     third.close();
-    Awaitility.await().atMost(PATIENCE).until(() -> leader.current().log().reachable().size() == 2);
+    Awaitility.await().atMost(TIMEOUT).until(() -> leader.current().log().reachable().size() == 2);
     assertThatThrownBy(() -> leader.admission().leaveSeat(other.id()))
         .isInstanceOf(RejectedException.class)
         .hasMessageEndingWith("this would result in a loss of quorum");
@@ -297,7 +297,7 @@ class FormerManagerIT {
         .ask(
             leader.clusterAddress(),
             "/waggle/v1/seat/take",
-            PATIENCE,
+            TIMEOUT,
             HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody()))
         .map(HttpAnswer::status)
         .orElseThrow();

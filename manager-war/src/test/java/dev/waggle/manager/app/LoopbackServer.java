@@ -112,7 +112,7 @@ final class LoopbackServer implements AutoCloseable {
         admission.moved(caller(exchange), decoded(body, AddressChange.class));
         return new byte[0];
       case "/waggle/v1/raft/epoch":
-        return JSON.toJsonBytes(admission.life(Optional.of(caller(exchange))));
+        return JSON.toJsonBytes(admission.epochStatus(Optional.of(caller(exchange))));
       case "/waggle/v1/followed":
         if (body.length == 0) {
           return JSON.toJsonBytes(backups.followed());

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
  * change. Uses real directories, TLS, gates and logs on loopback.
  */
 class MembershipKillIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int MORE_THAN_ANY_CHANGE_HAS = 20;
 
   private final List<LoopbackNode> nodes = new ArrayList<>();
@@ -108,7 +108,7 @@ class MembershipKillIT {
 
   private boolean isDead(LoopbackNode node, int afterSteps, Runnable change) throws Exception {
     CompletableFuture<Void> done = CompletableFuture.runAsync(change);
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       if (node.dead().getCount() == 0) {
         killedAfter.add(node.steps().get(afterSteps - 1));
@@ -136,11 +136,11 @@ class MembershipKillIT {
   }
 
   private static void awaitState(LoopbackNode node, State state) {
-    await().atMost(PATIENCE).until(() -> node.local().state() == state);
+    await().atMost(TIMEOUT).until(() -> node.local().state() == state);
   }
 
   private static void awaitLeads(LoopbackNode node) {
-    await().atMost(PATIENCE).until(() -> node.current().thisNodeLeads());
+    await().atMost(TIMEOUT).until(() -> node.current().thisNodeLeads());
   }
 
   private static List<String> voters(LoopbackNode leader) {
@@ -149,7 +149,7 @@ class MembershipKillIT {
 
   private static void awaitVoter(LoopbackNode leader, LoopbackNode node) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(NoSuchElementException.class)
         .untilAsserted(
             () -> {
@@ -170,7 +170,7 @@ class MembershipKillIT {
           boolean died = dies(node, steps, () -> node.init(false));
           LoopbackNode after = died ? restarted(node) : node;
           await()
-              .atMost(PATIENCE)
+              .atMost(TIMEOUT)
               .until(
                   () ->
                       after.local().state() == State.ACTIVE
@@ -202,7 +202,7 @@ class MembershipKillIT {
           awaitVoter(leader, after);
           assertThat(voters(leader)).hasSize(2);
           after.lifecycle().leave(true);
-          await().atMost(PATIENCE).until(() -> voters(leader).size() == 1);
+          await().atMost(TIMEOUT).until(() -> voters(leader).size() == 1);
           after.close();
           return died;
         },
@@ -218,10 +218,10 @@ class MembershipKillIT {
           node.join(leader, Role.MANAGER);
           boolean died = dies(node, steps, () -> node.lifecycle().leave(true));
           LoopbackNode after = died ? restarted(node) : node;
-          await().atMost(PATIENCE).until(() -> after.identity().isEmpty());
+          await().atMost(TIMEOUT).until(() -> after.identity().isEmpty());
           awaitState(after, State.INACTIVE);
           awaitLeads(leader);
-          await().atMost(PATIENCE).until(() -> voters(leader).size() == 1);
+          await().atMost(TIMEOUT).until(() -> voters(leader).size() == 1);
           after.close();
           return died;
         },
@@ -305,7 +305,7 @@ class MembershipKillIT {
           LoopbackNode survivor = node("b" + steps);
           survivor.join(lost, Role.MANAGER);
           createWeb(lost);
-          await().atMost(PATIENCE).until(() -> survivor.state().services().size() == 1);
+          await().atMost(TIMEOUT).until(() -> survivor.state().services().size() == 1);
           lost.close();
           boolean died = dies(survivor, steps, () -> survivor.init(true));
           LoopbackNode after = died ? restarted(survivor) : survivor;
@@ -412,7 +412,7 @@ class MembershipKillIT {
 
   private static void awaitAlone(LoopbackNode node) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(NoSuchElementException.class)
         .untilAsserted(
             () -> {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a node whose machine's addresses differ from the stored or advertised ones. */
 class MovedMachineIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** Reserved for documentation: no machine has it. */
   private static final String GONE = "192.0.2.7";
@@ -65,7 +65,7 @@ class MovedMachineIT {
 
   private static void awaitLeads(LoopbackNode manager) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> manager.local().state() == State.ACTIVE && manager.current().thisNodeLeads());
   }
 
@@ -104,7 +104,7 @@ class MovedMachineIT {
     awaitLeads(moved);
     String here = before.clusterAddr().orElseThrow();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> moved.identity().orElseThrow().listeners().advertise().equals(here));
     awaitLeads(moved);
     assertThat(inState(moved)).isEqualTo(before);
@@ -113,7 +113,7 @@ class MovedMachineIT {
     moved.close();
     try (ServerSocket taken = new ServerSocket(raftPort, 1, InetAddress.getLoopbackAddress())) {
       LoopbackNode kept = restarted(moved);
-      await().atMost(PATIENCE).until(() -> kept.local().state() == State.ERROR);
+      await().atMost(TIMEOUT).until(() -> kept.local().state() == State.ERROR);
       assertThat(kept.local().error()).contains("" + taken.getLocalPort());
       assertThat(kept.local().nodeId()).contains(kept.id());
       assertThatThrownBy(() -> kept.lifecycle().leave(false))

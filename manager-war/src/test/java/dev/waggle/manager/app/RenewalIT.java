@@ -18,7 +18,7 @@ import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
-import dev.waggle.node.ToldRole;
+import dev.waggle.node.AssignedRole;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.NodeCredentials;
 import java.io.ByteArrayInputStream;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 
 /** Managers that fetch their next certificate while they work. */
 class RenewalIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private Path dir;
   private LoopbackNode leader;
@@ -79,11 +79,11 @@ class RenewalIT {
       node.dieAfter(Integer.MAX_VALUE);
       assertThat(shown(node)).isEqualTo(certificate(before));
 
-      Swarm.tell(node, Role.WORKER); // the leader grants the manager role again
+      Swarm.writeAssignedRole(node, Role.WORKER); // the leader grants the manager role again
 
-      await().atMost(PATIENCE).until(() -> !node.home().credentials().orElseThrow().equals(before));
+      await().atMost(TIMEOUT).until(() -> !node.home().credentials().orElseThrow().equals(before));
       NodeCredentials after = node.home().credentials().orElseThrow();
-      await().atMost(PATIENCE).until(() -> shown(node).equals(certificate(after)));
+      await().atMost(TIMEOUT).until(() -> shown(node).equals(certificate(after)));
       assertThat(after.key()).isNotEqualTo(before.key());
       assertThat(node.current().group()).isEqualTo(group);
       assertThat(node.steps()).as("nothing was opened or closed").isEmpty();
@@ -100,10 +100,10 @@ class RenewalIT {
   @Test
   void whatever_the_agent_was_told_before_a_later_word_is_asked_about_again() {
     NodeCredentials first = other.home().credentials().orElseThrow();
-    Swarm.tell(other, Role.WORKER);
+    Swarm.writeAssignedRole(other, Role.WORKER);
     NodeCredentials second = changedFrom(first);
-    Swarm.tell(other, Role.MANAGER);
-    Swarm.tell(other, Role.WORKER);
+    Swarm.writeAssignedRole(other, Role.MANAGER);
+    Swarm.writeAssignedRole(other, Role.WORKER);
     changedFrom(second);
   }
 
@@ -143,7 +143,7 @@ class RenewalIT {
   }
 
   private int ping(PeerHttp by) throws IOException, InterruptedException {
-    return by.ask(leader.clusterAddress(), "/_ping", PATIENCE, HttpRequest.newBuilder())
+    return by.ask(leader.clusterAddress(), "/_ping", TIMEOUT, HttpRequest.newBuilder())
         .orElseThrow()
         .status();
   }
@@ -154,7 +154,7 @@ class RenewalIT {
 
   private Cluster swarm() {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(() -> leading().read().cluster(), Optional::isPresent)
         .orElseThrow();
@@ -164,13 +164,13 @@ class RenewalIT {
   private Optional<String> fetch(LoopbackNode node) throws IOException {
     Optional<String> trust = Optional.of(swarm().bookkeeping().trust());
     Files.write(
-        ToldRole.file(node.directory()),
-        EngineJson.log().toJsonBytes(new ToldRole(ToldRole.FORMAT, Role.MANAGER, trust)));
+        AssignedRole.file(node.directory()),
+        EngineJson.log().toJsonBytes(new AssignedRole(AssignedRole.FORMAT, Role.MANAGER, trust)));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> node.home().credentials().map(NodeCredentials::trust).equals(trust));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> shown(node).equals(certificate(node.home().credentials().orElseThrow())));
     return trust;
   }
@@ -180,12 +180,12 @@ class RenewalIT {
     Cluster before = swarm();
     fetch(other);
     report(fetch(leader));
-    await().atMost(PATIENCE).until(() -> !swarm().equals(before));
+    await().atMost(TIMEOUT).until(() -> !swarm().equals(before));
   }
 
   private void report(Optional<String> trust) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               for (LoopbackNode node : List.of(leader, other)) {
@@ -206,7 +206,7 @@ class RenewalIT {
 
   private NodeCredentials changedFrom(NodeCredentials before) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> other.home().credentials().orElseThrow(), now -> !now.equals(before));
   }
 
@@ -215,7 +215,7 @@ class RenewalIT {
     SSLContext client = (node == leader ? other : leader).clientTls();
     try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket()) {
       InetSocketAddress address = Addressing.socketAddress(node.clusterAddress());
-      socket.connect(address, (int) PATIENCE.toMillis());
+      socket.connect(address, (int) TIMEOUT.toMillis());
       socket.setEnabledProtocols(new String[] {"TLSv1.3"});
       socket.startHandshake();
       return socket.getSession().getPeerCertificates()[0];

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backup and restore with real directories, TLS, gates and logs on loopback. */
 class RestoreIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration HOUR = Duration.ofHours(1);
   private static final String PASSPHRASE = "correct horse";
 
@@ -111,9 +111,9 @@ class RestoreIT {
   /** Triggers a renewal by faking a role change. The leader still grants the worker role. */
   private static void renew(LoopbackNode worker) {
     String before = worker.home().credentials().orElseThrow().certificate();
-    Swarm.tell(worker, Role.MANAGER);
+    Swarm.writeAssignedRole(worker, Role.MANAGER);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> !worker.home().credentials().orElseThrow().certificate().equals(before));
   }
 
@@ -147,7 +147,7 @@ class RestoreIT {
         .containsExactly(worker.id());
     assertThat(fresh.current().read().serviceNamed("web")).isPresent();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> calledBy(worker).equals(Optional.of(fresh.clusterAddress())));
 
     // The worker's key is two renewals newer than the backup.
@@ -155,7 +155,7 @@ class RestoreIT {
         new ReloadableTls(
             NodeCertificate.of(worker.home().credentials().orElseThrow()), InstantSource.system());
     assertThat(
-            new JoinClient(InstantSource.system(), PATIENCE)
+            new JoinClient(InstantSource.system(), TIMEOUT)
                 .renew(tls, fresh.clusterAddress(), NodeKey.generate(), "127.0.0.1:9"))
         .isInstanceOf(JoinOutcome.Granted.class);
 
@@ -167,7 +167,7 @@ class RestoreIT {
     restore(second, file, PASSPHRASE);
     assertThat(second.identity().orElseThrow().epoch().count()).isGreaterThan(epoch);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> calledBy(worker).equals(Optional.of(second.clusterAddress())));
   }
 
@@ -192,12 +192,12 @@ class RestoreIT {
 
     void realSwarmReturns() {
       real = tracked(real.restarted());
-      await().atMost(PATIENCE).until(() -> real.current().thisNodeLeads());
+      await().atMost(TIMEOUT).until(() -> real.current().thisNodeLeads());
     }
 
     void workerRestarts() {
       worker = tracked(worker.restarted());
-      await().atMost(PATIENCE).until(() -> worker.local().state() == LocalSwarm.State.ACTIVE);
+      await().atMost(TIMEOUT).until(() -> worker.local().state() == LocalSwarm.State.ACTIVE);
     }
   }
 
@@ -233,7 +233,7 @@ class RestoreIT {
 
   private static void awaitWarning(LoopbackNode node, String... parts) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> assertThat(String.join("\n", node.local().warnings())).contains(parts));
   }
@@ -263,11 +263,11 @@ class RestoreIT {
     assertThat(calledBy(scene.worker)).isPresent();
     scene.realSwarmReturns();
 
-    await().atMost(PATIENCE).until(() -> calledBy(scene.worker).isEmpty());
+    await().atMost(TIMEOUT).until(() -> calledBy(scene.worker).isEmpty());
     awaitWarning(scene.worker, "refused", scene.drill.clusterAddress());
     awaitWarning(scene.drill, "restored from a backup", scene.real.clusterAddress());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> !scene.drill.local().toString().contains("--force-new-cluster"));
   }
 
@@ -327,10 +327,10 @@ class RestoreIT {
     restore(fresh, file, PASSPHRASE);
 
     LoopbackNode last = tracked(promoted.restarted());
-    Swarm.tell(last, Role.WORKER);
+    Swarm.writeAssignedRole(last, Role.WORKER);
     Set<Optional<String>> issued = new HashSet<>();
     await("the backup's certificate, and two renewals")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               issued.add(
@@ -378,7 +378,7 @@ class RestoreIT {
     real.close();
 
     LoopbackNode copy = tracked(first.restarted());
-    await().atMost(PATIENCE).until(() -> copy.current().thisNodeLeads());
+    await().atMost(TIMEOUT).until(() -> copy.current().thisNodeLeads());
     awaitWarning(copy, "rehearsal");
     copy.current().submit(ServiceCommands.create(NetworkFixtures.on("new", 2), Optional.empty()));
     assertThat(copy.current().read().serviceNamed("web")).isPresent();
@@ -406,24 +406,24 @@ class RestoreIT {
     peer.close();
     LoopbackNode drill = node("m2");
     restore(drill, file, PASSPHRASE);
-    await().atMost(PATIENCE).until(() -> calledBy(worker).isPresent());
+    await().atMost(TIMEOUT).until(() -> calledBy(worker).isPresent());
     Files.write(
         worker.directory().resolve(AgentDirectory.NAME).resolve(AgentDirectory.MANAGERS),
         EngineJson.log()
             .toJsonBytes(
                 new AgentDirectory.KeptManagers(1, drill.identity().orElseThrow().managers())));
     agentFollows(worker, epoch(drill));
-    await().atMost(PATIENCE).until(() -> epoch(worker) == epoch(drill));
+    await().atMost(TIMEOUT).until(() -> epoch(worker) == epoch(drill));
 
     LoopbackNode real = tracked(old.restarted());
-    await().atMost(PATIENCE).until(() -> real.current().isManager());
+    await().atMost(TIMEOUT).until(() -> real.current().isManager());
     assertThatThrownBy(
             () -> worker.backups().rejoin(new RejoinRequest(real.clusterAddress(), true)))
         .hasMessageContaining("has no leader");
     assertThat(RestoreFiles.refused(worker.directory(), worker.id()).refusals()).isEmpty();
 
     tracked(peer.restarted());
-    await().atMost(PATIENCE).until(() -> real.current().leaderNode().isPresent());
+    await().atMost(TIMEOUT).until(() -> real.current().leaderNode().isPresent());
     assertThatThrownBy(
             () -> worker.backups().rejoin(new RejoinRequest(drill.clusterAddress(), true)))
         .hasMessageContaining("not of an earlier swarm");
@@ -431,7 +431,7 @@ class RestoreIT {
         CompletableFuture.runAsync(
             () -> worker.backups().rejoin(new RejoinRequest(real.clusterAddress(), true)));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 RestoreFiles.refused(worker.directory(), worker.id()).of(epoch(drill)).isPresent());
@@ -447,7 +447,7 @@ class RestoreIT {
     Drill scene = new Drill(true);
     LoopbackNode locked = tracked(scene.real.restarted());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> assertThatThrownBy(scene::call).hasMessageContaining("online and locked"));
     assertThat(calledBy(scene.worker)).isEmpty();
@@ -470,7 +470,7 @@ class RestoreIT {
     LoopbackNode again = tracked(fresh.restarted());
     assertThat(again.home().isLocked()).isTrue();
     again.lifecycle().unlock(key);
-    await().atMost(PATIENCE).until(() -> again.current().thisNodeLeads());
+    await().atMost(TIMEOUT).until(() -> again.current().thisNodeLeads());
   }
 
   @Test
@@ -490,7 +490,7 @@ class RestoreIT {
       LoopbackNode next = tracked(killed.restarted());
       Optional<NodeIdentity.Stage> end =
           Optional.of(NodeIdentity.Stage.MEMBER).filter(any -> hasLog);
-      await().atMost(PATIENCE).until(() -> next.identity().map(NodeIdentity::stage).equals(end));
+      await().atMost(TIMEOUT).until(() -> next.identity().map(NodeIdentity::stage).equals(end));
       if (hasLog) {
         assertThat(next.current().read().nodes().size()).isEqualTo(2);
       }

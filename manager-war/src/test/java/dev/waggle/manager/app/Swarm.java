@@ -12,7 +12,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
-import dev.waggle.node.ToldRole;
+import dev.waggle.node.AssignedRole;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeIdentity;
@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 
 /** Acts as the operator and the agents of a swarm of {@link LoopbackNode}s. */
 public final class Swarm {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private final List<LoopbackNode> nodes;
 
   /** Takes all nodes, including closed ones. */
@@ -39,7 +39,7 @@ public final class Swarm {
 
   LoopbackNode leader() {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 nodes.stream()
@@ -54,19 +54,19 @@ public final class Swarm {
     NodeId id = node.id();
     wanted(id, role);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               open(id, verdict -> {});
               return stored(id).role() == role;
             });
-    tell(node, role);
+    writeAssignedRole(node, role);
   }
 
   /** Waits until the node's own identity file says that it is a manager. */
   void awaitManager(LoopbackNode node) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 node.identity()
@@ -79,7 +79,7 @@ public final class Swarm {
   /** Waits until the node has left Raft and its identity file says that it is a worker. */
   void awaitWorker(LoopbackNode node) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(NoSuchElementException.class)
         .untilAsserted(
             () -> {
@@ -96,7 +96,7 @@ public final class Swarm {
   /** Opens an agent session and awaits its commit, since the test may break the quorum next. */
   void ready(NodeId id) {
     await("a session of " + id)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               CompletableFuture<Verdict<ManagerMessage>> answer = new CompletableFuture<>();
@@ -116,7 +116,7 @@ public final class Swarm {
 
   void wanted(NodeId id, Role role) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(RejectedException.class)
         .until(
             () -> {
@@ -132,16 +132,16 @@ public final class Swarm {
             });
   }
 
-  static void tell(LoopbackNode node, Role role) {
-    tell(node.directory(), role);
+  static void writeAssignedRole(LoopbackNode node, Role role) {
+    writeAssignedRole(node.directory(), role);
   }
 
   /** Writes the role file into the data directory, as an agent does when assigned this role. */
-  public static void tell(Path data, Role role) {
+  public static void writeAssignedRole(Path data, Role role) {
     try {
-      Path file = ToldRole.file(data);
+      Path file = AssignedRole.file(data);
       Files.createDirectories(file.getParent());
-      Files.write(file, EngineJson.log().toJsonBytes(new ToldRole(ToldRole.FORMAT, role)));
+      Files.write(file, EngineJson.log().toJsonBytes(new AssignedRole(AssignedRole.FORMAT, role)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -40,7 +40,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A timeout, a connection reset or an election must not fail a join or leave for good. */
 class TimeoutsIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String GREETING = "0123456789abcdef";
 
   private final NodeKey key = NodeKey.generate();
@@ -56,7 +56,7 @@ class TimeoutsIT {
     leader = new LoopbackNode(dir, "m1").start();
     leader.init(false);
     port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    port.setSoTimeout((int) PATIENCE.toMillis());
+    port.setSoTimeout((int) TIMEOUT.toMillis());
   }
 
   @AfterEach
@@ -66,7 +66,7 @@ class TimeoutsIT {
     leader.close();
   }
 
-  private Future<JoinOutcome<JoinGrant>> asks(int at, OptionalLong patienceMillis) {
+  private Future<JoinOutcome<JoinGrant>> asks(int at, OptionalLong timeoutMillis) {
     Optional<String> address = Optional.of("127.0.0.1:" + at);
     JoinRequest request =
         new JoinRequest(
@@ -78,13 +78,13 @@ class TimeoutsIT {
             Optional.empty(),
             Optional.of(GREETING),
             OptionalLong.of(Cluster.FORMAT),
-            patienceMillis);
-    JoinClient client = new JoinClient(InstantSource.system(), PATIENCE);
+            timeoutMillis);
+    JoinClient client = new JoinClient(InstantSource.system(), TIMEOUT);
     return threads.submit(() -> client.join(leader.clusterAddress(), request, key));
   }
 
   private Future<JoinOutcome<JoinGrant>> asksPatiently() {
-    return asks(port.getLocalPort(), OptionalLong.of(PATIENCE.toMillis()));
+    return asks(port.getLocalPort(), OptionalLong.of(TIMEOUT.toMillis()));
   }
 
   private static void say(Socket caller, String words) throws IOException {
@@ -148,7 +148,7 @@ class TimeoutsIT {
       // A voter that is gone would leave the other one without a quorum.
       leader.failOnce(Paths.LEAVE_SEAT, 503, "another change of the voters is in progress");
       other.lifecycle().leave(true);
-      await().atMost(PATIENCE).until(() -> leader.current().log().voters().size() == 1);
+      await().atMost(TIMEOUT).until(() -> leader.current().log().voters().size() == 1);
     }
   }
 
@@ -163,7 +163,7 @@ class TimeoutsIT {
                 node.resign(now);
                 mayVote.join();
               });
-      await().atMost(PATIENCE).until(() -> other.current().leaderNode().isEmpty());
+      await().atMost(TIMEOUT).until(() -> other.current().leaderNode().isEmpty());
 
       Future<?> left = threads.submit(() -> other.lifecycle().leave(true));
       // The gate holds the first request during a short election.
@@ -173,7 +173,7 @@ class TimeoutsIT {
           .isInstanceOf(TimeoutException.class);
       mayVote.complete(null);
       left.get();
-      await().atMost(PATIENCE).until(() -> leader.current().log().voters().size() == 1);
+      await().atMost(TIMEOUT).until(() -> leader.current().log().voters().size() == 1);
     } finally {
       mayVote.complete(null);
     }

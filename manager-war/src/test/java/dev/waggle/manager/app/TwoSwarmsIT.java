@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * cluster. Uses real directories, TLS, gates and logs on loopback.
  */
 class TwoSwarmsIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final List<LoopbackNode> nodes = new ArrayList<>();
   private Path dir;
@@ -60,7 +60,7 @@ class TwoSwarmsIT {
   private LoopbackNode joined(String name, int voters) {
     LoopbackNode node = tracked(new LoopbackNode(dir, name).start());
     node.join(first, Role.MANAGER);
-    await().atMost(PATIENCE).until(() -> first.current().log().voters().size() == voters);
+    await().atMost(TIMEOUT).until(() -> first.current().log().voters().size() == voters);
     return node;
   }
 
@@ -76,7 +76,7 @@ class TwoSwarmsIT {
 
   private static LoopbackNode leaderOf(LoopbackNode... managers) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> Stream.of(managers).filter(node -> node.current().thisNodeLeads()).findFirst(),
             Optional::isPresent)
@@ -111,7 +111,7 @@ class TwoSwarmsIT {
 
     for (LoopbackNode node : List.of(first, second, third)) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(node.local().warnings())
@@ -138,7 +138,7 @@ class TwoSwarmsIT {
     third.close();
     new Swarm(List.of(first, second)).wanted(removed, Role.WORKER);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(RejectedException.class)
         .until(
             () ->
@@ -149,7 +149,7 @@ class TwoSwarmsIT {
 
     third = tracked(third.restarted());
 
-    await().atMost(PATIENCE).until(() -> third.local().state() == State.ERROR);
+    await().atMost(TIMEOUT).until(() -> third.local().state() == State.ERROR);
     assertThat(third.local().error()).isEqualTo(EpochRule.REMOVED);
     assertThatThrownBy(() -> third.current().read()).hasMessageContaining(EpochRule.REMOVED);
   }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that its workers hold. Certificates last 90 days.
  */
 class YearAfterIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String PASSPHRASE = "correct horse";
 
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
@@ -91,7 +91,7 @@ class YearAfterIT {
     leader = restarted(leader);
     NodeCredentials unlisted = held(leader);
     leader.init(true);
-    await("the manager renews").atMost(PATIENCE).until(() -> !held(leader).equals(unlisted));
+    await("the manager renews").atMost(TIMEOUT).until(() -> !held(leader).equals(unlisted));
     theYear();
   }
 
@@ -110,7 +110,7 @@ class YearAfterIT {
     assertThat(held(prompt).key()).as("which the earlier epoch lists").isEqualTo(before.key());
     // The files appear before the node has fsynced them and reloaded its identity.
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 prompt
@@ -121,7 +121,7 @@ class YearAfterIT {
 
     NodeId gone = NodeCertificate.of(abandoned).identity().nodeId();
     run(20);
-    await().atMost(PATIENCE).until(() -> stored(gone).certificateEndedMillis().isPresent());
+    await().atMost(TIMEOUT).until(() -> stored(gone).certificateEndedMillis().isPresent());
     assertThat(stored(prompt.id()).certificateEndedMillis()).isEmpty();
     run(31);
     assertThat(renewal(abandoned).toString()).contains("expired too long ago");
@@ -148,7 +148,7 @@ class YearAfterIT {
         agent.resolve(AgentDirectory.FENCE),
         SummedJson.toBytes(new AgentDirectory.KeptFence(2, fence)));
     await(worker.directory().getFileName() + " renews in the new epoch")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> !held(worker).equals(before));
   }
 
@@ -172,7 +172,7 @@ class YearAfterIT {
             });
     now.updateAndGet(then -> then.plusMillis(millis));
     leader = days > 72 ? renewed(leader) : restarted(leader);
-    await().atMost(PATIENCE).until(() -> leader.current().thisNodeLeads());
+    await().atMost(TIMEOUT).until(() -> leader.current().thisNodeLeads());
   }
 
   /** Renews by restarting, since a running node accepts a wall clock jump only once an hour. */
@@ -180,16 +180,16 @@ class YearAfterIT {
     LoopbackNode node = restarted(due);
     Instant fresh = now.get().plus(Duration.ofDays(89));
     await(node.directory().getFileName() + " renews at " + now.get())
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> NodeCertificate.of(held(node)).isValidAt(fresh));
     return node;
   }
 
   private JoinOutcome<RenewGrant> renewal(NodeCredentials with) {
     ReloadableTls tls = new ReloadableTls(NodeCertificate.of(with), now::get);
-    JoinClient client = new JoinClient(now::get, PATIENCE);
+    JoinClient client = new JoinClient(now::get, TIMEOUT);
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> client.renew(tls, leader.clusterAddress(), NodeKey.generate(), "127.0.0.1:9"),
             outcome -> !(outcome instanceof JoinOutcome.Unanswered));

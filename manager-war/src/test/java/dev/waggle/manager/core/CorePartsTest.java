@@ -2,7 +2,7 @@ package dev.waggle.manager.core;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static dev.waggle.arch.Verdict.bites;
+import static dev.waggle.arch.Verdict.assertFinds;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
@@ -76,25 +76,25 @@ class CorePartsTest {
   @Test
   void each_class_is_in_a_part() {
     ALL_IS_IN_A_PART.check(CORE);
-    bites(ALL_IS_IN_A_PART, "parts", "InNoPart");
+    assertFinds(ALL_IS_IN_A_PART, "parts", "InNoPart");
   }
 
   @Test
   void a_part_uses_only_parts_below_it() {
     USES.keySet().forEach(part -> keepsItsDirection(part).check(CORE));
-    bites(keepsItsDirection("deciders"), "parts", "DecidesByAView");
-    bites(keepsItsDirection("commands"), "parts", "CommandsByAView");
+    assertFinds(keepsItsDirection("deciders"), "parts", "DecidesByAView");
+    assertFinds(keepsItsDirection("commands"), "parts", "CommandsByAView");
   }
 
   @Test
   void commands_and_reading_hold_no_decider() {
     NO_STRAY_DECIDER.check(CORE);
-    bites(NO_STRAY_DECIDER, "parts", "RunsUnasked");
+    assertFinds(NO_STRAY_DECIDER, "parts", "RunsUnasked");
   }
 
   @Test
   void reading_writes_nothing() {
     READING_WRITES_NOTHING.check(CORE);
-    bites(READING_WRITES_NOTHING, "parts", "ChangesTheDraft");
+    assertFinds(READING_WRITES_NOTHING, "parts", "ChangesTheDraft");
   }
 }

@@ -61,7 +61,7 @@ import java.util.function.UnaryOperator;
  */
 final class DeciderWorld {
   private static final long TERM = 1;
-  private static final int MOST_ROUNDS = 100;
+  private static final int MAX_ROUNDS = 100;
 
   private final TestContext context = new TestContext(1_000);
   private final Set<NodeId> sessions = new TreeSet<>();
@@ -149,17 +149,17 @@ final class DeciderWorld {
 
   /** Runs rounds until there is nothing left to decide at this time. */
   void settle() {
-    for (int rounds = 0; rounds < MOST_ROUNDS; rounds++) {
+    for (int rounds = 0; rounds < MAX_ROUNDS; rounds++) {
       quietRound();
       if (unseen.isEmpty()) {
         return;
       }
     }
-    throw new AssertionError("still deciding after " + MOST_ROUNDS + " rounds");
+    throw new AssertionError("still deciding after " + MAX_ROUNDS + " rounds");
   }
 
   /** Returns the changes that a new leader's full check would still make. */
-  Draft secondThoughts() {
+  Draft newLeaderChanges() {
     Draft draft = Clusters.draftOf(state);
     Scheduler fresh = new Scheduler(sessions::contains, state -> true);
     deciders(fresh).forEach(decider -> decider.decide(draft, context));
@@ -260,7 +260,7 @@ final class DeciderWorld {
   }
 
   /** Reconnects the node, whose containers have kept running. */
-  void findNode(String node) {
+  void reconnectNode(String node) {
     changeNode(
         node,
         n ->

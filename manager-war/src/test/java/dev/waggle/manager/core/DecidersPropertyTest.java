@@ -131,7 +131,7 @@ class DecidersPropertyTest {
     switch (random.nextInt(28)) {
       case 0, 1 -> world.scale(service, random.nextInt(7));
       case 2 -> lose(node);
-      case 3, 4, 5 -> world.findNode(node);
+      case 3, 4, 5 -> world.reconnectNode(node);
       case 6 -> world.setAvailability(node, anyAvailability());
       case 7, 8 -> world.setAvailability(node, Availability.ACTIVE);
       case 9 -> world.label(node, "zone", random.nextBoolean() ? "a" : "b");
@@ -189,7 +189,7 @@ class DecidersPropertyTest {
 
   private void check(ClusterState before, String where) {
     world.quietRound();
-    assertThat(world.secondThoughts().toTransaction(1, 1).changes())
+    assertThat(world.newLeaderChanges().toTransaction(1, 1).changes())
         .as("%s: a second decision changes nothing", where)
         .isEmpty();
     checkHistory(before, where);
@@ -357,7 +357,7 @@ class DecidersPropertyTest {
     world.constrain("mon", List.of());
     world.remove("once");
     for (int i = 0; i < NODES; i++) {
-      world.findNode("n" + i);
+      world.reconnectNode("n" + i);
       world.setAvailability("n" + i, Availability.ACTIVE);
       world.label("n" + i, "zone", i % 2 == 0 ? "a" : "b");
     }

@@ -102,7 +102,7 @@ public final class NetworkedSwarm {
 
   /** A fake agent with a session and a network table. */
   public static final class PlayedAgent implements AgentDispatch.Stream {
-    public final List<ManagerMessage.Networks> told = new ArrayList<>();
+    public final List<ManagerMessage.Networks> tableMessages = new ArrayList<>();
     public NetworkTable table = NetworkTable.EMPTY;
 
     /** Empty for an agent of an older version, which sends no network report. */
@@ -124,7 +124,7 @@ public final class NetworkedSwarm {
     public boolean kernelAnswers = true;
     public boolean locked;
     public boolean refusesLeader;
-    public Optional<Duration> patience = Optional.empty();
+    public Optional<Duration> timeout = Optional.empty();
     public int keepAlives;
     public Optional<String> notReady = Optional.empty();
     public Optional<String> remark = Optional.empty();
@@ -160,7 +160,7 @@ public final class NetworkedSwarm {
         received = news.fence().index();
       }
       if (keepsTable && message instanceof ManagerMessage.Networks news) {
-        told.add(news);
+        tableMessages.add(news);
         table = news.appliedTo(table);
       }
       return true;
@@ -298,7 +298,7 @@ public final class NetworkedSwarm {
                   agent.remark,
                   agent.report.map(report -> report.withApplied(agent.applied)))
               .with(agent.faults)
-              .waiting(agent.patience);
+              .withTimeout(agent.timeout);
       agent.session.ifPresent(
           id -> unread.add(Clusters.nodeId(name), id, beat, context.clusterMillis()));
     }
@@ -409,7 +409,7 @@ public final class NetworkedSwarm {
   }
 
   /** Sends a status report in the node's session and returns the verdict. */
-  public Verdict<Integer> tells(String name, List<TaskStatusUpdate> updates) {
+  public Verdict<Integer> reportStatuses(String name, List<TaskStatusUpdate> updates) {
     List<Verdict<Integer>> answers = new ArrayList<>();
     leader.report(
         Clusters.nodeId(name),
@@ -422,7 +422,7 @@ public final class NetworkedSwarm {
   }
 
   /** Submits a no-op command against the node's write budget and returns the verdict. */
-  public Verdict<Integer> asks(String name, WriteBudget.Cost cost) {
+  public Verdict<Integer> submitNoOp(String name, WriteBudget.Cost cost) {
     List<Verdict<Integer>> answers = new ArrayList<>();
     leader.<Integer>submitFor(
         Clusters.nodeId(name),

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Pending tasks must be spread over nodes that come back one by one. */
 class NodesComeBackTest {
-  private static final long PATIENCE = 5_000;
+  private static final long TIMEOUT = 5_000;
 
   private final DeciderWorld world =
       new DeciderWorld(
@@ -40,7 +40,7 @@ class NodesComeBackTest {
   }
 
   private void comeBack(String node) {
-    world.findNode(node);
+    world.reconnectNode(node);
     world.settle();
   }
 
@@ -48,10 +48,10 @@ class NodesComeBackTest {
   void each_gets_one_task_and_the_rest_is_spread_when_all_are_there() {
     comeBack("n1");
     assertThat(perNode()).containsExactly(1L, 0L, 0L);
-    world.pass(PATIENCE - 1);
+    world.pass(TIMEOUT - 1);
     comeBack("n2");
     assertThat(perNode()).containsExactly(1L, 1L, 0L);
-    world.pass(PATIENCE - 1);
+    world.pass(TIMEOUT - 1);
     comeBack("n3");
     assertThat(perNode()).containsExactly(2L, 2L, 2L);
   }
@@ -59,7 +59,7 @@ class NodesComeBackTest {
   @Test
   void the_next_node_is_not_waited_for_longer_than_a_few_seconds() {
     comeBack("n1");
-    world.pass(PATIENCE - 1);
+    world.pass(TIMEOUT - 1);
     world.settle();
     assertThat(perNode()).containsExactly(1L, 0L, 0L);
     world.pass(1);
@@ -82,7 +82,7 @@ class NodesComeBackTest {
   void a_node_that_comes_and_goes_keeps_nobody_waiting_for_ever() {
     comeBack("n1");
     for (int i = 0; i < 5; i++) {
-      world.pass(PATIENCE - 1);
+      world.pass(TIMEOUT - 1);
       comeBack("n2");
       world.loseNode("n2");
     }

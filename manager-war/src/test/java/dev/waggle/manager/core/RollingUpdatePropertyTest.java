@@ -73,7 +73,7 @@ class RollingUpdatePropertyTest {
       ClusterState before = world.state();
       disturb();
       world.settle();
-      assertThat(world.secondThoughts().toTransaction(1, 1).changes())
+      assertThat(world.newLeaderChanges().toTransaction(1, 1).changes())
           .as("%s: a second decision changes nothing", where)
           .isEmpty();
       SERVICES.forEach(service -> check(before, service, where));
@@ -122,7 +122,7 @@ class RollingUpdatePropertyTest {
       case 4 -> scale(service);
       case 5 -> world.update(service, t -> t.withForceUpdate((long) random.nextInt(1_000)));
       case 6 -> lose(node);
-      case 7, 8 -> world.findNode(node);
+      case 7, 8 -> world.reconnectNode(node);
       case 9 -> world.setAvailability(node, anyAvailability());
       case 10, 11 -> world.setAvailability(node, Availability.ACTIVE);
       case 12, 13, 14 -> world.pass(random.nextInt(4_000));
@@ -264,9 +264,9 @@ class RollingUpdatePropertyTest {
         foundInTheAir.computeIfAbsent(
             service.id() + "." + run.number(),
             key -> inTheAir.stream().filter(task -> before.tasks().contains(task.id())).count());
-    long most = configInForce(service).parallelismOrZero();
-    if (most > 0) {
-      assertThat((long) inTheAir.size()).as(where).isLessThanOrEqualTo(Math.max(most, found));
+    long max = configInForce(service).parallelismOrZero();
+    if (max > 0) {
+      assertThat((long) inTheAir.size()).as(where).isLessThanOrEqualTo(Math.max(max, found));
     }
   }
 
@@ -299,7 +299,7 @@ class RollingUpdatePropertyTest {
 
   private void heal() {
     for (int i = 0; i < NODES; i++) {
-      world.findNode("n" + i);
+      world.reconnectNode("n" + i);
       world.setAvailability("n" + i, Availability.ACTIVE);
     }
     for (int i = 0; i < 150; i++) {

@@ -107,7 +107,7 @@ class UpdateWithoutRoomTest {
       world.loseNode("n3");
       pass(60);
       assertThat(running("release")).as("lost after %d s", seconds).isEqualTo(4);
-      world.findNode("n3");
+      world.reconnectNode("n3");
       pass(40);
       assertThat(running("release")).as("lost after %d s", seconds).isEqualTo(6);
       assertThat(status()).contains(UpdateState.COMPLETED);

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 
 /** Reads each input once, within a request's limits, and records found and missing inputs. */
 final class Recording implements Inputs {
-  private static final int MOST_FILES = 200;
+  private static final int MAX_FILES = 200;
 
   /** In base64, this many bytes fit into a request of 8 MB. */
-  private static final int MOST_BYTES = 5 << 20;
+  private static final int MAX_BYTES = 5 << 20;
 
   final Map<String, Payload> files = new TreeMap<>();
   final Map<String, String> variables = new TreeMap<>();
@@ -35,14 +35,14 @@ final class Recording implements Inputs {
   }
 
   @Override
-  public Optional<Payload> file(Node at, String path, int mostBytes, Need need) {
+  public Optional<Payload> file(Node at, String path, int maxBytes, Need need) {
     if (path.chars().anyMatch(Character::isISOControl)) {
       if (need != Need.PROBE) {
         notes.error(at, "the path has a control character; correct it");
       }
       return Optional.empty();
     }
-    Sources.Entry entry = read(at, path, mostBytes);
+    Sources.Entry entry = read(at, path, maxBytes);
     if (entry instanceof Sources.Content content) {
       return Optional.of(content.bytes());
     }
@@ -53,7 +53,7 @@ final class Recording implements Inputs {
           switch (why) {
             case MISSING -> " is missing; add it, or name another";
             case NO_FILE -> " is a directory or a device; name a regular file";
-            case TOO_LARGE -> " has more than " + mostBytes + " bytes; make it smaller";
+            case TOO_LARGE -> " has more than " + maxBytes + " bytes; make it smaller";
             case UNREADABLE -> " cannot be read; check its permissions";
           };
       notes.error(at, "the file " + at.template().orElse(path) + problem);
@@ -78,12 +78,12 @@ final class Recording implements Inputs {
   }
 
   @Override
-  public Optional<Payload> mounted(Node at, String path, int mostBytes) {
+  public Optional<Payload> mounted(Node at, String path, int maxBytes) {
     if (sources.isOutside(path)) {
       linkedOut.put(path, at);
       return Optional.empty();
     }
-    return file(at, path, mostBytes, Need.PROBE);
+    return file(at, path, maxBytes, Need.PROBE);
   }
 
   /** A manager cannot see symlinks: it would turn any mounted file it receives into a config. */
@@ -103,17 +103,17 @@ final class Recording implements Inputs {
     miss(Input.Kind.VARIABLE, name);
   }
 
-  private Sources.Entry read(Node at, String path, int mostBytes) {
+  private Sources.Entry read(Node at, String path, int maxBytes) {
     // People switch an env file off with /dev/null.
     Payload known = path.equals("/dev/null") ? Payload.of(new byte[0]) : files.get(path);
     if (known != null) {
-      return known.size() > mostBytes ? Sources.Absent.TOO_LARGE : new Sources.Content(known);
+      return known.size() > maxBytes ? Sources.Absent.TOO_LARGE : new Sources.Content(known);
     }
-    Sources.Entry entry = sources.read(path, mostBytes);
+    Sources.Entry entry = sources.read(path, maxBytes);
     if (entry instanceof Sources.Content content) {
       files.put(path, content.bytes());
       size += content.bytes().size();
-      if (files.size() > MOST_FILES || size > MOST_BYTES) {
+      if (files.size() > MAX_FILES || size > MAX_BYTES) {
         throw new LoadException(
             at,
             "a stack can have 200 files with 5 MB in all; split it, or put files into an image");
@@ -123,7 +123,7 @@ final class Recording implements Inputs {
   }
 
   private void miss(Input.Kind kind, String name) {
-    if (missing.size() < Notes.MOST) {
+    if (missing.size() < Notes.MAX_PER_LEVEL) {
       missing.add(new Input(kind, name));
     }
   }

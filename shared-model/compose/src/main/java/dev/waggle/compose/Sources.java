@@ -22,7 +22,7 @@ public interface Sources {
     UNREADABLE
   }
 
-  Entry read(String path, int mostBytes);
+  Entry read(String path, int maxBytes);
 
   Optional<String> variable(String name);
 
@@ -49,12 +49,12 @@ public interface Sources {
       }
 
       @Override
-      public Entry read(String path, int mostBytes) {
+      public Entry read(String path, int maxBytes) {
         Payload bytes = sent.files().get(path);
         if (bytes == null) {
           return Absent.MISSING;
         }
-        return bytes.size() > mostBytes ? Absent.TOO_LARGE : new Content(bytes);
+        return bytes.size() > maxBytes ? Absent.TOO_LARGE : new Content(bytes);
       }
 
       @Override

@@ -102,8 +102,8 @@ final class Folder implements Sources {
   }
 
   @Override
-  public Entry read(String path, int mostBytes) {
-    Entry entry = Sources.of(request.withFiles(files)).read(path, mostBytes);
+  public Entry read(String path, int maxBytes) {
+    Entry entry = Sources.of(request.withFiles(files)).read(path, maxBytes);
     if (entry instanceof Content content) {
       readFiles.put(path, content.bytes());
     }

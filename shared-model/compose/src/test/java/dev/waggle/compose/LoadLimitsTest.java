@@ -83,7 +83,10 @@ class LoadLimitsTest {
   @Test
   void many_warnings_hide_no_error() {
     List<Note> notes = Folder.web("command:\n" + times(1000, "- $A#\n") + "usr: a").load().notes();
-    assertThat(notes).hasSize(Notes.MOST + 2).first().returns("services.web.usr", Note::key);
+    assertThat(notes)
+        .hasSize(Notes.MAX_PER_LEVEL + 2)
+        .first()
+        .returns("services.web.usr", Note::key);
   }
 
   @Test

@@ -88,12 +88,12 @@ public final class ApiSchemas {
     if (form instanceof ValueForm) {
       return of(type.getRecordComponents()[0].getGenericType());
     }
-    if (form instanceof WordForm words) {
+    if (form instanceof EnumForm words) {
       return Map.of(
           "type", "string", "enum", Stream.of(type.getEnumConstants()).map(words::wordOf).toList());
     }
     Class<?> outer = type.getEnclosingClass();
-    String name = (outer == null ? "" : outer.getSimpleName()) + type.getSimpleName();
+    String name = (outer == null ? "" : name(outer)) + name(type);
     Class<?> owner = owners.putIfAbsent(name, type);
     if (owner == null) {
       named.put(name, form instanceof RecordForm record ? object(record) : union((UnionForm) form));
@@ -132,5 +132,10 @@ public final class ApiSchemas {
     Map<String, Object> kinds = new LinkedHashMap<>();
     union.kinds().forEach(kind -> kinds.put(kind.getSimpleName(), of(kind)));
     return Map.of("type", "object", "properties", kinds, "maxProperties", 1);
+  }
+
+  /** Clients generate classes from these names, so a renamed record keeps its released one. */
+  private static String name(Class<?> type) {
+    return type.getSimpleName().replace("EpochStatus", "ManagerLife");
   }
 }

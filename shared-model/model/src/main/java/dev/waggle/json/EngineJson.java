@@ -146,7 +146,7 @@ public final class EngineJson {
    * Returns the byte {@code first}, followed by the value's CBOR. Measures the value first, which
    * doubles the time, so that a large result is in memory only once.
    */
-  public byte[] toCborBehind(byte first, Object value) {
+  public byte[] toCborWithPrefix(byte first, Object value) {
     Body body = out -> write(value, out);
     byte[] bytes = new byte[Math.toIntExact(1 + length(body))];
     bytes[0] = first;
@@ -268,16 +268,16 @@ public final class EngineJson {
     }
     try {
       Object value = first == JsonToken.VALUE_NULL ? form.absent() : form.read(in);
-      if (goesOn(in)) {
+      if (hasTrailingContent(in)) {
         throw new MalformedJsonException("unexpected content after JSON");
       }
       return value == UnionForm.NONE ? form.absent() : value;
     } catch (Mismatch e) {
-      throw new MalformedJsonException(e.words());
+      throw new MalformedJsonException(e.goMessage());
     }
   }
 
-  private static boolean goesOn(JsonParser in) throws IOException {
+  private static boolean hasTrailingContent(JsonParser in) throws IOException {
     try {
       return in.nextToken() != null;
     } catch (JsonParseException e) {

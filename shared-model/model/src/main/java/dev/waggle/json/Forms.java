@@ -80,7 +80,7 @@ final class Forms {
       return scalar;
     }
     if (type.isEnum()) {
-      return new WordForm(type);
+      return new EnumForm(type);
     }
     if (type.isRecord()) {
       RecordComponent[] components = type.getRecordComponents();

@@ -53,7 +53,7 @@ public final class JsonParts extends OutputStream implements Iterator<byte[]> {
   @Override
   public boolean hasNext() {
     if (next.length == 0) {
-      next = made();
+      next = nextChunk();
     }
     return next.length > 0;
   }
@@ -68,7 +68,7 @@ public final class JsonParts extends OutputStream implements Iterator<byte[]> {
     return part;
   }
 
-  private byte[] made() {
+  private byte[] nextChunk() {
     byte[] bytes = read();
     if (bytes.length > 0) {
       return Base64.getEncoder().encode(bytes);
@@ -79,7 +79,7 @@ public final class JsonParts extends OutputStream implements Iterator<byte[]> {
     Object part = parts.poll();
     if (part instanceof Payload large) {
       payload = large.stream();
-      return made();
+      return nextChunk();
     }
     return part == null ? new byte[0] : (byte[]) part;
   }

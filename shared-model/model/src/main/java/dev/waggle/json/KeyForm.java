@@ -14,7 +14,7 @@ record KeyForm(Function<Object, String> write, Function<String, Object> read) {
       return new KeyForm(Object::toString, KeyForm::number);
     }
     if (type.isEnum()) {
-      WordForm words = new WordForm(type);
+      EnumForm words = new EnumForm(type);
       return new KeyForm(words::wordOf, words::constantOf);
     }
     if (type.isRecord() && type.getRecordComponents()[0].getType() == String.class) {

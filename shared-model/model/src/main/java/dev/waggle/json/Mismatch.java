@@ -38,7 +38,7 @@ final class Mismatch extends RuntimeException {
   }
 
   /** The error message of Go's decoder. */
-  String words() {
+  String goMessage() {
     String place = struct == null ? "value" : "struct field " + struct + "." + path;
     return "json: cannot unmarshal " + found + " into Go " + place + " of type " + goType;
   }

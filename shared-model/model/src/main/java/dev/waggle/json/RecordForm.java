@@ -100,7 +100,7 @@ final class RecordForm implements Form {
   }
 
   private static Object answered(AnswerForm<?> value) {
-    return (Object) value.answered();
+    return (Object) value.redacted();
   }
 
   private static void writeFlat(Extra extra, JsonGenerator out) throws IOException {

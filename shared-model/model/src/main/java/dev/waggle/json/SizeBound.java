@@ -26,7 +26,7 @@ final class SizeBound {
       return inner.isPresent() ? of(optional.inner(), inner.get()) : 1;
     } else if (form instanceof ValueForm identity) {
       return of(identity.inner(), identity.unwrap(value));
-    } else if (form instanceof WordForm words) {
+    } else if (form instanceof EnumForm words) {
       return text(words.wordOf(value));
     } else if (form instanceof UnionForm) {
       return 1 + text(value.getClass().getSimpleName()) + of(Forms.LOG.of(value.getClass()), value);

@@ -13,14 +13,14 @@ public final class SummedJson {
   private static final String SUM = ",\"Sum\":\"";
   private static final int DIGITS = 8;
   private static final String END = "\"}";
-  private static final byte[] WITHOUT = "{\"Format\":1,".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] FORMAT_1_PREFIX = "{\"Format\":1,".getBytes(StandardCharsets.UTF_8);
 
   private SummedJson() {}
 
   /** JSON text in UTF-8 of a record that has a format of 2 or later as its first component. */
   public static byte[] toBytes(Object value) {
     byte[] json = EngineJson.log().toJsonBytes(value);
-    if (startsWith(json, WITHOUT)) {
+    if (startsWith(json, FORMAT_1_PREFIX)) {
       throw new IllegalArgumentException("format 1 has no checksum: " + value.getClass());
     }
     String sum = SUM + sumOf(json, json.length - 1) + END;
@@ -47,7 +47,7 @@ public final class SummedJson {
       if (!new String(json, summed, json.length - summed, StandardCharsets.UTF_8).equals(sum)) {
         throw new MalformedJsonException("its checksum does not match its content");
       }
-    } else if (!startsWith(json, WITHOUT)) {
+    } else if (!startsWith(json, FORMAT_1_PREFIX)) {
       throw new MalformedJsonException("it has no checksum");
     }
     return EngineJson.log().fromJson(json, type);

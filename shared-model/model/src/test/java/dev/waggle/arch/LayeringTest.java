@@ -1,6 +1,6 @@
 package dev.waggle.arch;
 
-import static dev.waggle.arch.Verdict.bites;
+import static dev.waggle.arch.Verdict.assertFinds;
 
 import org.junit.jupiter.api.Test;
 
@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LayeringTest {
   @Test
   void a_loader_that_reads_files_variables_or_the_network_is_found() {
-    bites(
+    assertFinds(
         Layering.composeReadsOnlyItsSources(),
         "outside",
         "ReadsAFile",
@@ -18,18 +18,18 @@ class LayeringTest {
 
   @Test
   void a_model_type_that_knows_its_codec_is_found() {
-    bites(Layering.modelUsesTheJdkOnly(), "model", "TalksJson");
-    bites(Layering.jacksonIsInTheCodecOnly(), "model", "TalksJson");
+    assertFinds(Layering.modelUsesTheJdkOnly(), "model", "TalksJson");
+    assertFinds(Layering.jacksonIsInTheCodecOnly(), "model", "TalksJson");
   }
 
   @Test
   void a_core_class_that_uses_more_than_its_own_is_found() {
-    bites(Layering.coreUsesOnlyItsOwn(), "library", "UsesALibrary");
+    assertFinds(Layering.coreUsesOnlyItsOwn(), "library", "UsesALibrary");
   }
 
   @Test
   void a_core_class_that_reads_a_clock_is_found() {
-    bites(
+    assertFinds(
         Layering.coreHasNoClockNoChanceNoThread(),
         "clock",
         "ReadsTheClock",
@@ -38,41 +38,42 @@ class LayeringTest {
 
   @Test
   void a_core_class_that_leaves_something_to_chance_is_found() {
-    bites(Layering.coreHasNoClockNoChanceNoThread(), "chance", "RollsDice", "MakesIds");
+    assertFinds(Layering.coreHasNoClockNoChanceNoThread(), "chance", "RollsDice", "MakesIds");
   }
 
   @Test
   void a_core_class_that_expects_several_threads_is_found() {
-    bites(Layering.coreHasNoClockNoChanceNoThread(), "thread", "TakesALock");
+    assertFinds(Layering.coreHasNoClockNoChanceNoThread(), "thread", "TakesALock");
   }
 
   @Test
   void a_cycle_between_features_is_found() {
-    bites(Layering.coreHasNoCycles(), "cycle", "KnowsTwo", "KnowsOne");
+    assertFinds(Layering.coreHasNoCycles(), "cycle", "KnowsTwo", "KnowsOne");
   }
 
   @Test
   void an_adapter_that_knows_another_is_found() {
-    bites(Layering.adaptersDoNotKnowEachOther(), "neighbour", "KnowsTheGate");
+    assertFinds(Layering.adaptersDoNotKnowEachOther(), "neighbour", "KnowsTheGate");
   }
 
   @Test
   void a_class_that_asks_the_composition_root_is_found() {
-    bites(Layering.nobodyImportsTheApp(), "wiring", "KnowsTheWiring");
+    assertFinds(Layering.nobodyImportsTheApp(), "wiring", "KnowsTheWiring");
   }
 
   @Test
   void packages_of_the_app_that_know_each_other_or_the_wiring_are_found() {
-    bites(Layering.packagesOfTheAppStayApart(), "rooms", "UsesTheSecondRoom", "UsesTheWiring");
+    assertFinds(
+        Layering.packagesOfTheAppStayApart(), "rooms", "UsesTheSecondRoom", "UsesTheWiring");
   }
 
   @Test
   void a_class_that_names_an_implementation_is_found() {
-    bites(Layering.onlyTheAppNamesImplementations(), "implementation", "PicksItsLog");
+    assertFinds(Layering.onlyTheAppNamesImplementations(), "implementation", "PicksItsLog");
   }
 
   @Test
   void a_static_field_that_changes_is_found() {
-    bites(Layering.noStaticFieldChanges(), "mutable", "CountsInAStatic");
+    assertFinds(Layering.noStaticFieldChanges(), "mutable", "CountsInAStatic");
   }
 }

@@ -24,7 +24,7 @@ public final class Verdict {
    * @param fixture the package below {@code dev.waggle.archfixture}
    * @param planted simple names of the classes that break the rule
    */
-  public static void bites(ArchRule rule, String fixture, String... planted) {
+  public static void assertFinds(ArchRule rule, String fixture, String... planted) {
     JavaClasses classes =
         new ClassFileImporter().importPackages("dev.waggle.archfixture." + fixture);
     String found = String.join("\n", rule.evaluate(classes).getFailureReport().getDetails());

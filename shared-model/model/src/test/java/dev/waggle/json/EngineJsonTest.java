@@ -500,7 +500,7 @@ class EngineJsonTest {
     ByteArrayOutputStream parts = new ByteArrayOutputStream();
 
     API.writeJson(List.of(config), parts);
-    byte[] behind = LOG.toCborBehind((byte) 7, config);
+    byte[] behind = LOG.toCborWithPrefix((byte) 7, config);
 
     assertThat(parts.toByteArray()).isEqualTo(API.toJsonBytes(List.of(config)));
     assertThat(parts.toString(StandardCharsets.UTF_8))

@@ -10,8 +10,8 @@ public final class CallCounts {
   private final Map<Object, Integer> open = new HashMap<>();
 
   /** Waits until all keys are below their limits, and counts the call. False on timeout. */
-  public synchronized boolean enter(Map<Object, Integer> limits, Duration patience) {
-    long deadline = System.nanoTime() + patience.toNanos();
+  public synchronized boolean enter(Map<Object, Integer> limits, Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (limits.entrySet().stream()
         .anyMatch(limit -> open.getOrDefault(limit.getKey(), 0) >= limit.getValue())) {
       long left = deadline - System.nanoTime();

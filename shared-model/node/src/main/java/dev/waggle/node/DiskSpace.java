@@ -78,8 +78,8 @@ public final class DiskSpace {
   }
 
   public static boolean isLow(Path path) {
-    long least = lowMark(path.toFile().getTotalSpace());
-    return free(path).orElse(least) < least;
+    long min = lowMark(path.toFile().getTotalSpace());
+    return free(path).orElse(min) < min;
   }
 
   /** Returns the error's text without the file name, which could cause a false match. */

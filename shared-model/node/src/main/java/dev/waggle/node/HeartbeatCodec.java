@@ -43,7 +43,7 @@ public final class HeartbeatCodec {
 
   private boolean isNews(Heartbeat beat) {
     Optional<Heartbeat> before = last;
-    last = Optional.of(beat.reporting(Optional.empty()));
+    last = Optional.of(beat.withUsage(Optional.empty()));
     return !last.equals(before);
   }
 
@@ -51,9 +51,9 @@ public final class HeartbeatCodec {
   public static byte[] json(Heartbeat beat) {
     byte[] whole = EngineJson.log().toJsonBytes(beat, AgentMessage.class);
     return beat.usage()
-        .filter(sample -> whole.length > Heartbeat.MOST_BYTES && !sample.tasks().isEmpty())
+        .filter(sample -> whole.length > Heartbeat.MAX_BYTES && !sample.tasks().isEmpty())
         .map(sample -> new UsageReport(sample.machine(), sample.size(), sample.disk(), Map.of()))
-        .map(smaller -> json(beat.reporting(Optional.of(smaller))))
+        .map(smaller -> json(beat.withUsage(Optional.of(smaller))))
         .orElse(whole);
   }
 

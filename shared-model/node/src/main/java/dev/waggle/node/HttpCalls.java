@@ -34,10 +34,10 @@ import javax.net.ssl.SSLParameters;
  */
 public final class HttpCalls {
   /** The limit of a body, for a peer that is trusted. */
-  public static final int MOST_BYTES = 16 << 20;
+  public static final int MAX_BYTES = 16 << 20;
 
   private final HttpClient client;
-  private final int mostBytes;
+  private final int maxBytes;
 
   /** An answer and its headers. */
   public record Response(HttpAnswer answer, HttpHeaders headers) {}
@@ -47,15 +47,15 @@ public final class HttpCalls {
 
   /**
    * @param tls empty for plain HTTP
-   * @param mostBytes of the body of an answer
+   * @param maxBytes of the body of an answer
    */
-  public HttpCalls(Optional<SSLContext> tls, Duration connectTimeout, int mostBytes) {
-    this(tls, connectTimeout, mostBytes, List.of("TLSv1.3"));
+  public HttpCalls(Optional<SSLContext> tls, Duration connectTimeout, int maxBytes) {
+    this(tls, connectTimeout, maxBytes, List.of("TLSv1.3"));
   }
 
   /** Creates a client for an external server, which may need other TLS versions. */
   public HttpCalls(
-      Optional<SSLContext> tls, Duration connectTimeout, int mostBytes, List<String> protocols) {
+      Optional<SSLContext> tls, Duration connectTimeout, int maxBytes, List<String> protocols) {
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .proxy(HttpClient.Builder.NO_PROXY)
@@ -63,7 +63,7 @@ public final class HttpCalls {
             .sslParameters(new SSLParameters(null, protocols.toArray(String[]::new)))
             .connectTimeout(connectTimeout);
     this.client = tls.map(builder::sslContext).orElse(builder).build();
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
   }
 
   /**
@@ -96,7 +96,7 @@ public final class HttpCalls {
       throws IOException, InterruptedException {
     HttpRequest timed =
         HttpRequest.newBuilder(request, (name, value) -> true).timeout(limit).build();
-    BoundedBody body = new BoundedBody(mostBytes);
+    BoundedBody body = new BoundedBody(maxBytes);
     FutureTask<HttpResponse<byte[]>> call =
         new FutureTask<>(() -> client.send(timed, head -> body));
     Threads.daemon("waggle-http", call).start();
@@ -137,10 +137,10 @@ public final class HttpCalls {
                     ? thrown.getCause()
                     : thrown);
     // An idle connection retains its first handler. Capturing "this" would leak the client.
-    int most = mostBytes;
+    int max = maxBytes;
     BodyHandler<byte[]> reader =
         head -> {
-          BoundedBody body = new BoundedBody(most);
+          BoundedBody body = new BoundedBody(max);
           body.getBody()
               .thenApply(bytes -> new HttpAnswer(head.statusCode(), bytes))
               .thenAccept(answer -> response.complete(new Response(answer, head.headers())))

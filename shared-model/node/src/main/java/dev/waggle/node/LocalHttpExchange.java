@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /** One connection of {@link LocalHttp}. It streams the response, and joins its chunks. */
 public final class LocalHttpExchange implements AutoCloseable {
   private static final int PART_BYTES = 64 << 10;
-  private static final int MOST_BYTES = 16 << 20;
+  private static final int MAX_BYTES = 16 << 20;
   private static final int LONGEST_LINE = 64 << 10;
   private static final long UNTIL_CLOSED = Long.MAX_VALUE;
 
@@ -100,15 +100,15 @@ public final class LocalHttpExchange implements AutoCloseable {
 
   /** The whole response, with a body of at most 16 MiB. */
   public HttpAnswer answer() throws IOException {
-    return answer(MOST_BYTES);
+    return answer(MAX_BYTES);
   }
 
-  public HttpAnswer answer(int mostBytes) throws IOException {
+  public HttpAnswer answer(int maxBytes) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     for (byte[] part = read(); part.length > 0; part = read()) {
       body.write(part);
-      if (body.size() > mostBytes) {
-        throw new IOException("the answer is larger than " + mostBytes + " bytes");
+      if (body.size() > maxBytes) {
+        throw new IOException("the answer is larger than " + maxBytes + " bytes");
       }
     }
     return new HttpAnswer(status, body.toByteArray());

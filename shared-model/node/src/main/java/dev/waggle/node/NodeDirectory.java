@@ -35,7 +35,7 @@ public final class NodeDirectory {
 
   private static final List<String> WATCHED =
       List.of(MembershipFile.NAME, IDENTITY, CERTIFICATE, KEY, ROOT);
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final int ATTEMPTS = 1000;
 
   private final Path directory;
@@ -171,8 +171,8 @@ public final class NodeDirectory {
   private Optional<byte[]> read(String name) {
     Path file = directory.resolve(name);
     try {
-      if (Files.size(file) > MOST_BYTES) {
-        throw new IOException(file + " is larger than " + MOST_BYTES + " bytes");
+      if (Files.size(file) > MAX_BYTES) {
+        throw new IOException(file + " is larger than " + MAX_BYTES + " bytes");
       }
       return Optional.of(Files.readAllBytes(file));
     } catch (NoSuchFileException e) {

@@ -32,7 +32,7 @@ public final class Packing {
   public static final String QUERY = "?" + PARAMETER + "=2";
 
   /** The base64 text of a part must stay below what an agent reads as one string. */
-  public static final int MOST_BYTES = 8 << 20;
+  public static final int MAX_BYTES = 8 << 20;
 
   /** The table encodings. An agent that reads one also reads those listed before it. */
   public enum Form {
@@ -65,7 +65,7 @@ public final class Packing {
         .flatMap(
             written -> {
               byte[] cbor = EngineJson.log().toCbor(written.table());
-              return Math.max(cbor.length, written.random().size()) > MOST_BYTES
+              return Math.max(cbor.length, written.random().size()) > MAX_BYTES
                   ? Optional.empty()
                   : Optional.of(new ManagerMessage.Lean(deflated(cbor), written.random()));
             });
@@ -77,9 +77,9 @@ public final class Packing {
       return message;
     }
     try (InputStream in = new InflaterInputStream(lean.deflated().stream())) {
-      byte[] cbor = in.readNBytes(MOST_BYTES + 1);
-      if (Math.max(cbor.length, lean.random().size()) > MOST_BYTES) {
-        throw new IllegalArgumentException("it has more than " + MOST_BYTES + " bytes");
+      byte[] cbor = in.readNBytes(MAX_BYTES + 1);
+      if (Math.max(cbor.length, lean.random().size()) > MAX_BYTES) {
+        throw new IllegalArgumentException("it has more than " + MAX_BYTES + " bytes");
       }
       return LeanReader.read(EngineJson.log().fromCbor(cbor, LeanTable.class), lean.random(), held);
     } catch (IOException | MalformedJsonException e) {

@@ -12,17 +12,17 @@ import java.util.function.Supplier;
 public final class WorkLimiter {
   private final Semaphore free;
   private final Semaphore places;
-  private final Duration patience;
+  private final Duration timeout;
 
   /**
    * @param atOnce how many callers may run at the same time
    * @param waiting how many more may wait
-   * @param patience how long a caller waits at most
+   * @param timeout how long a caller waits at most
    */
-  public WorkLimiter(int atOnce, int waiting, Duration patience) {
+  public WorkLimiter(int atOnce, int waiting, Duration timeout) {
     this.free = new Semaphore(atOnce, true);
     this.places = new Semaphore(atOnce + waiting);
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /** Waits for a permit, to return by {@link #giveBack}. False on a full queue or timeout. */
@@ -31,7 +31,7 @@ public final class WorkLimiter {
       return false;
     }
     try {
-      if (free.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+      if (free.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         return true;
       }
     } catch (InterruptedException e) {

@@ -16,7 +16,7 @@ class HeartbeatCodecTest {
     HeartbeatCodec codec = new HeartbeatCodec();
     Heartbeat beat = new Heartbeat(1, Optional.empty(), Optional.empty(), List.of());
     codec.write(
-        beat.reporting(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of()))));
+        beat.withUsage(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of()))));
 
     assertThat(codec.write(beat)).containsExactly('\n');
   }

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class HttpCallsTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private static final int MOST_BYTES = 100;
+  private static final int MAX_BYTES = 100;
 
-  private final HttpCalls client = new HttpCalls(Optional.empty(), PATIENCE, MOST_BYTES);
+  private final HttpCalls client = new HttpCalls(Optional.empty(), TIMEOUT, MAX_BYTES);
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
@@ -49,7 +49,7 @@ class HttpCallsTest {
         "/large",
         exchange -> {
           exchange.sendResponseHeaders(200, 0);
-          exchange.getResponseBody().write(new byte[MOST_BYTES + 1]);
+          exchange.getResponseBody().write(new byte[MAX_BYTES + 1]);
           exchange.close();
         });
     server.start();
@@ -84,24 +84,23 @@ class HttpCallsTest {
   }
 
   private WeakReference<HttpCalls> used() throws IOException, InterruptedException {
-    HttpCalls calls = new HttpCalls(Optional.empty(), PATIENCE, MOST_BYTES);
-    calls.send(request("/refused"), PATIENCE);
+    HttpCalls calls = new HttpCalls(Optional.empty(), TIMEOUT, MAX_BYTES);
+    calls.send(request("/refused"), TIMEOUT);
     return new WeakReference<>(calls);
   }
 
   @Test
   void a_body_has_a_size_limit() {
     String refusal = "the response is larger than 100 bytes";
-    assertThatThrownBy(() -> get("/large", PATIENCE)).hasMessage(refusal);
-    assertThatThrownBy(() -> client.sendIdentified(request("/large"), PATIENCE))
-        .hasMessage(refusal);
-    assertThatThrownBy(() -> client.sendAsync(request("/large"), PATIENCE).get())
+    assertThatThrownBy(() -> get("/large", TIMEOUT)).hasMessage(refusal);
+    assertThatThrownBy(() -> client.sendIdentified(request("/large"), TIMEOUT)).hasMessage(refusal);
+    assertThatThrownBy(() -> client.sendAsync(request("/large"), TIMEOUT).get())
         .hasRootCauseMessage(refusal);
   }
 
   @Test
   void an_answer_has_its_status_and_its_body() throws Exception {
-    HttpAnswer answer = get("/refused", PATIENCE);
+    HttpAnswer answer = get("/refused", TIMEOUT);
 
     assertThat(answer.status()).isEqualTo(409);
     assertThat(answer.body()).asString(UTF_8).isEqualTo("no");
@@ -119,7 +118,7 @@ class HttpCallsTest {
 
   @Test
   void a_broken_connection_does_not_wait_for_the_limit() {
-    assertThatThrownBy(() -> get("/broken", PATIENCE))
+    assertThatThrownBy(() -> get("/broken", TIMEOUT))
         .isInstanceOf(IOException.class)
         .isNotInstanceOf(HttpTimeoutException.class);
   }

@@ -87,7 +87,7 @@ class LeanTablePropertyTest {
             new Lean(Payload.of(Arrays.copyOf(good.deflated().bytes(), 20)), good.random()),
                 "damaged",
             new Lean(Packing.pack(new byte[] {1}).deflated(), good.random()), "damaged",
-            new Lean(Packing.pack(new byte[Packing.MOST_BYTES + 1]).deflated(), good.random()),
+            new Lean(Packing.pack(new byte[Packing.MAX_BYTES + 1]).deflated(), good.random()),
                 "more than")
         .forEach(
             (bad, why) ->
@@ -107,7 +107,7 @@ class LeanTablePropertyTest {
     assertThat(Packing.lean(new Networks(FENCE, false, unsorted, List.of()), base)).isEmpty();
     assertThat(
             Packing.lean(
-                new Networks(FENCE, false, sorted, List.of("x".repeat(Packing.MOST_BYTES))), base))
+                new Networks(FENCE, false, sorted, List.of("x".repeat(Packing.MAX_BYTES))), base))
         .isEmpty();
   }
 

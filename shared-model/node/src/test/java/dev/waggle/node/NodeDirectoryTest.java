@@ -74,7 +74,7 @@ class NodeDirectoryTest {
     write(NodeDirectory.IDENTITY, then);
     assertThat(directory.identity()).contains(IDENTITY);
     assertThat(IDENTITY.listeners().asked()).isEmpty();
-    assertThat(IDENTITY.listeners().fromHere()).isEqualTo("127.0.0.1:2377");
+    assertThat(IDENTITY.listeners().localAddress()).isEqualTo("127.0.0.1:2377");
   }
 
   @Test

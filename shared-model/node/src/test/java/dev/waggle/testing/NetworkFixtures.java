@@ -129,13 +129,13 @@ public final class NetworkFixtures {
   /** Returns a table of one node and one task that is still starting. */
   public static NetworkTable tableOfOneTask() {
     MemberRow task =
-        guest(1, new NetworkId("n".repeat(25)), "10.0.0.2")
+        standalone(1, new NetworkId("n".repeat(25)), "10.0.0.2")
             .withId("t".repeat(25))
             .withDuty(MemberRow.Duty.COMING);
     return new NetworkTable(List.of(nodeRow(task.node())), List.of(), List.of(), List.of(task));
   }
 
-  public static MemberRow guest(int number, NetworkId network, String ip) {
+  public static MemberRow standalone(int number, NetworkId network, String ip) {
     return new MemberRow(
         String.format("%064x", number),
         Optional.empty(),

@@ -100,7 +100,7 @@ public sealed interface AgentMessage {
       Optional<List<VolumeOutcome>> volumes)
       implements AgentMessage {
     /** The size limit. A manager parses heartbeats on a thread that other connections share. */
-    public static final int MOST_BYTES = 256 << 10;
+    public static final int MAX_BYTES = 256 << 10;
 
     public Heartbeat {
       beside = Copies.of(beside);
@@ -134,25 +134,25 @@ public sealed interface AgentMessage {
           volumes);
     }
 
-    public Heartbeat asking(Optional<ImageQuestion> question) {
+    public Heartbeat withImages(Optional<ImageQuestion> question) {
       return new Heartbeat(
           sequence, refused, notReady, beside, remark, network, faults, question, usage, patience,
           volumes);
     }
 
-    public Heartbeat reporting(Optional<UsageReport> sample) {
+    public Heartbeat withUsage(Optional<UsageReport> sample) {
       return new Heartbeat(
           sequence, refused, notReady, beside, remark, network, faults, images, sample, patience,
           volumes);
     }
 
-    public Heartbeat waiting(Optional<Duration> limit) {
+    public Heartbeat withTimeout(Optional<Duration> limit) {
       return new Heartbeat(
           sequence, refused, notReady, beside, remark, network, faults, images, usage, limit,
           volumes);
     }
 
-    public Heartbeat answering(List<VolumeOutcome> outcomes) {
+    public Heartbeat withVolumes(List<VolumeOutcome> outcomes) {
       return new Heartbeat(
           sequence,
           refused,

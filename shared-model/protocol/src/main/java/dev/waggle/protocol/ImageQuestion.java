@@ -12,7 +12,7 @@ import java.util.List;
  * @param removed the images that the node has removed, for the history
  */
 public record ImageQuestion(long number, List<Image> images, RemovedImages removed) {
-  public static final int MOST_IMAGES = 50;
+  public static final int MAX_IMAGES = 50;
 
   /** The text for disk pressure in a heartbeat's remark. Managers search for it. */
   public static final String DISK_PRESSURE = "the engine's disk has reached 85 %";

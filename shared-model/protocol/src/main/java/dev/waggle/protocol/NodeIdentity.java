@@ -80,7 +80,7 @@ public record NodeIdentity(
     }
 
     /** The host and port at which this machine reaches its own cluster port. */
-    public String fromHere() {
+    public String localAddress() {
       int colon = listen.lastIndexOf(':');
       String host = listen.substring(0, colon);
       return switch (host) {

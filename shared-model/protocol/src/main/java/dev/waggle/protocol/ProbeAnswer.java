@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record ProbeAnswer(boolean answered, List<Boolean> also) {
   /** How many machines one request may name. */
-  public static final int MOST_MACHINES = 64;
+  public static final int MAX_MACHINES = 64;
 
   public ProbeAnswer {
     also = Copies.of(also);

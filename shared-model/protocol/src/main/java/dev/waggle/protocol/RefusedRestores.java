@@ -21,7 +21,7 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
   public static final String REMARK = "refused to follow a restore at ";
 
   private static final int FORMAT = 2;
-  private static final int MOST = 64;
+  private static final int MAX_REFUSALS = 64;
   private static final Duration SHOWN = Duration.ofDays(1);
 
   /**
@@ -53,7 +53,7 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
 
   public RefusedRestores with(Refusal next) {
     List<Refusal> others = without(next.epoch).refusals;
-    Stream<Refusal> kept = others.stream().skip(Math.max(0, others.size() + 1 - MOST));
+    Stream<Refusal> kept = others.stream().skip(Math.max(0, others.size() + 1 - MAX_REFUSALS));
     return new RefusedRestores(FORMAT, node, Stream.concat(kept, Stream.of(next)).toList());
   }
 

@@ -46,7 +46,7 @@ public record SecretValue(Optional<Payload> value, String error, boolean tempora
   }
 
   /** Removes the plugin's message from an error: it may quote a label, a token or the secret. */
-  public static String withoutPluginWords(String error) {
+  public static String withoutPluginMessage(String error) {
     int at = error.indexOf(REFUSED + ": ");
     return at < 0
         ? error

@@ -65,7 +65,7 @@ final class CsiCalls {
     return new CsiInfo(
         Optional.of(name),
         Optional.of(required(info.text(1), "node id")),
-        Optional.of(info.number(2)).filter(most -> most > 0),
+        Optional.of(info.number(2)).filter(max -> max > 0),
         info.messages(3).findFirst().map(CsiCalls::topology));
   }
 
@@ -108,13 +108,13 @@ final class CsiCalls {
                     EMPTY
                         .with(1, bytes.requiredBytes().orElse(0L))
                         .with(2, bytes.limitBytes().orElse(0L)))
-            .filter(CsiCalls::saysSomething);
+            .filter(CsiCalls::hasFields);
     Stream<Proto> places =
         spec.accessibilityRequirements().stream()
             .map(
                 all ->
                     EMPTY.with(1, topologies(all.requisite())).with(2, topologies(all.preferred())))
-            .filter(CsiCalls::saysSomething);
+            .filter(CsiCalls::hasFields);
     Proto made =
         control(
                 CREATE_DELETE_VOLUME,
@@ -175,17 +175,17 @@ final class CsiCalls {
 
   /** Calls the controller service. Returns empty if the plugin lacks the capability. */
   private Optional<Proto> control(int capability, String method, Proto request) {
-    return lists("Identity/GetPluginCapabilities", CONTROLLER_SERVICE)
-            && lists("Controller/ControllerGetCapabilities", capability)
+    return hasCapability("Identity/GetPluginCapabilities", CONTROLLER_SERVICE)
+            && hasCapability("Controller/ControllerGetCapabilities", capability)
         ? Optional.of(plugin.call("Controller/" + method, request))
         : Optional.empty();
   }
 
   private boolean stages() {
-    return lists("Node/NodeGetCapabilities", STAGE_UNSTAGE_VOLUME);
+    return hasCapability("Node/NodeGetCapabilities", STAGE_UNSTAGE_VOLUME);
   }
 
-  private boolean lists(String method, int capability) {
+  private boolean hasCapability(String method, int capability) {
     return plugin
         .call(method, EMPTY)
         .messages(1)
@@ -220,11 +220,11 @@ final class CsiCalls {
         .map(one -> EMPTY.with(1, one.segments().orElse(Map.of())));
   }
 
-  private static Topology topology(Proto said) {
-    return new Topology(Optional.of(said.map(1)), Extra.NONE);
+  private static Topology topology(Proto message) {
+    return new Topology(Optional.of(message.map(1)), Extra.NONE);
   }
 
-  private static boolean saysSomething(Proto message) {
+  private static boolean hasFields(Proto message) {
     return message.fields().getSerializedSize() > 0;
   }
 

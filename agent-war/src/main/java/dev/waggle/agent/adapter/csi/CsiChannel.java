@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  * between them, not even a thread.
  */
 final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
-  private static final int MOST_BYTES = 64 << 10;
+  private static final int MAX_BYTES = 64 << 10;
   private static final MethodDescriptor.Marshaller<ByteString> BYTES =
       new MethodDescriptor.Marshaller<>() {
         @Override
@@ -64,7 +64,7 @@ final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
             .usePlaintext()
             .disableRetry()
             .directExecutor()
-            .maxInboundMessageSize(MOST_BYTES)
+            .maxInboundMessageSize(MAX_BYTES)
             .build();
   }
 
@@ -76,7 +76,8 @@ final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
           ClientCalls.blockingUnaryCall(
               channel, unary("csi.v1." + method), options, request.fields().toByteString()));
     } catch (StatusRuntimeException e) {
-      throw new CsiFailure(method.substring(method.indexOf('/') + 1) + ": " + words(e.getStatus()));
+      throw new CsiFailure(
+          method.substring(method.indexOf('/') + 1) + ": " + errorText(e.getStatus()));
     }
   }
 
@@ -88,7 +89,7 @@ final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
   }
 
   /** Uses a fixed text for timeouts: gRPC's varies, and each new error costs a Raft write. */
-  private static String words(Status status) {
+  private static String errorText(Status status) {
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
       return "the plugin did not answer in time";
     }

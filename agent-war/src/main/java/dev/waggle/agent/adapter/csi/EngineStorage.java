@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /** The CSI plugins that the host's engine manages. Without one, no class of gRPC is loaded. */
 public final class EngineStorage implements Storage {
   private static final Logger LOG = System.getLogger(EngineStorage.class.getName());
-  private static final Duration QUESTION = Duration.ofSeconds(15);
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
 
   /** A first mount may format the disk. */
   private static final Duration NODE_CALL = Duration.ofMinutes(2);
@@ -87,14 +87,14 @@ public final class EngineStorage implements Storage {
     try (CsiChannel channel =
         new CsiChannel(
             sockets.socket(plugin.name(), VolumeOrder.NODE),
-            System.nanoTime() + QUESTION.toNanos())) {
+            System.nanoTime() + QUERY_TIMEOUT.toNanos())) {
       return Optional.of(limited(CsiCalls.describe(channel, plugin.name())));
     } catch (IOException | RuntimeException | Error e) {
       LOG.log(
           Level.WARNING,
           "cannot use the CSI plugin {0}: {1}",
           plugin.name(),
-          VolumeOutcome.brief(words(e)));
+          VolumeOutcome.brief(errorText(e)));
       return Optional.empty();
     }
   }
@@ -109,7 +109,7 @@ public final class EngineStorage implements Storage {
     } catch (IOException | RuntimeException | Error e) {
       return new Result(
           VolumeOutcome.failed(
-              call.order(), Passwords.masked(words(e), call.order(), secrets.values())));
+              call.order(), Passwords.masked(errorText(e), call.order(), secrets.values())));
     }
   }
 
@@ -188,14 +188,14 @@ public final class EngineStorage implements Storage {
   }
 
   private JsonNode get(String path) throws IOException {
-    HttpAnswer answer = engine.get(path, QUESTION);
+    HttpAnswer answer = engine.get(path, QUERY_TIMEOUT);
     if (!answer.isSuccess()) {
       throw new IOException("the engine answered " + answer.status() + " for " + path);
     }
     return json.readTree(answer.body());
   }
 
-  private static String words(Throwable failure) {
+  private static String errorText(Throwable failure) {
     return failure instanceof IOException || failure instanceof CsiFailure
         ? String.valueOf(failure.getMessage())
         : "internal error on this node: " + failure;

@@ -66,7 +66,7 @@ public interface Engine {
    *
    * @param container the stored {@link ContainerView#id}
    */
-  default void recall(TaskRef task, String container) {}
+  default void restoreContainerId(TaskRef task, String container) {}
 
   /** The container as it is now; empty if there is none. */
   Optional<ContainerView> inspect(TaskRef task);
@@ -92,7 +92,7 @@ public interface Engine {
   Map<TaskId, Boolean> runningOf(NodeId node);
 
   /** Returns the tasks of other nodes that have containers here. This node must not use them. */
-  SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node);
+  SortedMap<NodeId, Set<TaskId>> tasksOfOtherNodes(NodeId node);
 
   /**
    * Notifies {@code changed} of each change to a container of {@code node}, until closed. A

@@ -36,14 +36,14 @@ public final class GateSocket implements AutoCloseable {
   private static final Logger LOG = System.getLogger(GateSocket.class.getName());
   private static final Pattern HEAD =
       Pattern.compile("(?is)POST (\\S+) .*\r\ncontent-length: *(\\d{1,5})\r\n.*");
-  private static final int MOST_HEAD = 4_096;
-  private static final int AT_ONCE = 48;
+  private static final int MAX_HEAD = 4_096;
+  private static final int MAX_CONCURRENT = 48;
   private static final int BACKLOG = 1_024;
 
   private final ServerSocketChannel server;
   private final Path path;
   private final Map<String, Endpoint> endpoints;
-  private final Semaphore room = new Semaphore(AT_ONCE);
+  private final Semaphore room = new Semaphore(MAX_CONCURRENT);
   private final ExecutorService threads =
       Executors.newCachedThreadPool(work -> Threads.daemon("waggle-gate-request", work));
 
@@ -142,7 +142,7 @@ public final class GateSocket implements AutoCloseable {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
       int next = in.read();
-      if (next < 0 || head.length() > MOST_HEAD) {
+      if (next < 0 || head.length() > MAX_HEAD) {
         throw new EOFException("the request has no head");
       }
       head.append((char) next);

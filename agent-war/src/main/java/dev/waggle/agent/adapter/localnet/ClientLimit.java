@@ -10,35 +10,35 @@ import java.util.Set;
 
 /** The limit that keeps clients of published ports from using up the node's memory and sockets. */
 final class ClientLimit {
-  private final int most;
-  private final Map<Selected, InetAddress> connections = new HashMap<>();
+  private final int max;
+  private final Map<SelectorHandler, InetAddress> connections = new HashMap<>();
 
   /** The connections of each client address, oldest first. */
-  private final Map<InetAddress, Set<Selected>> byAddress = new HashMap<>();
+  private final Map<InetAddress, Set<SelectorHandler>> byAddress = new HashMap<>();
 
   /** UDP flows, least recently used first. */
-  private final Set<Selected> flows = new LinkedHashSet<>();
+  private final Set<SelectorHandler> flows = new LinkedHashSet<>();
 
   /**
-   * @param most the limit on TCP connections, and separately on UDP flows
+   * @param max the limit on TCP connections, and separately on UDP flows
    */
-  ClientLimit(int most) {
-    this.most = most;
+  ClientLimit(int max) {
+    this.max = max;
   }
 
   /**
    * Counts a TCP connection if there is room for it. One address may use all the room, as a proxy
    * does, until another needs some: then the address with the most loses its oldest connection.
    */
-  boolean admits(Selected connection, InetAddress from) {
-    if (connections.size() >= most) {
+  boolean admits(SelectorHandler connection, InetAddress from) {
+    if (connections.size() >= max) {
       int own = byAddress.getOrDefault(from, Set.of()).size();
       byAddress.values().stream()
           .max(Comparator.comparingInt(Set::size))
           .filter(largest -> largest.size() > own + 1)
           .ifPresent(largest -> largest.iterator().next().close());
     }
-    if (connections.size() >= most) {
+    if (connections.size() >= max) {
       return false;
     }
     connections.put(connection, from);
@@ -47,15 +47,15 @@ final class ClientLimit {
   }
 
   /** Marks a UDP flow as used. UDP has no close, so the least recently used flow is evicted. */
-  void used(Selected flow) {
+  void used(SelectorHandler flow) {
     flows.remove(flow);
     flows.add(flow);
-    if (flows.size() > most) {
+    if (flows.size() > max) {
       flows.iterator().next().close();
     }
   }
 
-  void ended(Selected client) {
+  void ended(SelectorHandler client) {
     InetAddress from = connections.remove(client);
     if (from != null) {
       byAddress.computeIfPresent(
@@ -65,11 +65,11 @@ final class ClientLimit {
   }
 
   Optional<String> trouble() {
-    return connections.size() < most
+    return connections.size() < max
         ? Optional.empty()
         : Optional.of(
             "published ports accept at most "
-                + most
+                + max
                 + " connections: for more, start the nodes as root with --networks mesh");
   }
 }

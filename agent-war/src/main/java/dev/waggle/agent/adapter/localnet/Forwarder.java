@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
 final class Forwarder {
   private static final Logger LOG = System.getLogger(Forwarder.class.getName());
   private static final Duration TICK = Duration.ofMillis(250);
-  private static final int MOST_CLIENTS = 1024;
+  private static final int MAX_CLIENTS = 1024;
 
   /** A node binds a port right after claiming it. An older claim may be an unrelated socket. */
   private static final Duration CLAIM_TRUSTED = Duration.ofSeconds(2);
 
-  private record Held(@Nullable DatagramChannel claim, Selected port) {
+  private record Held(@Nullable DatagramChannel claim, SelectorHandler port) {
     void close() {
       port.close();
-      Selected.close(claim);
+      SelectorHandler.close(claim);
     }
   }
 
@@ -61,12 +61,12 @@ final class Forwarder {
    * @param changed called on the forwarder's thread when {@link #troubles} has changed
    */
   Forwarder(Runnable changed) {
-    this(changed, MOST_CLIENTS);
+    this(changed, MAX_CLIENTS);
   }
 
-  Forwarder(Runnable changed, int mostClients) {
+  Forwarder(Runnable changed, int maxClients) {
     this.changed = changed;
-    this.limit = new ClientLimit(mostClients);
+    this.limit = new ClientLimit(maxClients);
   }
 
   /** Sets the ports and targets for new clients. Open connections keep their tasks. */
@@ -95,8 +95,8 @@ final class Forwarder {
     held.values().forEach(Held::close);
     held.clear();
     if (selector != null) {
-      attached(selector).forEach(Selected::close);
-      Selected.close(selector);
+      attached(selector).forEach(SelectorHandler::close);
+      SelectorHandler.close(selector);
       selector = null;
     }
   }
@@ -140,7 +140,7 @@ final class Forwarder {
   private synchronized void work(Selector own) {
     for (SelectionKey key : own.selectedKeys()) {
       if (key.isValid()) {
-        ((Selected) key.attachment()).ready(key);
+        ((SelectorHandler) key.attachment()).ready(key);
       }
     }
     own.selectedKeys().clear();
@@ -156,10 +156,10 @@ final class Forwarder {
     return news;
   }
 
-  private static List<Selected> attached(Selector own) {
+  private static List<SelectorHandler> attached(Selector own) {
     return own.keys().stream()
         .filter(SelectionKey::isValid)
-        .map(key -> (Selected) key.attachment())
+        .map(key -> (SelectorHandler) key.attachment())
         .distinct()
         .toList();
   }
@@ -224,7 +224,7 @@ final class Forwarder {
     }
   }
 
-  private Selected bind(Selector own, Entrance entrance) throws IOException {
+  private SelectorHandler bind(Selector own, Entrance entrance) throws IOException {
     InetSocketAddress address = new InetSocketAddress(entrance.address(), entrance.port());
     Rotation tasks = new Rotation(() -> wanted.getOrDefault(entrance, Forwarding.NOWHERE));
     return entrance.protocol() == PortProtocol.TCP

@@ -37,13 +37,13 @@ public final class LocalPlane implements DataPlane {
   private final Bridges bridges;
   private final TaskAliases aliases;
   private final Predicate<String> hasDevice;
-  private final Forwarder forwarder = new Forwarder(this::tell);
+  private final Forwarder forwarder = new Forwarder(this::notifyListener);
   private final AtomicBoolean engineChanged = new AtomicBoolean(true);
   private volatile Runnable listener = () -> {};
 
   private List<NetworkRow> kept = List.of();
   private Map<NetworkId, String> unready = Map.of();
-  private List<MemberRow> guests = List.of();
+  private List<MemberRow> standalone = List.of();
 
   /** Ingress, if this host has its bridge. Otherwise its addresses may reach unrelated hosts. */
   private List<NetworkId> reachedIngress = List.of();
@@ -92,7 +92,7 @@ public final class LocalPlane implements DataPlane {
     forward(site);
     troubles.addAll(forwarder.troubles());
     troubles.addAll(LocalLimits.of(site, !ingress(site).isEmpty() && reachedIngress.isEmpty()));
-    return new Result(unready, troubles, guests);
+    return new Result(unready, troubles, standalone);
   }
 
   @Override
@@ -101,7 +101,7 @@ public final class LocalPlane implements DataPlane {
     bridges.watch(
         () -> {
           engineChanged.set(true);
-          tell();
+          notifyListener();
         });
   }
 
@@ -111,7 +111,7 @@ public final class LocalPlane implements DataPlane {
     bridges.close();
   }
 
-  private void tell() {
+  private void notifyListener() {
     listener.run();
   }
 
@@ -123,7 +123,7 @@ public final class LocalPlane implements DataPlane {
   private void keepNetworks(Site site) {
     try {
       unready = bridges.keep(site).unready();
-      guests = bridges.guests(site);
+      standalone = bridges.standaloneContainers(site);
     } catch (NetworkFailure e) {
       engineChanged.set(true);
       throw e;

@@ -8,7 +8,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /** Accepts the clients of a published TCP port. */
-final class TcpPort implements Selected {
+final class TcpPort implements SelectorHandler {
   private static final int BACKLOG = 1024;
 
   private final ServerSocketChannel channel;
@@ -49,6 +49,6 @@ final class TcpPort implements Selected {
 
   @Override
   public void close() {
-    Selected.close(channel);
+    SelectorHandler.close(channel);
   }
 }

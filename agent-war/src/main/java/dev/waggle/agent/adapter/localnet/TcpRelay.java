@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  * One client's connection to a task. Until a task accepts, nothing is read from the client, so
  * another task can be tried without loss.
  */
-final class TcpRelay implements Selected {
+final class TcpRelay implements SelectorHandler {
   /** The connect timeout for one task, after which the next is tried. */
   private static final Duration ATTEMPT = Duration.ofSeconds(1);
 
   /** How long a client waits for a task that is starting, or does not listen yet. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final int BUFFER_BYTES = 16 << 10;
 
@@ -77,7 +77,7 @@ final class TcpRelay implements Selected {
     if (task != null && task.isConnected()) {
       return;
     }
-    if (now - began > PATIENCE.toNanos()) {
+    if (now - began > TIMEOUT.toNanos()) {
       close();
     } else if (task == null || now - attempted > ATTEMPT.toNanos()) {
       tryNext();
@@ -98,13 +98,13 @@ final class TcpRelay implements Selected {
   }
 
   private void end() {
-    Selected.close(client);
-    Selected.close(task);
+    SelectorHandler.close(client);
+    SelectorHandler.close(task);
     limit.ended(this);
   }
 
   private void tryNext() {
-    Selected.close(task);
+    SelectorHandler.close(task);
     task = null;
     Optional<Target> next = tasks.next(tried);
     if (next.isPresent()) {

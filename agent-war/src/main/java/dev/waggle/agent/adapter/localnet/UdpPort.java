@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A published UDP port. A sender sticks to one task while that task is serving. */
-final class UdpPort implements Selected {
+final class UdpPort implements SelectorHandler {
   private static final Duration IDLE = Duration.ofMinutes(2);
 
   /** One buffer is shared by all ports, because a service may publish thousands. */
@@ -61,7 +61,7 @@ final class UdpPort implements Selected {
   @Override
   public void close() {
     List.copyOf(senders.values()).forEach(Sender::close);
-    Selected.close(channel);
+    SelectorHandler.close(channel);
   }
 
   private Optional<Sender> senderAt(SocketAddress from) throws IOException {
@@ -77,7 +77,7 @@ final class UdpPort implements Selected {
   }
 
   /** One client's flow. It has its own socket to the task, so that replies map to the client. */
-  private final class Sender implements Selected {
+  private final class Sender implements SelectorHandler {
     private final SocketAddress address;
     private final Target target;
     private final DatagramChannel task;
@@ -123,7 +123,7 @@ final class UdpPort implements Selected {
 
     @Override
     public void close() {
-      Selected.close(task);
+      SelectorHandler.close(task);
       senders.remove(address, this);
       limit.ended(this);
     }

@@ -25,11 +25,11 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   /** How many chunks are buffered before backpressure applies. */
   private static final int AHEAD = 4;
 
-  private final Supplier<Duration> silence;
+  private final Supplier<Duration> readTimeout;
   private final BlockingQueue<Item> items = new LinkedBlockingQueue<>();
   private final CompletableFuture<Integer> started = new CompletableFuture<>();
   private final CompletableFuture<Void> over = new CompletableFuture<>();
-  private final Deque<ByteBuffer> here = new ArrayDeque<>();
+  private final Deque<ByteBuffer> buffered = new ArrayDeque<>();
   private volatile Flow.@Nullable Subscription subscription;
   private volatile boolean cancelled;
   private boolean ended;
@@ -37,10 +37,10 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   private record Item(Optional<List<ByteBuffer>> bytes, Optional<Throwable> failure) {}
 
   /**
-   * @param silence supplies the timeout of each read
+   * @param readTimeout supplies the timeout of each read
    */
-  BodyQueue(Supplier<Duration> silence) {
-    this.silence = silence;
+  BodyQueue(Supplier<Duration> readTimeout) {
+    this.readTimeout = readTimeout;
   }
 
   /** Streams the body if the status is the wanted one, and discards it otherwise. */
@@ -60,7 +60,7 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
    * @throws ManagerFailure.Unreachable if it does not come in time
    */
   int status() throws InterruptedException {
-    Duration limit = silence.get();
+    Duration limit = readTimeout.get();
     try {
       return started.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
@@ -108,20 +108,20 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
    * @throws ManagerFailure.Unreachable if none comes in time, or the connection broke
    */
   int read() {
-    return hasBytes() ? here.getFirst().get() & 0xff : -1;
+    return hasBytes() ? buffered.getFirst().get() & 0xff : -1;
   }
 
   /** Copies buffered bytes up to the next newline, exclusive. Never blocks, so may return 0. */
   int readInLine(byte[] to, int offset, int length) {
-    ByteBuffer first = here.peekFirst();
+    ByteBuffer first = buffered.peekFirst();
     if (first == null) {
       return 0;
     }
     int begin = first.position();
-    int most = Math.min(length, first.remaining());
-    first.get(to, offset, most);
+    int max = Math.min(length, first.remaining());
+    first.get(to, offset, max);
     int taken = 0;
-    while (taken < most && to[offset + taken] != '\n') {
+    while (taken < max && to[offset + taken] != '\n') {
       taken++;
     }
     first.position(begin + taken);
@@ -129,17 +129,17 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   }
 
   private boolean hasBytes() {
-    while (!here.isEmpty() && !here.getFirst().hasRemaining()) {
-      here.removeFirst();
+    while (!buffered.isEmpty() && !buffered.getFirst().hasRemaining()) {
+      buffered.removeFirst();
     }
-    while (here.isEmpty() && !ended) {
+    while (buffered.isEmpty() && !ended) {
       take(next());
     }
-    return !here.isEmpty();
+    return !buffered.isEmpty();
   }
 
   private Item next() {
-    Duration limit = silence.get();
+    Duration limit = readTimeout.get();
     try {
       Item item = items.poll(limit.toMillis(), TimeUnit.MILLISECONDS);
       if (item == null) {
@@ -158,7 +158,7 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
           "the stream broke: " + item.failure().get().getMessage(), item.failure().get());
     }
     ended = item.bytes().isEmpty();
-    item.bytes().stream().flatMap(List::stream).filter(Buffer::hasRemaining).forEach(here::add);
+    item.bytes().stream().flatMap(List::stream).filter(Buffer::hasRemaining).forEach(buffered::add);
     Flow.Subscription current = subscription;
     if (!ended && current != null) {
       current.request(1);

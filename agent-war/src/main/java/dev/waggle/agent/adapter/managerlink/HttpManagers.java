@@ -55,7 +55,7 @@ public final class HttpManagers implements ManagerClient {
   private HttpManagers(Optional<SSLContext> tls, Standby.Handshake handshake) {
     this.handshake = handshake;
     this.tls = tls;
-    this.client = new HttpCalls(tls, SessionStepper.connectLimit(leeway), HttpCalls.MOST_BYTES);
+    this.client = new HttpCalls(tls, SessionStepper.connectLimit(leeway), HttpCalls.MAX_BYTES);
   }
 
   /** Creates a client that uses mutual TLS with the node's current certificate. */
@@ -90,10 +90,10 @@ public final class HttpManagers implements ManagerClient {
   }
 
   @Override
-  public synchronized void allow(Duration more) {
+  public synchronized void extendTimeouts(Duration more) {
     Duration connect = SessionStepper.connectLimit(more);
     if (!connect.equals(SessionStepper.connectLimit(leeway))) {
-      client = new HttpCalls(tls, connect, HttpCalls.MOST_BYTES);
+      client = new HttpCalls(tls, connect, HttpCalls.MAX_BYTES);
     }
     leeway = more;
   }

@@ -31,7 +31,7 @@ public interface ManagerClient {
 
   /**
    * Passes the messages of the assignment stream to {@code sink}, in order, on the calling thread.
-   * Fails if the stream is silent for three seconds plus the {@linkplain #allow leeway}.
+   * Fails if the stream is silent for three seconds plus the {@linkplain #extendTimeouts leeway}.
    */
   void assignments(Session session, Consumer<ManagerMessage> sink);
 
@@ -42,7 +42,7 @@ public interface ManagerClient {
   default void ended(Session session) {}
 
   /** Extends the response and stream timeouts, and so the connect timeout. Does not block. */
-  default void allow(Duration leeway) {}
+  default void extendTimeouts(Duration leeway) {}
 
   /** Lets these managers call this node from now on, and no others. Does not block or throw. */
   default void standBy(List<ManagerAddress> callers) {}

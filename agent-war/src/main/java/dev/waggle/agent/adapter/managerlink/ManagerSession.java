@@ -50,10 +50,10 @@ public final class ManagerSession implements AutoCloseable {
   private volatile Optional<Open> open = Optional.empty();
 
   /** The node count from the leader. A node that just joined has no network table to count. */
-  private volatile int toldSize;
+  private volatile int reportedSwarmSize;
 
   private final OfferedTable table = new OfferedTable();
-  private final Complaints complaints = new Complaints(LOG, QUIET);
+  private final ThrottledLog throttledLog = new ThrottledLog(LOG, QUIET);
 
   private record Open(Session session, Thread reader) {}
 
@@ -88,12 +88,12 @@ public final class ManagerSession implements AutoCloseable {
 
   /** Sends the next heartbeat early, because its content has changed. */
   public void hurry() {
-    tell(SessionStepper::hurry);
+    signal(SessionStepper::hurry);
   }
 
   /** Sends the next heartbeat within a second, to confirm a network table or report usage. */
   public void confirm() {
-    tell(SessionStepper::confirm);
+    signal(SessionStepper::confirm);
   }
 
   /** Ends the given session if it is the current one. A new session is then opened. */
@@ -103,34 +103,35 @@ public final class ManagerSession implements AutoCloseable {
 
   /**
    * Tells the managers that this node is stopping or leaving. Call {@link #close} afterwards.
-   * Blocks until a leader has committed the report, for {@code patience} at most. The report is
-   * sent again in each new session, because a lost leader may never answer. Returns early if all
+   * Blocks until a leader has committed the report, for {@code timeout} at most. The report is sent
+   * again in each new session, because a lost leader may never answer. Returns early if all
    * managers are stopping too.
    *
    * @return whether the report was committed
    */
-  public boolean farewell(Farewell why, Duration patience) {
+  public boolean farewell(Farewell why, Duration timeout) {
     AgentMessage.Statuses last = new AgentMessage.Statuses(false, List.of(), Optional.of(why));
-    BlockingQueue<Told> answers = new LinkedBlockingQueue<>();
+    BlockingQueue<FarewellResult> answers = new LinkedBlockingQueue<>();
     Optional<Session> asked = Optional.empty();
-    long end = System.nanoTime() + patience.toNanos();
-    while (mayBeHeard() && System.nanoTime() < end) {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (mayReachManagers() && System.nanoTime() < end) {
       Optional<Session> current = open.map(Open::session);
       if (current.isPresent() && !current.equals(asked)) {
         Session to = current.get();
         try {
-          reporter.execute(() -> answers.add(new Told(to, reported(to, last))));
+          reporter.execute(() -> answers.add(new FarewellResult(to, reported(to, last))));
         } catch (RejectedExecutionException e) {
           return false; // closed meanwhile
         }
         asked = current;
       }
       try {
-        Told told = answers.poll(SessionStepper.FAREWELL_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
-        if (told != null && told.taken()) {
+        FarewellResult result =
+            answers.poll(SessionStepper.FAREWELL_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+        if (result != null && result.taken()) {
           return true;
         }
-        if (told != null && asked.equals(Optional.of(told.to()))) {
+        if (result != null && asked.equals(Optional.of(result.to()))) {
           Thread.sleep(SessionStepper.FAREWELL_AGAIN_MILLIS);
           asked = Optional.empty();
         }
@@ -143,16 +144,16 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   /** The outcome of sending the farewell in one session. */
-  private record Told(Session to, boolean taken) {}
+  private record FarewellResult(Session to, boolean taken) {}
 
-  private synchronized boolean mayBeHeard() {
+  private synchronized boolean mayReachManagers() {
     return !stepper.isOver() && !stepper.managersAreGone();
   }
 
   /** Stops all threads without notifying the managers. */
   @Override
   public void close() {
-    tell(SessionStepper::close);
+    signal(SessionStepper::close);
     reporter.shutdownNow();
     Threads.end(END, threads);
   }
@@ -164,7 +165,7 @@ public final class ManagerSession implements AutoCloseable {
         connect();
       } else if (next instanceof SessionAction.Beat) {
         open.ifPresent(current -> beat(current.session()));
-        tell(step -> step.beaten(nowMillis()));
+        signal(step -> step.heartbeatDone(nowMillis()));
       } else {
         throw new AssertionError("no such action: " + next);
       }
@@ -187,7 +188,7 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   /** Passes an event to the stepper and wakes the threads: an action may now be due earlier. */
-  private synchronized void tell(Consumer<SessionStepper> event) {
+  private synchronized void signal(Consumer<SessionStepper> event) {
     event.accept(stepper);
     notifyAll();
   }
@@ -205,14 +206,14 @@ public final class ManagerSession implements AutoCloseable {
     try {
       how = attempt();
     } catch (ManagerFailure.NotLeader elsewhere) {
-      tell(step -> step.redirected(elsewhere.leader()));
+      signal(step -> step.redirected(elsewhere.leader()));
       return;
     } catch (RuntimeException | Error fault) {
-      complaints.say("not connected to a manager yet: " + fault, Level.ERROR);
+      throttledLog.log("not connected to a manager yet: " + fault, Level.ERROR);
     }
     Ending ending = how;
     int nodes = swarmSize();
-    tell(
+    signal(
         step -> {
           step.swarmHas(nodes);
           step.ended(ending, nowMillis());
@@ -223,7 +224,7 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   private int swarmSize() {
-    return Math.max(toldSize, events.heldTable().nodes().size());
+    return Math.max(reportedSwarmSize, events.heldTable().nodes().size());
   }
 
   private Ending attempt() {
@@ -233,39 +234,39 @@ public final class ManagerSession implements AutoCloseable {
     }
     Optional<LeaderRoute> route = pick(events.knownManagers(), hello.get().nodeId());
     if (route.isEmpty()) {
-      complaints.say("no manager is known", Level.WARNING);
+      throttledLog.log("no manager is known", Level.WARNING);
       return Ending.NO_SESSION;
     }
     try {
-      AgentMessage.Hello said =
+      AgentMessage.Hello message =
           hello
               .get()
               .following(events.follows(route.get().manager()))
               .withTable(table.offer(events.heldTable()));
-      managers.allow(SessionStepper.leeway(swarmSize()));
-      ManagerMessage.SessionStarted started = managers.open(route.get(), said);
-      toldSize = started.nodes().orElse(0);
-      return live(
+      managers.extendTimeouts(SessionStepper.leeway(swarmSize()));
+      ManagerMessage.SessionStarted started = managers.open(route.get(), message);
+      reportedSwarmSize = started.nodes().orElse(0);
+      return runSession(
           new Session(route.get(), started.sessionId(), started.heartbeatStream()), started);
     } catch (ManagerFailure.NotLeader elsewhere) {
       throw elsewhere;
     } catch (ManagerFailure.Removed e) {
-      return isHeard(e) ? Ending.REMOVED : Ending.NO_SESSION;
+      return isCurrent(e) ? Ending.REMOVED : Ending.NO_SESSION;
     } catch (ManagerFailure.LaterEpoch e) {
       events.refusedByLaterEpoch(e.epoch(), route.get().manager());
-      complaints.say("not connected to a manager yet: " + e.getMessage(), Level.INFO);
+      throttledLog.log("not connected to a manager yet: " + e.getMessage(), Level.INFO);
     } catch (ManagerFailure.Refused e) {
-      complaints.say("the managers refuse this node: " + e.getMessage(), Level.ERROR);
+      throttledLog.log("the managers refuse this node: " + e.getMessage(), Level.ERROR);
     } catch (Exception e) {
       String why = String.valueOf(e.getMessage());
       boolean unlisted = why.contains(AgentDirectory.UNLISTED_REFUSAL);
       if (unlisted) {
         events.unlisted();
       }
-      complaints.say(
+      throttledLog.log(
           "not connected to a manager yet: " + why, unlisted ? Level.WARNING : Level.INFO);
     } catch (Error fault) {
-      complaints.say("not connected to a manager yet", fault);
+      throttledLog.log("not connected to a manager yet", fault);
     }
     return Ending.NO_SESSION;
   }
@@ -274,27 +275,27 @@ public final class ManagerSession implements AutoCloseable {
     return stepper.pick(known, self);
   }
 
-  private Ending live(Session session, ManagerMessage.SessionStarted started) {
+  private Ending runSession(Session session, ManagerMessage.SessionStarted started) {
     open = Optional.of(new Open(session, Thread.currentThread())); // first: opened() may end it
     events.opened(session, started);
-    tell(step -> step.opened(started.heartbeatPeriod(), nowMillis()));
-    complaints.forget();
+    signal(step -> step.opened(started.heartbeatPeriod(), nowMillis()));
+    throttledLog.forget();
     String why = "the stream was closed";
     Ending how = Ending.ENDED;
     try {
-      managers.allow(SessionStepper.leeway(swarmSize()));
+      managers.extendTimeouts(SessionStepper.leeway(swarmSize()));
       managers.assignments(session, message -> take(session, message));
     } catch (ManagerFailure.Removed e) {
-      how = isHeard(e) ? Ending.REMOVED : Ending.ENDED;
+      how = isCurrent(e) ? Ending.REMOVED : Ending.ENDED;
       why = String.valueOf(e.getMessage());
     } catch (Exception e) {
       how = Thread.currentThread().isInterrupted() ? Ending.ENDED : Ending.BROKEN;
       why = String.valueOf(e.getMessage());
     } catch (Error fault) {
       why = fault.toString();
-      complaints.say("the session with the managers failed", fault);
+      throttledLog.log("the session with the managers failed", fault);
     } finally {
-      over();
+      clearSession();
       managers.ended(session);
     }
     events.ended(session, why);
@@ -302,22 +303,22 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   /** Also clears the interrupt flag, which was meant only to end this session. */
-  private synchronized void over() {
+  private synchronized void clearSession() {
     open = Optional.empty();
     if (Thread.interrupted()) {
       LOG.log(Level.DEBUG, "this node closed the session");
     }
   }
 
-  private boolean isHeard(ManagerFailure.Removed said) {
-    boolean heard = events.isHeard(said.fence());
-    if (!heard) {
-      complaints.say(
+  private boolean isCurrent(ManagerFailure.Removed message) {
+    boolean current = events.isCurrent(message.fence());
+    if (!current) {
+      throttledLog.log(
           "ignoring a manager that says this node was removed: its state is older than this node's: "
-              + said.fence().map(Fence::toString).orElse(""),
+              + message.fence().map(Fence::toString).orElse(""),
           Level.WARNING);
     }
-    return heard;
+    return current;
   }
 
   private void take(Session session, ManagerMessage message) {
@@ -327,19 +328,19 @@ public final class ManagerSession implements AutoCloseable {
     if (message instanceof ManagerMessage.KeepAlive) {
       int nodes = swarmSize();
       if (!SessionStepper.leeway(nodes).isZero()) {
-        tell(step -> step.keptAlive(nodes, nowMillis()));
+        signal(step -> step.keptAlive(nodes, nowMillis()));
       }
     }
-    events.told(session, table.complete(message));
+    events.onMessage(session, table.complete(message));
   }
 
   private void beat(Session session) {
     try {
       int nodes = swarmSize();
-      managers.allow(SessionStepper.leeway(nodes));
+      managers.extendTimeouts(SessionStepper.leeway(nodes));
       managers.heartbeat(
           mayStream() ? session : new Session(session.route(), session.id()),
-          events.heartbeat().waiting(SessionStepper.patience(nodes)));
+          events.heartbeat().withTimeout(SessionStepper.timeout(nodes)));
     } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader e) {
       end(session);
     } catch (Exception | Error e) {

@@ -31,11 +31,11 @@ public final class NodeTls {
   private static final char[] IN_MEMORY_ONLY = {};
 
   private final SSLContext context;
-  private final TlsInfo shown;
+  private final TlsInfo tlsInfo;
 
-  private NodeTls(SSLContext context, TlsInfo shown) {
+  private NodeTls(SSLContext context, TlsInfo tlsInfo) {
     this.context = context;
-    this.shown = shown;
+    this.tlsInfo = tlsInfo;
   }
 
   /**
@@ -58,7 +58,7 @@ public final class NodeTls {
       context.init(
           keys.getKeyManagers(), new TrustManager[] {new ManagersOnly(roots, cluster)}, null);
       X509Certificate issuer = chain.size() > 1 ? chain.get(1) : roots.get(0);
-      return new NodeTls(context, shown(credentials.root(), issuer));
+      return new NodeTls(context, tlsInfo(credentials.root(), issuer));
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw new ManagerFailure.Refused("this node's certificate is unusable: " + e.getMessage());
     }
@@ -81,11 +81,11 @@ public final class NodeTls {
   }
 
   /** Returns the trust root and issuer for the node's description. */
-  public TlsInfo shown() {
-    return shown;
+  public TlsInfo tlsInfo() {
+    return tlsInfo;
   }
 
-  private static TlsInfo shown(String pem, X509Certificate issuer) {
+  private static TlsInfo tlsInfo(String pem, X509Certificate issuer) {
     Base64.Encoder base64 = Base64.getEncoder();
     return new TlsInfo(
         Optional.of(pem),

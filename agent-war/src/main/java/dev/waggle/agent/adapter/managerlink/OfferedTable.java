@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class OfferedTable {
   /** Smaller tables get no digest: sending them whole costs the leader little more. */
-  static final int LEAST_ROWS = 200;
+  static final int MIN_ROWS = 200;
 
   private Optional<Offer> offer = Optional.empty();
   private NetworkTable streamed = NetworkTable.EMPTY;
@@ -24,7 +24,7 @@ final class OfferedTable {
   /** The digest for the next attempt. Attempts with the same table compute it once. */
   @SuppressWarnings("ReferenceEquality")
   synchronized Optional<TableDigest> offer(NetworkTable held) {
-    if (held.nodes().size() + held.services().size() + held.members().size() < LEAST_ROWS) {
+    if (held.nodes().size() + held.services().size() + held.members().size() < MIN_ROWS) {
       offer = Optional.empty();
     } else if (offer.filter(last -> last.table() == held).isEmpty()) {
       offer = Optional.of(new Offer(held, TableDigest.of(held)));

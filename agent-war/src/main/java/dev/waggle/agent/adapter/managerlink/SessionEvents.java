@@ -30,7 +30,7 @@ public interface SessionEvents {
   void opened(ManagerClient.Session session, ManagerMessage.SessionStarted started);
 
   /** Receives each message of the assignment stream, in order. */
-  void told(ManagerClient.Session session, ManagerMessage message);
+  void onMessage(ManagerClient.Session session, ManagerMessage message);
 
   /** A session has ended; another one will be opened. */
   void ended(ManagerClient.Session session, String why);
@@ -40,7 +40,7 @@ public interface SessionEvents {
    *
    * @param from the message's fence; empty if an older manager sent none
    */
-  boolean isHeard(Optional<Fence> from);
+  boolean isCurrent(Optional<Fence> from);
 
   /** Called when a manager refuses the session because it is in a later epoch than this node. */
   void refusedByLaterEpoch(long epoch, ManagerAddress by);

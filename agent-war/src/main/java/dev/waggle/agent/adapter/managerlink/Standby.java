@@ -34,10 +34,10 @@ public final class Standby {
   /** A manager of an older version refuses, and each try costs it a handshake. */
   private static final long REFUSED_PAUSE_MILLIS = 10_000;
 
-  private static final int MOST_HEAD_BYTES = 4 << 10;
+  private static final int MAX_HEAD_BYTES = 4 << 10;
 
   /** The limit per manager. A manager's own limit is well below it. */
-  private static final int MOST_CONNECTIONS = 256;
+  private static final int MAX_CONNECTIONS = 256;
 
   /** Values are seconds. Options are found by name: the server hides ExtendedSocketOptions. */
   private static final Map<String, Integer> KEEP_ALIVE =
@@ -154,7 +154,7 @@ public final class Standby {
     }
 
     private void awaitCall(Self as, Socket plain) throws IOException {
-      if (ended || open.size() > MOST_CONNECTIONS) {
+      if (ended || open.size() > MAX_CONNECTIONS) {
         throw new IOException("no more logs or exec requests are accepted");
       }
       connect(plain, manager);
@@ -221,7 +221,7 @@ public final class Standby {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {
       int next = call.getInputStream().read();
-      if (next < 0 || head.length() == MOST_HEAD_BYTES) {
+      if (next < 0 || head.length() == MAX_HEAD_BYTES) {
         throw new IOException("no answer");
       }
       head.append((char) next);

@@ -27,7 +27,7 @@ final class ClientSurvey {
     return last;
   }
 
-  void recall() {
+  void load() {
     try {
       last =
           Optional.of(HostFiles.read(file))

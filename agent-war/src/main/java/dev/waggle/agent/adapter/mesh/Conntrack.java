@@ -54,6 +54,6 @@ final class Conntrack {
             flow ->
                 Programs.run(
                     "conntrack -D %s --orig-dst %s --orig-port-dst %s --reply-src %s"
-                        .formatted(filter, flow.asked(), flow.port(), flow.answering())));
+                        .formatted(filter, flow.original(), flow.port(), flow.translated())));
   }
 }

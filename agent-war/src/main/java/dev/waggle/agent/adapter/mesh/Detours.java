@@ -54,7 +54,7 @@ final class Detours {
   }
 
   /** Reads the file: another node of this machine may have written it. */
-  void recall() {
+  void load() {
     installed.clear();
     byte[] json = HostFiles.read(file).getBytes(StandardCharsets.UTF_8);
     try {

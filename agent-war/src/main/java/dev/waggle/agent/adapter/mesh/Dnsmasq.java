@@ -95,10 +95,10 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     List<String> quiet =
         new ArrayList<>(List.of("sh", "-c", "exec \"$@\" --log-facility=- 2>/dev/null", "sh"));
     quiet.addAll(command);
-    if (!Programs.run(quiet, "").isWell()) {
+    if (!Programs.run(quiet, "").succeeded()) {
       command.set(0, "dnsmasq");
       Programs.Ended loud = Programs.run(command, ""); // again with stderr, to get the error
-      if (!loud.isWell()) {
+      if (!loud.succeeded()) {
         throw new NetworkFailure(whyNot(loud, HostNeeds.CONFINEMENT));
       }
     }
@@ -111,7 +111,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
         .ofDnsmasq()
         .filter(any -> failed.err().contains("Permission denied"))
         .map(cause -> cause + ": " + Confinement.ALLOW_DNSMASQ)
-        .orElseGet(failed::complaint);
+        .orElseGet(failed::errorLine);
   }
 
   /**

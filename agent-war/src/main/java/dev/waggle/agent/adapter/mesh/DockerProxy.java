@@ -60,15 +60,15 @@ record DockerProxy(Path program, int uid) {
     command.addAll(List.of(rights.split(" ")));
     command.add(program.toString());
     command.addAll(List.of(way.split(" ")));
-    List<String> said = Programs.run(command, "").out().lines().toList();
+    List<String> output = Programs.run(command, "").out().lines().toList();
     Optional<ProcessHandle> process = HostFiles.process(pidFile);
-    if (process.isPresent() && said.equals(List.of("0"))) {
+    if (process.isPresent() && output.equals(List.of("0"))) {
       return process.get();
     }
     process.ifPresent(ProcessHandle::destroyForcibly);
     throw new NetworkFailure(
-        said.size() > 1
-            ? said.get(1)
+        output.size() > 1
+            ? output.get(1)
             : program + " does not start: check that every user may run it");
   }
 }

@@ -51,7 +51,7 @@ final class EngineRestart {
     boolean lasts = breaks > answeredBreaks || overAtNanos - System.nanoTime() > 0;
     if (lasts && !scheduled && !timer.isShutdown()) {
       scheduled = true;
-      var unused = timer.schedule(this::ring, POLL.toMillis(), TimeUnit.MILLISECONDS);
+      var unused = timer.schedule(this::onTimer, POLL.toMillis(), TimeUnit.MILLISECONDS);
     }
     return lasts;
   }
@@ -60,7 +60,7 @@ final class EngineRestart {
     timer.shutdownNow();
   }
 
-  private void ring() {
+  private void onTimer() {
     synchronized (this) {
       scheduled = false;
     }

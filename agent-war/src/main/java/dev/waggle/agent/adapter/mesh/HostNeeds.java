@@ -74,7 +74,7 @@ final class HostNeeds {
 
   /** Checks for conntrack timeout policies with a dry run of {@code nft}. */
   static boolean kernelHasTimeouts() {
-    return Programs.run("nft --check -f -", MeshRules.timeoutTrial()).isWell();
+    return Programs.run("nft --check -f -", MeshRules.timeoutTrial()).succeeded();
   }
 
   /**
@@ -85,7 +85,7 @@ final class HostNeeds {
   static void loadBridgeFilter() {
     if (!Files.exists(Path.of("/proc/sys/net/bridge"))
         && (Programs.find("modprobe").isEmpty()
-            || !Programs.run("modprobe br_netfilter").isWell())) {
+            || !Programs.run("modprobe br_netfilter").succeeded())) {
       throw new NetworkFailure(
           "overlay networks need the kernel's bridge filter: modprobe br_netfilter");
     }
@@ -101,7 +101,7 @@ final class HostNeeds {
         .err()
         .lines()
         .findFirst()
-        .filter(line -> !ended.isWell() && !line.startsWith("unshare:"));
+        .filter(line -> !ended.succeeded() && !line.startsWith("unshare:"));
   }
 
   private static boolean hasCapability(int bit) {

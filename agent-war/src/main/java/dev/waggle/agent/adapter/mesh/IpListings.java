@@ -96,6 +96,6 @@ final class IpListings {
         Programs.run(program + " -force -batch -", String.join("\n", steps) + "\n");
     Matcher line = Pattern.compile("Command failed -:([0-9]+)").matcher(ended.err());
     String step = line.find() ? " (" + steps.get(Integer.parseInt(line.group(1)) - 1) + ")" : "";
-    return ended.isWell() ? Optional.empty() : Optional.of(ended.complaint() + step);
+    return ended.succeeded() ? Optional.empty() : Optional.of(ended.errorLine() + step);
   }
 }

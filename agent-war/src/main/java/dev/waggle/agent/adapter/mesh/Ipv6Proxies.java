@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * one thread.
  */
 final class Ipv6Proxies {
-  private static final int MOST = 1_000;
+  private static final int MAX = 1_000;
   private static final Pattern PID_FILE = Pattern.compile("ipv6-(TCP|UDP|SCTP)-([0-9]{1,5})\\.pid");
   private static final String OR_OFF = ", or run \"waggle settings ipv6=off\" on a manager";
 
@@ -99,8 +99,8 @@ final class Ipv6Proxies {
     for (HostPort port : missing) {
       if (proxy.isEmpty()) {
         failed.put(port, "put the engine's docker-proxy on the node's PATH" + OR_OFF);
-      } else if (running.size() >= MOST) {
-        failed.put(port, "at most " + MOST + " ports get it: publish fewer" + OR_OFF);
+      } else if (running.size() >= MAX) {
+        failed.put(port, "at most " + MAX + " ports get it: publish fewer" + OR_OFF);
       } else if (hasTime(began)) {
         release.accept(port);
         released = true;

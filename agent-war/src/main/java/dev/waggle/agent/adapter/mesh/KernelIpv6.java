@@ -98,7 +98,7 @@ final class KernelIpv6 {
       return false;
     }
     if (repair && !hasPortModules) {
-      hasPortModules = Programs.run("nft --check -f -", MeshRules.ipv6PortsTrial()).isWell();
+      hasPortModules = Programs.run("nft --check -f -", MeshRules.ipv6PortsTrial()).succeeded();
     }
     return !hasPortModules;
   }

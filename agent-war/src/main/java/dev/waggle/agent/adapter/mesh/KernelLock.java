@@ -79,7 +79,7 @@ final class KernelLock {
     return HostFiles.read(DIRECTORY.resolve("kept")).lines().collect(Collectors.toSet());
   }
 
-  void tell(Stream<String> ids) {
+  void saveKept(Stream<String> ids) {
     HostFiles.replace(DIRECTORY.resolve("kept"), ids.collect(Collectors.joining("\n")));
   }
 

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * node may only be stopped, or this one may have been given the wrong directory.
  */
 final class LeftoverPorts {
-  private static final int MOST_NAMED = 10;
+  private static final int MAX_NAMED = 10;
 
   private LeftoverPorts() {}
 
@@ -32,12 +32,12 @@ final class LeftoverPorts {
     return Optional.of(
         "the rules of an earlier node still serve published ports on this host (%s%s): start that node with its data directory, or stop this one and run waggle clean --force, which also removes the host's tasks"
             .formatted(
-                String.join(", ", ports.subList(0, Math.min(MOST_NAMED, ports.size()))),
-                ports.size() > MOST_NAMED ? " and others" : ""));
+                String.join(", ", ports.subList(0, Math.min(MAX_NAMED, ports.size()))),
+                ports.size() > MAX_NAMED ? " and others" : ""));
   }
 
   /** Asks the kernel, since a new network namespace may reuse an old one's number and files. */
   static boolean kernelHasRules() {
-    return Programs.run("nft list chain ip waggle pre").isWell();
+    return Programs.run("nft list chain ip waggle pre").succeeded();
   }
 }

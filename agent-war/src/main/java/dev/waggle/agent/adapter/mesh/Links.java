@@ -49,7 +49,7 @@ final class Links {
         rewire(steps, ip)
             .flatMap(first -> rewire(new Rewiring(scan(ip, hasIpv6(wanted)), wanted.whole()), ip));
     if (repair && fault.isEmpty() && before.isPresent() && wanted.isLarge()) {
-      checkOnTheSide(wanted, ip);
+      checkInBackground(wanted, ip);
     }
     made = Optional.of(wanted).filter(all -> fault.isEmpty());
     return fault;
@@ -105,18 +105,18 @@ final class Links {
             entries.stream()
                 .map(at -> query.formatted(at.address(), at.device()))
                 .collect(Collectors.joining()))
-        .isWell();
+        .succeeded();
   }
 
   /**
    * Repairs the entries that a background listing found wrong. The node's own changes during the
    * listing also look wrong, so each entry gets its current value. Failed deletes are harmless.
    */
-  private void checkOnTheSide(PlannedWiring wanted, IpListings ip) {
+  private void checkInBackground(PlannedWiring wanted, IpListings ip) {
     listings
         .poll(() -> wanted.differences(arp(new IpListings(), hasIpv6(wanted)), fdb(mac -> {})))
-        .filter(doubted -> !doubted.arp().isEmpty() || !doubted.fdb().isEmpty())
-        .flatMap(doubted -> rewire(wanted.mending(doubted), ip))
+        .filter(differing -> !differing.arp().isEmpty() || !differing.fdb().isEmpty())
+        .flatMap(differing -> rewire(wanted.mending(differing), ip))
         .ifPresent(why -> LOG.log(Level.DEBUG, "restoring neighbours: {0}", why));
   }
 

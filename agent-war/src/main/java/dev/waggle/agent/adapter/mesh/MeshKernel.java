@@ -127,7 +127,7 @@ final class MeshKernel {
     }
     troubles.addAll(firewallTroubles);
     intake.trouble(plan).ifPresent(troubles::add);
-    despite(troubles, () -> tunnel.keep(plan, inspects));
+    runOrReport(troubles, () -> tunnel.keep(plan, inspects));
     Stream.of(
             links.keep(new PlannedWiring(plan, ownsAddress, tunnel.device()), rewires, ip),
             routes.complete(plan, ip),
@@ -138,9 +138,10 @@ final class MeshKernel {
         .ifPresent(why -> troubles.add("a network is only partly set up: " + why));
     troubles.addAll(ipv6.troubles(plan));
     troubles.addAll(names.publish(inspects));
-    despite(troubles, () -> publicPaths.keep(plan, host.uplinkMtu(), inspects, ip));
-    despite(troubles, () -> flows.keep(new UdpFlows(plan), rewritten, host));
-    before.ifPresent(old -> despite(troubles, () -> flows.forget(new TcpFlows(old, plan), host)));
+    runOrReport(troubles, () -> publicPaths.keep(plan, host.uplinkMtu(), inspects, ip));
+    runOrReport(troubles, () -> flows.keep(new UdpFlows(plan), rewritten, host));
+    before.ifPresent(
+        old -> runOrReport(troubles, () -> flows.forget(new TcpFlows(old, plan), host)));
     inEffect = Optional.of(plan);
     return troubles;
   }
@@ -212,7 +213,7 @@ final class MeshKernel {
   private List<String> keepFirewall(List<String> projects, boolean engineRestarts) {
     List<String> troubles = new ArrayList<>();
     // An engine that restarts is without its rules for a moment: that needs no advice.
-    despite(
+    runOrReport(
         troubles,
         () ->
             firewall
@@ -230,7 +231,7 @@ final class MeshKernel {
   }
 
   /** Runs one part, and records its failure in {@code troubles} instead of throwing. */
-  private static void despite(List<String> troubles, Runnable part) {
+  private static void runOrReport(List<String> troubles, Runnable part) {
     try {
       part.run();
     } catch (NetworkFailure e) {

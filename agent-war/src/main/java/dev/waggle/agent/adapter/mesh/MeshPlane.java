@@ -31,7 +31,7 @@ public final class MeshPlane implements DataPlane {
       "its VXLAN device or tunnel is missing, so it reaches no other machine";
 
   private final KernelLock lock = new KernelLock();
-  private final BridgeOrders bridges;
+  private final BridgeRequests bridges;
   private final WireGuard tunnel;
   private final NameService names;
   private final MeshKernel kernel;
@@ -43,7 +43,7 @@ public final class MeshPlane implements DataPlane {
    * @param keyFile where the node keeps the private key of its tunnel
    */
   public MeshPlane(Bridges bridges, Path keyFile) {
-    this.bridges = new BridgeOrders(bridges, KernelLock.DIRECTORY);
+    this.bridges = new BridgeRequests(bridges, KernelLock.DIRECTORY);
     this.advertised = keyFile.resolveSibling("accept-ra");
     this.tunnel = new WireGuard(keyFile);
     this.names = new NameService(KernelLock.DIRECTORY, this.bridges);
@@ -77,19 +77,19 @@ public final class MeshPlane implements DataPlane {
     Set<String> kept = lock.kept();
     if (!kept.contains(site.swarm().value())) {
       kept = Set.of(site.swarm().value());
-      lock.tell(kept.stream()); // so that a half-built mesh is cleaned up later
+      lock.saveKept(kept.stream()); // so that a half-built mesh is cleaned up later
     }
     if (site.table().networks().stream().anyMatch(network -> network.ipv6().isPresent())) {
       KernelIpv6.keepAdvertisements(advertised);
     }
-    BridgeOrders.Delivery delivery = bridges.order(site, repair);
+    BridgeRequests.BridgeOutcome outcome = bridges.request(site, repair);
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
     Map<NetworkId, String> unready = new HashMap<>();
     Set<NetworkId> absent = new HashSet<>();
     for (NetworkRow network : site.table().networks()) {
       NetworkId id = network.id();
       // A bridge in use stays in use even if the engine fails. A new one may be incomplete.
-      boolean whole = kept.contains(id.value()) || delivery.asked().contains(id);
+      boolean whole = kept.contains(id.value()) || outcome.asked().contains(id);
       if (!whole || !devices.contains(Devices.bridge(id))) {
         absent.add(id);
       }
@@ -97,37 +97,38 @@ public final class MeshPlane implements DataPlane {
         continue;
       }
       // While it was idle the engine may have been told to remove it.
-      if (absent.contains(id) || delivery.idle().contains(id)) {
-        unready.put(id, delivery.fault().orElse(UNDER_WAY));
+      if (absent.contains(id) || outcome.idle().contains(id)) {
+        unready.put(id, outcome.fault().orElse(UNDER_WAY));
       }
-      Optional.ofNullable(delivery.kept().unready().get(id)).ifPresent(why -> unready.put(id, why));
+      Optional.ofNullable(outcome.kept().unready().get(id)).ifPresent(why -> unready.put(id, why));
     }
     List<MemberRow> own = Machine.members(site);
-    List<MemberRow> told = site.with(site.table().withMembers(own)).guests();
+    List<MemberRow> fromLeader = site.with(site.table().withMembers(own)).standaloneContainers();
     // The engine knows the local standalone containers earlier than the leader, and without one.
-    List<MemberRow> guests = delivery.asked().isEmpty() ? told : delivery.guests();
+    List<MemberRow> standalone = outcome.asked().isEmpty() ? fromLeader : outcome.standalone();
     NetworkTable table = TableCorrections.without(site.table(), absent);
     // This machine's leases are not containers: only other machines act on them.
     List<String> leases = own.stream().filter(MemberRow::isLease).map(MemberRow::id).toList();
     table = table.changed(NetworkTable.EMPTY, leases);
-    if (!guests.equals(told)) {
+    if (!standalone.equals(fromLeader)) {
       table =
           table.changed(
-              NetworkTable.EMPTY.withMembers(guests), told.stream().map(MemberRow::id).toList());
+              NetworkTable.EMPTY.withMembers(standalone),
+              fromLeader.stream().map(MemberRow::id).toList());
     }
     Site possible = site.with(table);
     List<String> troubles =
         new ArrayList<>(
             kernel.keep(
                 possible,
-                delivery.audit(),
+                outcome.audit(),
                 bridges.takeChange() || repair,
                 bridges.mayBeRestarting()));
     withoutVxlan(kernel.plan()).forEach(id -> unready.putIfAbsent(id, NO_VXLAN));
-    troubles.addAll(delivery.kept().troubles());
-    troubles.addAll(delivery.audit().troubles());
-    lock.tell(Stream.concat(ids(site.swarm(), kernel.plan()), leases.stream()));
-    return new Result(unready, troubles, guests, names.owesNames());
+    troubles.addAll(outcome.kept().troubles());
+    troubles.addAll(outcome.audit().troubles());
+    lock.saveKept(Stream.concat(ids(site.swarm(), kernel.plan()), leases.stream()));
+    return new Result(unready, troubles, standalone, names.namesPending());
   }
 
   @Override
@@ -175,11 +176,11 @@ public final class MeshPlane implements DataPlane {
     boolean made = lock.kept().contains(site.swarm().value());
     if ((made || !HostSurvey.devices(Devices.BRIDGES).isEmpty()) && lock.take()) {
       try {
-        bridges.order(site, repair);
+        bridges.request(site, repair);
         if (made) {
           kernel.remove();
           bridges.settle(); // swarm leave waits for this
-          lock.tell(Stream.empty());
+          lock.saveKept(Stream.empty());
         }
       } finally {
         lock.release();

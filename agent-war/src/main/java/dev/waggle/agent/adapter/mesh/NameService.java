@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.NameRules;
-import dev.waggle.agent.core.mesh.NameRules.Asker;
+import dev.waggle.agent.core.mesh.NameRules.QuerySource;
 import dev.waggle.agent.core.names.Catalog;
 import dev.waggle.agent.core.names.Detour;
 import dev.waggle.agent.core.names.FirstLookups;
@@ -29,21 +29,21 @@ final class NameService {
 
   private final Resolvers resolvers;
   private final Detours detours;
-  private final BridgeOrders engine;
+  private final BridgeRequests engine;
   private final List<String> troubles = new ArrayList<>();
   private final Set<Detour> answered = new HashSet<>();
   private Optional<Dnsmasq> program = Optional.empty();
   private List<String> nameservers = List.of();
   private Catalog catalog = Catalog.EMPTY;
-  private boolean owes;
-  private final StartingGuests starting = new StartingGuests();
+  private boolean namesPending;
+  private final StartingContainers starting = new StartingContainers();
 
   /** The views computed by the last {@link #start}. */
   private Optional<Views> planned = Optional.empty();
 
   private Map<NameView, Integer> ports = Map.of();
 
-  NameService(Path directory, BridgeOrders engine) {
+  NameService(Path directory, BridgeRequests engine) {
     this.resolvers = new Resolvers(directory);
     this.detours = new Detours(directory);
     this.engine = engine;
@@ -55,7 +55,7 @@ final class NameService {
     program = Optional.of(dnsmasq);
     if (repair) {
       nameservers = ResolvConf.ofHost().servers();
-      detours.recall();
+      detours.load();
     }
     catalog = catalog.next(site.table());
     Views views =
@@ -73,8 +73,8 @@ final class NameService {
     relays.putAll(views.pairs());
     Set<NameView> all = new LinkedHashSet<>();
     List.of(
-            views.askers(),
-            views.strangers(),
+            views.knownSenders(),
+            views.unknownSenders(),
             views.detours(),
             relays,
             views.starting(starting.expected()))
@@ -88,9 +88,12 @@ final class NameService {
     troubles.addAll(resolvers.troubles());
     troubles.addAll(views.troubles());
     return new NameRules(
-        routes(views.askers(), ports, asker -> asker),
-        routes(views.strangers(), ports, on -> new Asker(on.id(), on.subnet(), on.gateway())),
-        routes(views.detours(), ports, it -> new Asker(it.network(), it.ip(), it.gateway())),
+        routes(views.knownSenders(), ports, source -> source),
+        routes(
+            views.unknownSenders(),
+            ports,
+            on -> new QuerySource(on.id(), on.subnet(), on.gateway())),
+        routes(views.detours(), ports, it -> new QuerySource(it.network(), it.ip(), it.gateway())),
         routes(relays, ports, address -> address),
         resolvers.ports(),
         dnsmasq.uid());
@@ -102,14 +105,14 @@ final class NameService {
    * @return warnings about parts that have failed
    */
   List<String> publish(boolean repair) {
-    owes = resolvers.tell(program.orElseThrow(), catalog, repair);
+    namesPending = resolvers.update(program.orElseThrow(), catalog, repair);
     troubles.addAll(detours.install(answered, repair));
     planned.ifPresent(this::catchFirstLookups);
     planned.ifPresent(views -> engine.pinNames(views.pins(detours.inEffect())));
     return List.copyOf(troubles);
   }
 
-  StartingGuests starting() {
+  StartingContainers starting() {
     return starting;
   }
 
@@ -117,14 +120,14 @@ final class NameService {
   private void catchFirstLookups(Views views) {
     Set<Long> detoured = detours.inEffect().stream().map(Detour::pid).collect(Collectors.toSet());
     views.starting(starting.expected()).keySet().stream()
-        .filter(guest -> detoured.contains(guest.pid()))
-        .forEach(guest -> starting.detoured(guest.id(), guest.pid()));
+        .filter(container -> detoured.contains(container.pid()))
+        .forEach(container -> starting.detoured(container.id(), container.pid()));
     starting.keep(views.firstLookups(starting.expected(), ports), nameservers);
   }
 
   /** Whether the last {@link #publish} has left out a resolver that was busy. */
-  boolean owesNames() {
-    return owes;
+  boolean namesPending() {
+    return namesPending;
   }
 
   /** Drops the cached catalog, so that the next names are built from the whole table. */
@@ -135,7 +138,7 @@ final class NameService {
   void remove() {
     starting.keep(FirstLookups.NONE, nameservers);
     planned = Optional.empty();
-    detours.recall();
+    detours.load();
     detours.retain(Set.of());
     resolvers.remove();
     forget();

@@ -19,7 +19,7 @@ record NftListing(Found found, Map<String, Long> packets) {
 
   static NftListing of(String family) {
     Programs.Ended listed = Programs.run("nft -j list table " + family + " " + RuleTable.NAME);
-    return !listed.isWell() && listed.err().contains("No such file")
+    return !listed.succeeded() && listed.err().contains("No such file")
         ? NOTHING
         : byFamily(listed).getOrDefault(family, NOTHING);
   }

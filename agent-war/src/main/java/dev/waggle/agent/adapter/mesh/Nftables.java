@@ -70,7 +70,7 @@ final class Nftables {
         Optional.of(change.toString())
             .filter(text -> !text.isEmpty())
             .map(this::load)
-            .filter(ended -> !ended.isWell());
+            .filter(ended -> !ended.succeeded());
     if (refused.isPresent()) {
       load(tables.stream()
               .map(table -> RuleTable.deletion(table.family()) + table.over(Found.NOTHING))
@@ -79,7 +79,7 @@ final class Nftables {
       LOG.log(
           Level.WARNING,
           "recreated the nftables rules of overlay networks after an error: {0}",
-          refused.get().complaint());
+          refused.get().errorLine());
     }
     tables.forEach(table -> written.put(table.family(), table));
     return whole || refused.isPresent();

@@ -24,10 +24,10 @@ final class Resolver {
   private final Path pidFile;
 
   /** The loaded content. Empty if unknown: the last agent may have died before its SIGHUP. */
-  private Optional<Content> told = Optional.empty();
+  private Optional<Content> loaded = Optional.empty();
 
   private Optional<Overrides> overrides = Optional.empty();
-  private long toldNanos = System.nanoTime() - LOADING.toNanos();
+  private long loadedNanos = System.nanoTime() - LOADING.toNanos();
 
   record Role(NameView view, boolean shared) {}
 
@@ -54,20 +54,22 @@ final class Resolver {
   }
 
   boolean lacks(Content content) {
-    return !told.equals(Optional.of(content)) && process.isAlive();
+    return !loaded.equals(Optional.of(content)) && process.isAlive();
   }
 
   /** Updates must wait meanwhile: they would queue up, and dnsmasq answers nothing until done. */
   boolean isLoading() {
-    return told.filter(content -> content.role().shared()).isPresent()
-        && System.nanoTime() - toldNanos < LOADING.toNanos()
+    return loaded.filter(content -> content.role().shared()).isPresent()
+        && System.nanoTime() - loadedNanos < LOADING.toNanos()
         && Dnsmasq.isBusy(process);
   }
 
-  /** Writes the files and returns whether a SIGHUP is needed. Call {@link #has} afterwards. */
+  /**
+   * Writes the files and returns whether a SIGHUP is needed. Call {@link #markLoaded} afterwards.
+   */
   boolean write(Dnsmasq program, Content content) {
-    Optional<Content> before = told;
-    told = Optional.empty();
+    Optional<Content> before = loaded;
+    loaded = Optional.empty();
     Optional<Map<Integer, String>> parts =
         before
             .filter(old -> content.role().shared())
@@ -79,9 +81,9 @@ final class Resolver {
     return writeAll(program, content, overrides, files) || before.isEmpty();
   }
 
-  void has(Content content) {
-    told = Optional.of(content);
-    toldNanos = System.nanoTime();
+  void markLoaded(Content content) {
+    loaded = Optional.of(content);
+    loadedNanos = System.nanoTime();
   }
 
   /** Writes the files with which a resolver starts. */

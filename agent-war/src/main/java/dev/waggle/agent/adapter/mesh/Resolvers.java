@@ -110,10 +110,10 @@ final class Resolvers {
    * @param repair whether to stop unused resolvers; those just in use may finish their queries
    * @return whether a resolver was still loading, so that the call must be repeated soon
    */
-  boolean tell(Dnsmasq program, Catalog catalog, boolean repair) {
+  boolean update(Dnsmasq program, Catalog catalog, boolean repair) {
     // Views first: their stack's names must shadow equal names that a shared resolver learns.
-    boolean postponed = tellEach(program, catalog, role -> !role.shared());
-    postponed |= tellEach(program, catalog, Role::shared);
+    boolean postponed = updateEach(program, catalog, role -> !role.shared());
+    postponed |= updateEach(program, catalog, Role::shared);
     if (repair) {
       usedBefore.addAll(used.values());
       usedBefore.addAll(upgrades.replaced());
@@ -122,9 +122,9 @@ final class Resolvers {
     return postponed;
   }
 
-  private boolean tellEach(Dnsmasq program, Catalog catalog, Predicate<Role> chosen) {
+  private boolean updateEach(Dnsmasq program, Catalog catalog, Predicate<Role> chosen) {
     List<ProcessHandle> outdated = new ArrayList<>();
-    Map<Resolver, Content> news = new HashMap<>();
+    Map<Resolver, Content> updated = new HashMap<>();
     boolean postponed = false;
     try {
       for (Map.Entry<Role, Resolver> one : used.entrySet()) {
@@ -139,13 +139,13 @@ final class Resolvers {
           if (resolver.write(program, content)) {
             outdated.add(resolver.process());
           }
-          news.put(resolver, content);
+          updated.put(resolver, content);
         }
       }
     } finally {
       Dnsmasq.reload(outdated);
     }
-    news.forEach(Resolver::has);
+    updated.forEach(Resolver::markLoaded);
     return postponed;
   }
 
@@ -192,7 +192,7 @@ final class Resolvers {
         throw new NetworkFailure(NO_WATCH);
       }
       Resolver resolver = new Resolver(files, process, port, pidFile);
-      resolver.has(content);
+      resolver.markLoaded(content);
       return resolver;
     } catch (NetworkFailure e) {
       files.delete();

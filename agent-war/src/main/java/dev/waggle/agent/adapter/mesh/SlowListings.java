@@ -16,7 +16,7 @@ final class SlowListings<T> {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
   /** The pause is this multiple of the listing's duration, within the limits above. */
-  private static final int REST = 50;
+  private static final int PAUSE_FACTOR = 50;
 
   private final LongSupplier nanos;
   private Optional<CompletableFuture<T>> running = Optional.empty();
@@ -33,7 +33,7 @@ final class SlowListings<T> {
     Optional<CompletableFuture<T>> ended = running.filter(CompletableFuture::isDone);
     if (ended.isPresent()) {
       running = Optional.empty();
-      long rest = Math.min(REST * tookNanos, LONGEST_PAUSE.toNanos());
+      long rest = Math.min(PAUSE_FACTOR * tookNanos, LONGEST_PAUSE.toNanos());
       dueNanos = nanos.getAsLong() + Math.max(PAUSE.toNanos(), rest);
     } else if (running.isEmpty() && nanos.getAsLong() - dueNanos >= 0) {
       running =

@@ -28,7 +28,7 @@ import java.util.OptionalInt;
 final class WireGuard {
 
   /** What VXLAN adds to a packet, in bytes. */
-  private static final int WRAPPING = 50;
+  private static final int VXLAN_OVERHEAD = 50;
 
   private final Path keyFile;
   private Optional<String> publicKey = Optional.empty();
@@ -55,7 +55,9 @@ final class WireGuard {
       Programs.Ended derived = Programs.run("wg pubkey", HostFiles.read(keyFile));
       publicKey =
           Optional.of(
-              (derived.isWell() ? derived : Programs.run("wg pubkey", newKey())).orThrow().strip());
+              (derived.succeeded() ? derived : Programs.run("wg pubkey", newKey()))
+                  .orThrow()
+                  .strip());
     }
     return publicKey;
   }
@@ -86,7 +88,7 @@ final class WireGuard {
         new Setup(
             Devices.tunnel(here.id()),
             Machines.tunnelAddress(here),
-            mtu.getAsInt() + WRAPPING,
+            mtu.getAsInt() + VXLAN_OVERHEAD,
             peers(plan.machines()));
     if (repair || !made.equals(Optional.of(wanted))) {
       made = Optional.empty();
@@ -109,7 +111,7 @@ final class WireGuard {
     String device = wanted.device();
     if (!HostSurvey.devices(Devices.TUNNELS).contains(device)) {
       remove();
-      if (!Programs.run("ip link add " + device + " type wireguard").isWell()) {
+      if (!Programs.run("ip link add " + device + " type wireguard").succeeded()) {
         Programs.run(List.of("setsid", "--wait", Programs.path("wireguard-go"), device), "")
             .orThrow();
       }

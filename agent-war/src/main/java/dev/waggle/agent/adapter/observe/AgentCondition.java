@@ -18,7 +18,7 @@ public class AgentCondition {
   private final LongSupplier nanoTime;
   private final Map<String, BooleanSupplier> parts = new ConcurrentSkipListMap<>();
   private volatile Condition current = Condition.down("starting");
-  private volatile long toldAt;
+  private volatile long updatedAt;
 
   public AgentCondition() {
     this(System::nanoTime);
@@ -30,14 +30,14 @@ public class AgentCondition {
 
   /** Reports not ready if the loop has stopped updating, as when it hangs in an fsync. */
   public Condition current() {
-    Condition told = current;
-    long silence = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - toldAt);
-    if (told.notReady().isPresent() || silence < HUNG_SECONDS) {
-      return told;
+    Condition last = current;
+    long silence = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - updatedAt);
+    if (last.notReady().isPresent() || silence < HUNG_SECONDS) {
+      return last;
     }
     String why = "the agent has made no progress for " + silence + " s: check its disk";
     return new Condition(
-        Optional.of(why), told.member(), told.session(), told.tasks(), told.troubles());
+        Optional.of(why), last.member(), last.session(), last.tasks(), last.troubles());
   }
 
   /** Registers an essential thread that is never restarted. */
@@ -54,7 +54,7 @@ public class AgentCondition {
   }
 
   public void set(Condition condition) {
-    toldAt = nanoTime.getAsLong();
+    updatedAt = nanoTime.getAsLong();
     current = condition;
   }
 

@@ -9,8 +9,8 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.AgentDirectory.KeptFence;
 import dev.waggle.node.AgentDirectory.KeptManagers;
+import dev.waggle.node.AssignedRole;
 import dev.waggle.node.RestoreFiles;
-import dev.waggle.node.ToldRole;
 import dev.waggle.node.WholeFile;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
@@ -216,12 +216,12 @@ public final class LocalTaskStore {
   }
 
   /** Keeps the role that the managers gave this node, for its manager part; or forgets it. */
-  public void putRole(Optional<ToldRole> role) {
+  public void putRole(Optional<AssignedRole> role) {
     if (role.isEmpty()) {
-      delete(directory.resolve(ToldRole.NAME));
+      delete(directory.resolve(AssignedRole.NAME));
     } else {
       byte[] json = EngineJson.log().toJsonBytes(role.get());
-      write(directory, Map.of(ToldRole.NAME, json));
+      write(directory, Map.of(AssignedRole.NAME, json));
     }
   }
 
@@ -269,8 +269,8 @@ public final class LocalTaskStore {
 
   /** Omits the file name, so that the same fault gives the same text for every task. */
   private static String reason(IOException e) {
-    String said = e instanceof FileSystemException named ? named.getReason() : e.getMessage();
-    return said == null ? e.getClass().getSimpleName() : said;
+    String reason = e instanceof FileSystemException named ? named.getReason() : e.getMessage();
+    return reason == null ? e.getClass().getSimpleName() : reason;
   }
 
   static <T> Optional<T> read(Path file, Class<T> type) {

@@ -217,11 +217,11 @@ public final class NetworkFile {
     List<String> touched = new ArrayList<>();
     NetworkTable put =
         new NetworkTable(
-            come(old.nodes(), table.nodes(), row -> row.id().value(), touched),
+            added(old.nodes(), table.nodes(), row -> row.id().value(), touched),
             List.of(),
-            come(old.services(), table.services(), row -> row.id().value(), touched),
-            come(old.members(), table.members(), MemberRow::id, touched),
-            come(old.localNetworks(), table.localNetworks(), Network::key, touched));
+            added(old.services(), table.services(), row -> row.id().value(), touched),
+            added(old.members(), table.members(), MemberRow::id, touched),
+            added(old.localNetworks(), table.localNetworks(), Network::key, touched));
     return Optional.of(new KeptChanges(LocalTaskStore.FORMAT, kept.sum(), put, touched))
         .filter(few -> kept.changes() + few.size() <= 2 * rows)
         // Verify the diff: a standalone container's id comes from another node, and a removal by id
@@ -229,11 +229,11 @@ public final class NetworkFile {
         .filter(exact -> old.changed(put, touched).equals(table));
   }
 
-  private static <T> List<T> come(
+  private static <T> List<T> added(
       List<T> before, List<T> after, Function<T, String> id, List<String> gone) {
     CollectionDiff<T> change = CollectionDiff.between(before, after, Comparator.comparing(id));
-    change.gone().forEach(row -> gone.add(id.apply(row)));
-    return change.come();
+    change.removed().forEach(row -> gone.add(id.apply(row)));
+    return change.added();
   }
 
   private static long sum(byte[] file) {
@@ -254,7 +254,7 @@ public final class NetworkFile {
   }
 
   /** Records the owner of the tunnel key. Returns false on failure. */
-  public boolean keyBelongsTo(NodeId node) {
+  public boolean saveKeyOwner(NodeId node) {
     if (keyOwner().equals(Optional.of(node))) {
       return true; // nothing is written: the disk may be full
     }

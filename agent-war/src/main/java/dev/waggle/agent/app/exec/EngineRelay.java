@@ -39,14 +39,14 @@ final class EngineRelay {
 
   /** Returns or throws when the manager has hung up. The caller closes both connections. */
   void run() throws IOException {
-    Thread alive = Threads.daemon("waggle-agent-call-alive", this::showLife);
+    Thread alive = Threads.daemon("waggle-agent-call-alive", this::sendKeepAlives);
     alive.start();
     try {
       Threads.daemon("waggle-agent-call-output", this::passOutput).start();
       send(request.head());
       passBody();
       passInput();
-      manager.write(ExecFrame.DELIVERED.alone());
+      manager.write(ExecFrame.DELIVERED.encodeEmpty());
       manager.awaitHangUp();
     } finally {
       alive.interrupt();
@@ -121,10 +121,10 @@ final class EngineRelay {
             new String(buffer.array(), 0, STATUS_BYTES, StandardCharsets.ISO_8859_1));
     try {
       while (open) {
-        manager.write(ExecFrame.DATA.around(Arrays.copyOf(buffer.array(), buffer.position())));
+        manager.write(ExecFrame.DATA.encode(Arrays.copyOf(buffer.array(), buffer.position())));
         open = receive(buffer.clear());
       }
-      manager.write(ExecFrame.END.alone());
+      manager.write(ExecFrame.END.encodeEmpty());
     } catch (IOException e) {
       managerIsGone();
     }
@@ -139,11 +139,11 @@ final class EngineRelay {
     }
   }
 
-  private void showLife() {
+  private void sendKeepAlives() {
     try {
       while (true) {
         Thread.sleep(ALIVE_MILLIS);
-        manager.write(ExecFrame.ALIVE.alone());
+        manager.write(ExecFrame.ALIVE.encodeEmpty());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

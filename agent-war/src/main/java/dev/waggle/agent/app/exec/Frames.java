@@ -61,7 +61,7 @@ final class Frames {
   }
 
   void write(ExecFrame kind, Object message) throws IOException {
-    write(kind.around(EngineJson.log().toJsonBytes(message)));
+    write(kind.encode(EngineJson.log().toJsonBytes(message)));
   }
 
   synchronized void write(byte[] frame) throws IOException {

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  */
 public final class LogSender implements Standby.Callee {
   /** The limit across all calls. Each reader holds a socket or two files, and 8 KB. */
-  private static final int MOST_READERS = 4_000;
+  private static final int MAX_READERS = 4_000;
 
   /** Open readers per call, not counting those that follow. */
   private static final int AT_ONCE = 8;
@@ -49,7 +49,7 @@ public final class LogSender implements Standby.Callee {
 
   private final TaskOutput.Source source;
   private final Path scratch;
-  private final Semaphore places = new Semaphore(MOST_READERS);
+  private final Semaphore readerPermits = new Semaphore(MAX_READERS);
 
   /**
    * @param scratch a directory for long lines
@@ -74,7 +74,8 @@ public final class LogSender implements Standby.Callee {
 
   /** How often a quiet reader is polled. */
   private int quietPeriodMillis() {
-    return Math.max(TURN_MILLIS, (MOST_READERS - places.availablePermits()) / POLLS_PER_MILLI);
+    return Math.max(
+        TURN_MILLIS, (MAX_READERS - readerPermits.availablePermits()) / POLLS_PER_MILLI);
   }
 
   private static long millisSince(long nanos) {
@@ -85,7 +86,7 @@ public final class LogSender implements Standby.Callee {
     private final NodeId self;
     private final Socket call;
     private final OutputStream out;
-    private final ByteBuffer heard = ByteBuffer.allocate(64 * LogQuestion.BYTES);
+    private final ByteBuffer received = ByteBuffer.allocate(64 * LogQuestion.BYTES);
     private final Deque<LogQuestion> questions = new ArrayDeque<>();
     private final List<TaskReader> readers = new ArrayList<>();
     private final SortedLines sorted = new SortedLines(this, this::send);
@@ -108,7 +109,7 @@ public final class LogSender implements Standby.Callee {
         if (turn(all)) {
           pause = BUSY_PAUSE_MILLIS;
         }
-        showLife();
+        sendKeepAlive();
         out.flush();
       }
     }
@@ -141,23 +142,24 @@ public final class LogSender implements Standby.Callee {
     private boolean listen(int millis) throws IOException {
       call.setSoTimeout(millis);
       try {
-        int read = call.getInputStream().read(heard.array(), heard.position(), heard.remaining());
+        int read =
+            call.getInputStream().read(received.array(), received.position(), received.remaining());
         if (read < 0) {
           return false;
         }
-        heard.position(heard.position() + read).flip();
+        received.position(received.position() + read).flip();
       } catch (SocketTimeoutException e) {
         return true;
       }
-      while (heard.remaining() >= LogQuestion.BYTES) {
-        LogQuestion question = LogQuestion.take(heard);
+      while (received.remaining() >= LogQuestion.BYTES) {
+        LogQuestion question = LogQuestion.take(received);
         if (question.order() == LogQuestion.Order.ANY) {
           questions.add(question);
         } else {
           sorted.add(question);
         }
       }
-      heard.compact();
+      received.compact();
       return true;
     }
 
@@ -167,29 +169,29 @@ public final class LogSender implements Standby.Callee {
           && readers.stream().filter(it -> !it.follows()).count() < AT_ONCE) {
         open(questions.removeFirst(), line -> line.sendTo(this::send)).ifPresent(readers::add);
       }
-      boolean moved = sorted.step(this::showLife);
+      boolean moved = sorted.step(this::sendKeepAlive);
       for (TaskReader reader : List.copyOf(readers)) {
-        Flow flow = all || !reader.rests() ? reader.step() : Flow.IDLE;
+        Flow flow = all || !reader.isIdle() ? reader.step() : Flow.IDLE;
         moved |= flow != Flow.IDLE;
         if (flow == Flow.ENDED) {
           readers.remove(reader);
           release(reader);
         }
-        showLife();
+        sendKeepAlive();
       }
       return moved;
     }
 
     /** Sorting uses at most half of the node's readers, to leave room for other clients. */
     @Override
-    public boolean admitsBeside(int open) {
+    public boolean mayOpenAnother(int open) {
       return open < AT_ONCE
-          || (open < SORTED_AT_ONCE && places.availablePermits() > MOST_READERS / 2);
+          || (open < SORTED_AT_ONCE && readerPermits.availablePermits() > MAX_READERS / 2);
     }
 
     @Override
     public Optional<TaskReader> open(LogQuestion question, Consumer<Outgoing> lines) {
-      if (places.tryAcquire()) {
+      if (readerPermits.tryAcquire()) {
         TaskRef task = new TaskRef(self, question.task());
         return Optional.of(
             new TaskReader(task, question.selection(), source, scratch, lines, System::nanoTime));
@@ -197,17 +199,17 @@ public final class LogSender implements Standby.Callee {
       send(
           LogPiece.end(
               question.task(),
-              "its node already streams " + MOST_READERS + " logs: close some log clients"));
+              "its node already streams " + MAX_READERS + " logs: close some log clients"));
       return Optional.empty();
     }
 
     @Override
     public void release(TaskReader reader) {
       reader.close();
-      places.release();
+      readerPermits.release();
     }
 
-    private void showLife() {
+    private void sendKeepAlive() {
       if (System.nanoTime() - aliveNanos > ALIVE.toNanos()) {
         aliveNanos = System.nanoTime();
         send(LogPiece.alive());

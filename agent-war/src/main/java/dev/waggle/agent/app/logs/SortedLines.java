@@ -22,7 +22,7 @@ final class SortedLines {
   /** Opens and releases readers within the node's limits. */
   interface Readers {
     /** Whether another log may be opened while {@code open} logs are open. */
-    boolean admitsBeside(int open);
+    boolean mayOpenAnother(int open);
 
     /** Opens a reader. At the node's limit it sends the task's end marker and returns empty. */
     Optional<TaskReader> open(LogQuestion question, Consumer<Outgoing> out);
@@ -99,7 +99,7 @@ final class SortedLines {
   }
 
   private boolean mayOpen() {
-    return !unopened.isEmpty() && readers.admitsBeside(awaited.size() + ready.size());
+    return !unopened.isEmpty() && readers.mayOpenAnother(awaited.size() + ready.size());
   }
 
   private void sendOldest() {

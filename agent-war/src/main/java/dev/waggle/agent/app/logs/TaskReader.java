@@ -72,7 +72,7 @@ final class TaskReader {
   }
 
   /** Whether this reader has caught up with a quiet task. */
-  boolean rests() {
+  boolean isIdle() {
     return !hadSome && !isBusy();
   }
 

@@ -1,10 +1,10 @@
 package dev.waggle.agent.app.network;
 
 import dev.waggle.agent.app.network.NetworkCoordinator.Desired;
+import dev.waggle.agent.core.lease.AddressUse;
 import dev.waggle.agent.core.lease.AttachAnswer;
 import dev.waggle.agent.core.lease.LeaseBook;
-import dev.waggle.agent.core.lease.Tenancy;
-import dev.waggle.agent.core.lease.Tenants;
+import dev.waggle.agent.core.lease.StandaloneAddresses;
 import dev.waggle.agent.core.network.IdleNetworks;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
@@ -29,10 +29,10 @@ public final class LeaseKeeper implements AutoCloseable {
   private static final Duration POLL = Duration.ofSeconds(5);
 
   /** The poll interval while a container waits for an address. */
-  private static final Duration HURRY = Duration.ofMillis(250);
+  private static final Duration FAST_POLL = Duration.ofMillis(250);
 
   private final NetworkCoordinator coordinator;
-  private final Tenants tenants;
+  private final StandaloneAddresses containers;
   private final Thread thread = Threads.daemon("waggle-leases", this::run);
 
   /** Guarded by itself. */
@@ -43,9 +43,9 @@ public final class LeaseKeeper implements AutoCloseable {
 
   private long listedFromNanos = System.nanoTime();
 
-  public LeaseKeeper(NetworkCoordinator coordinator, Tenants tenants) {
+  public LeaseKeeper(NetworkCoordinator coordinator, StandaloneAddresses containers) {
     this.coordinator = coordinator;
-    this.tenants = tenants;
+    this.containers = containers;
   }
 
   public void start() {
@@ -54,7 +54,7 @@ public final class LeaseKeeper implements AutoCloseable {
 
   @Override
   public void close() {
-    Threads.end(HURRY, thread);
+    Threads.end(FAST_POLL, thread);
   }
 
   /** Blocks until the ticket is granted or refused. A granted one must be {@link #done}. */
@@ -66,15 +66,16 @@ public final class LeaseKeeper implements AutoCloseable {
     while (true) {
       Desired seen = coordinator.next(Optional.empty(), Duration.ZERO);
       Optional<Site> site = coordinator.known();
-      boolean led = seen.told().isPresent() && coordinator.apart().isZero();
+      boolean hasLeader =
+          seen.fromLeader().isPresent() && coordinator.timeWithoutSession().isZero();
       synchronized (book) {
-        AttachAnswer admission = book.decide(ticket, site, led, millis());
+        AttachAnswer admission = book.decide(ticket, site, hasLeader, millis());
         publish();
         if (!(admission instanceof AttachAnswer.Waiting)) {
           return admission;
         }
       }
-      coordinator.next(Optional.of(seen), HURRY);
+      coordinator.next(Optional.of(seen), FAST_POLL);
     }
   }
 
@@ -110,7 +111,7 @@ public final class LeaseKeeper implements AutoCloseable {
         }
         seen = rows;
         boolean hurries = millis() < hurryUntilMillis;
-        Duration period = hurries ? HURRY : POLL;
+        Duration period = hurries ? FAST_POLL : POLL;
         if (!now.equals(listedFor) || (millis() - listedMillis >= period.toMillis() && isInUse())) {
           listedFor = list() ? now : List.of();
           listedMillis = millis();
@@ -118,8 +119,8 @@ public final class LeaseKeeper implements AutoCloseable {
         publish();
         // Without an attachable network there is nothing to do until the table changes.
         Duration pause =
-            rows.isEmpty() && desired.told().isPresent() ? POLL : Duration.ofSeconds(1);
-        desired = coordinator.next(Optional.of(desired), hurries ? HURRY : pause);
+            rows.isEmpty() && desired.fromLeader().isPresent() ? POLL : Duration.ofSeconds(1);
+        desired = coordinator.next(Optional.of(desired), hurries ? FAST_POLL : pause);
       }
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the thread of leases stops");
@@ -152,7 +153,7 @@ public final class LeaseKeeper implements AutoCloseable {
       }
       try {
         List<NetworkRow> rows = coordinator.known().map(LeaseBook::networksOf).orElse(List.of());
-        Map<NetworkId, Tenancy> found = rows.isEmpty() ? Map.of() : tenants.on(rows);
+        Map<NetworkId, AddressUse> found = rows.isEmpty() ? Map.of() : containers.on(rows);
         synchronized (book) {
           book.listed(found, ending);
         }
@@ -171,7 +172,7 @@ public final class LeaseKeeper implements AutoCloseable {
       coordinator.lease(
           awaited,
           coordinator
-              .told()
+              .fromLeader()
               .flatMap(
                   site -> book.claims(IdleNetworks.marked(site, awaited), coordinator.kept())));
     }

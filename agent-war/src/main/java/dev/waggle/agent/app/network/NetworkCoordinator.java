@@ -50,13 +50,13 @@ public final class NetworkCoordinator {
           List.of(),
           Set.of(),
           0);
-  private Optional<Standing> standing = Optional.empty();
+  private Optional<AppliedState> applied = Optional.empty();
   private Optional<Site> kept = Optional.empty();
   private Optional<LeaseClaims> leases = Optional.empty();
   private final FailedNetworks failed = new FailedNetworks();
   private boolean hasWhole;
   private boolean inSession;
-  private long apartSinceNanos = System.nanoTime();
+  private long sessionLostNanos = System.nanoTime();
   private volatile Runnable reported = () -> {};
   private volatile Optional<DataPlane> plane = Optional.empty();
 
@@ -78,7 +78,7 @@ public final class NetworkCoordinator {
   /**
    * The desired state, which is the keeper's whole input.
    *
-   * @param told the leader's table; empty until this process has received one
+   * @param fromLeader the leader's table; empty until this process has received one
    * @param index the log index of that table's fence
    * @param left whether the node is in no swarm, and its last task is gone
    * @param ended ids of this node's tasks that no longer run
@@ -91,7 +91,7 @@ public final class NetworkCoordinator {
    */
   @RecordBuilder
   record Desired(
-      Optional<Site> told,
+      Optional<Site> fromLeader,
       long index,
       boolean left,
       Optional<Self> self,
@@ -117,7 +117,7 @@ public final class NetworkCoordinator {
    * @param unready the reason for each network that is not ready
    * @param fault why a newer table could not be applied
    */
-  record Standing(
+  record AppliedState(
       Optional<String> lack,
       Optional<Site> site,
       Map<NetworkId, String> unready,
@@ -125,13 +125,13 @@ public final class NetworkCoordinator {
       Optional<NetworkReport> report) {}
 
   /** Sets the listener that is called, on any thread, when {@link #report} changes. */
-  public void onReport(Runnable told) {
-    reported = told;
+  public void onReport(Runnable listener) {
+    reported = listener;
   }
 
   /** Returns the network report for the next heartbeat. */
   public synchronized Optional<NetworkReport> report() {
-    return standing.flatMap(Standing::report).map(report -> report.withLeases(leases));
+    return applied.flatMap(AppliedState::report).map(report -> report.withLeases(leases));
   }
 
   /**
@@ -143,7 +143,7 @@ public final class NetworkCoordinator {
   public synchronized void node(
       Optional<Self> self, boolean hasSession, Collection<LocalTask> tasks, Set<TaskId> exited) {
     if (inSession && !hasSession) {
-      apartSinceNanos = System.nanoTime();
+      sessionLostNanos = System.nanoTime();
       notifyAll();
     }
     inSession = hasSession;
@@ -180,7 +180,7 @@ public final class NetworkCoordinator {
   /** The networks that do not work on this node, in the order of their ids. */
   public synchronized List<NetworkId> broken() {
     Stream<NetworkId> unready =
-        standing.map(Standing::unready).orElse(Map.of()).entrySet().stream()
+        applied.map(AppliedState::unready).orElse(Map.of()).entrySet().stream()
             .filter(network -> !network.getValue().equals(DataPlane.UNDER_WAY))
             .map(Map.Entry::getKey);
     return Stream.concat(unready, failed.at(System.nanoTime()).stream())
@@ -199,12 +199,12 @@ public final class NetworkCoordinator {
    *
    * @return false if it is a delta, and this node lacks the full table
    */
-  public synchronized boolean told(ManagerMessage.Networks message, NodeId self) {
+  public synchronized boolean onTable(ManagerMessage.Networks message, NodeId self) {
     hasWhole |= message.whole();
     if (hasWhole) {
       NetworkTable held =
           desired
-              .told()
+              .fromLeader()
               .filter(site -> !message.whole())
               .map(Site::table)
               .orElse(NetworkTable.EMPTY);
@@ -220,7 +220,7 @@ public final class NetworkCoordinator {
    *
    * @return false on timeout
    */
-  public boolean awaitContainers(Duration most) throws InterruptedException {
+  public boolean awaitContainers(Duration timeout) throws InterruptedException {
     AtomicLong due = new AtomicLong(Long.MAX_VALUE);
     refresh(
         () -> {
@@ -230,7 +230,7 @@ public final class NetworkCoordinator {
           }
         });
     synchronized (this) {
-      until(() -> hintsTaken >= due.get(), most);
+      until(() -> hintsTaken >= due.get(), timeout);
       return hintsTaken >= due.get();
     }
   }
@@ -271,13 +271,13 @@ public final class NetworkCoordinator {
   }
 
   /** For how long the node has had no session. */
-  synchronized Duration apart() {
-    return inSession ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - apartSinceNanos);
+  synchronized Duration timeWithoutSession() {
+    return inSession ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - sessionLostNanos);
   }
 
   /** Returns the leader's table, or the saved one until the leader has sent any. */
   synchronized Optional<Site> known() {
-    return desired.told().or(() -> kept).filter(site -> !desired.ends(site.self()));
+    return desired.fromLeader().or(() -> kept).filter(site -> !desired.ends(site.self()));
   }
 
   /** The rows of {@link #known}; none if there is no table. */
@@ -286,8 +286,8 @@ public final class NetworkCoordinator {
   }
 
   /** The leader's table, if one has come to this process for this membership. */
-  synchronized Optional<Site> told() {
-    return desired.told().filter(site -> !desired.ends(site.self()));
+  synchronized Optional<Site> fromLeader() {
+    return desired.fromLeader().filter(site -> !desired.ends(site.self()));
   }
 
   /** Publishes the lease claims at once, without waiting for the keeper. */
@@ -304,31 +304,31 @@ public final class NetworkCoordinator {
   }
 
   /** Blocks until a container can join the network. On failure or timeout, returns the reason. */
-  synchronized Optional<String> awaitBridge(NetworkId network, Duration most)
+  synchronized Optional<String> awaitBridge(NetworkId network, Duration timeout)
       throws InterruptedException {
     BooleanSupplier ready =
         () ->
             inEffect().stream()
                 .flatMap(site -> site.busy().stream())
                 .anyMatch(row -> row.id().equals(network));
-    until(() -> ready.getAsBoolean() || standing.flatMap(Standing::lack).isPresent(), most);
+    until(() -> ready.getAsBoolean() || applied.flatMap(AppliedState::lack).isPresent(), timeout);
     return ready.getAsBoolean() ? Optional.empty() : Optional.of(obstacle(network));
   }
 
   /** Blocks until every node with a session routes to this leased address, or the timeout. */
-  synchronized void awaitRoutes(NetworkId network, String ip, Duration most)
+  synchronized void awaitRoutes(NetworkId network, String ip, Duration timeout)
       throws InterruptedException {
     until(
         () ->
             !inSession
-                || told().stream()
+                || fromLeader().stream()
                     .flatMap(
                         site ->
                             site.table().members().stream()
                                 .filter(one -> one.node().equals(site.self())))
                     .filter(one -> one.isLease() && one.addressOn(network).equals(Optional.of(ip)))
                     .allMatch(lease -> lease.duty() == Duty.DRAINED),
-        most);
+        timeout);
   }
 
   /** Returns the table saved on disk. */
@@ -341,20 +341,20 @@ public final class NetworkCoordinator {
   }
 
   synchronized Optional<Site> inEffect() {
-    return standing.flatMap(Standing::site);
+    return applied.flatMap(AppliedState::site);
   }
 
   /** Blocks until the desired state differs from {@code known}, or the timeout. Returns it. */
-  synchronized Desired next(Optional<Desired> known, Duration most) throws InterruptedException {
-    until(() -> !known.equals(Optional.of(desired)), most);
+  synchronized Desired next(Optional<Desired> known, Duration timeout) throws InterruptedException {
+    until(() -> !known.equals(Optional.of(desired)), timeout);
     return desired;
   }
 
-  void stand(Standing now) {
+  void setApplied(AppliedState now) {
     boolean news;
     synchronized (this) {
-      news = !standing.flatMap(Standing::report).equals(now.report());
-      standing = Optional.of(now);
+      news = !applied.flatMap(AppliedState::report).equals(now.report());
+      applied = Optional.of(now);
       now.site().filter(any -> now.fault().or(now::lack).isEmpty()).ifPresent(failed::inEffect);
       notifyAll();
     }
@@ -364,15 +364,15 @@ public final class NetworkCoordinator {
   }
 
   /** Whether the host supports overlay networks. Waits for its first check, up to the timeout. */
-  synchronized boolean carries(Duration most) throws InterruptedException {
-    until(() -> standing.isPresent(), most);
-    return standing.filter(now -> now.lack().isEmpty()).isPresent();
+  synchronized boolean supportsNetworks(Duration timeout) throws InterruptedException {
+    until(() -> applied.isPresent(), timeout);
+    return applied.filter(now -> now.lack().isEmpty()).isPresent();
   }
 
   /** Blocks until the task can join the networks (names by id). On timeout, returns the reason. */
-  synchronized Optional<String> awaitRoom(
-      TaskId task, Map<NetworkId, String> networks, Duration most) throws InterruptedException {
-    until(() -> missing(task, networks).isEmpty(), most);
+  synchronized Optional<String> awaitNetworks(
+      TaskId task, Map<NetworkId, String> networks, Duration timeout) throws InterruptedException {
+    until(() -> missing(task, networks).isEmpty(), timeout);
     Optional<NetworkId> missing = missing(task, networks);
     missing
         .filter(network -> !obstacle(network).equals(DataPlane.UNDER_WAY))
@@ -387,9 +387,9 @@ public final class NetworkCoordinator {
    *
    * @return whether the task may have received connections until now
    */
-  synchronized boolean drain(TaskId task, Duration most) throws InterruptedException {
+  synchronized boolean drain(TaskId task, Duration timeout) throws InterruptedException {
     if (desired.ended().contains(task.value())
-        || duty(desired.told().or(this::inEffect), task).orElse(Duty.COMING) == Duty.COMING) {
+        || duty(desired.fromLeader().or(this::inEffect), task).orElse(Duty.COMING) == Duty.COMING) {
       return false;
     }
     Set<String> stopping = new HashSet<>(desired.stopping());
@@ -399,9 +399,9 @@ public final class NetworkCoordinator {
     until(
         () ->
             !inSession
-                || Stream.of(desired.told(), inEffect())
+                || Stream.of(desired.fromLeader(), inEffect())
                     .allMatch(site -> duty(site, task).orElse(Duty.DRAINED) == Duty.DRAINED),
-        most);
+        timeout);
     return true;
   }
 
@@ -418,7 +418,7 @@ public final class NetworkCoordinator {
   }
 
   private String obstacle(NetworkId network) {
-    return standing
+    return applied
         .flatMap(
             now ->
                 now.lack().or(now::fault).or(() -> Optional.ofNullable(now.unready().get(network))))
@@ -441,9 +441,9 @@ public final class NetworkCoordinator {
     }
   }
 
-  private void until(BooleanSupplier done, Duration most) throws InterruptedException {
-    long end = System.nanoTime() + most.toNanos();
-    for (long left = most.toNanos();
+  private void until(BooleanSupplier done, Duration timeout) throws InterruptedException {
+    long end = System.nanoTime() + timeout.toNanos();
+    for (long left = timeout.toNanos();
         left > 0 && !done.getAsBoolean();
         left = end - System.nanoTime()) {
       TimeUnit.NANOSECONDS.timedWait(this, left);

@@ -1,8 +1,8 @@
 package dev.waggle.agent.app.network;
 
 import dev.waggle.agent.adapter.store.NetworkFile;
+import dev.waggle.agent.app.network.NetworkCoordinator.AppliedState;
 import dev.waggle.agent.app.network.NetworkCoordinator.Desired;
-import dev.waggle.agent.app.network.NetworkCoordinator.Standing;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.IdleNetworks;
@@ -39,10 +39,10 @@ public final class NetworkKeeper implements AutoCloseable {
   private static final Duration SOON = Duration.ofMillis(200);
 
   /** How long to wait for a leader's table before applying the saved one, which may be stale. */
-  private static final Duration FOR_A_LEADER = Duration.ofSeconds(3);
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(3);
 
   /** The pause after a repair, as a multiple of its duration. Large swarms repair slowly. */
-  private static final int REST = 20;
+  private static final int PAUSE_FACTOR = 20;
 
   private final NetworkCoordinator coordinator;
   private final DataPlane plane;
@@ -62,7 +62,7 @@ public final class NetworkKeeper implements AutoCloseable {
   private Map<NetworkId, String> unready = Map.of();
   private Optional<String> fault = Optional.empty();
   private Optional<String> leftovers = Optional.empty();
-  private List<String> said = List.of();
+  private List<String> logged = List.of();
   private long appliedIndex;
   private long appliedHints;
   private long repairAtNanos = begunNanos;
@@ -130,7 +130,7 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   private Duration pause() {
-    if (fault.isEmpty() && (result.owesNames() || unready.containsValue(DataPlane.UNDER_WAY))) {
+    if (fault.isEmpty() && (result.namesPending() || unready.containsValue(DataPlane.UNDER_WAY))) {
       return SOON;
     }
     boolean behind = fault.isPresent() || !held.equals(written) || awaitsFirstApply();
@@ -150,7 +150,8 @@ public final class NetworkKeeper implements AutoCloseable {
       if (repair || changed || awaitsFirstApply()) {
         inspect();
       }
-      boolean trusted = desired.told().isPresent() || now - begunNanos >= FOR_A_LEADER.toNanos();
+      boolean trusted =
+          desired.fromLeader().isPresent() || now - begunNanos >= LEADER_WAIT.toNanos();
       if (held.isPresent() && trusted && host.lack(desired.self()).isEmpty()) {
         apply(held.get(), desired, repair);
       } else if (held.isEmpty() && repair) {
@@ -170,14 +171,15 @@ public final class NetworkKeeper implements AutoCloseable {
       fault = Optional.of("internal error on this node: " + e);
     }
     if (repair) {
-      long rest = Math.min(REST * (System.nanoTime() - now), 3 * REPAIR.toNanos());
+      long rest = Math.min(PAUSE_FACTOR * (System.nanoTime() - now), 3 * REPAIR.toNanos());
       repairAtNanos = System.nanoTime() + Math.max(REPAIR.toNanos(), rest);
     }
     Optional<Site> inEffect =
         applied.map(site -> site.with(TableCorrections.without(site.table(), unready.keySet())));
     List<String> troubles = troubles(desired);
     Optional<NetworkReport> report = desired.self().map(self -> report(self, desired, troubles));
-    coordinator.stand(new Standing(host.lack(desired.self()), inEffect, unready, fault, report));
+    coordinator.setApplied(
+        new AppliedState(host.lack(desired.self()), inEffect, unready, fault, report));
     if (now - writeAtNanos >= 0) {
       write();
     }
@@ -205,7 +207,7 @@ public final class NetworkKeeper implements AutoCloseable {
       result = DataPlane.Result.NOTHING;
       unready = Map.of();
     }
-    held = desired.told().filter(site -> !desired.ends(site.self())).or(() -> held);
+    held = desired.fromLeader().filter(site -> !desired.ends(site.self())).or(() -> held);
     return begins || over.isPresent();
   }
 
@@ -227,14 +229,14 @@ public final class NetworkKeeper implements AutoCloseable {
     host.inspect(Stream.concat(held.stream(), applied.stream()).toList());
   }
 
-  private void apply(Site told, Desired desired, boolean repair) {
-    NetworkTable needed = TableCorrections.needed(told.table());
+  private void apply(Site fromLeader, Desired desired, boolean repair) {
+    NetworkTable needed = TableCorrections.needed(fromLeader.table());
     Map<NetworkId, String> missing = new HashMap<>(host.clashes(needed.networks()));
     Set<String> gone = TableCorrections.gone(needed, desired.ended(), desired.stopping());
     Site site =
-        told.with(
-            TableCorrections.living(
-                told.with(TableCorrections.without(needed, missing.keySet())),
+        fromLeader.with(
+            TableCorrections.withBestMembers(
+                fromLeader.with(TableCorrections.without(needed, missing.keySet())),
                 gone,
                 desired.blind(),
                 desired.reach()));
@@ -244,7 +246,7 @@ public final class NetworkKeeper implements AutoCloseable {
     if (repair
         || fault.isPresent()
         || !result.unready().isEmpty()
-        || result.owesNames()
+        || result.namesPending()
         || desired.hints() != appliedHints
         || !applied.equals(Optional.of(site))) {
       result = plane.apply(site, repair || applied.isEmpty());
@@ -252,7 +254,7 @@ public final class NetworkKeeper implements AutoCloseable {
     missing.putAll(result.unready());
     unready = missing;
     applied = Optional.of(site);
-    if (!result.owesNames()) {
+    if (!result.namesPending()) {
       appliedIndex = desired.index(); // confirming the index lets drained tasks stop
     }
     appliedHints = desired.hints();
@@ -261,10 +263,12 @@ public final class NetworkKeeper implements AutoCloseable {
   private NetworkReport report(
       NetworkCoordinator.Self self, Desired desired, List<String> troubles) {
     // After a restart, keep reporting the known standalone containers, or DNS would drop them.
-    List<MemberRow> guests =
-        applied.isPresent() ? result.guests() : held.map(Site::guests).orElse(List.of());
+    List<MemberRow> standalone =
+        applied.isPresent()
+            ? result.standalone()
+            : held.map(Site::standaloneContainers).orElse(List.of());
     return host.report(self)
-        .guests(guests)
+        .guests(standalone)
         .stopping(desired.stopping().stream().sorted().toList())
         .troubles(troubles)
         .applied(appliedIndex)
@@ -283,9 +287,9 @@ public final class NetworkKeeper implements AutoCloseable {
     troubles.addAll(desired.closed());
     leftovers.ifPresent(troubles::add);
     troubles.stream()
-        .filter(trouble -> !said.contains(trouble))
+        .filter(trouble -> !logged.contains(trouble))
         .forEach(trouble -> LOG.log(Level.WARNING, "{0}", trouble));
-    said = troubles;
+    logged = troubles;
     return troubles;
   }
 

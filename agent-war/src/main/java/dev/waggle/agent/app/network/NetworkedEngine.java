@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  */
 public final class NetworkedEngine implements Engine {
   /** The wait for networks. After it the task's status shows the reason, and the wait repeats. */
-  private static final Duration ROOM = Duration.ofSeconds(10);
+  private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(10);
 
   /** The longest that an unresponsive node may delay a stop. */
   private static final Duration DRAIN = Duration.ofSeconds(5);
@@ -53,7 +53,7 @@ public final class NetworkedEngine implements Engine {
   public EngineFacts describe() {
     EngineFacts facts = engine.describe();
     try {
-      return coordinator.carries(ROOM)
+      return coordinator.supportsNetworks(NETWORK_TIMEOUT)
           ? facts.withPlugin(new PluginDescription("Network", OverlayLabels.DRIVER))
           : facts;
     } catch (InterruptedException e) {
@@ -74,7 +74,7 @@ public final class NetworkedEngine implements Engine {
   /** Waits for networks before the pull, so retries hold no start permit and repeat no pull. */
   @Override
   public void pull(AssignedTask task, Consumer<Progress> progress) {
-    awaitRoom(task, ROOM);
+    awaitNetworks(task, NETWORK_TIMEOUT);
     engine.pull(task, progress);
   }
 
@@ -85,7 +85,7 @@ public final class NetworkedEngine implements Engine {
 
   @Override
   public ContainerView start(AssignedTask task, List<ContainerFile> files) {
-    awaitRoom(task, Duration.ofSeconds(2));
+    awaitNetworks(task, Duration.ofSeconds(2));
     return engine.start(task, files);
   }
 
@@ -107,8 +107,8 @@ public final class NetworkedEngine implements Engine {
   }
 
   @Override
-  public void recall(TaskRef task, String container) {
-    engine.recall(task, container);
+  public void restoreContainerId(TaskRef task, String container) {
+    engine.restoreContainerId(task, container);
   }
 
   @Override
@@ -127,8 +127,8 @@ public final class NetworkedEngine implements Engine {
   }
 
   @Override
-  public SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node) {
-    return engine.tasksBeside(node);
+  public SortedMap<NodeId, Set<TaskId>> tasksOfOtherNodes(NodeId node) {
+    return engine.tasksOfOtherNodes(node);
   }
 
   @Override
@@ -136,14 +136,14 @@ public final class NetworkedEngine implements Engine {
     return engine.watch(node, changed, broken);
   }
 
-  private void awaitRoom(AssignedTask task, Duration most) {
+  private void awaitNetworks(AssignedTask task, Duration timeout) {
     Map<NetworkId, String> overlays = new LinkedHashMap<>();
     task.task().attachmentsOrEmpty().stream()
         .filter(attachment -> !attachment.addresses().isEmpty())
         .map(NetworkAttachment::network)
         .forEach(network -> overlays.put(network.id(), network.name()));
     try {
-      Optional<String> obstacle = coordinator.awaitRoom(task.id(), overlays, most);
+      Optional<String> obstacle = coordinator.awaitNetworks(task.id(), overlays, timeout);
       if (obstacle.isPresent()) {
         throw EngineFailure.unclear(obstacle.get());
       }

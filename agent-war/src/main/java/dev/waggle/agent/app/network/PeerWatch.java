@@ -44,12 +44,13 @@ final class PeerWatch implements AutoCloseable {
   }
 
   private void round() {
-    boolean led = coordinator.apart().compareTo(LEADERLESS) < 0;
-    if (led && ++round % ROUNDS_WITH_LEADER != 0) {
+    boolean hasLeader = coordinator.timeWithoutSession().compareTo(LEADERLESS) < 0;
+    if (hasLeader && ++round % ROUNDS_WITH_LEADER != 0) {
       return;
     }
     try {
-      List<Check> due = coordinator.inEffect().map(site -> checks.due(site, led)).orElse(List.of());
+      List<Check> due =
+          coordinator.inEffect().map(site -> checks.due(site, hasLeader)).orElse(List.of());
       if (due.isEmpty()) {
         coordinator.found(Reach.UNKNOWN, List.of());
       } else {

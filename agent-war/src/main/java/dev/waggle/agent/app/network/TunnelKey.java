@@ -51,7 +51,7 @@ final class TunnelKey {
   void load(boolean supported) {
     publicKey = supported && owner.isPresent() ? plane.tunnelKey() : Optional.empty();
     if (publicKey.isPresent() && !noted) {
-      noted = owner.filter(file::keyBelongsTo).isPresent();
+      noted = owner.filter(file::saveKeyOwner).isPresent();
     }
   }
 

@@ -13,12 +13,12 @@ import java.util.OptionalLong;
  */
 public final class FollowedEpoch {
   /** Longer than any change of leaders takes. */
-  public static final long PATIENCE_MILLIS = 60_000;
+  public static final long TIMEOUT_MILLIS = 60_000;
 
   private OptionalLong refusedAtMillis = OptionalLong.empty();
 
   /** Records a message from a leader of the current epoch. */
-  public void led() {
+  public void onLeaderMessage() {
     refusedAtMillis = OptionalLong.empty();
   }
 
@@ -36,7 +36,7 @@ public final class FollowedEpoch {
    */
   public OptionalLong only(Optional<Fence> held, long nowMillis) {
     boolean searched =
-        refusedAtMillis.isPresent() && nowMillis - refusedAtMillis.getAsLong() >= PATIENCE_MILLIS;
+        refusedAtMillis.isPresent() && nowMillis - refusedAtMillis.getAsLong() >= TIMEOUT_MILLIS;
     return held.isPresent() && !searched
         ? OptionalLong.of(held.get().epoch())
         : OptionalLong.empty();

@@ -28,10 +28,10 @@ public final class ImageSweeper {
   /** The query interval. Also an answer's lifetime from its query, and the minimum idle time. */
   public static final long ASK_MILLIS = 60_000;
 
-  private static final long PRESSED_IDLE_MILLIS = 600_000;
+  private static final long PRESSURE_IDLE_MILLIS = 600_000;
   private static final long SAVE_MILLIS = 600_000;
-  private static final int PRESSED_FROM_PERCENT = 85;
-  private static final int PRESSED_UNTIL_PERCENT = 80;
+  private static final int PRESSURE_FROM_PERCENT = 85;
+  private static final int PRESSURE_UNTIL_PERCENT = 80;
 
   private final PulledImages images;
   private final Deque<String> sweep = new ArrayDeque<>();
@@ -46,7 +46,7 @@ public final class ImageSweeper {
   private long saveAtMillis;
   private boolean asksEarly;
   private boolean removing;
-  private boolean pressed;
+  private boolean diskPressure;
 
   public ImageSweeper(ImageNotes kept, long nowMillis) {
     images = new PulledImages(kept, nowMillis);
@@ -61,12 +61,13 @@ public final class ImageSweeper {
 
   /** Sets how full the engine's disk is. Call it after each removal, too. */
   public void diskIsAt(int percent) {
-    pressed = pressed ? percent > PRESSED_UNTIL_PERCENT : percent >= PRESSED_FROM_PERCENT;
+    diskPressure =
+        diskPressure ? percent > PRESSURE_UNTIL_PERCENT : percent >= PRESSURE_FROM_PERCENT;
   }
 
   /** Returns a disk pressure warning for the node's status, unless it has pulled no image. */
   public Optional<String> warning() {
-    return pressed && !images.all().isEmpty()
+    return diskPressure && !images.all().isEmpty()
         ? Optional.of(ImageQuestion.DISK_PRESSURE + ": free some space")
         : Optional.empty();
   }
@@ -182,10 +183,10 @@ public final class ImageSweeper {
             .sorted(
                 Comparator.comparingLong((Image image) -> image.lastQuestion)
                     .thenComparing(PulledImages.OLDEST_FIRST))
-            .limit(ImageQuestion.MOST_IMAGES)
+            .limit(ImageQuestion.MAX_IMAGES)
             .toList();
     List<ImageQuestion.Image> asked = new ArrayList<>();
-    int room = PulledImages.MOST_NAME_CHARS;
+    int room = PulledImages.MAX_NAME_CHARS;
     for (Image image : due) {
       room -= image.nameChars();
       if (room >= 0) {
@@ -200,7 +201,7 @@ public final class ImageSweeper {
     long idle = nowMillis - image.usedMillis;
     return after.isPresent()
         && (idle >= Math.max(ASK_MILLIS, after.get().toMillis())
-            || (pressed && idle >= PRESSED_IDLE_MILLIS));
+            || (diskPressure && idle >= PRESSURE_IDLE_MILLIS));
   }
 
   private static Set<String> ended(Map<TaskId, LocalTask> tasks) {

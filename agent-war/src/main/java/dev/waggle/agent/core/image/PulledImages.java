@@ -20,10 +20,10 @@ import java.util.TreeSet;
 /** The images that this node has pulled, their names, and when a task last used each. */
 final class PulledImages {
   /** Beyond this the least recently used image is forgotten, and so is never removed. */
-  static final int MOST = 5_000;
+  static final int MAX = 5_000;
 
   /** The limit on an image's total name length. A name beyond it prevents the image's removal. */
-  static final int MOST_NAME_CHARS = 16_000;
+  static final int MAX_NAME_CHARS = 16_000;
 
   static final Comparator<Image> OLDEST_FIRST = Comparator.comparingLong(image -> image.usedMillis);
 
@@ -79,13 +79,13 @@ final class PulledImages {
       pull.added().forEach(key -> name(image, key));
       use(image, nowMillis);
     }
-    if (byId.size() > MOST) {
+    if (byId.size() > MAX) {
       forget(Collections.min(byId.values(), OLDEST_FIRST));
     }
   }
 
   private void name(Image image, String key) {
-    if (image.nameChars() + key.length() <= MOST_NAME_CHARS && image.keys.add(key)) {
+    if (image.nameChars() + key.length() <= MAX_NAME_CHARS && image.keys.add(key)) {
       byKey.put(key, image);
       changed = true;
     }

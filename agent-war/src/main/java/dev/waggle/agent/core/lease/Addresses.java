@@ -14,19 +14,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Who has which address of one attachable network, as far as this node knows. */
-record Addresses(Site site, NetworkRow row, Tenancy tenancy) {
+record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
   /** Returns the slice from which the engine assigns addresses, or will once it has the network. */
   Optional<Subnet> slice() {
-    return tenancy.range().isPresent()
-        ? tenancy.range().filter(Slices.here(site, row)::contains)
-        : Slices.toBegin(site, row);
+    return addressUse.range().isPresent()
+        ? addressUse.range().filter(Slices.here(site, row)::contains)
+        : Slices.forNewNetwork(site, row);
   }
 
   /** How many more containers the engine can start without a fixed address. */
   long room() {
     long broadcast = Subnet.of(row.subnet()).last();
     return slice()
-        .map(slice -> slice.size() - (slice.contains(broadcast) ? 1 : 0) - tenancy.runningIn(slice))
+        .map(
+            slice ->
+                slice.size() - (slice.contains(broadcast) ? 1 : 0) - addressUse.runningIn(slice))
         .orElse(0L);
   }
 

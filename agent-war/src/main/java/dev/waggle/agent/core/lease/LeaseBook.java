@@ -32,7 +32,7 @@ public final class LeaseBook {
   /** Addresses that stopped containers gave up until their next start. The table may lag. */
   private final Set<MemberRow.Address> yielded = new HashSet<>();
 
-  private Map<NetworkId, Tenancy> found = Map.of();
+  private Map<NetworkId, AddressUse> found = Map.of();
   private LeaseClaims last = LeaseClaims.NONE;
 
   /** The networks that take standalone containers. */
@@ -48,9 +48,9 @@ public final class LeaseBook {
   /**
    * Decides a ticket. Call it again while it returns {@link AttachAnswer.Waiting}.
    *
-   * @param led whether the node has a session, and the site is from a leader
+   * @param hasLeader whether the node has a session, and the site is from a leader
    */
-  public AttachAnswer decide(String id, Optional<Site> site, boolean led, long nowMillis) {
+  public AttachAnswer decide(String id, Optional<Site> site, boolean hasLeader, long nowMillis) {
     Ticket ticket = tickets.get(id);
     Optional<Addresses> network =
         site.stream()
@@ -63,14 +63,14 @@ public final class LeaseBook {
     }
     Ticket.Circumstances now =
         new Ticket.Circumstances(
-            led,
+            hasLeader,
             ticket
                 .wanted()
                 .filter(ip -> !yielded.contains(MemberRow.Address.of(ticket.network(), ip)))
                 .filter(ip -> used(network.get()).anyMatch(ip::equals))
                 .isPresent(),
             on(ticket.network()).filter(Ticket::startsInSlice).count(),
-            networks(network.get().site()).flatMap(this::used).count() >= LeaseClaims.MOST,
+            networks(network.get().site()).flatMap(this::used).count() >= LeaseClaims.MAX_ADDRESSES,
             nowMillis);
     AttachAnswer admission = ticket.decide(network.get(), now);
     if (admission instanceof AttachAnswer.Refused) {
@@ -103,12 +103,12 @@ public final class LeaseBook {
    *
    * @param ended the result of {@link #ending} from before the listing started
    */
-  public void listed(Map<NetworkId, Tenancy> tenancies, Set<String> ended) {
-    found = Map.copyOf(tenancies);
+  public void listed(Map<NetworkId, AddressUse> uses, Set<String> ended) {
+    found = Map.copyOf(uses);
     tickets.keySet().removeAll(ended);
     done.removeAll(ended);
     yielded.removeIf(
-        at -> found.getOrDefault(at.network(), Tenancy.NONE).fixed().noneMatch(at.ip()::equals));
+        at -> found.getOrDefault(at.network(), AddressUse.NONE).fixed().noneMatch(at.ip()::equals));
   }
 
   /** The networks that must not be idle. */
@@ -118,11 +118,11 @@ public final class LeaseBook {
 
   /** Whether there is no ticket, network or container, so that the engine need not be polled. */
   public boolean isEmpty() {
-    return tickets.isEmpty() && found.values().stream().allMatch(Tenancy.NONE::equals);
+    return tickets.isEmpty() && found.values().stream().allMatch(AddressUse.NONE::equals);
   }
 
   public boolean hasBridge(NetworkId network) {
-    return found.getOrDefault(network, Tenancy.NONE).range().isPresent();
+    return found.getOrDefault(network, AddressUse.NONE).range().isPresent();
   }
 
   /**
@@ -170,7 +170,8 @@ public final class LeaseBook {
     return used(network)
         .filter(
             ip ->
-                !yielded.contains(MemberRow.Address.of(id, ip)) || network.tenancy().isActiveAt(ip))
+                !yielded.contains(MemberRow.Address.of(id, ip))
+                    || network.addressUse().isActiveAt(ip))
         .filter(ip -> network.isHostAddress(ip) && !network.isInSlice(ip) && !beside.contains(ip))
         .sorted()
         .toList();
@@ -180,8 +181,8 @@ public final class LeaseBook {
   private Set<String> yields(Addresses network) {
     return network.row().leasing().stream()
         .flatMap(leasing -> leasing.wanted().stream())
-        .filter(ip -> network.tenancy().fixed().anyMatch(ip::equals))
-        .filter(network.tenancy()::canSpare)
+        .filter(ip -> network.addressUse().fixed().anyMatch(ip::equals))
+        .filter(network.addressUse()::canSpare)
         .filter(ip -> on(network.row().id()).noneMatch(one -> one.held().equals(Optional.of(ip))))
         .collect(Collectors.toSet());
   }
@@ -197,7 +198,7 @@ public final class LeaseBook {
                 .flatMap(old -> old.table().networks().stream())
                 .anyMatch(old -> old.id().equals(row.id()) && old.isRecalledFrom(site.self()));
     // Unless the network is idle, the engine may be creating it right now, from an older table.
-    Optional<Subnet> range = network.tenancy().range();
+    Optional<Subnet> range = network.addressUse().range();
     boolean isUnused = range.isPresent() ? !range.equals(slice) : site.idle().contains(row.id());
     return isRecalled
         && isUnused
@@ -208,7 +209,7 @@ public final class LeaseBook {
 
   private Stream<String> used(Addresses network) {
     return Stream.concat(
-            network.tenancy().fixed(),
+            network.addressUse().fixed(),
             on(network.row().id()).flatMap(ticket -> ticket.held().stream()))
         .distinct();
   }
@@ -219,6 +220,6 @@ public final class LeaseBook {
 
   private Stream<Addresses> networks(Site site) {
     return networksOf(site).stream()
-        .map(row -> new Addresses(site, row, found.getOrDefault(row.id(), Tenancy.NONE)));
+        .map(row -> new Addresses(site, row, found.getOrDefault(row.id(), AddressUse.NONE)));
   }
 }

@@ -18,7 +18,7 @@ public final class Slices {
   }
 
   /** Returns a slice that is not recalled, as the IP range for a new engine network. */
-  public static Optional<Subnet> toBegin(Site site, NetworkRow row) {
+  public static Optional<Subnet> forNewNetwork(Site site, NetworkRow row) {
     return Machine.nodes(site).stream()
         .filter(node -> !row.isRecalledFrom(node))
         .flatMap(node -> of(node, row).stream())

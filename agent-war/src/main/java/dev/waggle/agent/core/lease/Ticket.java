@@ -27,7 +27,7 @@ final class Ticket {
   static final long RETURN_MILLIS = 4_000;
 
   /** With this many stopped containers, as a cron job leaves them, a create takes no lease. */
-  static final int MOST_ABANDONED = 16;
+  static final int MAX_ABANDONED = 16;
 
   private final String id;
   private final Attach attach;
@@ -39,12 +39,13 @@ final class Ticket {
   /**
    * The inputs of a decision other than the network.
    *
-   * @param led whether the node has a session, and the table of that leader
-   * @param firm whether a container or another ticket has the wanted address already
+   * @param hasLeader whether the node has a session, and the table of that leader
+   * @param alreadyHeld whether a container or another ticket has the wanted address already
    * @param starting other containers that the engine is giving an address of its choice
    * @param full whether the node has as many leases as it may
    */
-  record Circumstances(boolean led, boolean firm, long starting, boolean full, long nowMillis) {}
+  record Circumstances(
+      boolean hasLeader, boolean alreadyHeld, long starting, boolean full, long nowMillis) {}
 
   Ticket(String id, Attach attach, long nowMillis) {
     this.id = id;
@@ -82,12 +83,12 @@ final class Ticket {
           "invalid config for network %s: invalid endpoint settings:\nno configured subnet or ip-range contain the IP address %s"
               .formatted(network.row().name(), ip));
     }
-    if (attach.step() == Step.START && network.tenancy().isContested(ip)) {
+    if (attach.step() == Step.START && network.addressUse().isContested(ip)) {
       return refused(409, network, "Address already in use: a container of this node has " + ip);
     }
     // An unused lease is not trusted: a report that releases it may be in flight.
     if (network.slice().filter(slice -> slice.contains(Ipv4.number(ip))).isPresent()
-        || (now.firm()
+        || (now.alreadyHeld()
             && (network.isInSlice(ip) || network.leases().anyMatch(one -> network.has(one, ip))))) {
       return new Granted(attach.ip());
     }
@@ -107,7 +108,7 @@ final class Ticket {
     boolean fits = attach.step() == Step.CREATE || network.room() > 0;
     boolean prefersSlice =
         switch (attach.step()) {
-          case CREATE -> network.tenancy().abandoned() >= MOST_ABANDONED;
+          case CREATE -> network.addressUse().abandoned() >= MAX_ABANDONED;
           case CONNECT -> false;
           case START -> network.room() > now.starting();
         };
@@ -120,7 +121,9 @@ final class Ticket {
     }
     String why =
         now.full()
-            ? "this node has " + LeaseClaims.MOST + " addresses: remove containers that have ended"
+            ? "this node has "
+                + LeaseClaims.MAX_ADDRESSES
+                + " addresses: remove containers that have ended"
             : refusedMillis.isPresent()
                 ? "remove containers that have ended, or create the network with a larger --subnet"
                 : leases
@@ -131,7 +134,7 @@ final class Ticket {
   }
 
   private boolean mayAsk(Addresses network, Circumstances now) {
-    return now.led() && network.row().leasing().isPresent() && !isOverdue(now);
+    return now.hasLeader() && network.row().leasing().isPresent() && !isOverdue(now);
   }
 
   private boolean isOverdue(Circumstances now) {

@@ -29,12 +29,12 @@ final class BackendOrder {
       return held;
     }
     List<T> turns = new ArrayList<>(held);
-    List<Integer> free = positions(turns, net.gone());
-    int reused = Math.min(free.size(), net.come().size());
+    List<Integer> free = positions(turns, net.removed());
+    int reused = Math.min(free.size(), net.added().size());
     for (int i = 0; i < reused; i++) {
-      turns.set(free.get(i), net.come().get(i));
+      turns.set(free.get(i), net.added().get(i));
     }
-    turns.addAll(net.come().subList(reused, net.come().size()));
+    turns.addAll(net.added().subList(reused, net.added().size()));
     for (int i = free.size() - 1; i >= reused; i--) {
       turns.set(free.get(i), turns.get(turns.size() - 1));
       turns.remove(turns.size() - 1);

@@ -60,7 +60,7 @@ final class DataPathRules {
     // The receiver may have networks that this machine does not know, so any VNI counts. A
     // container can forge a machine's source address.
     String toMachine = outer.family() + " daddr @machines ";
-    String fromStranger = outer.family() + " saddr != @machines ";
+    String fromUnknownHost = outer.family() + " saddr != @machines ";
     for (String inside : List.of(ANY_BRIDGE, "@engine")) {
       outer.rules(
           "first",
@@ -68,8 +68,8 @@ final class DataPathRules {
           datagram + "iifname " + inside + " fib daddr type != unicast drop");
     }
     outer.rules("first", datagram + "fib daddr type local notrack");
-    outer.rules("guard", datagram + toMachine + fromStranger + "drop");
-    outer.rules("nobody", frame + fromStranger + "drop");
+    outer.rules("guard", datagram + toMachine + fromUnknownHost + "drop");
+    outer.rules("nobody", frame + fromUnknownHost + "drop");
     sent(outer, frame + toMachine, datagram + toMachine);
   }
 

@@ -62,20 +62,20 @@ public final class Endpoints {
     private final Map<Pool<HostPort>, CollectionDiff<Backend>> backends = new HashMap<>();
     private boolean touchesOwn;
 
-    void add(MemberRow member, Layout layout, boolean comes) {
+    void add(MemberRow member, Layout layout, boolean added) {
       touchesOwn |= layout.machines().isHere(member.node());
-      layout.addNeighbours(member, comes ? neighbours.come() : neighbours.gone());
+      layout.addNeighbours(member, added ? neighbours.added() : neighbours.removed());
       if (member.service().isPresent()) {
         ServiceId service = member.service().get();
-        layout.targets(member, (on, ip) -> side(targets, new Pool<>(service, on), comes).add(ip));
+        layout.targets(member, (on, ip) -> side(targets, new Pool<>(service, on), added).add(ip));
         layout.backends(
-            member, (port, task) -> side(backends, new Pool<>(service, port), comes).add(task));
+            member, (port, task) -> side(backends, new Pool<>(service, port), added).add(task));
       }
     }
 
-    private static <K, T> List<T> side(Map<K, CollectionDiff<T>> pools, K pool, boolean comes) {
+    private static <K, T> List<T> side(Map<K, CollectionDiff<T>> pools, K pool, boolean added) {
       CollectionDiff<T> change = pools.computeIfAbsent(pool, none -> new CollectionDiff<>());
-      return comes ? change.come() : change.gone();
+      return added ? change.added() : change.removed();
     }
   }
 
@@ -101,20 +101,20 @@ public final class Endpoints {
     Predicate<MemberRow> moved = member -> false;
     if (!layout.equals(before.layout)) {
       moved = layout.moved(before.layout);
-      changes.neighbours.gone().addAll(before.layout.fixedNeighbours());
-      changes.neighbours.come().addAll(layout.fixedNeighbours());
+      changes.neighbours.removed().addAll(before.layout.fixedNeighbours());
+      changes.neighbours.added().addAll(layout.fixedNeighbours());
     }
     CollectionDiff<MemberRow> rows = CollectionDiff.between(before.members, members, BY_ID, moved);
-    rows.gone().forEach(member -> changes.add(member, before.layout, false));
-    rows.come().forEach(member -> changes.add(member, layout, true));
+    rows.removed().forEach(member -> changes.add(member, before.layout, false));
+    rows.added().forEach(member -> changes.add(member, layout, true));
     own =
         changes.touchesOwn
             ? members.stream().filter(member -> layout.machines().isHere(member.node())).toList()
             : before.own;
     neighbours = before.neighbours.changed(changes.neighbours);
     senders = new HashMap<>(before.senders);
-    count(changes.neighbours.gone(), before.layout, -1);
-    count(changes.neighbours.come(), layout, 1);
+    count(changes.neighbours.removed(), before.layout, -1);
+    count(changes.neighbours.added(), layout, 1);
     int machine = layout.machines().here().number();
     targets = changed(before.targets, changes.targets, Comparator.naturalOrder(), machine);
     backends = changed(before.backends, changes.backends, BACKENDS, machine);
@@ -150,8 +150,8 @@ public final class Endpoints {
   /** The addresses that tasks of other machines have given up: nothing reaches them any more. */
   Set<String> releasedSince(Endpoints before) {
     CollectionDiff<MemberRow> rows = CollectionDiff.between(before.members, members, BY_ID);
-    Set<String> released = addressesOfTasks(rows.gone());
-    released.removeAll(addressesOfTasks(rows.come()));
+    Set<String> released = addressesOfTasks(rows.removed());
+    released.removeAll(addressesOfTasks(rows.added()));
     released.removeAll(addressesOfTasks(before.own));
     return released;
   }

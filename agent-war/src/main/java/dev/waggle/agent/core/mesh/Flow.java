@@ -6,13 +6,13 @@ import java.util.List;
 /**
  * A group of conntrack entries.
  *
- * @param asked the original destination address
- * @param answering the destination after DNAT
+ * @param original the original destination address
+ * @param translated the destination after DNAT
  */
-public record Flow(String asked, int port, String answering) {
+public record Flow(String original, int port, String translated) {
   /** Maps the IPv6 addresses of these pools to the paired IPv4 addresses that a plan uses. */
   Flow inIpv4(List<Ipv6Pool> pools) {
-    return new Flow(asIpv4(asked, pools), port, asIpv4(answering, pools));
+    return new Flow(asIpv4(original, pools), port, asIpv4(translated, pools));
   }
 
   private static String asIpv4(String address, List<Ipv6Pool> pools) {

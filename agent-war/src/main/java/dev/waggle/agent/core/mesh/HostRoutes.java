@@ -26,7 +26,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
    */
   public static final String DEAD_ENDS = "189";
 
-  private static final String NOBODY = "169.254.187.254";
+  private static final String DEAD_END_HOP = "169.254.187.254";
 
   /**
    * A route that Waggle manages.
@@ -34,10 +34,10 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
    * @param local whether the host answers for the address, without owning it
    */
   public record Route(String table, boolean local, String to, String device) {
-    private String words() {
+    private String arguments() {
       return (local ? "local " : "")
           + to
-          + (table.equals(DEAD_ENDS) ? " via " + NOBODY + " onlink" : "")
+          + (table.equals(DEAD_ENDS) ? " via " + DEAD_END_HOP + " onlink" : "")
           + " dev %s table %s proto %s".formatted(device, table, Wiring.ROUTES);
     }
   }
@@ -70,7 +70,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
     return Stream.concat(
             missing(addresses, found.addresses)
                 .map(at -> "address replace " + on(at) + " scope link"),
-            missing(routes, found.routes).map(route -> "route replace " + route.words()))
+            missing(routes, found.routes).map(route -> "route replace " + route.arguments()))
         .toList();
   }
 
@@ -80,7 +80,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
    */
   public List<String> deletionsFrom(HostRoutes found) {
     return Stream.concat(
-            missing(found.routes, routes).map(route -> "route del " + route.words()),
+            missing(found.routes, routes).map(route -> "route del " + route.arguments()),
             missing(found.addresses, addresses).map(at -> "address del " + on(at)))
         .toList();
   }

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  * client that would need source NAT is left to the port's proxy, and arrives by IPv4.
  */
 final class Ipv6PortRules {
-  static final String COPY = "fib daddr type local dup to " + Ipv6Routes.ASKED_MACHINE;
+  static final String COPY = "fib daddr type local dup to " + Ipv6Routes.ENTRY_MACHINE;
 
   private final MeshPlan plan;
   private final RuleTable ip6;
@@ -39,7 +39,7 @@ final class Ipv6PortRules {
       return;
     }
     answersByUdp();
-    PortRules.askedMachines(plan, ip6, bridge);
+    PortRules.entryMachines(plan, ip6, bridge);
     PortRules.remember(
         plan, ip6, longLived, MeshPlan.any(ingress.stream().map(Ipv6Pool::subnet).toList()));
     if (!hasModules) {
@@ -50,7 +50,7 @@ final class Ipv6PortRules {
     // to a local address cannot be routed away, but a copy of it can be sent.
     ip6.rules(
         "steer",
-        "meta mark & 0xffff0000 == %s iifname @bridges %s drop".formatted(Marks.ASKED, COPY));
+        "meta mark & 0xffff0000 == %s iifname @bridges %s drop".formatted(Marks.RELAYED, COPY));
   }
 
   private void ports() {
@@ -116,7 +116,7 @@ final class Ipv6PortRules {
 
   private Optional<String> onIngress(String ipv4) {
     return ingress.stream()
-        .filter(pool -> pool.pairs(ipv4))
+        .filter(pool -> pool.maps(ipv4))
         .findFirst()
         .map(pool -> pool.address(ipv4));
   }

@@ -20,10 +20,10 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
   public static final Ipv6Routes NOTHING = new Ipv6Routes(Set.of(), Set.of());
 
   /** A discard address (RFC 6666) that routes replies back to the client's entry machine. */
-  static final String ASKED_MACHINE = "100::187";
+  static final String ENTRY_MACHINE = "100::187";
 
   private static final String RETURN_HOP = "fe80::187:1";
-  private static final String NOBODY = "fe80::187:fe";
+  private static final String DEAD_END_HOP = "fe80::187:fe";
 
   /** The kernel's own link-local address is not usable at once, and some hosts give none. */
   private static final String HOST = "fe80::187:2/64";
@@ -39,13 +39,13 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
       plan.virtualsOn(network.row().id())
           .forEach(one -> addresses.add(pool.address(one.ip()) + "/128" + on));
       routes.add(route(pool.subnet(), "", network.bridge(), HostRoutes.OVERLAYS));
-      routes.add(route(pool.subnet(), NOBODY, network.bridge(), HostRoutes.DEAD_ENDS));
+      routes.add(route(pool.subnet(), DEAD_END_HOP, network.bridge(), HostRoutes.DEAD_ENDS));
     }
     wayBack(plan)
         .ifPresent(
             bridge -> {
               routes.add(route("default", RETURN_HOP, bridge, Wiring.ROUTES));
-              routes.add(route(ASKED_MACHINE, RETURN_HOP, bridge, HostRoutes.DEAD_ENDS));
+              routes.add(route(ENTRY_MACHINE, RETURN_HOP, bridge, HostRoutes.DEAD_ENDS));
             });
     return new Ipv6Routes(addresses, routes);
   }

@@ -20,7 +20,7 @@ final class Ipv6Rules {
       "icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } ip6 hoplimit 255";
 
   /** Matches unsolicited packets. State "new" would miss the ICMPv6 that is never tracked. */
-  private static final String UNASKED = "ct state != { established, related } ";
+  private static final String UNSOLICITED = "ct state != { established, related } ";
 
   private final MeshPlan plan;
   private final List<DualStack> networks;
@@ -41,7 +41,7 @@ final class Ipv6Rules {
     new Ipv6PortRules(plan, ip6, longLived).write(bridge, !host.lacksIpv6Modules());
     input();
     output(host.audit());
-    borders();
+    isolation();
   }
 
   private void virtuals() {
@@ -96,10 +96,10 @@ final class Ipv6Rules {
     ip6.rules(
         "nobody",
         "iifname @bridges " + DISCOVERY + " accept",
-        UNASKED + "jump forged",
+        UNSOLICITED + "jump forged",
         "ip6 daddr @answered meta l4proto tcp reject with tcp reset",
         "ip6 daddr @answered reject",
-        "iifname @internal " + UNASKED + "drop");
+        "iifname @internal " + UNSOLICITED + "drop");
   }
 
   /**
@@ -130,7 +130,7 @@ final class Ipv6Rules {
         "oifname @bridges ct state new ct status & dnat == 0 " + Marks.lacks(Marks.HOST) + " drop");
   }
 
-  private void borders() {
+  private void isolation() {
     Consumer<String> bridges = ip6.set("bridges", "type ifname");
     Consumer<String> same = ip6.set("same", "type ifname . ifname");
     Consumer<String> internal = ip6.set("internal", "type ifname");
@@ -156,7 +156,7 @@ final class Ipv6Rules {
         "iifname @bridges ct state { invalid, untracked } drop",
         "iifname @internal ct state new drop",
         "oifname @bridges ct status dnat accept",
-        "oifname " + ANY_BRIDGE + " " + UNASKED + "drop");
+        "oifname " + ANY_BRIDGE + " " + UNSOLICITED + "drop");
     Consumer<String> nets = ip6.set("nets", "type ipv6_addr; flags interval");
     networks.forEach(network -> nets.accept(network.pool().subnet()));
     new HostRules(plan, ip6).besideOtherNat();

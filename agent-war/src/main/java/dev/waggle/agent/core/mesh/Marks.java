@@ -3,10 +3,10 @@ package dev.waggle.agent.core.mesh;
 /** The bits that the mesh uses in the marks of connections and packets. */
 final class Marks {
   /** A connection that came in through another machine; the low half is that machine's number. */
-  static final String ASKED = "0x80000000";
+  static final String RELAYED = "0x80000000";
 
   /** A connection that gets source NAT, so its task sees this machine instead of the client. */
-  static final String HIDDEN = "0x40000000";
+  static final String MASQUERADED = "0x40000000";
 
   /**
    * A packet that may use the routes into overlays, and a connection that began on an overlay, so

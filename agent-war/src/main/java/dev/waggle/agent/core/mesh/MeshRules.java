@@ -128,7 +128,7 @@ public final class MeshRules {
     ofHost.ownConnections(host.audit().proxied());
     new PortRules(plan, rules.ip, rules.ip6, rules.bridge, rules.longLived).write(host);
     MtuRules.write(rules.ip, plan.networks());
-    rules.borders();
+    rules.isolation();
     if (!dual.isEmpty()) {
       rules.translationHooks(rules.ip6);
       MtuRules.write(rules.ip6, dual.stream().map(MeshPlan.DualStack::row).toList());
@@ -268,7 +268,7 @@ public final class MeshRules {
             .formatted(ANY_VXLAN, machine, Marks.OVERLAY));
   }
 
-  private void borders() {
+  private void isolation() {
     Consumer<String> same = ip.set("same", "type ifname . ifname");
     Consumer<String> internal = ip.set("internal", "type ifname");
     for (NetworkRow network : plan.networks()) {

@@ -16,16 +16,16 @@ import java.util.function.Consumer;
  * The rules that take a container's DNS queries to the resolver of its view. Resolvers listen at
  * {@link Wiring#HOST}, and the maps' values are their ports. Nobody else can query them.
  *
- * @param strangers for all other senders on a network; {@code from} is unused
+ * @param unknownSenders for all other senders on a network; {@code from} is unused
  * @param detours for the queries that a container's own namespace has redirected
  * @param relays by the address that containers send to
  * @param running all resolvers, with those that only other resolvers query
  * @param user the id of the resolvers' user
  */
 public record NameRules(
-    Map<Asker, Integer> askers,
-    Map<Asker, Integer> strangers,
-    Map<Asker, Integer> detours,
+    Map<QuerySource, Integer> knownSenders,
+    Map<QuerySource, Integer> unknownSenders,
+    Map<QuerySource, Integer> detours,
     Map<String, Integer> relays,
     Set<Integer> running,
     int user) {
@@ -42,18 +42,18 @@ public record NameRules(
   private static final String TO = "dnat ip addr . port to ";
 
   /** Queries that arrive on a network's bridge, from a container's address to a nameserver's. */
-  public record Asker(NetworkId network, String from, String to) {}
+  public record QuerySource(NetworkId network, String from, String to) {}
 
   /** Appends to the chains {@code pre} and {@code nobody}. Must precede all NAT and drop rules. */
   void write(RuleTable ip) {
     String full = "ifname . ipv4_addr . ipv4_addr";
-    BiConsumer<String, Integer> ofAskers = routes(ip, "askers", full);
-    askers.forEach((asker, port) -> ofAskers.accept(key(asker), port));
+    BiConsumer<String, Integer> ofKnownSenders = routes(ip, "askers", full);
+    knownSenders.forEach((source, port) -> ofKnownSenders.accept(key(source), port));
     BiConsumer<String, Integer> ofDetours = routes(ip, "detours", full);
-    detours.forEach((asker, port) -> ofDetours.accept(key(asker), port));
-    BiConsumer<String, Integer> ofStrangers = routes(ip, "strangers", "ifname . ipv4_addr");
-    strangers.forEach(
-        (at, port) -> ofStrangers.accept(device(at.network()) + " . " + at.to(), port));
+    detours.forEach((source, port) -> ofDetours.accept(key(source), port));
+    BiConsumer<String, Integer> ofUnknownSenders = routes(ip, "strangers", "ifname . ipv4_addr");
+    unknownSenders.forEach(
+        (at, port) -> ofUnknownSenders.accept(device(at.network()) + " . " + at.to(), port));
     relays.forEach(routes(ip, "relays", "ipv4_addr"));
     String onOverlay = QUERY + "iifname " + ANY_BRIDGE + " ";
     ip.rules(
@@ -75,7 +75,7 @@ public record NameRules(
     Consumer<String> listeners = ip.set("listeners", "type inet_service");
     new TreeSet<>(running).forEach(port -> listeners.accept(port.toString()));
     Consumer<String> detoured = ip.set("detoured", "type ipv4_addr");
-    detours.keySet().forEach(asker -> detoured.accept(asker.from()));
+    detours.keySet().forEach(source -> detoured.accept(source.from()));
     String toResolver = "ip daddr " + HOST + " meta l4proto { tcp, udp } th dport @listeners ";
     for (String protocol : List.of("tcp", "udp")) {
       ip.rules(
@@ -97,7 +97,7 @@ public record NameRules(
     return (from, port) -> map.accept(from, HOST + " . " + port);
   }
 
-  private static String key(Asker asker) {
-    return device(asker.network()) + " . " + asker.from() + " . " + asker.to();
+  private static String key(QuerySource source) {
+    return device(source.network()) + " . " + source.from() + " . " + source.to();
   }
 }

@@ -29,7 +29,7 @@ public final class PeerChecks {
   public static final int TUNNEL_PORT = 51871;
 
   /** A machine counts as unreachable after this many unanswered probes in a row. */
-  private static final int SILENT = 3;
+  private static final int MAX_MISSES = 3;
 
   /** The most healthy probes repeated per round while a leader monitors all machines. */
   private static final int AT_ONCE = 16;
@@ -43,7 +43,7 @@ public final class PeerChecks {
 
   private final Map<Check, Integer> misses = new LinkedHashMap<>();
   private Set<String> reachable = Set.of();
-  private boolean led;
+  private boolean hasLeader;
   private Optional<Site> planned = Optional.empty();
 
   /**
@@ -72,11 +72,11 @@ public final class PeerChecks {
    * The checks of the next round.
    *
    * @param site with only the networks that are in effect
-   * @param led whether a leader reports which machines are alive
+   * @param hasLeader whether a leader reports which machines are alive
    */
-  public List<Check> due(Site site, boolean led) {
-    if (this.led != led || !planned.equals(Optional.of(site))) {
-      Set<Check> all = all(site, led);
+  public List<Check> due(Site site, boolean hasLeader) {
+    if (this.hasLeader != hasLeader || !planned.equals(Optional.of(site))) {
+      Set<Check> all = all(site, hasLeader);
       misses.keySet().retainAll(all);
       all.forEach(check -> misses.putIfAbsent(check, 0));
       reachable =
@@ -85,12 +85,12 @@ public final class PeerChecks {
               .map(NodeRow::address)
               .collect(Collectors.toSet());
     }
-    this.led = led;
+    this.hasLeader = hasLeader;
     planned = Optional.of(site);
     List<Check> due = new ArrayList<>();
     misses.forEach(
         (check, count) -> {
-          if (!led || count > 0 || due.size() < AT_ONCE) {
+          if (!hasLeader || count > 0 || due.size() < AT_ONCE) {
             due.add(check);
           }
         });
@@ -102,7 +102,7 @@ public final class PeerChecks {
     for (Check check : asked) {
       int before = misses.getOrDefault(check, 0);
       misses.remove(check); // moves it to the end of the queue
-      misses.put(check, answered.contains(check) ? 0 : Math.min(SILENT, before + 1));
+      misses.put(check, answered.contains(check) ? 0 : Math.min(MAX_MISSES, before + 1));
     }
   }
 
@@ -115,7 +115,7 @@ public final class PeerChecks {
     Map<String, Boolean> alive = new HashMap<>();
     misses.forEach(
         (check, count) -> {
-          if (check.tunnelled() == tunnelled && (count == SILENT || count == 0 && !led)) {
+          if (check.tunnelled() == tunnelled && (count == MAX_MISSES || count == 0 && !hasLeader)) {
             alive.put(check.machine(), count == 0);
           }
         });
@@ -126,13 +126,16 @@ public final class PeerChecks {
   public List<String> troubles() {
     return misses.entrySet().stream()
         .filter(
-            one -> led && one.getValue() == SILENT && reachable.contains(one.getKey().machine()))
+            one ->
+                hasLeader
+                    && one.getValue() == MAX_MISSES
+                    && reachable.contains(one.getKey().machine()))
         .flatMap(one -> one.getKey().trouble().stream())
         .sorted()
         .toList();
   }
 
-  private static Set<Check> all(Site site, boolean led) {
+  private static Set<Check> all(Site site, boolean hasLeader) {
     NetworkTable table = site.table();
     Set<Check> all = new LinkedHashSet<>();
     if (table.networks().isEmpty()) {
@@ -175,8 +178,9 @@ public final class PeerChecks {
                           // A broken ingress network would say nothing about the others.
                           .filter(
                               ip ->
-                                  isWhole(table, other, ip)
-                                      && isWhole(table, machines.here(), own.orElseThrow()))
+                                  hasWorkingIngress(table, other, ip)
+                                      && hasWorkingIngress(
+                                          table, machines.here(), own.orElseThrow()))
                           .map(
                               ip ->
                                   new Check(
@@ -188,7 +192,7 @@ public final class PeerChecks {
                   () ->
                       other
                           .probe()
-                          .filter(probe -> !led)
+                          .filter(probe -> !hasLeader)
                           .map(
                               probe ->
                                   new Check(
@@ -212,7 +216,7 @@ public final class PeerChecks {
   }
 
   /** Whether the address is on an ingress network, and the machine reports none as broken. */
-  private static boolean isWhole(NetworkTable table, NodeRow machine, String ip) {
+  private static boolean hasWorkingIngress(NetworkTable table, NodeRow machine, String ip) {
     List<NetworkRow> ingress = table.networks().stream().filter(NetworkRow::ingress).toList();
     return ingress.stream().anyMatch(network -> network.has(ip))
         && ingress.stream().map(NetworkRow::id).noneMatch(machine.broken()::contains);

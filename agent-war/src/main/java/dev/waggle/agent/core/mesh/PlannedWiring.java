@@ -99,13 +99,13 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
   /**
    * Returns the steps that reset these entries to their planned values.
    *
-   * @param doubted the entries to reset; only their keys are used
+   * @param suspect the entries to reset; only their keys are used
    */
-  public Rewiring mending(Wiring doubted) {
+  public Rewiring mending(Wiring suspect) {
     Wiring whole = whole();
     return new Rewiring(
-        whole.with(unknown(doubted.arp()), unknown(doubted.fdb())),
-        whole.with(only(whole.arp(), doubted.arp()), only(whole.fdb(), doubted.fdb())));
+        whole.with(unknown(suspect.arp()), unknown(suspect.fdb())),
+        whole.with(only(whole.arp(), suspect.arp()), only(whole.fdb(), suspect.fdb())));
   }
 
   /** Returns the host's entries that are wrong, missing or surplus. */

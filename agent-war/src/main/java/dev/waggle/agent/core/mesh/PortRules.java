@@ -82,7 +82,7 @@ final class PortRules {
         String chain = one.port().chain();
         ports.accept(key, "goto " + chain);
         if (!one.keepsClientAddress()) {
-          ip.rules(chain, Marks.set(Marks.HIDDEN));
+          ip.rules(chain, Marks.set(Marks.MASQUERADED));
         }
         balancer.add(chain, key, one.backends(), to -> to.ip() + " . " + to.port());
       }
@@ -100,12 +100,12 @@ final class PortRules {
   }
 
   /** Declares the maps that identify the entry machine by a frame's source MAC address. */
-  static void askedMachines(MeshPlan plan, RuleTable ip, RuleTable bridge) {
+  static void entryMachines(MeshPlan plan, RuleTable ip, RuleTable bridge) {
     BiConsumer<String, String> marks = ip.map("asked", "type ether_addr : mark");
     BiConsumer<String, String> zones = ip.map("zones", "typeof ether saddr : ct zone");
     BiConsumer<String, String> macs = bridge.map("asked", "type mark : ether_addr");
     for (NodeRow other : plan.machines().others()) {
-      String mark = "0x" + Long.toHexString(Long.decode(Marks.ASKED) + other.number());
+      String mark = "0x" + Long.toHexString(Long.decode(Marks.RELAYED) + other.number());
       marks.accept(Machines.mac(other), mark);
       zones.accept(Machines.mac(other), String.valueOf(other.number()));
       macs.accept(mark, Machines.mac(other));
@@ -113,7 +113,7 @@ final class PortRules {
   }
 
   private void machines() {
-    askedMachines(plan, ip, bridge);
+    entryMachines(plan, ip, bridge);
     ip.set("home", "type ipv4_addr . ipv4_addr");
     Map<String, TaskElements.Tasks> homes = new HashMap<>();
     for (Published one : plan.published()) {
@@ -181,11 +181,11 @@ final class PortRules {
     ip.rules(
         "steer",
         "%s saddr %s ct direction reply %s meta mark set ct mark & 0x8000ffff"
-            .formatted(ip.family(), subnets, Marks.has(Marks.ASKED)));
+            .formatted(ip.family(), subnets, Marks.has(Marks.RELAYED)));
     ip.rules(
         "guard",
         "%s oifname %s ct state new ct status & dnat == 0 %s drop"
-            .formatted(from, bridges, Marks.lacks(Marks.ASKED)));
+            .formatted(from, bridges, Marks.lacks(Marks.RELAYED)));
   }
 
   private void wayBack() {
@@ -214,7 +214,7 @@ final class PortRules {
     String asMachine = " snat to " + (ownsAddress && !hidden ? address : onIngress);
     String to = "oifname " + ingressBridges() + " ";
     String translated = "ct status dnat " + to;
-    ip.rules("post", translated + Marks.has(Marks.HIDDEN) + " snat to " + onIngress);
+    ip.rules("post", translated + Marks.has(Marks.MASQUERADED) + " snat to " + onIngress);
     ip.rules(
         "post", translated + "ct original ip daddr " + Wiring.HOST + " snat to " + IPV6_CLIENTS);
     for (String inside :
@@ -233,7 +233,7 @@ final class PortRules {
     ip.rules(
         "post",
         to
-            + Marks.has(Marks.ASKED)
+            + Marks.has(Marks.RELAYED)
             + " ip saddr != "
             + plan.anyIngress(NetworkRow::subnet)
             + " ip saddr @nets"

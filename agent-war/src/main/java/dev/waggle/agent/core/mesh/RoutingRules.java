@@ -25,7 +25,7 @@ public record RoutingRules(List<Rule> found) {
    * @param ofKernel whether its protocol is "kernel": systemd-networkd deletes all others
    */
   public record Rule(int priority, String selector, String table, boolean ofKernel) {
-    private String words() {
+    private String arguments() {
       return "pref %s %s lookup %s%s"
           .formatted(priority, selector, table, ofKernel ? " protocol kernel" : "");
     }
@@ -66,7 +66,10 @@ public record RoutingRules(List<Rule> found) {
     List<Rule> wanted = new ArrayList<>();
     wanted.add(
         new Rule(
-            Math.min(FIRST, ahead), "fwmark " + Marks.ASKED + "/0xffff0000", Wiring.ROUTES, true));
+            Math.min(FIRST, ahead),
+            "fwmark " + Marks.RELAYED + "/0xffff0000",
+            Wiring.ROUTES,
+            true));
     wanted.add(
         new Rule(
             second, "fwmark " + Marks.OVERLAY + "/" + Marks.OVERLAY, HostRoutes.OVERLAYS, true));
@@ -83,10 +86,10 @@ public record RoutingRules(List<Rule> found) {
     return Stream.concat(
             wanted.stream()
                 .filter(rule -> !found.contains(rule))
-                .map(rule -> "rule add " + rule.words()),
+                .map(rule -> "rule add " + rule.arguments()),
             found.stream()
                 .filter(rule -> TABLES.contains(rule.table()) && !wanted.contains(rule))
-                .map(rule -> "rule del " + rule.words()))
+                .map(rule -> "rule del " + rule.arguments()))
         .toList();
   }
 }

@@ -154,14 +154,14 @@ public final class RuleTable {
     RuleTable emptied = new RuleTable(family);
     emptied.objects.addAll(objects);
     if (!found.equals(Found.NOTHING)) {
-      say(script, "flush table", "");
+      appendCommand(script, "flush table", "");
     }
     found.elements().keySet().stream()
         .sorted()
         .forEach(
             name -> {
               Elements set = sets.get(name);
-              say(script, set == null ? "delete set" : "flush " + set.kind(), name);
+              appendCommand(script, set == null ? "delete set" : "flush " + set.kind(), name);
             });
     found.rules().keySet().stream()
         .filter(
@@ -169,10 +169,10 @@ public final class RuleTable {
         .sorted()
         .forEach(emptied::rules);
     script.append(differences(emptied));
-    say(script, "add chain", seal());
-    say(script, "add chain", STAMPED);
-    say(script, "flush chain", STAMP);
-    say(script, "add rule", STAMP + " jump " + STAMPED);
+    appendCommand(script, "add chain", seal());
+    appendCommand(script, "add chain", STAMPED);
+    appendCommand(script, "flush chain", STAMP);
+    appendCommand(script, "add rule", STAMP + " jump " + STAMPED);
     return script.toString();
   }
 
@@ -186,8 +186,8 @@ public final class RuleTable {
       return differences;
     }
     StringBuilder script = new StringBuilder(differences);
-    say(script, "add chain", seal());
-    say(script, "delete chain", before.seal());
+    appendCommand(script, "add chain", seal());
+    appendCommand(script, "delete chain", before.seal());
     return script.toString();
   }
 
@@ -199,7 +199,7 @@ public final class RuleTable {
     chains.forEach(
         (name, chain) -> {
           if (!before.chains.containsKey(name)) {
-            say(
+            appendCommand(
                 script,
                 "add chain",
                 chain.hook().isEmpty() ? name : name + " { " + chain.hook() + " }");
@@ -209,9 +209,9 @@ public final class RuleTable {
         (name, chain) -> {
           if (!chain.equals(before.chains.get(name))) {
             if (before.chains.containsKey(name)) {
-              say(script, "flush chain", name);
+              appendCommand(script, "flush chain", name);
             }
-            chain.rules().forEach(rule -> say(script, "add rule", name + " " + rule));
+            chain.rules().forEach(rule -> appendCommand(script, "add rule", name + " " + rule));
           }
         });
     sets.forEach(
@@ -226,7 +226,7 @@ public final class RuleTable {
         });
     before.chains.keySet().stream()
         .filter(name -> !chains.containsKey(name))
-        .forEach(name -> say(script, "delete chain", name));
+        .forEach(name -> appendCommand(script, "delete chain", name));
     return script.toString();
   }
 
@@ -237,14 +237,14 @@ public final class RuleTable {
       Map<String, String> wanted,
       CollectionDiff<String> tasks) {
     List<String> gone = new ArrayList<>();
-    tasks.gone().forEach(element -> gone.add(key(element)));
+    tasks.removed().forEach(element -> gone.add(key(element)));
     held.forEach(
         (key, value) -> {
           if (!value.equals(wanted.get(key))) {
             gone.add(key);
           }
         });
-    List<String> fresh = new ArrayList<>(tasks.come());
+    List<String> fresh = new ArrayList<>(tasks.added());
     wanted.forEach(
         (key, value) -> {
           if (!value.equals(held.get(key))) {
@@ -252,10 +252,10 @@ public final class RuleTable {
           }
         });
     if (!gone.isEmpty()) {
-      say(script, "delete element", set + " { " + String.join(", ", gone) + " }");
+      appendCommand(script, "delete element", set + " { " + String.join(", ", gone) + " }");
     }
     if (!fresh.isEmpty()) {
-      say(script, "add element", set + " { " + String.join(", ", fresh) + " }");
+      appendCommand(script, "add element", set + " { " + String.join(", ", fresh) + " }");
     }
   }
 
@@ -284,7 +284,7 @@ public final class RuleTable {
     return seal.get();
   }
 
-  private void say(StringBuilder script, String command, String rest) {
+  private void appendCommand(StringBuilder script, String command, String rest) {
     script
         .append(command)
         .append(' ')

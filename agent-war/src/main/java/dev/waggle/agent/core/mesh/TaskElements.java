@@ -52,8 +52,8 @@ final class TaskElements {
     return new TaskElements(
         services,
         next,
-        count + distinct.come().size() - distinct.gone().size(),
-        digest + digest(distinct.come()) - digest(distinct.gone()));
+        count + distinct.added().size() - distinct.removed().size(),
+        digest + digest(distinct.added()) - digest(distinct.removed()));
   }
 
   CollectionDiff<String> since(TaskElements before) {
@@ -79,8 +79,8 @@ final class TaskElements {
     int both = Math.min(old.size(), fresh.size());
     for (int i = 0; i < Math.max(old.size(), fresh.size()); i++) {
       if (i >= both || !Objects.equals(old.get(i), fresh.get(i))) {
-        change.gone().addAll(i < old.size() ? before.elementsAt().apply(i) : List.of());
-        change.come().addAll(i < fresh.size() ? after.elementsAt().apply(i) : List.of());
+        change.removed().addAll(i < old.size() ? before.elementsAt().apply(i) : List.of());
+        change.added().addAll(i < fresh.size() ? after.elementsAt().apply(i) : List.of());
       }
     }
   }

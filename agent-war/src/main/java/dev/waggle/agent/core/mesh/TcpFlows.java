@@ -30,9 +30,9 @@ public final class TcpFlows {
   public boolean isStranded(Flow tracked, Predicate<String> own) {
     Flow flow = tracked.inIpv4(before.ipv6Pools());
     HostPort port = new HostPort(PortProtocol.TCP, flow.port());
-    return released.contains(flow.answering())
-        && (before.virtuals().stream().anyMatch(virtual -> virtual.ip().equals(flow.asked()))
-            || (own.test(tracked.asked())
+    return released.contains(flow.translated())
+        && (before.virtuals().stream().anyMatch(virtual -> virtual.ip().equals(flow.original()))
+            || (own.test(tracked.original())
                 && before.published().stream().anyMatch(one -> one.port().equals(port))));
   }
 }

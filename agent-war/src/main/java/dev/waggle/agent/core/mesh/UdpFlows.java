@@ -70,12 +70,12 @@ public final class UdpFlows {
    */
   public boolean isStranded(Flow tracked, UdpFlows before, Predicate<String> own) {
     Flow flow = tracked.inIpv4(ipv6);
-    if (byVip.containsKey(flow.asked()) || before.byVip.containsKey(flow.asked())) {
-      return !byVip.getOrDefault(flow.asked(), List.of()).contains(flow.answering());
+    if (byVip.containsKey(flow.original()) || before.byVip.containsKey(flow.original())) {
+      return !byVip.getOrDefault(flow.original(), List.of()).contains(flow.translated());
     }
     return (byPort.containsKey(flow.port()) || before.byPort.containsKey(flow.port()))
-        && own.test(flow.asked())
+        && own.test(flow.original())
         && byPort.getOrDefault(flow.port(), List.of()).stream()
-            .noneMatch(task -> task.ip().equals(flow.answering()));
+            .noneMatch(task -> task.ip().equals(flow.translated()));
   }
 }

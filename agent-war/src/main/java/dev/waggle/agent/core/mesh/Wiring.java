@@ -142,7 +142,7 @@ public record Wiring(
         arp.put(new At(device, one.ip()), one.mac());
         Ipv6Pool pool = ipv6.get(one.network());
         // A machine has its one address on all ingress networks.
-        if (pool != null && pool.pairs(one.ip())) {
+        if (pool != null && pool.maps(one.ip())) {
           arp.put(new At(device, pool.address(one.ip())), one.mac());
         }
         fdb.put(new At(device, one.mac()), one.via() + ways.getOrDefault(one.network(), ""));

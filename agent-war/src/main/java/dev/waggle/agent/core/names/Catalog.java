@@ -88,10 +88,16 @@ public final class Catalog {
         row -> rowsOf(row.networks().stream().map(ServiceRow.Presence::network), to);
     Function<MemberRow, Stream<Rows>> ofMember =
         row -> rowsOf(row.addresses().stream().map(MemberRow.Address::network), to);
-    services.gone().forEach(row -> ofService.apply(row).forEach(on -> on.services.gone().add(row)));
-    services.come().forEach(row -> ofService.apply(row).forEach(on -> on.services.come().add(row)));
-    members.gone().forEach(row -> ofMember.apply(row).forEach(on -> on.members.gone().add(row)));
-    members.come().forEach(row -> ofMember.apply(row).forEach(on -> on.members.come().add(row)));
+    services
+        .removed()
+        .forEach(row -> ofService.apply(row).forEach(on -> on.services.removed().add(row)));
+    services
+        .added()
+        .forEach(row -> ofService.apply(row).forEach(on -> on.services.added().add(row)));
+    members
+        .removed()
+        .forEach(row -> ofMember.apply(row).forEach(on -> on.members.removed().add(row)));
+    members.added().forEach(row -> ofMember.apply(row).forEach(on -> on.members.added().add(row)));
   }
 
   private static Stream<Rows> rowsOf(Stream<NetworkId> networks, Map<NetworkId, Rows> all) {
@@ -100,8 +106,8 @@ public final class Catalog {
 
   /** The services whose tasks belong to another stack on some network, or to none any more. */
   private static Set<ServiceId> restacked(CollectionDiff<ServiceRow> services) {
-    Map<ServiceId, List<Object>> before = stacks(services.gone());
-    Map<ServiceId, List<Object>> after = stacks(services.come());
+    Map<ServiceId, List<Object>> before = stacks(services.removed());
+    Map<ServiceId, List<Object>> after = stacks(services.added());
     return services
         .items()
         .map(ServiceRow::id)

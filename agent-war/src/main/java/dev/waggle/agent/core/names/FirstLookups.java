@@ -30,7 +30,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
       "add table ip waggle_lookups\ndelete table ip waggle_lookups\n";
 
   /** Each name costs a rule. */
-  private static final int MOST_NAMES = 1_000;
+  private static final int MAX_NAMES = 1_000;
 
   /** The headers of UDP and DNS come before the name. */
   private static final int NAME_OFFSET = 8 + 12;
@@ -57,7 +57,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
       if (port != null) {
         catalog.zone(view).names().stream()
             .filter(FirstLookups::takes)
-            .takeWhile(name -> names.size() < MOST_NAMES)
+            .takeWhile(name -> names.size() < MAX_NAMES)
             .forEach(name -> names.putIfAbsent(name, port));
       }
     }

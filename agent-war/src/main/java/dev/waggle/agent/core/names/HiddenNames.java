@@ -32,10 +32,10 @@ final class HiddenNames {
   /**
    * A name of a local container for which the zone has more or other addresses.
    *
-   * @param stranger whether the zone's answer is unrelated to that container
+   * @param unrelated whether the zone's answer is unrelated to that container
    */
   private record Contest(
-      String name, MemberRow holder, boolean stranger, boolean ownStack, boolean hidesService) {}
+      String name, MemberRow holder, boolean unrelated, boolean ownStack, boolean hidesService) {}
 
   HiddenNames(List<NetworkRow> networks, List<MemberRow> own) {
     ingress =
@@ -57,7 +57,7 @@ final class HiddenNames {
   /** Returns a warning if a name on these networks would resolve to an unrelated container. */
   Optional<String> wrong(Set<NetworkId> networks, Zone zone) {
     return contests(networks, zone)
-        .filter(Contest::stranger)
+        .filter(Contest::unrelated)
         .filter(contest -> contest.ownStack() || ingress.containsAll(shared(contest, networks)))
         .findFirst()
         .map(
@@ -76,7 +76,7 @@ final class HiddenNames {
     return contests(networks, zone)
         .anyMatch(
             contest ->
-                !contest.stranger()
+                !contest.unrelated()
                     || (contest.hidesService()
                         && (task || contest.holder().service().isPresent())));
   }
@@ -84,7 +84,7 @@ final class HiddenNames {
   /** Returns the right addresses for names that would resolve to an unrelated container. */
   List<PinnedName> pins(Set<NetworkId> networks, Zone zone) {
     return contests(networks, zone)
-        .filter(Contest::stranger)
+        .filter(Contest::unrelated)
         .map(Contest::name)
         .distinct()
         .flatMap(

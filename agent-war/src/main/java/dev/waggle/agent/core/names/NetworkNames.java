@@ -27,7 +27,7 @@ final class NetworkNames {
    * The addresses that fit a DNS message. The time that dnsmasq needs to load a name grows with
    * their square.
    */
-  static final int MOST_ADDRESSES = 4_000;
+  static final int MAX_ADDRESSES = 4_000;
 
   private static final int LONGEST_LABEL = 63;
   private static final int LONGEST_NAME = 253;
@@ -100,15 +100,17 @@ final class NetworkNames {
       NetworkNames before, CollectionDiff<ServiceRow> rows, CollectionDiff<MemberRow> members) {
     network = before.network;
     services = new HashMap<>(before.services);
-    rows.gone().forEach(row -> services.remove(row.id()));
-    rows.come().forEach(row -> services.put(row.id(), row));
+    rows.removed().forEach(row -> services.remove(row.id()));
+    rows.added().forEach(row -> services.put(row.id(), row));
     CollectionDiff<Entry> change = new CollectionDiff<>();
     Map<ServiceId, CollectionDiff<String>> tasks = new HashMap<>();
     rows.items().forEach(row -> tasks.put(row.id(), new CollectionDiff<>()));
     Function<ServiceId, CollectionDiff<String>> of =
         id -> tasks.computeIfAbsent(id, any -> new CollectionDiff<>());
-    members.gone().forEach(row -> before.add(row, change.gone(), id -> of.apply(id).gone()));
-    members.come().forEach(row -> add(row, change.come(), id -> of.apply(id).come()));
+    members
+        .removed()
+        .forEach(row -> before.add(row, change.removed(), id -> of.apply(id).removed()));
+    members.added().forEach(row -> add(row, change.added(), id -> of.apply(id).added()));
     serving = new HashMap<>(before.serving);
     tasks.forEach(
         (id, addresses) -> {
@@ -116,8 +118,8 @@ final class NetworkNames {
           serving.remove(id, List.of());
           if (!Objects.equals(before.services.get(id), services.get(id))
               || !before.answer(id).equals(answer(id))) {
-            before.add(id, change.gone());
-            add(id, change.come());
+            before.add(id, change.removed());
+            add(id, change.added());
           }
         });
     entries = before.entries.changed(change);
@@ -183,7 +185,7 @@ final class NetworkNames {
 
   private List<String> answer(ServiceId service) {
     List<String> all = serving(service);
-    return all.size() <= MOST_ADDRESSES ? all : List.copyOf(all.subList(0, MOST_ADDRESSES));
+    return all.size() <= MAX_ADDRESSES ? all : List.copyOf(all.subList(0, MAX_ADDRESSES));
   }
 
   private void add(MemberRow member, List<Entry> to, Function<ServiceId, List<String>> tasks) {
@@ -248,22 +250,22 @@ final class NetworkNames {
   private static CollectionDiff<Line> lines(CollectionDiff<Entry> change) {
     CollectionDiff<Line> lines = new CollectionDiff<>();
     Map<List<Object>, Entry> gone = new HashMap<>();
-    for (Entry entry : change.gone()) {
+    for (Entry entry : change.removed()) {
       if (gone.putIfAbsent(key(entry), entry) != null) {
-        addLines(entry, entry.claim().addresses(), lines.gone());
+        addLines(entry, entry.claim().addresses(), lines.removed());
       }
     }
-    for (Entry entry : change.come()) {
+    for (Entry entry : change.added()) {
       Entry old = gone.isEmpty() ? null : gone.remove(key(entry));
       CollectionDiff<String> addresses =
           CollectionDiff.between(
               old == null ? List.of() : old.claim().addresses(),
               entry.claim().addresses(),
               Comparator.naturalOrder());
-      addLines(entry, addresses.gone(), lines.gone());
-      addLines(entry, addresses.come(), lines.come());
+      addLines(entry, addresses.removed(), lines.removed());
+      addLines(entry, addresses.added(), lines.added());
     }
-    gone.values().forEach(entry -> addLines(entry, entry.claim().addresses(), lines.gone()));
+    gone.values().forEach(entry -> addLines(entry, entry.claim().addresses(), lines.removed()));
     return lines;
   }
 

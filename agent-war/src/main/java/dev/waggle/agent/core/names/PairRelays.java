@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.names;
 
-import dev.waggle.agent.core.mesh.NameRules.Asker;
+import dev.waggle.agent.core.mesh.NameRules.QuerySource;
 import dev.waggle.agent.core.network.DnsClients.Client;
 import dev.waggle.model.net.ServerPair;
 import dev.waggle.protocol.network.NetworkRow;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** The relays of one machine's {@link ServerPair}s. Different pairs can have the same address. */
 final class PairRelays {
   private final Map<String, Set<ServerPair>> pairs = new TreeMap<>();
-  private final Map<Asker, NameView> senders = new LinkedHashMap<>();
+  private final Map<QuerySource, NameView> senders = new LinkedHashMap<>();
 
   /** Adds the pair of an existing container. */
   void add(Client client, Map<NetworkRow, String> addresses) {
@@ -26,7 +26,7 @@ final class PairRelays {
     addresses.forEach(
         (on, ip) -> {
           if (!on.internal()) {
-            senders.put(new Asker(on.id(), ip, pair.relay()), view(pair));
+            senders.put(new QuerySource(on.id(), ip, pair.relay()), view(pair));
           }
         });
   }
@@ -51,10 +51,10 @@ final class PairRelays {
   }
 
   /** Shared relay addresses serve only known senders, or a query could reach the wrong pair. */
-  Map<Asker, NameView> bySender() {
+  Map<QuerySource, NameView> bySender() {
     Set<String> unique = byAddress().keySet();
-    Map<Asker, NameView> relays = new LinkedHashMap<>(senders);
-    relays.keySet().removeIf(asker -> unique.contains(asker.to()));
+    Map<QuerySource, NameView> relays = new LinkedHashMap<>(senders);
+    relays.keySet().removeIf(source -> unique.contains(source.to()));
     return relays;
   }
 

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.mesh.MeshPlan;
-import dev.waggle.agent.core.mesh.NameRules.Asker;
+import dev.waggle.agent.core.mesh.NameRules.QuerySource;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
 import dev.waggle.agent.core.network.DnsClients.Place;
@@ -38,16 +38,16 @@ public final class Views {
       Pattern.compile("[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}(%[\\w.-]+)?");
 
   /** Each detour costs a resolver. Beyond this number, merely incomplete answers get none. */
-  private static final int MOST_DETOURS = 64;
+  private static final int MAX_DETOURS = 64;
 
   private final Map<NetworkId, NetworkRow> networks = new LinkedHashMap<>();
   private final Catalog catalog;
   private final Host host;
   private final HiddenNames hidden;
-  private final Map<Asker, NameView> askers = new LinkedHashMap<>();
-  private final Map<NetworkRow, NameView> strangers = new LinkedHashMap<>();
+  private final Map<QuerySource, NameView> knownSenders = new LinkedHashMap<>();
+  private final Map<NetworkRow, NameView> unknownSenders = new LinkedHashMap<>();
   private final Map<Detour, NameView> detours = new LinkedHashMap<>();
-  private final Map<String, Client> guests = new LinkedHashMap<>();
+  private final Map<String, Client> standalone = new LinkedHashMap<>();
   private final Set<String> troubles = new TreeSet<>();
   private final PairRelays pairs = new PairRelays();
   private final Map<Client, List<PinnedName>> pins = new HashMap<>();
@@ -81,10 +81,12 @@ public final class Views {
         .sorted(Comparator.comparing(client -> client.pid() > 0))
         .forEach(client -> known.put(client.id(), client));
     List<MemberRow> tasks = plan.own().stream().filter(row -> row.service().isPresent()).toList();
-    guests.putAll(known);
-    tasks.forEach(task -> guests.remove(task.id()));
-    plan.networks().stream().filter(NetworkRow::attachable).forEach(this::strangers);
-    guests.values().forEach(guest -> serve(guest, Optional.empty(), withoutGateways(guest)));
+    standalone.putAll(known);
+    tasks.forEach(task -> standalone.remove(task.id()));
+    plan.networks().stream().filter(NetworkRow::attachable).forEach(this::unknownSenders);
+    standalone
+        .values()
+        .forEach(container -> serve(container, Optional.empty(), withoutGateways(container)));
     Map<ServiceId, String> stacks = new HashMap<>();
     services.forEach(row -> row.stack().ifPresent(stack -> stacks.put(row.id(), stack)));
     tasks.forEach(
@@ -94,17 +96,17 @@ public final class Views {
         .map(DnsClients::containers)
         .orElse(List.of())
         .forEach(client -> pairs.add(client, addresses(client)));
-    askers.putAll(pairs.bySender());
+    knownSenders.putAll(pairs.bySender());
   }
 
   /** The views of known senders. */
-  public Map<Asker, NameView> askers() {
-    return askers;
+  public Map<QuerySource, NameView> knownSenders() {
+    return knownSenders;
   }
 
   /** The view for unknown senders: a standalone container may query before the agent sees it. */
-  public Map<NetworkRow, NameView> strangers() {
-    return strangers;
+  public Map<NetworkRow, NameView> unknownSenders() {
+    return unknownSenders;
   }
 
   public Map<Detour, NameView> detours() {
@@ -114,11 +116,13 @@ public final class Views {
   /** Returns the views of the given standalone containers that will need a detour. */
   public Map<Client, NameView> starting(Set<String> ids) {
     Map<Client, NameView> starting = new LinkedHashMap<>();
-    guests.values().stream()
-        .filter(guest -> refuses() && ids.contains(guest.id()) && lacksGateway(guest))
+    standalone.values().stream()
+        .filter(container -> refuses() && ids.contains(container.id()) && lacksGateway(container))
         .forEach(
-            guest ->
-                starting.put(guest, view(joined(guest), Optional.empty()).linking(guest.links())));
+            container ->
+                starting.put(
+                    container,
+                    view(joined(container), Optional.empty()).linking(container.links())));
     return starting;
   }
 
@@ -131,7 +135,9 @@ public final class Views {
     Map<Client, NameView> starting = starting(ids);
     return FirstLookups.of(
         starting.values(),
-        starting.keySet().stream().flatMap(guest -> addresses(guest).values().stream()).toList(),
+        starting.keySet().stream()
+            .flatMap(container -> addresses(container).values().stream())
+            .toList(),
         catalog,
         ports);
   }
@@ -173,10 +179,11 @@ public final class Views {
     return missesTask;
   }
 
-  private void strangers(NetworkRow network) {
+  private void unknownSenders(NetworkRow network) {
     List<Client> expected =
-        guests.values().stream()
-            .filter(guest -> guest.places().contains(new Place(network.id(), Optional.empty())))
+        standalone.values().stream()
+            .filter(
+                container -> container.places().contains(new Place(network.id(), Optional.empty())))
             .toList();
     NameView view =
         view(
@@ -187,11 +194,12 @@ public final class Views {
     // A running container counts too: it may restart with another address.
     boolean forwards =
         !refuses()
-            || guests.values().stream()
-                .anyMatch(guest -> joined(guest).contains(network) && hasOnlyGateway(guest));
+            || standalone.values().stream()
+                .anyMatch(
+                    container -> joined(container).contains(network) && hasOnlyGateway(container));
 
     // Never forward on an internal network, where any container could pose as an unknown sender.
-    strangers.put(
+    unknownSenders.put(
         network,
         forwards && !network.internal() ? view.forwarding(servers(List.of()), List.of()) : view);
   }
@@ -210,7 +218,7 @@ public final class Views {
   private boolean serve(Client client, Optional<String> stack, List<String> named) {
     NameView view = view(joined(client), stack).linking(client.links());
     NameView forwarding = forwarding(view, client, named);
-    ask(client, !refuses() || hasOnlyGateway(client) ? forwarding : view);
+    assignView(client, !refuses() || hasOnlyGateway(client) ? forwarding : view);
     if (view.networks().isEmpty()) {
       return false;
     }
@@ -225,7 +233,8 @@ public final class Views {
         for (String server :
             servers(named).stream().filter(it -> Ipv4.parse(it).isPresent()).toList()) {
           addresses(client)
-              .forEach((on, ip) -> askers.put(new Asker(on.id(), ip, server), forwarding));
+              .forEach(
+                  (on, ip) -> knownSenders.put(new QuerySource(on.id(), ip, server), forwarding));
         }
       }
       return true;
@@ -239,7 +248,7 @@ public final class Views {
     // Containers from an older version keep resolving the name as they always have.
     boolean wanted =
         warning.isPresent()
-            || (detours.size() < MOST_DETOURS
+            || (detours.size() < MAX_DETOURS
                 && !hasOnlyGateway(client)
                 && hidden.isIncomplete(on, catalog.zone(view), client.task()));
     if (wanted && refuses()) {
@@ -272,9 +281,10 @@ public final class Views {
     return detour;
   }
 
-  private void ask(Client client, NameView view) {
+  private void assignView(Client client, NameView view) {
     if (!view.networks().isEmpty() || !view.outside().isEmpty() || !client.task()) {
-      addresses(client).forEach((on, ip) -> askers.put(new Asker(on.id(), ip, on.gateway()), view));
+      addresses(client)
+          .forEach((on, ip) -> knownSenders.put(new QuerySource(on.id(), ip, on.gateway()), view));
     }
   }
 

@@ -14,10 +14,10 @@ import java.util.function.ToIntFunction;
 /** Formats names as the files that {@code dnsmasq} reads. */
 public final class ZoneFiles {
   private static final int ADDRESSES_OF_A_PART = 8;
-  private static final int MOST_PARTS = 8_192;
+  private static final int MAX_PARTS = 8_192;
 
   /** The most IPv6 addresses of one name that fit a DNS message. */
-  private static final int MOST_IPV6_ADDRESSES = 2_000;
+  private static final int MAX_IPV6_ADDRESSES = 2_000;
 
   private final Map<String, List<Claim>> answers;
   private final Function<String, Optional<String>> reverse;
@@ -54,7 +54,7 @@ public final class ZoneFiles {
    * names for each line of a changed file, and all other files for each file.
    */
   static int part(String ip) {
-    return (int) (Ipv4.parse(ip).orElse(0) / ADDRESSES_OF_A_PART % MOST_PARTS);
+    return (int) (Ipv4.parse(ip).orElse(0) / ADDRESSES_OF_A_PART % MAX_PARTS);
   }
 
   /** Returns the addresses of a name with these winning claims. */
@@ -63,7 +63,7 @@ public final class ZoneFiles {
         ? winners.get(0).addresses()
         : winners.stream()
             .flatMap(claim -> claim.addresses().stream())
-            .limit(NetworkNames.MOST_ADDRESSES)
+            .limit(NetworkNames.MAX_ADDRESSES)
             .toList();
   }
 
@@ -72,7 +72,7 @@ public final class ZoneFiles {
     Map<Integer, StringBuilder> others = new TreeMap<>();
     answers.forEach(
         (name, claims) -> {
-          int room = MOST_IPV6_ADDRESSES;
+          int room = MAX_IPV6_ADDRESSES;
           for (String ip : addresses(claims)) {
             int part = partOf.applyAsInt(ip);
             if (wanted.test(part)) {
@@ -82,7 +82,7 @@ public final class ZoneFiles {
                       .computeIfAbsent(part, none -> new StringBuilder());
               text.append(ip).append(' ').append(name).append('\n');
               for (Ipv6Pool pool : ipv6) {
-                if (room > 0 && pool.pairs(ip)) {
+                if (room > 0 && pool.maps(ip)) {
                   room--;
                   text.append(pool.address(ip)).append(' ').append(name).append('\n');
                 }

@@ -53,11 +53,11 @@ public final class Bag<T> {
     Map<Integer, CollectionDiff<T>> parts = new TreeMap<>();
     Function<T, CollectionDiff<T>> partOf =
         item -> parts.computeIfAbsent(number(key.applyAsInt(item)), none -> new CollectionDiff<>());
-    change.gone().forEach(item -> partOf.apply(item).gone().add(item));
-    change.come().forEach(item -> partOf.apply(item).come().add(item));
+    change.removed().forEach(item -> partOf.apply(item).removed().add(item));
+    change.added().forEach(item -> partOf.apply(item).added().add(item));
     SortedMap<Integer, List<T>> next = new TreeMap<>(shards);
     parts.forEach((number, part) -> next.put(number, part.applyTo(numbered(number), order)));
-    return new Bag<>(key, order, next, size + change.come().size() - change.gone().size());
+    return new Bag<>(key, order, next, size + change.added().size() - change.removed().size());
   }
 
   public int size() {
@@ -108,8 +108,8 @@ public final class Bag<T> {
         before,
         (old, shard) -> {
           CollectionDiff<T> part = CollectionDiff.between(old, shard, order);
-          addAbsent(part.gone(), shard, all.gone());
-          addAbsent(part.come(), old, all.come());
+          addAbsent(part.removed(), shard, all.removed());
+          addAbsent(part.added(), old, all.added());
         });
     return all;
   }

@@ -50,12 +50,12 @@ public interface Bridges {
   Kept keep(Site site);
 
   /** Runs calls of this interface that may share one list of networks and one of containers. */
-  default void together(Runnable calls) {
+  default void withCachedLists(Runnable calls) {
     calls.run();
   }
 
   /** Returns the running standalone containers on the site's networks, as serving members. */
-  List<MemberRow> guests(Site site);
+  List<MemberRow> standaloneContainers(Site site);
 
   /** Checks the running containers against the site. */
   default Audit audit(Site site, Kept kept) {

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The difference between two collections. An item that is there twice counts twice. */
-public record CollectionDiff<T>(List<T> gone, List<T> come) {
+public record CollectionDiff<T>(List<T> removed, List<T> added) {
   /** Creates an empty, mutable diff. */
   public CollectionDiff() {
     this(new ArrayList<>(), new ArrayList<>());
@@ -36,16 +36,16 @@ public record CollectionDiff<T>(List<T> gone, List<T> come) {
       }
       int side = order.compare(was, is);
       if (side <= 0) {
-        change.gone.add(was);
+        change.removed.add(was);
         old++;
       }
       if (side >= 0) {
-        change.come.add(is);
+        change.added.add(is);
         fresh++;
       }
     }
-    change.gone.addAll(before.subList(old, before.size()));
-    change.come.addAll(after.subList(fresh, after.size()));
+    change.removed.addAll(before.subList(old, before.size()));
+    change.added.addAll(after.subList(fresh, after.size()));
     return change;
   }
 
@@ -55,17 +55,17 @@ public record CollectionDiff<T>(List<T> gone, List<T> come) {
   }
 
   public boolean isEmpty() {
-    return gone.isEmpty() && come.isEmpty();
+    return removed.isEmpty() && added.isEmpty();
   }
 
   /** Returns the removed and the added items. */
   public Stream<T> items() {
-    return Stream.concat(gone.stream(), come.stream());
+    return Stream.concat(removed.stream(), added.stream());
   }
 
   /** Returns a sorted diff without the items that are both removed and added. */
   public CollectionDiff<T> net(Comparator<? super T> order) {
-    return between(sorted(gone, order), sorted(come, order), order);
+    return between(sorted(removed, order), sorted(added, order), order);
   }
 
   /**
@@ -81,7 +81,7 @@ public record CollectionDiff<T>(List<T> gone, List<T> come) {
     }
     List<T> kept = new ArrayList<>(sorted.size());
     int next = 0;
-    for (T item : net.gone) {
+    for (T item : net.removed) {
       int at = firstFrom(sorted, next, one -> order.compare(one, item) >= 0);
       if (at == sorted.size() || !sorted.get(at).equals(item)) {
         throw new IllegalArgumentException("not in the list: " + item);
@@ -90,9 +90,9 @@ public record CollectionDiff<T>(List<T> gone, List<T> come) {
       next = at + 1;
     }
     kept.addAll(sorted.subList(next, sorted.size()));
-    List<T> all = new ArrayList<>(kept.size() + net.come.size());
+    List<T> all = new ArrayList<>(kept.size() + net.added.size());
     next = 0;
-    for (T item : net.come) {
+    for (T item : net.added) {
       int at = firstFrom(kept, next, one -> order.compare(one, item) >= 0);
       all.addAll(kept.subList(next, at));
       all.add(item);

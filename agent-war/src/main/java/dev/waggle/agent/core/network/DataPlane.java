@@ -21,24 +21,25 @@ public interface DataPlane {
    *
    * @param unready networks that no task can join now, each with the reason
    * @param troubles whatever else does not work, each with what to do about it
-   * @param guests the standalone containers on the site's networks
-   * @param owesNames whether a resolver was busy and still has older names: apply the site again
+   * @param standalone the standalone containers on the site's networks
+   * @param namesPending whether a resolver was busy and still has older names: apply the site again
    */
   record Result(
       Map<NetworkId, String> unready,
       List<String> troubles,
-      List<MemberRow> guests,
-      boolean owesNames) {
+      List<MemberRow> standalone,
+      boolean namesPending) {
     public static final Result NOTHING = new Result(Map.of(), List.of(), List.of());
 
     public Result {
       unready = Map.copyOf(unready);
       troubles = List.copyOf(troubles);
-      guests = List.copyOf(guests);
+      standalone = List.copyOf(standalone);
     }
 
-    public Result(Map<NetworkId, String> unready, List<String> troubles, List<MemberRow> guests) {
-      this(unready, troubles, guests, false);
+    public Result(
+        Map<NetworkId, String> unready, List<String> troubles, List<MemberRow> standalone) {
+      this(unready, troubles, standalone, false);
     }
   }
 

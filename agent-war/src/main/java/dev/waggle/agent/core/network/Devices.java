@@ -9,24 +9,24 @@ public final class Devices {
   public static final String VXLANS = "wx-";
   public static final String TUNNELS = "wt-";
 
-  private static final int OF_ID = 12;
+  private static final int ID_CHARS = 12;
 
   private Devices() {}
 
   public static String bridge(NetworkId network) {
-    return BRIDGES + network.value().substring(0, OF_ID);
+    return BRIDGES + network.value().substring(0, ID_CHARS);
   }
 
   public static String vxlan(NetworkId network) {
-    return VXLANS + network.value().substring(0, OF_ID);
+    return VXLANS + network.value().substring(0, ID_CHARS);
   }
 
   public static String tunnel(NodeId node) {
-    return TUNNELS + node.value().substring(0, OF_ID);
+    return TUNNELS + node.value().substring(0, ID_CHARS);
   }
 
   /** Whether a device is one of Waggle's, of the kind with this prefix. */
   public static boolean is(String kind, String device) {
-    return device.startsWith(kind) && device.length() == kind.length() + OF_ID;
+    return device.startsWith(kind) && device.length() == kind.length() + ID_CHARS;
   }
 }

@@ -29,7 +29,7 @@ public record HostAddresses(
   public static final HostAddresses NONE = new HostAddresses(List.of(), List.of(), List.of());
 
   private static final int ETHERNET = 1500;
-  private static final int MOST_ADDRESSES = 16;
+  private static final int MAX_ADDRESSES = 16;
   private static final String OWN_NETWORK =
       " is this node's own network: recreate the overlay with another --subnet";
   private static final Subnet LOOPBACK = Subnet.of("127.0.0.0/8");
@@ -127,7 +127,7 @@ public record HostAddresses(
         .filter(other -> !other.equals(ip))
         .distinct()
         .sorted()
-        .limit(MOST_ADDRESSES)
+        .limit(MAX_ADDRESSES)
         .toList();
   }
 

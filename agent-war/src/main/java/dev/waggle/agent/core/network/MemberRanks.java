@@ -72,11 +72,11 @@ final class MemberRanks {
         add(member);
       }
     }
-    beat(members, ended);
+    findBetter(members, ended);
     return suspects;
   }
 
-  private void beat(List<MemberRow> members, Set<String> ended) {
+  private void findBetter(List<MemberRow> members, Set<String> ended) {
     Map<Optional<ServiceId>, Set<Group>> open = new HashMap<>();
     best.forEach(
         (group, rank) -> {
@@ -118,7 +118,7 @@ final class MemberRanks {
   }
 
   /** Whether the member's service has a better member on that network. */
-  boolean isBeaten(MemberRow member, NetworkId network) {
+  boolean isOutranked(MemberRow member, NetworkId network) {
     return rank(member, network) != best.get(group(member, network));
   }
 

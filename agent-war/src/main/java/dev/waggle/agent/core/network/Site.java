@@ -34,7 +34,7 @@ public record Site(ClusterId swarm, NodeId self, NetworkTable table, List<Networ
   }
 
   /** Returns this node's standalone containers, as far as the table knows them. */
-  public List<MemberRow> guests() {
+  public List<MemberRow> standaloneContainers() {
     return table.members().stream()
         .filter(member -> member.service().isEmpty() && member.node().equals(self))
         .filter(member -> !member.isLease())

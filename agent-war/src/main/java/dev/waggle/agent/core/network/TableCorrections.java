@@ -60,33 +60,34 @@ public final class TableCorrections {
    * @param ended ids of this node's ended tasks, which never serve
    * @param blind whether this node's engine does not answer
    */
-  public static NetworkTable living(Site site, Set<String> ended, boolean blind, Reach reach) {
+  public static NetworkTable withBestMembers(
+      Site site, Set<String> ended, boolean blind, Reach reach) {
     NetworkTable table = site.table();
     MemberRanks ranks = new MemberRanks(site, blind, reach);
-    List<MemberRow> told = table.members();
-    List<Integer> suspects = ranks.suspects(told, ended);
+    List<MemberRow> fromLeader = table.members();
+    List<Integer> suspects = ranks.suspects(fromLeader, ended);
     if (suspects.isEmpty()) {
       return table;
     }
-    List<MemberRow> members = new ArrayList<>(told.size());
+    List<MemberRow> members = new ArrayList<>(fromLeader.size());
     int next = 0;
     for (int at : suspects) {
-      members.addAll(told.subList(next, at));
+      members.addAll(fromLeader.subList(next, at));
       next = at + 1;
-      MemberRow member = told.get(at);
+      MemberRow member = fromLeader.get(at);
       if (ended.contains(member.id())) {
         members.add(member.withDuty(Duty.LEAVING));
       } else {
         split(member, ranks, members);
       }
     }
-    members.addAll(told.subList(next, told.size()));
+    members.addAll(fromLeader.subList(next, fromLeader.size()));
     return table.withMembers(members);
   }
 
   private static void split(MemberRow member, MemberRanks ranks, List<MemberRow> rows) {
     List<MemberRow.Address> cut =
-        member.addresses().stream().filter(at -> ranks.isBeaten(member, at.network())).toList();
+        member.addresses().stream().filter(at -> ranks.isOutranked(member, at.network())).toList();
     List<MemberRow.Address> rest =
         member.addresses().stream().filter(at -> !cut.contains(at)).toList();
     if (cut.isEmpty()) {

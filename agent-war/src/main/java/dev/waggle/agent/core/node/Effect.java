@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * A side effect that the agent's loop must perform, in the order given. A store is durable before
- * any later effect starts. {@link Unwritten} decides what may proceed while the disk fails.
+ * any later effect starts. {@link PendingEffects} decides what may proceed while the disk fails.
  */
 public sealed interface Effect {
   /** Whether this effect changes the task store on disk. */

@@ -10,11 +10,11 @@ import java.util.List;
  */
 public final class EngineAbsence {
   /** Milliseconds allowed for inspecting the containers and reporting their exits. */
-  private static final long REPORTS_TAKE = 1_000;
+  private static final long REPORT_DELAY_MILLIS = 1_000;
 
   private boolean answers = true;
   private boolean gone;
-  private long vouchesAtMillis = Long.MIN_VALUE;
+  private long reliableAtMillis = Long.MIN_VALUE;
 
   /**
    * Records that the engine has not answered.
@@ -24,7 +24,7 @@ public final class EngineAbsence {
   public void failed(boolean isGone) {
     answers = false;
     gone = isGone;
-    vouchesAtMillis = Long.MAX_VALUE;
+    reliableAtMillis = Long.MAX_VALUE;
   }
 
   public boolean isAway() {
@@ -39,7 +39,7 @@ public final class EngineAbsence {
   /** Records that the engine has listed its running containers. */
   public void listed(long nowMillis) {
     if (answers) {
-      vouchesAtMillis = Math.min(vouchesAtMillis, nowMillis + REPORTS_TAKE);
+      reliableAtMillis = Math.min(reliableAtMillis, nowMillis + REPORT_DELAY_MILLIS);
     }
   }
 
@@ -47,6 +47,6 @@ public final class EngineAbsence {
    * @param broken networks that do not work on this node
    */
   public NodeFaults faults(List<NetworkId> broken, long nowMillis) {
-    return new NodeFaults(nowMillis < vouchesAtMillis, gone, broken);
+    return new NodeFaults(nowMillis < reliableAtMillis, gone, broken);
   }
 }

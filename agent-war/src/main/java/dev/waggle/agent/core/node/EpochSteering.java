@@ -68,7 +68,7 @@ public final class EpochSteering {
   }
 
   /** Records a message from the leader. Returns its epoch if it is time to save that to disk. */
-  public OptionalLong heard(Tick now) {
+  public OptionalLong onLeaderMessage(Tick now) {
     Optional<Fence> held = tasks.work().highest().filter(any -> tasks.sequence() > 0);
     if (held.isEmpty() || now.millis() < noteAtMillis) {
       return OptionalLong.empty();

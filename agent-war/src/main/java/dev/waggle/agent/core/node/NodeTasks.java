@@ -80,19 +80,19 @@ public final class NodeTasks {
   }
 
   /** Replaces the list of other nodes' containers on this engine. */
-  public List<Effect> foundBeside(Map<NodeId, Set<TaskId>> containers) {
+  public List<Effect> foundOfOtherNodes(Map<NodeId, Set<TaskId>> containers) {
     return orphans.found(containers, runners.keySet());
   }
 
   /** Other nodes of which the engine has containers, in the order of their ids. */
-  public List<NodeId> beside() {
+  public List<NodeId> otherNodes() {
     return orphans.nodes();
   }
 
   /** Removes the containers of nodes that the leader reports as gone from the swarm. */
-  public List<Effect> gone(NodesGone told) {
-    return AssignmentReducer.isAdmitted(work, told.fence())
-        ? orphans.gone(told.nodes(), runners.keySet())
+  public List<Effect> gone(NodesGone message) {
+    return AssignmentReducer.isAdmitted(work, message.fence())
+        ? orphans.gone(message.nodes(), runners.keySet())
         : List.of();
   }
 
@@ -100,12 +100,12 @@ public final class NodeTasks {
   public void sessionStarted() {
     work = work.inNewSession();
     for (TaskRunner runner : runners.values()) {
-      runner.tell(outbox, Long.MIN_VALUE);
+      runner.report(outbox, Long.MIN_VALUE);
     }
   }
 
   /** Handles a message from the session's assignment stream. */
-  public List<Effect> told(ManagerMessage message, Tick now) {
+  public List<Effect> onMessage(ManagerMessage message, Tick now) {
     if (message instanceof ManagerMessage.Complete complete) {
       return assigned(complete.set(), now);
     }
@@ -116,7 +116,7 @@ public final class NodeTasks {
       return gone(gone);
     }
     if (message instanceof ManagerMessage.KeepAlive) {
-      heard();
+      onLeaderMessage();
     }
     return List.of(); // all else is not about tasks
   }
@@ -210,7 +210,7 @@ public final class NodeTasks {
    *
    * @param running for each task with a running container, false if it is known to be unhealthy
    */
-  public List<TaskId> doubtful(Map<TaskId, Boolean> running) {
+  public List<TaskId> toInspect(Map<TaskId, Boolean> running) {
     return runners.values().stream()
         .map(TaskRunner::task)
         .filter(
@@ -238,9 +238,9 @@ public final class NodeTasks {
   }
 
   /** Records a message from the session's leader. */
-  public void heard() {
+  public void onLeaderMessage() {
     if (work.sequence().isPresent()) {
-      followed.led();
+      followed.onLeaderMessage();
     }
   }
 
@@ -251,14 +251,14 @@ public final class NodeTasks {
 
   /** Cancels the pending switch to a later epoch. */
   public void stayInEpoch() {
-    followed.led();
+    followed.onLeaderMessage();
   }
 
   /** Lowers the fence to that epoch's start. No task stops until its leader sends assignments. */
   public List<Effect> goBack(long epoch) {
     Optional<Fence> start = work.highest().map(held -> new Fence(held.swarm(), epoch, 0, 0));
     work = AssignedWork.resumed(start, work.tasks());
-    followed.led();
+    followed.onLeaderMessage();
     return List.of(new Effect.StoreFence(start));
   }
 
@@ -325,7 +325,7 @@ public final class NodeTasks {
       ofEarlierEpoch.addAll(taken.withdrawn());
     }
     work = taken.work();
-    followed.led();
+    followed.onLeaderMessage();
     refused = Optional.empty();
     for (TaskId id : taken.withdrawn()) {
       Optional.ofNullable(runners.get(id)).ifPresent(r -> r.withdraw(now, effects, outbox));

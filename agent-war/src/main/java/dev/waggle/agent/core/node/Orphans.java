@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * that they keep their grace period.
  */
 final class Orphans {
-  private final SortedMap<NodeId, Set<TaskId>> beside = new TreeMap<>();
+  private final SortedMap<NodeId, Set<TaskId>> byNode = new TreeMap<>();
   private final SortedSet<NodeId> gone = new TreeSet<>();
 
   /**
@@ -28,8 +28,8 @@ final class Orphans {
    * @param own the tasks that this node manages
    */
   List<Effect> found(Map<NodeId, Set<TaskId>> containers, Set<TaskId> own) {
-    beside.clear();
-    beside.putAll(containers);
+    byNode.clear();
+    byNode.putAll(containers);
     return removals(own);
   }
 
@@ -39,7 +39,7 @@ final class Orphans {
   }
 
   List<NodeId> nodes() {
-    return List.copyOf(beside.keySet());
+    return List.copyOf(byNode.keySet());
   }
 
   /** A node that is gone from one swarm may be part of another. */
@@ -49,7 +49,7 @@ final class Orphans {
 
   private List<Effect> removals(Set<TaskId> own) {
     List<Effect> effects = new ArrayList<>();
-    beside.forEach(
+    byNode.forEach(
         (node, tasks) -> {
           if (gone.contains(node)) {
             tasks.stream()

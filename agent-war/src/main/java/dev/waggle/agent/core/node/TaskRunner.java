@@ -24,7 +24,7 @@ final class TaskRunner {
    * How long the report of a transient state is delayed, to batch it with later ones. Each report
    * costs the managers a log entry. SwarmKit's dispatcher batches statuses, too.
    */
-  static final long PASSING_MILLIS = 250;
+  static final long BATCH_MILLIS = 250;
 
   private LocalTask task;
   private EngineView engine;
@@ -107,7 +107,7 @@ final class TaskRunner {
       return false;
     }
     if (outcome instanceof StepOutcome.Progress progress) {
-      tell(TaskProgress.underWay(task.status(), progress), now, effects, outbox);
+      report(TaskProgress.underWay(task.status(), progress), now, effects, outbox);
       return false;
     }
     underWay = Optional.empty();
@@ -127,7 +127,7 @@ final class TaskRunner {
       notBefore = OptionalLong.of(now.millis() + RETRY_MILLIS);
     }
     if (!brokenOff) {
-      tell(statusAfter(action, outcome, now), now, effects, outbox);
+      report(statusAfter(action, outcome, now), now, effects, outbox);
     }
     step(now, effects, outbox);
     return false;
@@ -148,7 +148,7 @@ final class TaskRunner {
       status = TaskProgress.advanced(status, advance, engine, now.wallClock());
       action = TaskStepper.next(task.withStatus(status), engine);
     }
-    tell(status, now, effects, outbox);
+    report(status, now, effects, outbox);
     if (action.byEngine() && !(action instanceof TaskAction.Await && awaited)) {
       underWay = Optional.of(action);
       effects.add(new Effect.Begin(task, action));
@@ -186,7 +186,7 @@ final class TaskRunner {
     step(now, effects, outbox);
   }
 
-  private void tell(TaskStatus reached, Tick now, List<Effect> effects, StatusOutbox outbox) {
+  private void report(TaskStatus reached, Tick now, List<Effect> effects, StatusOutbox outbox) {
     TaskStatus status =
         task.state().isTerminal() ? reached : TaskProgress.withVolumes(reached, engine);
     if (status.equals(task.status())) {
@@ -194,12 +194,12 @@ final class TaskRunner {
     }
     task = task.withStatus(status);
     effects.add(new Effect.Store(task));
-    long wait = status.state().isBefore(TaskState.RUNNING) ? PASSING_MILLIS : 0;
-    tell(outbox, now.millis() + wait);
+    long wait = status.state().isBefore(TaskState.RUNNING) ? BATCH_MILLIS : 0;
+    report(outbox, now.millis() + wait);
   }
 
   /** Queues the status for the managers, unless the task is withdrawn. */
-  void tell(StatusOutbox outbox, long dueMillis) {
+  void report(StatusOutbox outbox, long dueMillis) {
     if (!task.withdrawn()) {
       outbox.put(task.id(), task.status(), dueMillis);
     }

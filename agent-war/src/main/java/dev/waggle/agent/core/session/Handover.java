@@ -59,7 +59,7 @@ public final class Handover {
             .filter(task -> task.mustStop() && !task.state().isTerminal())
             .toList();
     stopping.forEach(task -> task.assigned().task().serviceId().ifPresent(moved::add));
-    boolean stops = !stopping.isEmpty() || volumes.owesUnmount();
+    boolean stops = !stopping.isEmpty() || volumes.hasPendingUnmount();
     if ((stops && engineAnswers) || (reporter.hasAnnounced() && !announced)) {
       busyMillis = nowMillis;
     }

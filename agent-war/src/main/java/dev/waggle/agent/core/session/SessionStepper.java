@@ -50,7 +50,7 @@ public final class SessionStepper {
   private static final Duration CONNECT = Duration.ofMillis(1_500);
 
   /** The connect timeout in a large swarm: as long as a busy manager may queue a handshake. */
-  private static final Duration CONNECT_IN_A_CROWD = Duration.ofSeconds(5);
+  private static final Duration LARGE_SWARM_CONNECT = Duration.ofSeconds(5);
 
   private static final long FIRST_PAUSE_MILLIS = 100;
 
@@ -58,7 +58,7 @@ public final class SessionStepper {
   private static final long MILLIS_PER_NODE = 5;
 
   /** After an election all agents reconnect within this multiple of the {@link #leeway}. */
-  private static final int CROWDED_LEEWAYS = 8;
+  private static final int RECONNECT_LEEWAYS = 8;
 
   private static final long HURRIED_MILLIS = 50;
   private static final long ALIGNING_MILLIS = 100;
@@ -71,7 +71,7 @@ public final class SessionStepper {
 
   private final LongBinaryOperator random;
   private final ManagerPicker picker;
-  private Phase phase = Phase.APART;
+  private Phase phase = Phase.DISCONNECTED;
   private Optional<LeaderRoute> asked = Optional.empty();
   private long connectAtMillis = Long.MIN_VALUE;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -86,7 +86,7 @@ public final class SessionStepper {
   private long newsWaitMillis = Long.MAX_VALUE;
 
   private enum Phase {
-    APART,
+    DISCONNECTED,
     ASKING,
     OPEN,
     OVER
@@ -122,7 +122,7 @@ public final class SessionStepper {
     if (phase == Phase.OVER) {
       return new SessionAction.Nothing();
     }
-    if (phase == Phase.APART && nowMillis >= connectAtMillis) {
+    if (phase == Phase.DISCONNECTED && nowMillis >= connectAtMillis) {
       phase = Phase.ASKING;
       askedMillis = nowMillis;
       return new SessionAction.Connect();
@@ -136,7 +136,7 @@ public final class SessionStepper {
   }
 
   private long pause(long nowMillis) {
-    if (phase == Phase.APART) {
+    if (phase == Phase.DISCONNECTED) {
       return connectAtMillis - nowMillis;
     }
     return phase == Phase.OPEN && !beating ? beatDueMillis() - nowMillis : Long.MAX_VALUE;
@@ -186,8 +186,10 @@ public final class SessionStepper {
     asked.ifPresent(picker::succeeded);
     periodMillis = period.toMillis();
     beatAtMillis = nowMillis;
-    long crowded = CROWDED_LEEWAYS * spreadMillis;
-    streamAtMillis = nowMillis + (crowded == 0 ? 0 : random.applyAsLong(crowded, 2 * crowded));
+    long reconnectMillis = RECONNECT_LEEWAYS * spreadMillis;
+    streamAtMillis =
+        nowMillis
+            + (reconnectMillis == 0 ? 0 : random.applyAsLong(reconnectMillis, 2 * reconnectMillis));
   }
 
   /**
@@ -201,9 +203,9 @@ public final class SessionStepper {
   /** Records a redirect to the leader, which is tried at once. */
   public void redirected(ManagerAddress leader) {
     asked.ifPresent(route -> picker.redirected(route, leader));
-    apart(false, 0);
+    disconnected(false, 0);
     insistUntilMillis =
-        spreadMillis == 0 ? Long.MIN_VALUE : askedMillis + CONNECT_IN_A_CROWD.toMillis();
+        spreadMillis == 0 ? Long.MIN_VALUE : askedMillis + LARGE_SWARM_CONNECT.toMillis();
     connectAtMillis = Long.MIN_VALUE;
   }
 
@@ -218,13 +220,13 @@ public final class SessionStepper {
   }
 
   /** Returns the stream timeout that a heartbeat announces; empty for the default. */
-  public static Optional<Duration> patience(int nodes) {
+  public static Optional<Duration> timeout(int nodes) {
     return Optional.of(leeway(nodes)).filter(more -> !more.isZero()).map(SILENCE::plus);
   }
 
   /** Returns the connect and handshake timeout. An abandoned handshake still costs the manager. */
   public static Duration connectLimit(Duration leeway) {
-    return leeway.isZero() ? CONNECT : CONNECT_IN_A_CROWD;
+    return leeway.isZero() ? CONNECT : LARGE_SWARM_CONNECT;
   }
 
   /** Sets the swarm's size, which determines how widely reconnects are spread. */
@@ -240,7 +242,7 @@ public final class SessionStepper {
       // A leader that fails this soon is overloaded. Retry it: a relay would cost it just as much.
       asked.ifPresent(picker::again);
     }
-    apart(how != Ending.NO_SESSION, how == Ending.NO_SESSION ? failures + 1 : 0);
+    disconnected(how != Ending.NO_SESSION, how == Ending.NO_SESSION ? failures + 1 : 0);
     long longest = Math.max(spreadMillis, pauseMillis);
     connectAtMillis = nowMillis + random.applyAsLong(pauseMillis / 2, longest + 1);
     if (how == Ending.REMOVED) {
@@ -248,14 +250,14 @@ public final class SessionStepper {
     }
   }
 
-  private void apart(boolean lived, int failed) {
-    phase = phase == Phase.OVER ? Phase.OVER : Phase.APART;
+  private void disconnected(boolean hadSession, int failed) {
+    phase = phase == Phase.OVER ? Phase.OVER : Phase.DISCONNECTED;
     failures = failed;
-    pauseMillis = lived ? FIRST_PAUSE_MILLIS : Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+    pauseMillis = hadSession ? FIRST_PAUSE_MILLIS : Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
   }
 
   /** Records the end of a heartbeat, even a failed one: only the stream can end the session. */
-  public void beaten(long nowMillis) {
+  public void heartbeatDone(long nowMillis) {
     beating = false;
     beatAtMillis = nowMillis + periodMillis;
   }

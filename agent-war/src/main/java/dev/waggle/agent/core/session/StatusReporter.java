@@ -70,8 +70,8 @@ public final class StatusReporter {
     if (due.isEmpty() || nowMillis < due.getAsLong()) {
       return Optional.empty();
     }
-    Statuses said = new Statuses(allDue, allDue ? all(tasks) : tasks.outbox().batch(BATCH));
-    underWay = Optional.of(shutsDown ? said.announcingShutdown() : said);
+    Statuses statuses = new Statuses(allDue, allDue ? all(tasks) : tasks.outbox().batch(BATCH));
+    underWay = Optional.of(shutsDown ? statuses.announcingShutdown() : statuses);
     allDue = false;
     return underWay;
   }

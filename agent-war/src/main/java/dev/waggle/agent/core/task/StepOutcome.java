@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.task;
 
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import java.util.Optional;
 
 /** The outcome or progress of an engine action. */
@@ -20,7 +20,7 @@ public sealed interface StepOutcome {
    */
   record Failed(boolean temporary, String text) implements StepOutcome {
     public Failed {
-      text = Brief.text(text);
+      text = ReportLimits.text(text);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.task;
 
 import dev.waggle.model.task.TaskState;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import java.util.Optional;
 
 /** The one next thing to do for a task. Each is safe to repeat after a crash. */
@@ -23,7 +23,7 @@ public sealed interface TaskAction {
   record Advance(TaskState state, Optional<String> message, Optional<String> err)
       implements TaskAction {
     public Advance {
-      err = err.map(Brief::text);
+      err = err.map(ReportLimits::text);
     }
 
     static Advance to(TaskState state, String message) {

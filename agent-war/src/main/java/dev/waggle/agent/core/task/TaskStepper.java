@@ -2,7 +2,7 @@ package dev.waggle.agent.core.task;
 
 import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
-import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,14 +144,14 @@ public final class TaskStepper {
     }
     List<String> reasons = new ArrayList<>();
     if (container.exitCode() != 0) {
-      reasons.add(ExitWords.exit(container.exitCode()));
+      reasons.add(ExitMessages.exit(container.exitCode()));
     }
     container.error().ifPresent(reasons::add);
     if (unhealthy) {
-      reasons.add(ExitWords.UNHEALTHY);
+      reasons.add(ExitMessages.UNHEALTHY);
       container.failedCheck().ifPresent(reasons::add); // last, as CheckOutput needs it
     } else if (container.stoppedByShutdown()) {
-      reasons.add(ExitWords.SHUT_DOWN);
+      reasons.add(ExitMessages.SHUT_DOWN);
     }
     return TaskAction.Advance.failed(String.join(": ", reasons));
   }

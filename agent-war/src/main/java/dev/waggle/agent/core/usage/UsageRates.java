@@ -31,7 +31,7 @@ public final class UsageRates {
   public static Map<TaskId, ContainerStatus> running(Collection<LocalTask> tasks) {
     Map<TaskId, ContainerStatus> running = new LinkedHashMap<>();
     for (LocalTask task : tasks) {
-      if (task.state() == TaskState.RUNNING && running.size() < UsageReport.MOST_TASKS) {
+      if (task.state() == TaskState.RUNNING && running.size() < UsageReport.MAX_TASKS) {
         task.status()
             .containerStatus()
             .filter(container -> !container.containerId().isEmpty())

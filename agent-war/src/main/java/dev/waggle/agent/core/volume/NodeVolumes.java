@@ -55,7 +55,7 @@ public final class NodeVolumes {
   private Map<String, Payload> secrets = Map.of();
   private List<VolumeOrder> strays = List.of();
   private boolean ofThisSession;
-  private long heardMillis;
+  private long lastMessageMillis;
   private long trustsFromMillis;
 
   private record Attempt(VolumeOutcome outcome, long pauseMillis, long againMillis) {}
@@ -74,23 +74,23 @@ public final class NodeVolumes {
   }
 
   /** Whether the leader awaits an unmount here, before which no other node may get that volume. */
-  public boolean owesUnmount() {
+  public boolean hasPendingUnmount() {
     return orders.stream()
         .anyMatch(order -> order.action() == Action.UNMOUNT || order.action() == Action.CONFIRM);
   }
 
   public void sessionStarted(long now) {
     ofThisSession = false;
-    heardMillis = now;
+    lastMessageMillis = now;
     trustsFromMillis = now;
   }
 
   /** Handles every message of the session, because each one renews the lease on the orders. */
-  public void told(ManagerMessage message, AssignedWork work, long now) {
-    if (now - heardMillis > LEASE_MILLIS) {
+  public void onMessage(ManagerMessage message, AssignedWork work, long now) {
+    if (now - lastMessageMillis > LEASE_MILLIS) {
       trustsFromMillis = now + 2 * LEASE_MILLIS; // after a stall, messages may be stale
     }
-    heardMillis = now;
+    lastMessageMillis = now;
     if (message instanceof ManagerMessage.Volumes all
         && work.sequence().isPresent()
         && AssignmentReducer.isAdmitted(work, all.fence())) {
@@ -193,7 +193,7 @@ public final class NodeVolumes {
   private boolean mayBegin(VolumeOrder order, List<LocalTask> users, long now) {
     return switch (order.action()) {
       case CREATE, ATTACH, DETACH, DELETE ->
-          now >= trustsFromMillis && now - heardMillis <= LEASE_MILLIS;
+          now >= trustsFromMillis && now - lastMessageMillis <= LEASE_MILLIS;
       case AWAIT -> false;
       case MOUNT ->
           saved.contains(order.volume().id())
@@ -321,7 +321,7 @@ public final class NodeVolumes {
                     .filter(outcome -> outcome.isNewsFor(order))
                     .stream())
         .sorted(Comparator.comparing(outcome -> outcome.failure().isPresent()))
-        .limit(VolumeOutcome.MOST)
+        .limit(VolumeOutcome.MAX_PER_HEARTBEAT)
         .toList();
   }
 

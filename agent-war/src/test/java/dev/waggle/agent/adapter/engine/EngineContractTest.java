@@ -225,11 +225,11 @@ public abstract class EngineContractTest {
   void what_other_nodes_have_is_told_by_node_and_goes_only_by_its_name() {
     AssignedTask task = running("sleep 100");
     NodeId other = new NodeId("f".repeat(25));
-    assertThat(engine().tasksBeside(TestTasks.NODE)).doesNotContainKey(TestTasks.NODE);
-    assertThat(engine().tasksBeside(other)).doesNotContainKey(other);
-    assertThat(engine().tasksBeside(other).get(TestTasks.NODE)).contains(task.id());
+    assertThat(engine().tasksOfOtherNodes(TestTasks.NODE)).doesNotContainKey(TestTasks.NODE);
+    assertThat(engine().tasksOfOtherNodes(other)).doesNotContainKey(other);
+    assertThat(engine().tasksOfOtherNodes(other).get(TestTasks.NODE)).contains(task.id());
     engine().remove(TaskRef.of(task), new StopRule(Optional.of(Duration.ZERO)));
-    assertThat(engine().tasksBeside(other).getOrDefault(TestTasks.NODE, Set.of()))
+    assertThat(engine().tasksOfOtherNodes(other).getOrDefault(TestTasks.NODE, Set.of()))
         .doesNotContain(task.id());
   }
 

@@ -110,9 +110,9 @@ class ForwarderTest {
     ServerSocket one = net.listen(0);
     ServerSocket two = net.listen(0);
     forwarder.serve(to(TCP, FreePorts.inARow(1), one.getLocalPort(), two.getLocalPort()));
-    net.assertLeads(port, one);
-    net.assertLeads(port, two);
-    net.assertLeads(port, one);
+    net.assertForwards(port, one);
+    net.assertForwards(port, two);
+    net.assertForwards(port, one);
   }
 
   @Test
@@ -133,9 +133,9 @@ class ForwarderTest {
     ServerSocket mates = net.listen(0);
     mate.serve(to(TCP, mates.getLocalPort()));
     assertThat(mate.troubles()).isEmpty();
-    net.assertLeads(port, task);
+    net.assertForwards(port, task);
     forwarder.close();
-    await().ignoreExceptions().untilAsserted(() -> net.assertLeads(port, mates));
+    await().ignoreExceptions().untilAsserted(() -> net.assertForwards(port, mates));
   }
 
   @Test
@@ -149,7 +149,7 @@ class ForwarderTest {
     program.close();
     await().until(() -> told.get() > 0);
     assertThat(forwarder.troubles()).isEmpty();
-    net.assertLeads(port, task);
+    net.assertForwards(port, task);
 
     forwarder.serve(Map.of());
     await().ignoreExceptions().until(() -> net.listen(port).isBound());
@@ -159,7 +159,7 @@ class ForwarderTest {
   void connections_beyond_the_limit_are_refused_and_told() throws IOException {
     ServerSocket task = served();
     for (int client = 0; client < 3; client++) {
-      net.assertLeads(port, task);
+      net.assertForwards(port, task);
     }
     assertRefuses();
     await().until(() -> forwarder.troubles().toString().contains("at most 3 connections"));
@@ -171,7 +171,7 @@ class ForwarderTest {
   void an_address_that_has_all_connections_makes_room_for_another() throws IOException {
     ServerSocket task = served();
     for (int client = 0; client < 3; client++) {
-      net.assertLeads(port, task);
+      net.assertForwards(port, task);
     }
 
     try (Socket other = new Socket(Loopback.HERE, port, InetAddress.getByName("127.0.0.2"), 0)) {
@@ -186,7 +186,7 @@ class ForwarderTest {
     try (DatagramChannel claim = PortClaim.take(to(TCP).keySet().iterator().next()).orElseThrow()) {
       ServerSocket task = served();
 
-      await().ignoreExceptions().untilAsserted(() -> net.assertLeads(port, task));
+      await().ignoreExceptions().untilAsserted(() -> net.assertForwards(port, task));
       assertThat(claim.isOpen()).isTrue();
     }
   }

@@ -72,13 +72,13 @@ class LocalPlaneTest {
     plane.apply(site, true);
     plane.apply(site, false);
     assertThat(engine.aliases).containsOnlyKeys(TestTasks.id(5).value());
-    net.assertLeads(port, own);
-    net.assertLeads(port, own);
+    net.assertForwards(port, own);
+    net.assertForwards(port, own);
     await().until(() -> told.get() > 0);
 
     plane.apply(site, true);
     assertThat(engine.aliases).hasSize(2);
-    net.assertLeads(port, other);
+    net.assertForwards(port, other);
   }
 
   @Test
@@ -90,8 +90,8 @@ class LocalPlaneTest {
     assertThatThrownBy(
             () -> plane.apply(site(serving(5, stays), leaves.withDuty(Duty.LEAVING)), true))
         .isInstanceOf(NetworkFailure.class);
-    net.assertLeads(port, stays);
-    net.assertLeads(port, stays);
+    net.assertForwards(port, stays);
+    net.assertForwards(port, stays);
   }
 
   @Test
@@ -99,8 +99,8 @@ class LocalPlaneTest {
     ServerSocket lives = net.listen(0);
     engine.ended = TestTasks.id(6).value();
     plane.apply(site(serving(5, lives), serving(6, net.listen(0))), false);
-    net.assertLeads(port, lives);
-    net.assertLeads(port, lives);
+    net.assertForwards(port, lives);
+    net.assertForwards(port, lives);
   }
 
   @Test
@@ -149,7 +149,7 @@ class LocalPlaneTest {
     }
 
     @Override
-    public List<MemberRow> guests(Site site) {
+    public List<MemberRow> standaloneContainers(Site site) {
       return List.of();
     }
 

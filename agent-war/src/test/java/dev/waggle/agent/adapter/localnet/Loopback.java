@@ -14,27 +14,27 @@ import java.util.List;
 /** Sockets on this machine that act as tasks and clients, and are closed together. */
 final class Loopback {
   static final String HERE = "127.0.0.1";
-  static final int PATIENCE_MILLIS = 30_000;
+  static final int TIMEOUT_MILLIS = 30_000;
 
   private final List<Closeable> open = new ArrayList<>();
 
   ServerSocket listen(int port) throws IOException {
     ServerSocket socket = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
     open.add(socket);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     return socket;
   }
 
   Socket connect(int port) throws IOException {
-    return patient(new Socket(HERE, port));
+    return track(new Socket(HERE, port));
   }
 
   Socket accept(ServerSocket task) throws IOException {
-    return patient(task.accept());
+    return track(task.accept());
   }
 
   /** Asserts that a new connection to the port reaches this task. */
-  void assertLeads(int port, ServerSocket task) throws IOException {
+  void assertForwards(int port, ServerSocket task) throws IOException {
     connect(port).getOutputStream().write(7);
     assertThat(accept(task).getInputStream().read()).isEqualTo(7);
   }
@@ -42,17 +42,17 @@ final class Loopback {
   DatagramSocket udp() throws IOException {
     DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
     open.add(socket);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     return socket;
   }
 
   void close() {
-    open.forEach(socket -> Selected.close(socket));
+    open.forEach(socket -> SelectorHandler.close(socket));
   }
 
-  private Socket patient(Socket socket) throws IOException {
+  private Socket track(Socket socket) throws IOException {
     open.add(socket);
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     return socket;
   }
 }

@@ -72,7 +72,7 @@ class HttpManagersTest {
     HttpManagers managers = HttpManagers.plain();
     Set<Thread> before = selectors();
 
-    List.of(0, 2, 3, 8).forEach(seconds -> managers.allow(Duration.ofSeconds(seconds)));
+    List.of(0, 2, 3, 8).forEach(seconds -> managers.extendTimeouts(Duration.ofSeconds(seconds)));
 
     assertThat(selectors()).filteredOn(thread -> !before.contains(thread)).hasSize(1);
     managers.heartbeat(session, BEAT);

@@ -98,7 +98,7 @@ class ManagerSessionTest {
     AssignmentSet set =
         new AssignmentSet(
             fence(1, 2), 1, List.of(assigned(1, TaskState.RUNNING)), List.of(), List.of());
-    manager.say(new ManagerMessage.Complete(set));
+    manager.send(new ManagerMessage.Complete(set));
     eventually(() -> assertThat(events.told).contains(new ManagerMessage.Complete(set)));
     eventually(() -> assertThat(manager.heartbeats).hasSizeGreaterThan(2));
     assertThat(manager.hellos.get(0).processId()).isEqualTo("p1");
@@ -108,8 +108,9 @@ class ManagerSessionTest {
   @Test
   void what_a_packed_table_leaves_out_comes_from_the_offered_one_and_only_once() throws Exception {
     List<MemberRow> rows =
-        IntStream.range(0, OfferedTable.LEAST_ROWS)
-            .mapToObj(i -> NetworkFixtures.guest(i, new NetworkId("n".repeat(25)), "10.0.0." + i))
+        IntStream.range(0, OfferedTable.MIN_ROWS)
+            .mapToObj(
+                i -> NetworkFixtures.standalone(i, new NetworkId("n".repeat(25)), "10.0.0." + i))
             .toList();
     NetworkTable offered =
         NetworkTable.EMPTY.changed(NetworkTable.EMPTY.withMembers(rows), List.of());
@@ -124,8 +125,8 @@ class ManagerSessionTest {
     eventually(() -> assertThat(events.opened).hasSize(1));
     events.table = NetworkTable.EMPTY;
 
-    manager.say(Packing.pack(EngineJson.log().toJsonBytes(partial, ManagerMessage.class)));
-    manager.say(partial);
+    manager.send(Packing.pack(EngineJson.log().toJsonBytes(partial, ManagerMessage.class)));
+    manager.send(partial);
 
     eventually(() -> assertThat(events.opened).hasSize(2));
     assertThat(manager.hellos)
@@ -156,10 +157,10 @@ class ManagerSessionTest {
     sessionWith(manager.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
 
-    manager.say(Packing.lean(first, new TableBase(nodes, Map.of())).orElseThrow());
-    manager.say(patch);
-    manager.say(gone);
-    manager.say(patch);
+    manager.send(Packing.lean(first, new TableBase(nodes, Map.of())).orElseThrow());
+    manager.send(patch);
+    manager.send(gone);
+    manager.send(patch);
 
     eventually(() -> assertThat(events.opened).hasSize(2));
     assertThat(events.ended).anyMatch(why -> why.contains("it changes unknown rows"));
@@ -208,8 +209,8 @@ class ManagerSessionTest {
     }
 
     @Override
-    public void allow(Duration leeway) {
-      real.allow(leeway);
+    public void extendTimeouts(Duration leeway) {
+      real.extendTimeouts(leeway);
     }
   }
 
@@ -384,7 +385,7 @@ class ManagerSessionTest {
           }
 
           @Override
-          public void allow(Duration leeway) {
+          public void extendTimeouts(Duration leeway) {
             allowed.add(leeway);
           }
         },
@@ -529,11 +530,11 @@ class ManagerSessionTest {
   @Test
   void a_manager_of_a_later_epoch_is_told_to_the_node_and_others_are_asked_on() throws IOException {
     TestManager later = manager('a');
-    later.answerFromLaterLife(2);
+    later.answerFromLaterEpoch(2);
     TestManager own = manager('b');
     sessionWith(later.address(), own.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
-    own.answerFromLaterLife(2);
+    own.answerFromLaterEpoch(2);
     own.endSession();
     eventually(() -> assertThat(events.refusals).hasValueGreaterThan(1));
     assertThat(events.opened).hasSize(1);
@@ -544,7 +545,7 @@ class ManagerSessionTest {
     TestManager manager = manager('a');
     sessionWith(manager.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
-    manager.say(new ManagerMessage.NodeRemoved(Optional.empty()));
+    manager.send(new ManagerMessage.NodeRemoved(Optional.empty()));
     await().atMost(BUDGET).untilTrue(events.removed);
     assertThat(manager.hellos).hasSize(1);
   }
@@ -596,7 +597,7 @@ class ManagerSessionTest {
     }
 
     @Override
-    public void told(Session session, ManagerMessage message) {
+    public void onMessage(Session session, ManagerMessage message) {
       told.add(message);
     }
 
@@ -606,7 +607,7 @@ class ManagerSessionTest {
     }
 
     @Override
-    public boolean isHeard(Optional<Fence> from) {
+    public boolean isCurrent(Optional<Fence> from) {
       return true;
     }
 

@@ -89,7 +89,7 @@ class NodeTlsTest {
 
   @Test
   void what_the_node_trusts_is_shown_as_the_reference_shows_it() {
-    var shown = NodeTls.of(ours.node(WORKER), SWARM).shown();
+    var shown = NodeTls.of(ours.node(WORKER), SWARM).tlsInfo();
     assertThat(shown.trustRoot()).contains(ours.rootPem());
     assertThat(Base64.getDecoder().decode(shown.certIssuerSubject().orElseThrow()))
         .isEqualTo(ours.root.getSubjectX500Principal().getEncoded());

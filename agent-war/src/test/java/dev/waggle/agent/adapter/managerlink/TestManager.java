@@ -46,7 +46,7 @@ public final class TestManager implements AutoCloseable {
   private final AtomicInteger sessions = new AtomicInteger();
   private volatile BlockingQueue<ManagerMessage> stream = new LinkedBlockingQueue<>();
   private volatile Optional<ManagerAddress> leader = Optional.empty();
-  private volatile OptionalLong laterLife = OptionalLong.empty();
+  private volatile OptionalLong laterEpoch = OptionalLong.empty();
   private volatile Duration beatDelay = Duration.ZERO;
   private volatile boolean silent;
   private volatile boolean refusing;
@@ -65,7 +65,7 @@ public final class TestManager implements AutoCloseable {
   }
 
   /** Puts a message onto the stream of the current session. */
-  public void say(ManagerMessage message) {
+  public void send(ManagerMessage message) {
     stream.add(message);
   }
 
@@ -81,8 +81,8 @@ public final class TestManager implements AutoCloseable {
   }
 
   /** Refuses new sessions with the answer that the swarm is in this later epoch. */
-  public void answerFromLaterLife(long life) {
-    laterLife = OptionalLong.of(life);
+  public void answerFromLaterEpoch(long epoch) {
+    laterEpoch = OptionalLong.of(epoch);
   }
 
   /** Sets whether the streams drop all messages, including keep-alives. */
@@ -130,7 +130,7 @@ public final class TestManager implements AutoCloseable {
       } else if (!path.startsWith("session/" + session() + "/")) {
         answer(exchange, 404, Optional.empty());
       } else if (path.endsWith("/assignments")) {
-        tell(exchange);
+        streamAssignments(exchange);
       } else if (path.endsWith("/heartbeat")) {
         heartbeats.add((Heartbeat) read(exchange));
         LockSupport.parkNanos(beatDelay.toNanos());
@@ -151,8 +151,8 @@ public final class TestManager implements AutoCloseable {
       answer(exchange, 421, Optional.of(new ManagerMessage.NotLeader(leader.get())));
       return;
     }
-    if (laterLife.isPresent()) {
-      answer(exchange, 200, Optional.of(new ManagerMessage.LaterLife(laterLife.getAsLong())));
+    if (laterEpoch.isPresent()) {
+      answer(exchange, 200, Optional.of(new ManagerMessage.LaterLife(laterEpoch.getAsLong())));
       return;
     }
     sessions.incrementAndGet();
@@ -166,7 +166,7 @@ public final class TestManager implements AutoCloseable {
                 AgentMessage.FORMAT, session(), Duration.ofMillis(100), List.of(address()))));
   }
 
-  private void tell(HttpExchange exchange) throws IOException {
+  private void streamAssignments(HttpExchange exchange) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
     exchange.sendResponseHeaders(200, 0);
     BlockingQueue<ManagerMessage> mine = stream;

@@ -37,7 +37,7 @@ class DnsmasqTest {
     Confinement enforced = new Confinement(file -> "dnsmasq (enforce)\n");
 
     assertThat(Dnsmasq.whyNot(denied, enforced)).contains("AppArmor", "local/usr.sbin.dnsmasq");
-    assertThat(Dnsmasq.whyNot(taken, enforced)).isEqualTo(taken.complaint());
-    assertThat(Dnsmasq.whyNot(denied, new Confinement(file -> ""))).isEqualTo(denied.complaint());
+    assertThat(Dnsmasq.whyNot(taken, enforced)).isEqualTo(taken.errorLine());
+    assertThat(Dnsmasq.whyNot(denied, new Confinement(file -> ""))).isEqualTo(denied.errorLine());
   }
 }

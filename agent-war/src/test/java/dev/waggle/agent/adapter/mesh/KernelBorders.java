@@ -23,7 +23,7 @@ interface KernelBorders {
     return machines().world().sh(in, script);
   }
 
-  private void tellAll(NetworkTable table) {
+  private void applyEverywhere(NetworkTable table) {
     ShopMachines.ALL.forEach(one -> assertThat(machines().apply(one, table, false)).isEmpty());
   }
 
@@ -51,7 +51,7 @@ interface KernelBorders {
 
   @Test
   default void a_desk_is_answered_through_a_machine_that_does_not_have_the_tasks_network() {
-    tellAll(Shop.with("web1", Duty.LEAVING));
+    applyEverywhere(Shop.with("web1", Duty.LEAVING));
     sh("host3", "nft delete element ip waggle nets { 10.200.1.0/24 }");
     String answer = peer("desk", "ask 10.71.0.3 8080");
     machines().apply(3, Shop.TABLE, true);
@@ -113,16 +113,16 @@ interface KernelBorders {
   @Test
   default void a_virtual_address_that_is_gone_leads_to_no_desk() {
     assertThat(peer("web1", "ask 10.200.1.6 80")).isEqualTo("refused");
-    tellAll(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("sshop_idle"))));
+    applyEverywhere(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("sshop_idle"))));
 
     assertThat(peer("web1", "ask 10.200.1.6 80")).isEqualTo("silence");
   }
 
   @Test
   default void a_sender_of_udp_is_refused_by_a_virtual_address_and_reaches_its_first_task() {
-    tellAll(Shop.with("shopdb", Duty.COMING));
+    applyEverywhere(Shop.with("shopdb", Duty.COMING));
     assertThat(peer("web2", "open first udp 10.200.1.3 80")).isEqualTo("refused");
-    tellAll(Shop.TABLE);
+    applyEverywhere(Shop.TABLE);
 
     assertThat(peer("web2", "again first")).startsWith("shopdb");
   }

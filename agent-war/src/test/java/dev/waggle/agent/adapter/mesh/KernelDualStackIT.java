@@ -143,7 +143,7 @@ class KernelDualStackIT extends MeshContract {
   }
 
   @Override
-  protected void tell(NetworkTable table) {
+  protected void applyTable(NetworkTable table) {
     apply(dual(table), false);
   }
 
@@ -184,7 +184,7 @@ class KernelDualStackIT extends MeshContract {
 
   @Test
   void long_answers_reach_a_client_outside_and_the_tasks_own_machine() {
-    tell(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", Duty.LEAVING));
     for (int client : List.of(9, 2)) {
       assertThat(world.peer("host" + client, "open big tcp fd71::3 8080"))
           .isEqualTo("web2 sees fd71::" + client);
@@ -194,10 +194,10 @@ class KernelDualStackIT extends MeshContract {
 
   @Test
   void a_sender_of_udp_moves_on_when_its_task_is_gone() {
-    tell(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", Duty.LEAVING));
     assertThat(world.peer("host9", "open flow udp fd71::3 8080")).isEqualTo("web2 sees fd71::9");
     assertThat(world.peer("blogdb", "open flow udp fd20:11::2 80")).startsWith("web2");
-    tell(Shop.with("web2", Duty.LEAVING));
+    applyTable(Shop.with("web2", Duty.LEAVING));
     for (String client : List.of("host9", "blogdb")) {
       assertThat(world.peer(client, "again flow")).startsWith("web1");
     }
@@ -221,7 +221,7 @@ class KernelDualStackIT extends MeshContract {
   }
 
   @Test
-  void a_guest_with_any_mac_address_is_reached_before_anybody_is_told_of_it() {
+  void a_standalone_container_with_any_mac_address_is_reached_before_anybody_is_told_of_it() {
     plug(
         Shop.member(Shop.TABLE, "blogdb")
             .withNames(List.of("dice"))
@@ -259,7 +259,7 @@ class KernelDualStackIT extends MeshContract {
   void a_host_goes_on_taking_router_advertisements_but_not_from_containers() {
     // As after a boot, when the engine has turned forwarding on.
     world.sh("host1", "sysctl -qw net.ipv6.conf.eth0.accept_ra=1");
-    tell(Shop.TABLE);
+    applyTable(Shop.TABLE);
     assertThat(
             world.sh(
                 "host1",
@@ -319,7 +319,7 @@ class KernelDualStackIT extends MeshContract {
   }
 
   @Test
-  void a_host_that_routes_only_ipv6_for_strangers_says_so_until_the_operator_decides() {
+  void a_host_that_routes_only_ipv6_for_other_hosts_says_so_until_the_operator_decides() {
     world.sh("host3", "ip6tables -P FORWARD ACCEPT");
     String open = machines.apply(3, dual(Shop.TABLE), true);
     world.sh("host3", "ip6tables -I FORWARD -j ACCEPT");

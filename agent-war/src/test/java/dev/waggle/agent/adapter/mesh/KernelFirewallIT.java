@@ -48,7 +48,7 @@ class KernelFirewallIT {
     load(engine);
     sh(CLOSE + "; iptables -D FORWARD -j %1$s; iptables -I FORWARD -j %1$s".formatted(chain));
 
-    onlyTheStrangerIsKeptOut(); // before the node has noticed the change
+    onlyTheOutsideHostIsBlocked(); // before the node has noticed the change
     repair();
     assertThat(sh("iptables -S FORWARD 1")).endsWith("-j DOCKER-USER");
   }
@@ -61,7 +61,7 @@ class KernelFirewallIT {
     String before = sh("iptables -S FORWARD");
     sh("iptables -D FORWARD -j DOCKER-USER");
 
-    onlyTheStrangerIsKeptOut();
+    onlyTheOutsideHostIsBlocked();
     sh("iptables -I FORWARD -j DOCKER-USER");
     repair();
     assertThat(sh("iptables -S FORWARD")).isEqualTo(before);
@@ -81,7 +81,7 @@ class KernelFirewallIT {
     sh(CLOSE + "; iptables -A DOCKER-USER -d 10.71.0.109 -j DROP; iptables -F FORWARD");
     repair();
 
-    onlyTheStrangerIsKeptOut();
+    onlyTheOutsideHostIsBlocked();
     assertThat(world.peer("web1", "ask 10.71.0.109 80")).isEqualTo("silence");
   }
 
@@ -197,7 +197,7 @@ class KernelFirewallIT {
     }
   }
 
-  private static void onlyTheStrangerIsKeptOut() {
+  private static void onlyTheOutsideHostIsBlocked() {
     assertThat(world.peer("host9", "ask 10.71.0.1 8080")).isEqualTo("silence");
     assertThat(twice("host3", "ask 10.71.0.1 8080")).allMatch(answer -> answer.startsWith("web"));
   }

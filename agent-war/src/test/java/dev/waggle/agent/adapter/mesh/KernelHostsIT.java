@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the mesh with host firewalls, other kernels and tools, and an older version's state. */
 class KernelHostsIT {
   private static final Duration BUDGET = Duration.ofSeconds(60);
-  private static final String STRANGER = " -i eth0 -s 10.71.0.9 -j DROP";
+  private static final String DROP_OUTSIDE_HOST = " -i eth0 -s 10.71.0.9 -j DROP";
   private static ShopMachines machines;
   private static Namespaces world;
 
@@ -62,8 +62,8 @@ class KernelHostsIT {
     portAnswers("host9", 1);
     portAnswers("host9", 3);
 
-    world.sh("host1", "iptables -F DOCKER-USER; iptables -A DOCKER-USER" + STRANGER);
-    onlyTheStrangerIsKeptOut();
+    world.sh("host1", "iptables -F DOCKER-USER; iptables -A DOCKER-USER" + DROP_OUTSIDE_HOST);
+    onlyTheOutsideHostIsBlocked();
   }
 
   @Test
@@ -101,9 +101,10 @@ class KernelHostsIT {
 
   @Test
   void without_an_engine_they_have_it_in_forward_and_a_final_reject_is_only_a_policy() {
-    world.sh("host1", "iptables -A FORWARD" + STRANGER + "; iptables -A FORWARD -j REJECT");
+    world.sh(
+        "host1", "iptables -A FORWARD" + DROP_OUTSIDE_HOST + "; iptables -A FORWARD -j REJECT");
 
-    onlyTheStrangerIsKeptOut();
+    onlyTheOutsideHostIsBlocked();
   }
 
   @Test
@@ -114,9 +115,9 @@ class KernelHostsIT {
         iptables -N LOGDROP; iptables -A LOGDROP -m comment --comment 'drop "all"' -j DROP
         iptables -A FORWARD%s; iptables -A FORWARD -m comment --comment 'the rest' -j LOGDROP
         """
-            .formatted(STRANGER));
+            .formatted(DROP_OUTSIDE_HOST));
 
-    onlyTheStrangerIsKeptOut();
+    onlyTheOutsideHostIsBlocked();
   }
 
   @Test
@@ -372,7 +373,7 @@ class KernelHostsIT {
     return Shop.with(Shop.TABLE, "web1", task -> task.withNameservers(List.of(addresses)));
   }
 
-  private static void onlyTheStrangerIsKeptOut() {
+  private static void onlyTheOutsideHostIsBlocked() {
     repair(1);
     assertThat(world.peer("host9", "ask 10.71.0.1 8080")).isEqualTo("silence");
     portAnswers("host3", 1);

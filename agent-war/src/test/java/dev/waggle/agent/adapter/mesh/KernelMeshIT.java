@@ -51,7 +51,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   }
 
   @Override
-  protected void tell(NetworkTable table) {
+  protected void applyTable(NetworkTable table) {
     ShopMachines.ALL.forEach(
         machine -> assertThat(machines.apply(machine, table, false)).isEmpty());
   }
@@ -116,7 +116,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
   @Test
   void names_are_closed_to_the_hosts_users_and_to_other_networks() {
-    new NameScenes(machines).strangers();
+    new NameScenes(machines).unknownSenders();
   }
 
   @Test
@@ -136,7 +136,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
   @Test
   void one_source_port_towards_all_machines_makes_as_many_connections_to_one_task() {
-    tell(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", Duty.LEAVING));
     for (int asked = 1; asked <= 3; asked++) {
       assertThat(
               world.peer(
@@ -150,7 +150,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
   @Test
   void a_machine_reaches_its_own_task_through_another_one_from_any_of_its_addresses() {
-    tell(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", Duty.LEAVING));
 
     assertThat(world.peer("host2", "open second tcp 10.71.0.3 8080 10.71.0.102 0"))
         .isEqualTo("web2 sees 10.71.0.3");
@@ -164,14 +164,14 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
             world.sh(
                 "host" + machine,
                 "sysctl -qw net.netfilter.nf_conntrack_tcp_timeout_established=1"));
-    tell(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", Duty.LEAVING));
     assertThat(world.peer("host9", "open kept tcp 10.71.0.3 8080")).startsWith("web2");
     assertThat(world.peer("blogdb", "open kept tcp 10.200.1.2 80")).startsWith("web2");
 
     machines.host(3).close();
     assertThat(resolve("blogdb", "web")).containsOnly("10.200.1.2");
     machines.start(3);
-    tell(Shop.with("web2", Duty.LEAVING));
+    applyTable(Shop.with("web2", Duty.LEAVING));
     assertThat(world.peer("host9", "again kept")).startsWith("web2");
     Thread.sleep(2_000);
 
@@ -182,14 +182,14 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   @Test
   void a_sender_of_udp_moves_on_when_its_task_is_gone_also_after_the_last_one() {
     NetworkTable one = Shop.with("web1", Duty.LEAVING);
-    tell(one);
+    applyTable(one);
     assertThat(world.peer("host9", "open flow udp 10.71.0.3 8080"))
         .isEqualTo("web2 sees 10.71.0.9");
     assertThat(world.peer("blogdb", "open flow udp 10.200.1.2 80")).startsWith("web2");
 
-    tell(one.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
+    applyTable(one.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
     assertThat(world.peer("host9", "again flow")).isEqualTo(REFUSED);
-    tell(Shop.with("web2", Duty.LEAVING));
+    applyTable(Shop.with("web2", Duty.LEAVING));
 
     assertThat(world.peer("host9", "again flow")).startsWith("web1");
     assertThat(world.peer("blogdb", "again flow")).startsWith("web1");
@@ -200,14 +200,14 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   void a_connect_that_a_dead_task_never_answered_does_not_tie_its_source_port_to_that_task() {
     String byPort = "open tied tcp 10.71.0.3 8080 10.71.0.9 20001";
     String byVip = "open tied tcp 10.200.1.2 80 0.0.0.0 20001";
-    tell(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", Duty.LEAVING));
     whileSilent(
         "web2",
         () -> {
           assertThat(world.peer("host9", byPort)).isEqualTo(SILENCE);
           assertThat(world.peer("blogdb", byVip)).isEqualTo(SILENCE);
 
-          tell(Shop.with("web2", Duty.LEAVING));
+          applyTable(Shop.with("web2", Duty.LEAVING));
 
           await().atMost(BUDGET).until(() -> world.peer("host9", byPort).startsWith("web1"));
           await().atMost(BUDGET).until(() -> world.peer("blogdb", byVip).startsWith("web1"));
@@ -216,13 +216,13 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
 
   @Test
   void a_connection_to_a_task_that_has_ended_without_closing_it_is_reset() {
-    tell(Shop.with("web1", Duty.LEAVING));
+    applyTable(Shop.with("web1", Duty.LEAVING));
     assertThat(world.peer("host9", "open left tcp 10.71.0.3 8080")).startsWith("web2");
     assertThat(world.peer("blogdb", "open left tcp 10.200.1.2 80")).startsWith("web2");
     whileSilent(
         "web2",
         () -> {
-          tell(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
+          applyTable(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
 
           assertThat(world.peer("host9", "again left")).isEqualTo("ECONNRESET");
           assertThat(world.peer("blogdb", "again left")).isEqualTo("ECONNRESET");
@@ -257,8 +257,8 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   }
 
   @Test
-  void a_guest_has_names_and_is_reached_before_anybody_is_told_of_it() {
-    world.plug(guest("early", MemberRow.Address.of(Shop.FRONT.id(), "10.200.1.249")), "host3");
+  void a_standalone_container_has_names_and_is_reached_before_anybody_is_told_of_it() {
+    world.plug(standalone("early", MemberRow.Address.of(Shop.FRONT.id(), "10.200.1.249")), "host3");
 
     assertThat(world.peer("early", "dig 10.200.1.1 db A").split(" "))
         .containsOnly("NOERROR", "10.200.1.3", "10.200.1.4");
@@ -266,10 +266,10 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   }
 
   @Test
-  void nobody_needs_to_know_a_guests_random_mac_address_and_it_may_change() {
+  void nobody_needs_to_know_a_standalone_containers_random_mac_address_and_it_may_change() {
     for (String mac : List.of("6a:01:02:03:04:05", "6a:01:02:03:04:06")) {
       world.plug(
-          guest(
+          standalone(
               "dice",
               new MemberRow.Address(Shop.FRONT.id(), "10.200.1.250", Optional.of(mac), List.of())),
           "host3");
@@ -410,7 +410,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
             });
   }
 
-  private static MemberRow guest(String name, MemberRow.Address address) {
+  private static MemberRow standalone(String name, MemberRow.Address address) {
     return new MemberRow(
         name,
         Optional.empty(),

@@ -113,7 +113,7 @@ final class MeshHost implements AutoCloseable {
   }
 
   /** Sets the DNS clients for the next {@link Step#REFRESH}; empty for the process runtime. */
-  void play(Optional<DnsClients> clients) throws IOException {
+  void setDnsClients(Optional<DnsClients> clients) throws IOException {
     Path file = programs.resolveSibling(CLIENTS);
     Files.deleteIfExists(file);
     if (clients.isPresent()) {
@@ -177,7 +177,7 @@ final class MeshHost implements AutoCloseable {
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path directory = Path.of(arguments[0]);
-    PlayedBridges engine = new PlayedBridges(new ProcessEngine(directory, "boot").bridges()::keep);
+    FakeBridges engine = new FakeBridges(new ProcessEngine(directory, "boot").bridges()::keep);
     engine.clients = Optional.of(directory.resolve(CLIENTS));
     engine.audit = Optional.of(Audit.CLEAN.with(List.of(PROXIED), List.of(PROJECT)));
     MeshPlane plane = new MeshPlane(engine, directory.resolve("key"));
@@ -226,7 +226,7 @@ final class MeshHost implements AutoCloseable {
   private static void apply(MeshPlane plane, Asked asked) throws InterruptedException {
     DataPlane.Result result = plane.apply(asked.site(), asked.repair());
     for (int tries = 0;
-        (result.owesNames() || !result.unready().isEmpty()) && tries < 300;
+        (result.namesPending() || !result.unready().isEmpty()) && tries < 300;
         tries++) {
       Thread.sleep(100);
       result = plane.apply(asked.site(), false);

@@ -213,7 +213,7 @@ final class NameScenes {
         .toList();
   }
 
-  void strangers() {
+  void unknownSenders() {
     String port =
         world.sh("host1", FILES + "ls names-*.pid | sed -n '1s/.*-\\([0-9]*\\).pid/\\1/p'");
     String open = "open direct tcp 169.254.187.2 " + port;
@@ -256,16 +256,16 @@ final class NameScenes {
   }
 
   private void besideEngine(List<Client> containers, Runnable scene) throws IOException {
-    play(Optional.of(new DnsClients(List.of(), containers)));
+    setDnsClients(Optional.of(new DnsClients(List.of(), containers)));
     try {
       scene.run();
     } finally {
-      play(Optional.empty());
+      setDnsClients(Optional.empty());
     }
   }
 
-  private void play(Optional<DnsClients> clients) throws IOException {
-    machines.host(1).play(clients);
+  private void setDnsClients(Optional<DnsClients> clients) throws IOException {
+    machines.host(1).setDnsClients(clients);
     machines.host(1).engine(MeshHost.Step.REFRESH, Shop.site(1, Shop.TABLE));
     assertThat(machines.apply(1, Shop.TABLE, false)).isEmpty();
   }

@@ -39,7 +39,7 @@ final class ShopMachines implements AutoCloseable {
                     "python3",
                     "unshare")
                 .allMatch(one -> Programs.find(one).isPresent())
-            && Programs.run("unshare --net true").isWell(),
+            && Programs.run("unshare --net true").succeeded(),
         "needs root, nftables, conntrack, dnsmasq-base, wireguard-tools, wireguard-go, iptables, python3");
     this.directory = directory;
     this.world = new Namespaces();

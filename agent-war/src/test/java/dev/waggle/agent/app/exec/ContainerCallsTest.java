@@ -158,7 +158,7 @@ class ContainerCallsTest implements TaskContainers {
   @Test
   void a_body_ends_where_it_was_said_to() throws IOException {
     ask("EXEC_START", upgrade());
-    manager.write(ExecFrame.DATA.around(("{}" + SECOND).getBytes(ISO_8859_1)));
+    manager.write(ExecFrame.DATA.encode(("{}" + SECOND).getBytes(ISO_8859_1)));
     try (Socket engine = engine()) {
       assertThat(rest(engine))
           .startsWith("POST /exec/" + EXEC + "/start ")
@@ -202,7 +202,7 @@ class ContainerCallsTest implements TaskContainers {
   private void flood(AtomicLong sent) {
     try {
       while (true) {
-        manager.write(ExecFrame.DATA.around(new byte[ExecFrame.MOST_BYTES]));
+        manager.write(ExecFrame.DATA.encode(new byte[ExecFrame.MAX_BYTES]));
         sent.incrementAndGet();
       }
     } catch (IOException e) {
@@ -243,9 +243,9 @@ class ContainerCallsTest implements TaskContainers {
 
   private void sendAndEnd(String... parts) throws IOException {
     for (String part : parts) {
-      manager.write(ExecFrame.DATA.around(part.getBytes(ISO_8859_1)));
+      manager.write(ExecFrame.DATA.encode(part.getBytes(ISO_8859_1)));
     }
-    manager.write(ExecFrame.END.alone());
+    manager.write(ExecFrame.END.encodeEmpty());
   }
 
   private static String rest(Socket engine) throws IOException {

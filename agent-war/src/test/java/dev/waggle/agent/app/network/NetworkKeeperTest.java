@@ -81,7 +81,7 @@ class NetworkKeeperTest {
   }
 
   @Test
-  void without_a_table_the_host_is_left_alone_and_its_bridges_are_not_taken_for_strangers() {
+  void without_a_table_the_host_is_left_alone_and_its_bridges_are_not_taken_for_foreign_ones() {
     await().atMost(BUDGET).until(() -> coordinator.report().isPresent());
 
     assertThat(coordinator.report().orElseThrow().used()).isEmpty();
@@ -113,13 +113,13 @@ class NetworkKeeperTest {
         .atMost(BUDGET)
         .untilAsserted(
             () ->
-                assertThat(coordinator.awaitRoom(WEB, FRONT, Duration.ZERO))
+                assertThat(coordinator.awaitNetworks(WEB, FRONT, Duration.ZERO))
                     .contains("network front: nft: no"));
     assertThat(coordinator.broken()).containsExactly(Shop.FRONT.id());
     assertThat(coordinator.report().orElseThrow().applied()).isZero();
 
     failing = false;
-    assertThat(coordinator.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
+    assertThat(coordinator.awaitNetworks(WEB, FRONT, BUDGET)).isEmpty();
     assertThat(coordinator.broken()).isEmpty();
     assertThat(coordinator.report().orElseThrow().applied()).isEqualTo(7);
   }
@@ -130,7 +130,7 @@ class NetworkKeeperTest {
     owesNames = true;
     tell(7, Shop.TABLE);
 
-    assertThat(coordinator.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
+    assertThat(coordinator.awaitNetworks(WEB, FRONT, BUDGET)).isEmpty();
     assertThat(coordinator.report().orElseThrow().applied()).isZero();
 
     owesNames = false;
@@ -286,7 +286,7 @@ class NetworkKeeperTest {
     coordinator.expectWhole();
 
     assertThat(
-            coordinator.told(
+            coordinator.onTable(
                 new ManagerMessage.Networks(
                     new Fence(Shop.SWARM, 0, 2, 9), false, NetworkTable.EMPTY, List.of()),
                 Shop.node(1)))
@@ -315,7 +315,7 @@ class NetworkKeeperTest {
   }
 
   private void tell(long index, NetworkTable table) {
-    coordinator.told(
+    coordinator.onTable(
         new ManagerMessage.Networks(new Fence(Shop.SWARM, 0, 1, index), true, table, List.of()),
         Shop.node(1));
   }

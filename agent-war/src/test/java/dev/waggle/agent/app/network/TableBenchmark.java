@@ -80,7 +80,7 @@ public final class TableBenchmark {
     new NetworkKeeper(coordinator, new MeshPlane(bridges, file.tunnelKey()), file, HostSurvey::scan)
         .start();
     Cost begin = Cost.now();
-    tell(true, table(), List.of());
+    applyChange(true, table(), List.of());
     Cost.now().print("first load", begin, 1);
     replace(0); // the first change of each kind runs in the interpreter
     begin = Cost.now();
@@ -109,22 +109,22 @@ public final class TableBenchmark {
     put(fresh.withDuty(Duty.COMING));
     put(fresh);
     put(old.withDuty(Duty.LEAVING));
-    tell(false, NetworkTable.EMPTY, List.of(old.id()));
+    applyChange(false, NetworkTable.EMPTY, List.of(old.id()));
   }
 
   private void put(MemberRow row) throws IOException, InterruptedException {
-    tell(false, NetworkTable.EMPTY.withMembers(List.of(row)), List.of());
+    applyChange(false, NetworkTable.EMPTY.withMembers(List.of(row)), List.of());
   }
 
   /** Returns when the change is in the kernel, in the resolvers and on the disk. */
-  private void tell(boolean whole, NetworkTable put, List<String> removed)
+  private void applyChange(boolean whole, NetworkTable put, List<String> removed)
       throws IOException, InterruptedException {
     Fence fence = new Fence(SWARM, 1, 1, ++index);
-    coordinator.told(new ManagerMessage.Networks(fence, whole, put, removed), node(0).id());
+    coordinator.onTable(new ManagerMessage.Networks(fence, whole, put, removed), node(0).id());
     while (coordinator.report().filter(report -> report.applied() == index).isEmpty()
         || !coordinator.broken().isEmpty()
         || coordinator.inEffect().filter(site -> site.table().networks().size() == 2).isEmpty()
-        || !coordinator.kept().equals(coordinator.told())) {
+        || !coordinator.kept().equals(coordinator.fromLeader())) {
       Thread.sleep(100);
     }
     for (long before = -1; before != Cost.resolverNanos(); Thread.sleep(100)) {
@@ -214,7 +214,7 @@ public final class TableBenchmark {
     }
 
     @Override
-    public List<MemberRow> guests(Site site) {
+    public List<MemberRow> standaloneContainers(Site site) {
       return List.of();
     }
 

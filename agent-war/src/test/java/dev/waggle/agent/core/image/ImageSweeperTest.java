@@ -186,7 +186,7 @@ class ImageSweeperTest {
 
   @Test
   void images_take_turns_and_their_number_is_limited() {
-    IntStream.rangeClosed(0, PulledImages.MOST).forEach(i -> pull("i" + i));
+    IntStream.rangeClosed(0, PulledImages.MAX).forEach(i -> pull("i" + i));
     assertThat(pass(60)).hasSize(50).startsWith("i1");
     assertThat(pass(1)).hasSize(50).startsWith("i51");
   }

@@ -2,11 +2,11 @@ package dev.waggle.agent.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.agent.core.lease.AddressUse.StandaloneEndpoint;
+import dev.waggle.agent.core.lease.AddressUse.State;
 import dev.waggle.agent.core.lease.AttachAnswer.Granted;
 import dev.waggle.agent.core.lease.AttachAnswer.Refused;
 import dev.waggle.agent.core.lease.AttachAnswer.Waiting;
-import dev.waggle.agent.core.lease.Tenancy.State;
-import dev.waggle.agent.core.lease.Tenancy.Tenant;
 import dev.waggle.agent.core.network.IdleNetworks;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.core.network.Site;
@@ -57,8 +57,8 @@ class LeaseBookTest {
                 new Leasing(recalled ? List.of(Shop.node(3)) : List.of(), refused, wanted)));
   }
 
-  private void engine(List<Tenant> tenants) {
-    book.listed(Map.of(FRONT, new Tenancy(range, tenants)), book.ending(0));
+  private void engine(List<StandaloneEndpoint> standaloneEndpoints) {
+    book.listed(Map.of(FRONT, new AddressUse(range, standaloneEndpoints)), book.ending(0));
   }
 
   private Site site() {
@@ -88,15 +88,17 @@ class LeaseBookTest {
     return claims().kept().stream().flatMap(one -> one.ips().stream()).toList();
   }
 
-  private static Tenant at(String ip, State state) {
-    return new Tenant(
+  private static StandaloneEndpoint at(String ip, State state) {
+    return new StandaloneEndpoint(
         Optional.of(ip), Optional.of(ip).filter(any -> state == State.ACTIVE), state, true);
   }
 
-  private static List<Tenant> fullSlice() {
+  private static List<StandaloneEndpoint> fullSlice() {
     return IntStream.rangeClosed(248, 254)
         .mapToObj(
-            last -> new Tenant(Optional.empty(), Optional.of("10.200.1." + last), State.ACTIVE))
+            last ->
+                new StandaloneEndpoint(
+                    Optional.empty(), Optional.of("10.200.1." + last), State.ACTIVE))
         .toList();
   }
 
@@ -116,7 +118,7 @@ class LeaseBookTest {
 
     Set<String> beforeTheCreate = book.ending(2);
     book.done("t");
-    book.listed(Map.of(FRONT, Tenancy.NONE), beforeTheCreate);
+    book.listed(Map.of(FRONT, AddressUse.NONE), beforeTheCreate);
     assertThat(kept()).containsExactly(IP);
     engine(List.of(at(IP, State.EXITED)));
     assertThat(kept()).containsExactly(IP);
@@ -163,14 +165,14 @@ class LeaseBookTest {
 
   @Test
   void containers_that_nobody_removes_do_not_use_up_the_network() {
-    engine(Collections.nCopies(Ticket.MOST_ABANDONED, at(IP, State.EXITED)));
+    engine(Collections.nCopies(Ticket.MAX_ABANDONED, at(IP, State.EXITED)));
     assertThat(open("t", "", Step.CREATE)).isEqualTo(ENGINES_CHOICE);
   }
 
   @Test
   void containers_that_never_start_do_not_use_it_up_even_without_a_slice() {
     row = row.withSlices(Map.of());
-    engine(Collections.nCopies(Ticket.MOST_ABANDONED, at(IP, State.CREATED)));
+    engine(Collections.nCopies(Ticket.MAX_ABANDONED, at(IP, State.CREATED)));
     assertThat(open("t", "", Step.CREATE)).isEqualTo(ENGINES_CHOICE);
   }
 
@@ -237,7 +239,8 @@ class LeaseBookTest {
   void a_container_that_the_engine_may_restart_yields_nothing() {
     lease(3, IP, "");
     leasing(false, List.of("other"), List.of(IP));
-    Tenant withPolicy = new Tenant(Optional.of(IP), Optional.empty(), State.EXITED, false);
+    StandaloneEndpoint withPolicy =
+        new StandaloneEndpoint(Optional.of(IP), Optional.empty(), State.EXITED, false);
     engine(List.of(withPolicy, at(IP, State.EXITED)));
     assertThat(kept()).containsExactly(IP);
   }
@@ -248,7 +251,7 @@ class LeaseBookTest {
     Site beforeTheRecall = site();
     leasing(true, List.of(), List.of());
     assertThat(claims().returned()).as("the engine has it").isEmpty();
-    assertThat(Slices.toBegin(site(), row)).isEmpty();
+    assertThat(Slices.forNewNetwork(site(), row)).isEmpty();
 
     range = Optional.empty();
     engine(List.of(at("10.200.1.249", State.CREATED)));

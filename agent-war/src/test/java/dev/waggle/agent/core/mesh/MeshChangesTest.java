@@ -36,8 +36,8 @@ class MeshChangesTest {
         Wiring.of(plan(after), true, Optional.empty()));
   }
 
-  private static NetworkTable withGuest(int machine, String ip) {
-    MemberRow guest =
+  private static NetworkTable withStandalone(int machine, String ip) {
+    MemberRow standalone =
         new MemberRow(
             "guest",
             Optional.empty(),
@@ -47,7 +47,7 @@ class MeshChangesTest {
             List.of("guest"),
             List.of("192.0.2.53"),
             List.of());
-    return Shop.TABLE.changed(NetworkTable.EMPTY.withMembers(List.of(guest)), List.of());
+    return Shop.TABLE.changed(NetworkTable.EMPTY.withMembers(List.of(standalone)), List.of());
   }
 
   @Test
@@ -143,13 +143,13 @@ class MeshChangesTest {
   }
 
   @Test
-  void a_guest_may_choose_any_address_but_one_of_another_machines_slice() {
-    assertThat(rewiring(withGuest(2, "10.200.1.99")).bridge())
+  void a_standalone_container_may_choose_any_address_but_one_of_another_machines_slice() {
+    assertThat(rewiring(withStandalone(2, "10.200.1.99")).bridge())
         .singleElement()
         .asString()
         .contains("dst 10.71.0.2 ");
-    assertThat(rewiring(withGuest(2, "10.200.1.250")).bridge()).isEmpty();
-    assertThat(plan(withGuest(1, "10.200.1.250")).troubles())
+    assertThat(rewiring(withStandalone(2, "10.200.1.250")).bridge()).isEmpty();
+    assertThat(plan(withStandalone(1, "10.200.1.250")).troubles())
         .singleElement()
         .asString()
         .contains("10.200.1.248/29", "--ip");
@@ -186,7 +186,7 @@ class MeshChangesTest {
   }
 
   @Test
-  void flows_to_the_same_port_of_a_stranger_are_left_alone() {
+  void flows_to_the_same_port_of_another_host_are_left_alone() {
     UdpFlows before = new UdpFlows(plan(Shop.TABLE));
     UdpFlows now = new UdpFlows(plan(Shop.with("web2", Duty.LEAVING)));
     Flow stranded = new Flow("10.71.0.1", 8080, "10.200.0.12");

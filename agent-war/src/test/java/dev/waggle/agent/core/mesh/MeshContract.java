@@ -20,7 +20,7 @@ public abstract class MeshContract {
   protected static final String SILENCE = "silence";
 
   /** Applies this table on all machines. */
-  protected abstract void tell(NetworkTable table);
+  protected abstract void applyTable(NetworkTable table);
 
   /**
    * Connects twice.
@@ -40,7 +40,7 @@ public abstract class MeshContract {
 
   @BeforeEach
   protected void the_shop_runs() {
-    tell(Shop.TABLE);
+    applyTable(Shop.TABLE);
   }
 
   @Test
@@ -85,7 +85,7 @@ public abstract class MeshContract {
 
   @Test
   protected void an_enlarged_ingress_serves_old_and_new_tasks_on_every_machine() {
-    tell(Shop.enlarged());
+    applyTable(Shop.enlarged());
     run(Shop.member(Shop.enlarged(), "web3"), Shop.member(Shop.enlarged(), "vpn2"));
 
     for (int asked = 1; asked <= 3; asked++) {
@@ -139,7 +139,7 @@ public abstract class MeshContract {
   @Test
   protected void a_task_that_comes_or_leaves_is_reached_by_its_own_address_only() {
     for (Duty duty : List.of(Duty.COMING, Duty.LEAVING)) {
-      tell(Shop.with("web2", duty));
+      applyTable(Shop.with("web2", duty));
 
       assertThat(ask("host9", "10.71.0.2", 8080)).containsOnly("web1 sees 10.71.0.9");
       assertThat(ask("blogdb", "10.200.1.2", 80)).containsOnly("web1 sees 10.200.1.14");
@@ -173,7 +173,7 @@ public abstract class MeshContract {
     assertThat(resolve("blogdb", "db")).containsOnly("10.200.1.4");
     assertThat(resolve("web2", "blog_db")).containsOnly("10.200.1.4");
 
-    tell(Shop.with("shopdb", Duty.COMING));
+    applyTable(Shop.with("shopdb", Duty.COMING));
 
     assertThat(resolve("web2", "tasks.db")).isEmpty();
   }

@@ -49,7 +49,7 @@ class PlansPropertyTest {
     Kernel kernel = new Kernel(plan, rules);
     for (int step = 0; step < 20; step++) {
       Site told = Shop.site(1, tables.next());
-      Site site = told.with(TableCorrections.living(told, Set.of(), false, Reach.UNKNOWN));
+      Site site = told.with(TableCorrections.withBestMembers(told, Set.of(), false, Reach.UNKNOWN));
       MeshPlan next = plan.next(site);
       RuleTable nextRules = rules(next, Optional.of(rules));
       kernel.load(nextRules.after(rules));

@@ -24,7 +24,7 @@ class PlayedMeshTest extends MeshContract {
   private List<MeshPlan> plans = List.of();
 
   @Override
-  protected void tell(NetworkTable told) {
+  protected void applyTable(NetworkTable told) {
     table = told;
     plans = Stream.of(1, 2, 3).map(machine -> MeshPlan.of(Shop.site(machine, told))).toList();
   }
@@ -52,8 +52,8 @@ class PlayedMeshTest extends MeshContract {
     Views.Host host = new Views.Host(Optional.empty(), List.of(), true, Set.of());
     NameView view =
         new Views(planOf(task), table.services(), catalog, host)
-            .askers()
-            .get(new NameRules.Asker(own.network(), own.ip(), networkOf(own.ip()).gateway()));
+            .knownSenders()
+            .get(new NameRules.QuerySource(own.network(), own.ip(), networkOf(own.ip()).gateway()));
     return catalog.zone(view).addresses(name);
   }
 

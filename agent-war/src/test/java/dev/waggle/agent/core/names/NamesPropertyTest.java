@@ -62,7 +62,7 @@ class NamesPropertyTest {
   void a_name_has_no_more_addresses_than_fit_a_message() {
     MemberRow model = Shop.member(Shop.TABLE, "web2").withNames(List.of());
     List<MemberRow> tasks =
-        IntStream.rangeClosed(0, NetworkNames.MOST_ADDRESSES)
+        IntStream.rangeClosed(0, NetworkNames.MAX_ADDRESSES)
             .mapToObj(
                 i ->
                     model
@@ -74,7 +74,7 @@ class NamesPropertyTest {
 
     assertThat(
             Catalog.EMPTY.next(Shop.TABLE.withMembers(tasks)).zone(SHARED).addresses("tasks.web"))
-        .hasSize(NetworkNames.MOST_ADDRESSES);
+        .hasSize(NetworkNames.MAX_ADDRESSES);
   }
 
   private static Zone.Overrides overrides(Catalog catalog, Optional<Zone.Overrides> earlier) {

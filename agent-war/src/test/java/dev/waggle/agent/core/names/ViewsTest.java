@@ -6,7 +6,7 @@ import static dev.waggle.agent.core.network.Shop.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.mesh.MeshPlan;
-import dev.waggle.agent.core.mesh.NameRules.Asker;
+import dev.waggle.agent.core.mesh.NameRules.QuerySource;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
 import dev.waggle.agent.core.network.DnsClients.Place;
@@ -28,15 +28,17 @@ import org.junit.jupiter.api.Test;
 /** Tests which DNS view each client gets on the second machine of the {@link Shop}. */
 class ViewsTest {
   private static final List<String> OF_HOST = List.of("127.0.0.53", "192.0.2.2", "192.0.2.3");
-  private static final Asker WEB = new Asker(FRONT.id(), "10.200.1.12", FRONT.gateway());
-  private static final Asker GUEST = new Asker(FRONT.id(), "10.200.1.99", FRONT.gateway());
+  private static final QuerySource WEB =
+      new QuerySource(FRONT.id(), "10.200.1.12", FRONT.gateway());
+  private static final QuerySource STANDALONE =
+      new QuerySource(FRONT.id(), "10.200.1.99", FRONT.gateway());
   private static final ServerPair PAIR = new ServerPair("192.0.2.6", "192.0.2.7");
   private static final NetworkTable TABLE =
       Shop.with(Shop.TABLE, "web2", row -> row.withNameservers(List.of()));
 
   @Test
   void a_task_that_the_engine_has_not_started_yet_is_refused_outside_names() {
-    assertThat(views(TABLE).askers().get(WEB).outside()).isEmpty();
+    assertThat(views(TABLE).knownSenders().get(WEB).outside()).isEmpty();
   }
 
   @Test
@@ -44,8 +46,9 @@ class ViewsTest {
     Client old = task("web2", FRONT.gateway());
     DnsClients configured = new DnsClients(List.of("192.0.2.8"), List.of(old));
 
-    assertThat(views(TABLE, old).askers().get(WEB).outside()).isEqualTo(OF_HOST);
-    assertThat(views(TABLE, Optional.of(configured), true, Set.of()).askers().get(WEB).outside())
+    assertThat(views(TABLE, old).knownSenders().get(WEB).outside()).isEqualTo(OF_HOST);
+    assertThat(
+            views(TABLE, Optional.of(configured), true, Set.of()).knownSenders().get(WEB).outside())
         .containsExactly("192.0.2.8");
   }
 
@@ -56,8 +59,12 @@ class ViewsTest {
         List.of(
             views(TABLE, Optional.empty(), true, Set.of()),
             views(TABLE, engine, false, Set.of()))) {
-      assertThat(views.askers().get(WEB).outside()).isEqualTo(OF_HOST);
-      assertThat(views.askers().get(new Asker(BACK.id(), "10.200.2.16", BACK.gateway())).outside())
+      assertThat(views.knownSenders().get(WEB).outside()).isEqualTo(OF_HOST);
+      assertThat(
+              views
+                  .knownSenders()
+                  .get(new QuerySource(BACK.id(), "10.200.2.16", BACK.gateway()))
+                  .outside())
           .isEmpty();
     }
   }
@@ -71,56 +78,60 @@ class ViewsTest {
   }
 
   @Test
-  void a_guest_without_an_address_finds_all_its_networks_with_its_first_query() {
+  void a_standalone_container_without_an_address_finds_all_its_networks_with_its_first_query() {
     Client created =
-        guest(0, List.of(FRONT.gateway(), "192.0.2.2"), at(FRONT, null), at(SECRET, null));
+        standalone(0, List.of(FRONT.gateway(), "192.0.2.2"), at(FRONT, null), at(SECRET, null));
 
-    assertThat(views(TABLE).strangers().get(FRONT).networks()).containsExactly(FRONT.id());
-    assertThat(views(TABLE, created).strangers().get(FRONT).networks())
+    assertThat(views(TABLE).unknownSenders().get(FRONT).networks()).containsExactly(FRONT.id());
+    assertThat(views(TABLE, created).unknownSenders().get(FRONT).networks())
         .containsExactly(FRONT.id(), SECRET.id());
   }
 
   @Test
-  void a_guest_of_an_older_version_gets_outside_names_at_any_address_of_its_network() {
-    Client old = guest(7, List.of(FRONT.gateway()), at(FRONT, "10.200.1.99"));
-    Client elsewhere = guest(7, List.of(SECRET.gateway()), at(SECRET, "10.200.3.99"));
-    Client recent = guest(7, List.of(FRONT.gateway(), "192.0.2.2"), at(FRONT, "10.200.1.99"));
+  void
+      a_standalone_container_of_an_older_version_gets_outside_names_at_any_address_of_its_network() {
+    Client old = standalone(7, List.of(FRONT.gateway()), at(FRONT, "10.200.1.99"));
+    Client elsewhere = standalone(7, List.of(SECRET.gateway()), at(SECRET, "10.200.3.99"));
+    Client recent = standalone(7, List.of(FRONT.gateway(), "192.0.2.2"), at(FRONT, "10.200.1.99"));
 
-    assertThat(views(TABLE, old).strangers().get(FRONT).outside()).isEqualTo(OF_HOST);
-    assertThat(views(TABLE, elsewhere).strangers().get(FRONT).outside()).isEmpty();
-    assertThat(views(TABLE, recent).strangers().get(FRONT).outside()).isEmpty();
+    assertThat(views(TABLE, old).unknownSenders().get(FRONT).outside()).isEqualTo(OF_HOST);
+    assertThat(views(TABLE, elsewhere).unknownSenders().get(FRONT).outside()).isEmpty();
+    assertThat(views(TABLE, recent).unknownSenders().get(FRONT).outside()).isEmpty();
   }
 
   @Test
   void unknown_senders_on_an_internal_network_never_get_a_way_out() {
     NetworkRow shut = BACK.withAttachable(true);
     NetworkTable table = TABLE.changed(NetworkTable.EMPTY.withNetworks(List.of(shut)), List.of());
-    Client created = guest(0, List.of(BACK.gateway()), at(BACK, null));
+    Client created = standalone(0, List.of(BACK.gateway()), at(BACK, null));
 
-    assertThat(views(table, created).strangers().get(shut).outside()).isEmpty();
+    assertThat(views(table, created).unknownSenders().get(shut).outside()).isEmpty();
   }
 
   @Test
-  void a_guest_that_was_connected_later_gets_a_detour_that_spares_its_projects_names() {
-    Client late = guest(7, List.of("192.0.2.53"), at(FRONT, "10.200.1.99"));
+  void
+      a_standalone_container_that_was_connected_later_gets_a_detour_that_spares_its_projects_names() {
+    Client late = standalone(7, List.of("192.0.2.53"), at(FRONT, "10.200.1.99"));
     Detour detour = new Detour(7, FRONT.id(), "10.200.1.99", FRONT.gateway());
-    Asker toItsServer = new Asker(FRONT.id(), "10.200.1.99", "192.0.2.53");
+    QuerySource toItsServer = new QuerySource(FRONT.id(), "10.200.1.99", "192.0.2.53");
     Optional<DnsClients> engine = Optional.of(new DnsClients(List.of(), List.of(late)));
 
     Views before = views(TABLE, late);
 
     assertThat(before.detours().get(detour).except()).containsExactly("db");
-    assertThat(before.askers()).containsKey(toItsServer);
-    assertThat(views(TABLE, engine, true, Set.of(detour)).askers()).doesNotContainKey(toItsServer);
+    assertThat(before.knownSenders()).containsKey(toItsServer);
+    assertThat(views(TABLE, engine, true, Set.of(detour)).knownSenders())
+        .doesNotContainKey(toItsServer);
   }
 
   @Test
-  void a_guest_with_the_gateway_first_needs_no_detour() {
+  void a_standalone_container_with_the_gateway_first_needs_no_detour() {
     Views views =
-        views(TABLE, guest(7, List.of(FRONT.gateway(), "192.0.2.53"), at(FRONT, "10.200.1.99")));
+        views(
+            TABLE, standalone(7, List.of(FRONT.gateway(), "192.0.2.53"), at(FRONT, "10.200.1.99")));
 
     assertThat(views.detours()).isEmpty();
-    assertThat(views.askers().get(GUEST).outside()).isEmpty();
+    assertThat(views.knownSenders().get(STANDALONE).outside()).isEmpty();
   }
 
   @Test
@@ -190,35 +201,38 @@ class ViewsTest {
         views(
             TABLE,
             task("web2", dns(rival).toArray(String[]::new)),
-            guest(7, dns(PAIR), at(FRONT, GUEST.from())));
+            standalone(7, dns(PAIR), at(FRONT, STANDALONE.from())));
 
     assertThat(views.pairs()).isEmpty();
-    assertThat(views.askers())
+    assertThat(views.knownSenders())
         .containsEntry(
-            new Asker(FRONT.id(), WEB.from(), PAIR.relay()), NameView.relay(rival.servers()))
+            new QuerySource(FRONT.id(), WEB.from(), PAIR.relay()), NameView.relay(rival.servers()))
         .containsEntry(
-            new Asker(FRONT.id(), GUEST.from(), PAIR.relay()), NameView.relay(PAIR.servers()));
+            new QuerySource(FRONT.id(), STANDALONE.from(), PAIR.relay()),
+            NameView.relay(PAIR.servers()));
   }
 
   @Test
   void no_relay_leads_to_the_hosts_loopback_or_to_an_overlay() {
     List<String> named = List.of("192.0.2.5", "10.200.1.53", "192.0.2.7");
-    Client guest = guest(7, dns(new ServerPair("127.0.0.1", "192.0.2.7")), at(FRONT, null));
+    Client standalone =
+        standalone(7, dns(new ServerPair("127.0.0.1", "192.0.2.7")), at(FRONT, null));
 
-    assertThat(views(Shop.with(TABLE, "web2", row -> row.withNameservers(named)), guest).pairs())
+    assertThat(
+            views(Shop.with(TABLE, "web2", row -> row.withNameservers(named)), standalone).pairs())
         .isEmpty();
   }
 
   @Test
-  void a_guest_that_has_left_its_overlays_keeps_its_relay() {
-    assertThat(views(TABLE, guest(7, dns(PAIR))).pairs()).containsOnlyKeys(PAIR.relay());
+  void a_standalone_container_that_has_left_its_overlays_keeps_its_relay() {
+    assertThat(views(TABLE, standalone(7, dns(PAIR))).pairs()).containsOnlyKeys(PAIR.relay());
   }
 
   @Test
   void a_link_stands_for_its_target() {
-    Client linked = guest(7, List.of(FRONT.gateway(), "192.0.2.2"), at(FRONT, "10.200.1.99"));
+    Client linked = standalone(7, List.of(FRONT.gateway(), "192.0.2.2"), at(FRONT, "10.200.1.99"));
 
-    Zone zone = Catalog.EMPTY.next(TABLE).zone(views(TABLE, linked).askers().get(GUEST));
+    Zone zone = Catalog.EMPTY.next(TABLE).zone(views(TABLE, linked).knownSenders().get(STANDALONE));
 
     assertThat(zone.files().hosts()).contains("10.200.1.2 site\n");
   }
@@ -230,7 +244,7 @@ class ViewsTest {
     Client connected =
         new Client(Shop.id("web2"), true, 5, places, dns, false, List.of(), Map.of());
 
-    assertThat(views(TABLE, connected).askers().get(WEB))
+    assertThat(views(TABLE, connected).knownSenders().get(WEB))
         .isEqualTo(NameView.of(List.of(FRONT.id(), SECRET.id()), Optional.of("shop")));
   }
 
@@ -238,12 +252,13 @@ class ViewsTest {
   void users_text_never_becomes_a_server() {
     NetworkTable odd = Shop.with(TABLE, "web2", row -> row.withNameservers(List.of("/db/6.6.6.6")));
 
-    assertThat(views(odd, Optional.empty(), true, Set.of()).askers().get(WEB).outside()).isEmpty();
+    assertThat(views(odd, Optional.empty(), true, Set.of()).knownSenders().get(WEB).outside())
+        .isEmpty();
   }
 
   @Test
-  void a_guest_without_the_gateway_has_its_short_names_caught_while_it_starts() {
-    Views views = views(TABLE, guest(0, List.of(), at(FRONT, "10.200.1.99")));
+  void a_standalone_container_without_the_gateway_has_its_short_names_caught_while_it_starts() {
+    Views views = views(TABLE, standalone(0, List.of(), at(FRONT, "10.200.1.99")));
     assertThat(views.starting(Set.of("another"))).isEmpty();
     NameView view = List.copyOf(views.starting(Set.of("guest")).values()).get(0);
 
@@ -259,8 +274,8 @@ class ViewsTest {
   }
 
   @Test
-  void a_guest_with_the_gateway_needs_no_help_at_its_start() {
-    Client created = guest(0, List.of(FRONT.gateway()), at(FRONT, null));
+  void a_standalone_container_with_the_gateway_needs_no_help_at_its_start() {
+    Client created = standalone(0, List.of(FRONT.gateway()), at(FRONT, null));
     assertThat(views(TABLE, created).starting(Set.of("guest"))).isEmpty();
   }
 
@@ -274,7 +289,7 @@ class ViewsTest {
         row.id(), true, 5, Client.of(row).places(), List.of(dns), false, List.of(), Map.of());
   }
 
-  private static Client guest(long pid, List<String> dns, Place... places) {
+  private static Client standalone(long pid, List<String> dns, Place... places) {
     return new Client(
         "guest",
         false,

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class TableCorrectionsTest {
   private static List<String> leaving(
       NetworkTable table, Set<String> ended, Map<String, Boolean> alive) {
-    return TableCorrections.living(Shop.site(1, table), ended, false, new Reach(alive, alive))
+    return TableCorrections.withBestMembers(
+            Shop.site(1, table), ended, false, new Reach(alive, alive))
         .members()
         .stream()
         .filter(member -> member.duty() == Duty.LEAVING)
@@ -53,7 +54,9 @@ class TableCorrectionsTest {
   }
 
   private static List<String> serving(NetworkTable table, boolean blind, Reach reach) {
-    return TableCorrections.living(Shop.site(1, table), Set.of(), blind, reach).members().stream()
+    return TableCorrections.withBestMembers(Shop.site(1, table), Set.of(), blind, reach)
+        .members()
+        .stream()
         .filter(member -> member.duty() == Duty.SERVING)
         .flatMap(member -> member.addresses().stream().map(MemberRow.Address::ip))
         .toList();

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.node;
 
 import static dev.waggle.agent.core.TestTasks.SWARM;
-import static dev.waggle.agent.core.assign.FollowedEpoch.PATIENCE_MILLIS;
+import static dev.waggle.agent.core.assign.FollowedEpoch.TIMEOUT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.id.NodeId;
@@ -49,20 +49,20 @@ class EpochSteeringTest {
   @Test
   void a_later_epoch_is_followed_after_a_minute_unless_it_is_refused() {
     steering.offered(9, NEW, at(0));
-    assertThat(steer(PATIENCE_MILLIS - 1).follows().at(NEW)).hasValue(2);
-    assertThat(steer(PATIENCE_MILLIS).follows().at(NEW)).isEmpty();
+    assertThat(steer(TIMEOUT_MILLIS - 1).follows().at(NEW)).hasValue(2);
+    assertThat(steer(TIMEOUT_MILLIS).follows().at(NEW)).isEmpty();
     readRefusal(9, Optional.empty(), Optional.empty());
-    assertThat(steer(PATIENCE_MILLIS).follows().at(NEW)).hasValue(2);
-    steering.offered(9, NEW, at(PATIENCE_MILLIS));
-    assertThat(steer(2 * PATIENCE_MILLIS).follows().at(NEW)).hasValue(2);
+    assertThat(steer(TIMEOUT_MILLIS).follows().at(NEW)).hasValue(2);
+    steering.offered(9, NEW, at(TIMEOUT_MILLIS));
+    assertThat(steer(2 * TIMEOUT_MILLIS).follows().at(NEW)).hasValue(2);
   }
 
   @Test
   void the_operators_choice_is_named() {
     readRefusal(9, Optional.empty(), Optional.of(call(10, true)));
     steering.offered(10, NEW, at(0));
-    assertThat(steer(PATIENCE_MILLIS).follows().at(NEW)).hasValue(10);
-    assertThat(steer(PATIENCE_MILLIS).follows().at(OLD)).hasValue(2);
+    assertThat(steer(TIMEOUT_MILLIS).follows().at(NEW)).hasValue(10);
+    assertThat(steer(TIMEOUT_MILLIS).follows().at(OLD)).hasValue(2);
   }
 
   @Test
@@ -70,8 +70,8 @@ class EpochSteeringTest {
     readRefusal(9, Optional.empty(), Optional.empty());
     steering.offered(9, OLD, at(0));
     steering.offered(3, NEW, at(0));
-    assertThat(steer(PATIENCE_MILLIS).follows().at(NEW)).isEmpty();
-    assertThat(steer(PATIENCE_MILLIS).follows().at(OLD)).hasValue(2);
+    assertThat(steer(TIMEOUT_MILLIS).follows().at(NEW)).isEmpty();
+    assertThat(steer(TIMEOUT_MILLIS).follows().at(OLD)).hasValue(2);
   }
 
   @Test

@@ -22,9 +22,9 @@ import dev.waggle.model.task.TaskStatus;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.AssignmentChange;
 import dev.waggle.protocol.AssignmentSet;
-import dev.waggle.protocol.Brief;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage.NodesGone;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.TaskStatusUpdate;
 import dev.waggle.protocol.data.DataGuard;
 import java.util.ArrayList;
@@ -113,10 +113,10 @@ class NodeTasksTest {
   void what_a_task_passes_through_waits_for_company_and_what_it_comes_to_does_not() {
     set(assigned(1, TaskState.RUNNING));
     finish(new TaskAction.Accept(), StepOutcome.done());
-    assertThat(node.outbox().dueMillis()).hasValue(1_000 + TaskRunner.PASSING_MILLIS);
+    assertThat(node.outbox().dueMillis()).hasValue(1_000 + TaskRunner.BATCH_MILLIS);
     millis += 10;
     finish(new TaskAction.Prepare(), StepOutcome.done(CREATED));
-    assertThat(node.outbox().dueMillis()).hasValue(1_000 + TaskRunner.PASSING_MILLIS);
+    assertThat(node.outbox().dueMillis()).hasValue(1_000 + TaskRunner.BATCH_MILLIS);
     millis += 10;
     finish(new TaskAction.Start(), StepOutcome.done(RUNNING));
     assertThat(node.outbox().dueMillis()).hasValue(millis);
@@ -174,7 +174,7 @@ class NodeTasksTest {
   }
 
   private List<String> reportedVolumes() {
-    TaskStatus kept = Brief.status(node.outbox().batch(1).get(0).status(), 0);
+    TaskStatus kept = ReportLimits.status(node.outbox().batch(1).get(0).status(), 0);
     return assigned(1, TaskState.RUNNING).task().withStatus(kept).anonymousVolumes();
   }
 
@@ -472,21 +472,23 @@ class NodeTasksTest {
     run();
     node.left(now());
     Map<NodeId, Set<TaskId>> former = Map.of(OTHER, Set.of(id(1), id(2)));
-    node.foundBeside(former);
+    node.foundOfOtherNodes(former);
     assertThat(node.gone(new NodesGone(fence(1, 6), List.of(OTHER))))
         .as("it has its own time to stop")
         .containsExactly(new Effect.RemoveOrphan(OTHER, id(2)));
-    assertThat(node.foundBeside(former)).containsExactly(new Effect.RemoveOrphan(OTHER, id(2)));
+    assertThat(node.foundOfOtherNodes(former))
+        .containsExactly(new Effect.RemoveOrphan(OTHER, id(2)));
   }
 
   @Test
   void what_other_nodes_have_on_the_engine_is_left_alone_until_their_node_is_gone() {
     set(assigned(1, TaskState.RUNNING));
-    assertThat(node.foundBeside(Map.of(OTHER, Set.of(id(7)), THIRD, Set.of(id(8))))).isEmpty();
-    assertThat(node.beside()).containsExactly(THIRD, OTHER);
+    assertThat(node.foundOfOtherNodes(Map.of(OTHER, Set.of(id(7)), THIRD, Set.of(id(8)))))
+        .isEmpty();
+    assertThat(node.otherNodes()).containsExactly(THIRD, OTHER);
     assertThat(node.gone(new NodesGone(fence(1, 6), List.of(OTHER))))
         .containsExactly(new Effect.RemoveOrphan(OTHER, id(7)));
-    assertThat(node.foundBeside(Map.of(OTHER, Set.of(id(7)), THIRD, Set.of(id(8)))))
+    assertThat(node.foundOfOtherNodes(Map.of(OTHER, Set.of(id(7)), THIRD, Set.of(id(8)))))
         .as("it was not removed then")
         .containsExactly(new Effect.RemoveOrphan(OTHER, id(7)));
   }
@@ -494,7 +496,7 @@ class NodeTasksTest {
   @Test
   void that_a_node_is_gone_is_not_believed_of_an_older_or_another_swarm() {
     set(assigned(1, TaskState.RUNNING));
-    node.foundBeside(Map.of(OTHER, Set.of(id(7))));
+    node.foundOfOtherNodes(Map.of(OTHER, Set.of(id(7))));
     assertThat(node.gone(new NodesGone(fence(1, 4), List.of(OTHER)))).isEmpty();
     Fence elsewhere = new Fence(new ClusterId("e".repeat(25)), 9, 9, 9);
     assertThat(node.gone(new NodesGone(elsewhere, List.of(OTHER)))).isEmpty();
@@ -505,7 +507,7 @@ class NodeTasksTest {
     set(assigned(1, TaskState.RUNNING));
     node.gone(new NodesGone(fence(1, 6), List.of(OTHER)));
     node.left(now());
-    assertThat(node.foundBeside(Map.of(OTHER, Set.of(id(7))))).isEmpty();
+    assertThat(node.foundOfOtherNodes(Map.of(OTHER, Set.of(id(7))))).isEmpty();
   }
 
   /** The managers of the node's own epoch may only be partitioned, and still have a leader. */
@@ -517,13 +519,13 @@ class NodeTasksTest {
     millis += 59_000;
     node.refusedByLaterEpoch(now());
     assertThat(node.follows(now())).hasValue(fence(1, 5).epoch());
-    node.heard();
+    node.onLeaderMessage();
     node.refusedByLaterEpoch(now());
     millis += 59_000;
     assertThat(node.follows(now())).hasValue(fence(1, 5).epoch());
 
     node.sessionStarted();
-    node.heard(); // a leader that has sent nothing yet may be of any epoch
+    node.onLeaderMessage(); // a leader that has sent nothing yet may be of any epoch
     millis += 1_000;
     assertThat(node.follows(now())).isEmpty();
   }

@@ -92,7 +92,7 @@ class SessionStepperTest {
     open();
     assertThat(stepper.next(now)).isEqualTo(new Beat());
     assertThat(stepper.next(now + 10_000)).isEqualTo(ANSWER);
-    stepper.beaten(now);
+    stepper.heartbeatDone(now);
     assertThat(stepper.next(now)).isEqualTo(new Await(PERIOD.toMillis()));
     assertThat(stepper.next(now + PERIOD.toMillis())).isEqualTo(new Beat());
   }
@@ -102,11 +102,11 @@ class SessionStepperTest {
     open();
     assertThat(stepper.next(now)).isEqualTo(new Beat());
     stepper.hurry();
-    stepper.beaten(now);
+    stepper.heartbeatDone(now);
 
     assertThat(pause()).isEqualTo(50);
     assertThat(stepper.next(now)).isEqualTo(new Beat());
-    stepper.beaten(now);
+    stepper.heartbeatDone(now);
     assertThat(pause()).isEqualTo(PERIOD.toMillis());
   }
 
@@ -191,7 +191,7 @@ class SessionStepperTest {
       int nodes, long due, long then) {
     connect();
     stepper.opened(Duration.ofMillis(due), now);
-    stepper.beaten(now);
+    stepper.heartbeatDone(now);
 
     stepper.keptAlive(nodes, now);
 

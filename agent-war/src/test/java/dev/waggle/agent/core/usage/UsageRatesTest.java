@@ -68,10 +68,10 @@ class UsageRatesTest {
         TaskStatus.of(TestTasks.THEN, TaskState.RUNNING, "")
             .withContainerStatus(new ContainerStatus("c", 1, 0));
     List<LocalTask> tasks =
-        IntStream.rangeClosed(0, UsageReport.MOST_TASKS)
+        IntStream.rangeClosed(0, UsageReport.MAX_TASKS)
             .mapToObj(i -> TestTasks.assigned(i, TaskState.RUNNING, ContainerSpec.of("app")))
             .map(task -> new LocalTask(task, runs, false))
             .toList();
-    assertThat(UsageRates.running(tasks)).hasSize(UsageReport.MOST_TASKS);
+    assertThat(UsageRates.running(tasks)).hasSize(UsageReport.MAX_TASKS);
   }
 }

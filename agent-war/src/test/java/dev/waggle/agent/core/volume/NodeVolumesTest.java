@@ -96,7 +96,7 @@ class NodeVolumesTest {
   void a_controller_that_stood_still_needs_a_fresh_order() {
     order(2, Action.ATTACH);
     assertThat(calls(60_000)).isEmpty();
-    volumes.told(new ManagerMessage.KeepAlive(0), WORK, 60_000);
+    volumes.onMessage(new ManagerMessage.KeepAlive(0), WORK, 60_000);
     assertThat(calls(60_000)).isEmpty();
     volumes.sessionStarted(0);
     assertThat(calls(0)).isEmpty();
@@ -159,7 +159,7 @@ class NodeVolumesTest {
   }
 
   private void order(long term, Action... actions) {
-    volumes.told(
+    volumes.onMessage(
         new ManagerMessage.Volumes(
             TestTasks.fence(term, 1),
             Stream.of(actions)

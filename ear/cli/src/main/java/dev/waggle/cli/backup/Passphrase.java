@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param file whose first line it is, or {@code -} for standard input; empty for the terminal
  */
 record Passphrase(Optional<String> file) {
-  private static final int MOST_BYTES = 8192;
+  private static final int MAX_BYTES = 8192;
   private static final char UNDECODED = 0xFFFD;
 
   /** For a new backup: a typing error would make the file useless. */
@@ -42,7 +42,7 @@ record Passphrase(Optional<String> file) {
 
   private static String firstLine(String name) {
     try (InputStream in = name.equals("-") ? System.in : Files.newInputStream(Path.of(name))) {
-      return new String(in.readNBytes(MOST_BYTES), UTF_8).lines().findFirst().orElse("");
+      return new String(in.readNBytes(MAX_BYTES), UTF_8).lines().findFirst().orElse("");
     } catch (IOException e) {
       throw Failure.of("cannot read " + name, e);
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * connection is reused, because each new one is a login, and firewalls rate-limit logins.
  */
 final class DialStdio implements Connection {
-  private static final int MOST_COMPLAINT = 1_000;
+  private static final int MAX_COMPLAINT = 1_000;
 
   private final Caller caller;
   private final String name;
@@ -78,7 +78,7 @@ final class DialStdio implements Connection {
   private static String complaint(Process docker) throws IOException {
     docker.onExit().completeOnTimeout(docker, 1, TimeUnit.SECONDS).join();
     InputStream errors = docker.getErrorStream();
-    return new String(errors.readNBytes(Math.min(errors.available(), MOST_COMPLAINT)), UTF_8)
+    return new String(errors.readNBytes(Math.min(errors.available(), MAX_COMPLAINT)), UTF_8)
         .strip();
   }
 

@@ -46,13 +46,13 @@ final class Clocks {
 
   static Finding against(Endpoint manager) {
     try {
-      return judged(manager, Duration.between(timeOf(manager), Instant.now()));
+      return evaluate(manager, Duration.between(timeOf(manager), Instant.now()));
     } catch (IOException | GeneralSecurityException | DateTimeParseException e) {
       return unknown(CLOCK, "no manager tells its time at " + manager + ": " + e.getMessage());
     }
   }
 
-  static Finding judged(Endpoint manager, Duration ahead) {
+  static Finding evaluate(Endpoint manager, Duration ahead) {
     if (ahead.abs().compareTo(NOTICEABLE) < 0) {
       return ok(CLOCK, "agrees with " + manager);
     }
@@ -67,7 +67,7 @@ final class Clocks {
   }
 
   /** Checks that a time service runs. Used when there is no manager to compare with. */
-  static Finding alone(Machine machine) {
+  static Finding checkTimeService(Machine machine) {
     return machine
         .processes()
         .map(process -> machine.read(process + "/comm"))
@@ -92,13 +92,13 @@ final class Clocks {
                   .generateCertificate(
                       new ByteArrayInputStream(held.get().certificate().getBytes(ISO_8859_1)));
       return Optional.of(
-          judged(own.getNotBefore().toInstant(), own.getNotAfter().toInstant(), Instant.now()));
+          evaluate(own.getNotBefore().toInstant(), own.getNotAfter().toInstant(), Instant.now()));
     } catch (UncheckedIOException | GeneralSecurityException e) {
       return Optional.of(unknown(CLOCK, "cannot read the node's certificate: " + e.getMessage()));
     }
   }
 
-  static Finding judged(Instant from, Instant until, Instant now) {
+  static Finding evaluate(Instant from, Instant until, Instant now) {
     if (now.isBefore(from)) {
       return fail(CLOCK, "the node's certificate is not valid before " + from, SYNCHRONIZE);
     }

@@ -33,43 +33,49 @@ final class Disk {
 
   /** Checks the directory or its nearest existing parent. Leaves no file behind. */
   static Finding check(Path data) {
-    Path place = data;
-    while (!Files.exists(place) && place.getParent() != null) {
-      place = place.getParent();
+    Path directory = data;
+    while (!Files.exists(directory) && directory.getParent() != null) {
+      directory = directory.getParent();
     }
-    if (!Files.isDirectory(place)) {
-      return fail(DISK, place + " is not a directory", "waggle doctor --data-dir DIR");
+    if (!Files.isDirectory(directory)) {
+      return fail(DISK, directory + " is not a directory", "waggle doctor --data-dir DIR");
     }
     try {
-      if (!Files.isWritable(place) && !Files.getFileStore(place).isReadOnly()) {
+      if (!Files.isWritable(directory) && !Files.getFileStore(directory).isReadOnly()) {
         return unknown(
             DISK,
-            "this user cannot write to " + place + ": run the check as the node's user",
+            "this user cannot write to " + directory + ": run the check as the node's user",
             "sudo -u "
-                + quoted(Files.getOwner(place).getName())
+                + quoted(Files.getOwner(directory).getName())
                 + " waggle doctor --data-dir "
                 + quoted(data));
       }
-      FileStore store = Files.getFileStore(place);
-      return judged(place, store.type(), store.getUsableSpace() >> 20, fsyncMillis(place));
+      FileStore store = Files.getFileStore(directory);
+      return evaluate(
+          directory, store.type(), store.getUsableSpace() >> 20, fsyncMillis(directory));
     } catch (IOException e) {
       return fail(
           DISK,
-          "cannot write to " + place + ": " + e.getMessage(),
-          "df -h " + quoted(place) + "; df -i " + quoted(place) + "; findmnt -T " + quoted(place));
+          "cannot write to " + directory + ": " + e.getMessage(),
+          "df -h "
+              + quoted(directory)
+              + "; df -i "
+              + quoted(directory)
+              + "; findmnt -T "
+              + quoted(directory));
     }
   }
 
-  static Finding judged(Path place, String type, long freeMb, long fsyncMillis) {
-    String free = place + " has " + freeMb + " MB free";
-    String[] makeRoom = {"df -h " + quoted(place), "docker image prune"};
+  static Finding evaluate(Path directory, String type, long freeMb, long fsyncMillis) {
+    String free = directory + " has " + freeMb + " MB free";
+    String[] makeRoom = {"df -h " + quoted(directory), "docker image prune"};
     if (freeMb < TOO_LITTLE_MB) {
       return fail(DISK, free + "; on a full disk the swarm accepts only small changes", makeRoom);
     }
     if (Set.of("tmpfs", "ramfs").contains(type)) {
       return warn(
           DISK,
-          place + " is in memory, so a reboot loses the node's identity and log",
+          directory + " is in memory, so a reboot loses the node's identity and log",
           "waggle node --data-dir /var/lib/waggle");
     }
     if (freeMb < LITTLE_MB) {
@@ -79,17 +85,17 @@ final class Disk {
     return fsyncMillis > SLOW_MILLIS
         ? warn(
             DISK,
-            fsync + " in " + place + ", and each write to the swarm waits for one",
+            fsync + " in " + directory + ", and each write to the swarm waits for one",
             "iostat -x 2 3")
         : ok(DISK, free + ", " + fsync);
   }
 
   /** Returns the median. The file is unlinked on open, so a starting node never sees it. */
-  private static long fsyncMillis(Path place) throws IOException {
+  private static long fsyncMillis(Path directory) throws IOException {
     long[] nanos = new long[SYNCS];
     try (FileChannel file =
         FileChannel.open(
-            place.resolve(".doctor-" + UUID.randomUUID()),
+            directory.resolve(".doctor-" + UUID.randomUUID()),
             StandardOpenOption.CREATE_NEW,
             StandardOpenOption.WRITE,
             StandardOpenOption.DELETE_ON_CLOSE)) {

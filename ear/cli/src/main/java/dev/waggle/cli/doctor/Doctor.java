@@ -63,7 +63,7 @@ final class Doctor {
                 && node.hasNoServiceOnOverlays());
     Clocks.certificate(data).ifPresent(findings::add);
     if (others.managers().isEmpty()) {
-      findings.add(Clocks.alone(machine));
+      findings.add(Clocks.checkTimeService(machine));
     }
     List<Supplier<Finding>> remote = new ArrayList<>();
     others.managers().forEach(manager -> remote.add(() -> Clocks.against(manager)));

@@ -32,7 +32,7 @@ final class EngineContents {
   static List<Finding> check(Machine machine, String url) {
     Path socket = Path.of(url.substring("unix://".length()));
     List<Finding> findings = new ArrayList<>();
-    directories(machine, socket).forEach(place -> disk(place).ifPresent(findings::add));
+    directories(machine, socket).forEach(directory -> disk(directory).ifPresent(findings::add));
     for (String warning : SwarmlessPlugins.warnings(socket)) {
       findings.add(Finding.warn("plugins", warning, "docker plugin ls"));
     }
@@ -59,15 +59,15 @@ final class EngineContents {
     }
   }
 
-  private static Optional<Finding> disk(Path place) {
-    OptionalLong free = DiskSpace.free(place);
+  private static Optional<Finding> disk(Path directory) {
+    OptionalLong free = DiskSpace.free(directory);
     if (free.isEmpty()) {
       return Optional.empty();
     }
-    String text = "the engine's " + place + " has " + (free.getAsLong() >> 20) + " MB free";
+    String text = "the engine's " + directory + " has " + (free.getAsLong() >> 20) + " MB free";
     return Optional.of(
-        DiskSpace.isLow(place)
-            ? Finding.warn("disk", text, "df -h " + Finding.quoted(place), "docker image prune")
+        DiskSpace.isLow(directory)
+            ? Finding.warn("disk", text, "df -h " + Finding.quoted(directory), "docker image prune")
             : Finding.ok("disk", text));
   }
 }

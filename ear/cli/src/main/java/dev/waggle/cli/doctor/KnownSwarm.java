@@ -62,18 +62,18 @@ record KnownSwarm(
     }
     NodeIdentity identity = self.get();
     // A worker's identity lists the managers as of its last certificate, so it may be stale.
-    List<ManagerAddress> told =
+    List<ManagerAddress> fromAgent =
         identity.seat().isPresent() ? List.of() : new AgentDirectory(data).managers();
-    NetworkTable kept = kept(data);
+    NetworkTable savedTable = savedTable(data);
     return new KnownSwarm(
         self,
-        told.isEmpty() ? identity.otherManagers() : told,
-        current(data).filter(table -> !table.nodes().isEmpty()).orElse(kept),
-        kept.networks(),
+        fromAgent.isEmpty() ? identity.otherManagers() : fromAgent,
+        current(data).filter(table -> !table.nodes().isEmpty()).orElse(savedTable),
+        savedTable.networks(),
         Optional.empty());
   }
 
-  private static NetworkTable kept(Path data) {
+  private static NetworkTable savedTable(Path data) {
     try {
       Path file = data.resolve(AgentDirectory.NAME).resolve(AgentDirectory.NETWORKS);
       return SummedJson.fromBytes(Files.readAllBytes(file), KeptSite.class).site().table();

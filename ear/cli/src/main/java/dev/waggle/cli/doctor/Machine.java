@@ -82,8 +82,8 @@ record Machine(Path root, List<Path> path) {
   }
 
   /** Runs a program and returns its error message; empty if it succeeded. */
-  Optional<String> refusal(List<String> command, String input) {
-    return run(command, input).complaint();
+  Optional<String> errorOf(List<String> command, String input) {
+    return run(command, input).error();
   }
 
   /** Runs a program and returns its standard output; empty if it failed. */
@@ -91,34 +91,34 @@ record Machine(Path root, List<Path> path) {
     return run(command, "").output();
   }
 
-  private record Ended(String output, Optional<String> complaint) {
-    static Ended badly(String why) {
-      return new Ended("", Optional.of(why.isEmpty() ? "it failed" : why));
+  private record Result(String output, Optional<String> error) {
+    static Result failure(String why) {
+      return new Result("", Optional.of(why.isEmpty() ? "it failed" : why));
     }
   }
 
-  private Ended run(List<String> command, String input) {
+  private Result run(List<String> command, String input) {
     Optional<Path> program = program(command.get(0));
     if (program.isEmpty()) {
-      return Ended.badly(command.get(0) + ": not installed");
+      return Result.failure(command.get(0) + ": not installed");
     }
     List<String> words = new ArrayList<>(command);
     words.set(0, program.get().toString());
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().put("LC_ALL", "C");
     try {
-      return ended(builder.start(), input);
+      return awaitResult(builder.start(), input);
     } catch (TimeoutException e) {
-      return Ended.badly("no answer in " + LIMIT_SECONDS + " s");
+      return Result.failure("no answer in " + LIMIT_SECONDS + " s");
     } catch (IOException | ExecutionException e) {
-      return Ended.badly(command.get(0) + ": " + e.getMessage());
+      return Result.failure(command.get(0) + ": " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Ended.badly(command.get(0) + ": interrupted");
+      return Result.failure(command.get(0) + ": interrupted");
     }
   }
 
-  private static Ended ended(Process process, String input)
+  private static Result awaitResult(Process process, String input)
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     try {
       // Read concurrently, because a long listing would fill the pipe.
@@ -128,11 +128,11 @@ record Machine(Path root, List<Path> path) {
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
         throw new TimeoutException();
       }
-      String said = new String(process.getErrorStream().readAllBytes(), UTF_8);
+      String stderr = new String(process.getErrorStream().readAllBytes(), UTF_8);
       return process.exitValue() == 0
-          ? new Ended(
+          ? new Result(
               new String(output.get(LIMIT_SECONDS, TimeUnit.SECONDS), UTF_8), Optional.empty())
-          : Ended.badly(said.strip().lines().findFirst().orElse(""));
+          : Result.failure(stderr.strip().lines().findFirst().orElse(""));
     } finally {
       process.destroyForcibly();
     }

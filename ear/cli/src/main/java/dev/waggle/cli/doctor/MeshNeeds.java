@@ -60,22 +60,23 @@ final class MeshNeeds {
     Optional<String> noTrial =
         machine.program("ip").isEmpty() || machine.program("nft").isEmpty()
             ? Optional.of("install ip and nft first")
-            : tried(KernelTrial.NAMESPACE);
+            : errorOf(KernelTrial.NAMESPACE);
     if (noTrial.isPresent()) {
       return List.of(unknown(KERNEL, "the modules cannot be tried: " + noTrial.get()));
     }
     List<Finding> findings = new ArrayList<>();
     for (KernelTrial trial : KernelTrial.REQUIRED) {
-      Optional<String> refusal = tried(trial);
+      Optional<String> refusal = errorOf(trial);
       refusal
           .flatMap(why -> confinement.of(trial, why))
           .map(cause -> fail(KERNEL, cause))
-          .or(() -> lack(trial.module(), refusal))
+          .or(() -> missingModule(trial.module(), refusal))
           .ifPresent(findings::add);
     }
     if (!machine.has("proc/sys/net/bridge")) {
       // Only a dry run: loading the module would send all bridged frames to the firewall.
-      lack("br_netfilter", machine.refusal(List.of("modprobe", "--dry-run", "br_netfilter"), ""))
+      missingModule(
+              "br_netfilter", machine.errorOf(List.of("modprobe", "--dry-run", "br_netfilter"), ""))
           .ifPresent(findings::add);
     }
     if (findings.isEmpty()) {
@@ -85,12 +86,12 @@ final class MeshNeeds {
     return findings;
   }
 
-  private Optional<String> tried(KernelTrial trial) {
-    return machine.refusal(
+  private Optional<String> errorOf(KernelTrial trial) {
+    return machine.errorOf(
         trial.command(program -> machine.program(program).orElseThrow().toString()), trial.input());
   }
 
-  private Optional<Finding> lack(String module, Optional<String> refusal) {
+  private Optional<Finding> missingModule(String module, Optional<String> refusal) {
     String release = machine.read("proc/sys/kernel/osrelease");
     List<String> installed = machine.list("lib/modules");
     boolean replaced = !installed.isEmpty() && !installed.contains(release);
@@ -105,7 +106,7 @@ final class MeshNeeds {
   }
 
   private Finding wireGuard() {
-    boolean inKernel = tried(KernelTrial.WIREGUARD).isEmpty();
+    boolean inKernel = errorOf(KernelTrial.WIREGUARD).isEmpty();
     List<String> missing = new ArrayList<>();
     if (machine.program("wg").isEmpty()) {
       missing.add("wg");
@@ -139,14 +140,14 @@ final class MeshNeeds {
               "sysctl -w net.ipv4.ip_forward=1"));
     }
     long tracked = number("proc/sys/net/netfilter/nf_conntrack_count");
-    long most = number("proc/sys/net/netfilter/nf_conntrack_max");
-    if (most > 0 && (double) tracked / most >= NEARLY_FULL) {
+    long max = number("proc/sys/net/netfilter/nf_conntrack_max");
+    if (max > 0 && (double) tracked / max >= NEARLY_FULL) {
       findings.add(
           warn(
               SETTINGS,
               "the conntrack table has %d of %d entries; when it is full, connections are dropped"
-                  .formatted(tracked, most),
-              "sysctl -w net.netfilter.nf_conntrack_max=" + most * 2));
+                  .formatted(tracked, max),
+              "sysctl -w net.netfilter.nf_conntrack_max=" + max * 2));
     }
     return findings.isEmpty()
         ? List.of(ok(SETTINGS, forwards ? "forwarding is on" : "the node will turn forwarding on"))

@@ -47,7 +47,7 @@ record Reachability(
     }
     for (Endpoint peer : peers) {
       checks.add(listener(peer.host(), peer, "cluster port"));
-      checks.add(() -> raftOfStranger(peer));
+      checks.add(() -> guessedRaftPort(peer));
     }
     Set<String> machines = new HashSet<>();
     for (NodeRow row : swarm.table().nodes()) {
@@ -87,7 +87,7 @@ record Reachability(
   }
 
   /** Only warns, because the Raft port is a guess and this machine may join as a worker. */
-  private Finding raftOfStranger(Endpoint peer) {
+  private Finding guessedRaftPort(Endpoint peer) {
     Endpoint raft = peer.withPort(Math.min(peer.port() + 1, 65_535));
     Finding found = listener(peer.host(), raft, "Raft by default, only for managers").get();
     return found.level() == Level.OK
@@ -118,7 +118,7 @@ record Reachability(
     Verdicts verdicts = udp(other.hostname(), other.address(), encrypted);
     String purpose = encrypted ? ENCRYPTED : OVERLAYS;
     boolean hasIt = swarm.hasContainer(other.id(), encrypted);
-    Optional<Probes.Echo> through = through(other, encrypted);
+    Optional<Probes.Echo> through = probeThroughNetwork(other, encrypted);
     if (through.filter(Probes.Echo::isAnswer).isPresent()) {
       return verdicts.carries(purpose);
     }
@@ -132,7 +132,7 @@ record Reachability(
   }
 
   /** Connects through an overlay or the tunnel. Empty without such a network, or without root. */
-  private Optional<Probes.Echo> through(NodeRow other, boolean encrypted) {
+  private Optional<Probes.Echo> probeThroughNetwork(NodeRow other, boolean encrypted) {
     Optional<NodeRow> self = swarm.self().flatMap(identity -> swarm.row(identity.nodeId()));
     if (self.isEmpty() || !machine.isRoot()) {
       return Optional.empty();

@@ -76,7 +76,7 @@ final class RunningNode {
 
   List<Finding> check(KnownSwarm swarm) {
     if (!answers) {
-      return List.of(silent(swarm));
+      return List.of(notAnswering(swarm));
     }
     try {
       List<Finding> findings = new ArrayList<>(health());
@@ -99,7 +99,7 @@ final class RunningNode {
         troubles().forEach(trouble -> findings.add(warn(NODE, trouble, log())));
       }
       if (findings.isEmpty()) {
-        findings.add(ok(NODE, "ready, " + part(info.swarm())));
+        findings.add(ok(NODE, "ready, " + roleText(info.swarm())));
       }
       if (info.swarm().controlAvailable()) {
         findings.addAll(nodes());
@@ -110,7 +110,7 @@ final class RunningNode {
     }
   }
 
-  private Finding silent(KnownSwarm swarm) {
+  private Finding notAnswering(KnownSwarm swarm) {
     Path data = options.data();
     if (Files.exists(data) && !Files.isReadable(data)) {
       return unknown(
@@ -128,7 +128,7 @@ final class RunningNode {
         : ok(NODE, "none runs in " + data + ", and it is in no swarm");
   }
 
-  private static String part(Swarm swarm) {
+  private static String roleText(Swarm swarm) {
     if (swarm.localNodeState().equals("inactive")) {
       return "in no swarm";
     }

@@ -20,18 +20,20 @@ final class SilentMachines {
     findings.stream()
         .collect(groupingBy(Finding::subject, LinkedHashMap::new, toList()))
         .values()
-        .forEach(same -> off(same, swarm).ifPresentOrElse(merged::add, () -> merged.addAll(same)));
+        .forEach(
+            ofOneNode ->
+                off(ofOneNode, swarm).ifPresentOrElse(merged::add, () -> merged.addAll(ofOneNode)));
     return merged;
   }
 
   /** Timeouts alone do not show that a machine is off: a firewall may drop everything. */
-  private static Optional<Finding> off(List<Finding> same, KnownSwarm swarm) {
-    List<Unanswered> ports = same.stream().flatMap(one -> one.unanswered().stream()).toList();
+  private static Optional<Finding> off(List<Finding> ofOneNode, KnownSwarm swarm) {
+    List<Unanswered> ports = ofOneNode.stream().flatMap(one -> one.unanswered().stream()).toList();
     List<NodeRow> named =
         swarm.table().nodes().stream()
-            .filter(row -> row.hostname().equals(same.get(0).subject()))
+            .filter(row -> row.hostname().equals(ofOneNode.get(0).subject()))
             .toList();
-    if (ports.size() < same.size() || named.size() != 1) {
+    if (ports.size() < ofOneNode.size() || named.size() != 1) {
       return Optional.empty();
     }
     NodeRow node = named.get(0);

@@ -23,8 +23,8 @@ import java.util.Set;
 final class Software {
   private static final Duration LIMIT = Duration.ofSeconds(15);
   private static final int OLDEST_ENGINE = 20;
-  private static final int FIXED_SERVER = 7;
-  private static final int JAVA_OF_FIXED_SERVER = 21;
+  private static final int MAINTAINED_PAYARA = 7;
+  private static final int JAVA_FOR_MAINTAINED_PAYARA = 21;
   private static final String SERVER = "server";
   private static final String ENGINE = "engine";
 
@@ -51,10 +51,10 @@ final class Software {
   static Finding server(Machine machine, int payara, int java, boolean rebuilds) {
     String server = "Payara Micro " + payara;
     List<String> remedy = new ArrayList<>();
-    if (java < JAVA_OF_FIXED_SERVER && (rebuilds || payara >= FIXED_SERVER)) {
+    if (java < JAVA_FOR_MAINTAINED_PAYARA && (rebuilds || payara >= MAINTAINED_PAYARA)) {
       remedy.add(machine.install(List.of("javac")));
     }
-    if (payara >= FIXED_SERVER) {
+    if (payara >= MAINTAINED_PAYARA) {
       return remedy.isEmpty()
           ? ok(SERVER, server)
           : new Finding(Level.FAIL, SERVER, server + " needs Java 21 or newer", remedy);
@@ -106,7 +106,7 @@ final class Software {
     try {
       HttpAnswer answer = new LocalHttp(socket).get("/info", LIMIT);
       if (answer.isSuccess()) {
-        return judged(machine, EngineJson.api().fromJson(answer.body(), Info.class), url);
+        return evaluate(machine, EngineJson.api().fromJson(answer.body(), Info.class), url);
       }
       why = "status " + answer.status();
     } catch (IOException | MalformedJsonException e) {
@@ -116,7 +116,7 @@ final class Software {
         ENGINE, "the engine at " + url + " does not answer: " + why, "systemctl restart docker");
   }
 
-  private static Finding judged(Machine machine, Info info, String url) {
+  private static Finding evaluate(Machine machine, Info info, String url) {
     String engine = "Docker Engine " + info.serverVersion();
     String major = info.serverVersion().replaceFirst("\\D.*", "");
     if (major.matches("\\d{1,4}") && Integer.parseInt(major) < OLDEST_ENGINE) {

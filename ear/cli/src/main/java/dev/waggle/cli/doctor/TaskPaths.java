@@ -29,7 +29,7 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
       Pattern.compile(" master wb-(\\w+) .* link-netnsid ([0-9]{1,9})");
 
   private record Probe(String pid, NetworkRow network, String address, int port) {
-    String silence() {
+    String failureText() {
       return port == DNS
           ? "a container on " + network.name() + " resolves no name"
           : "a container on " + network.name() + " does not reach " + address;
@@ -47,20 +47,20 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
             List.of("bash", "-c", script(), "paths.sh", Integer.toString(swarm.dataPathPort())));
     probes.forEach(
         one -> command.addAll(List.of(one.pid(), one.address(), Integer.toString(one.port()))));
-    List<String> said = machine.output(command).lines().toList();
-    if (!said.contains("ended")) {
+    List<String> output = machine.output(command).lines().toList();
+    if (!output.contains("ended")) {
       return List.of(
           Finding.unknown(
               SUBJECT, "the containers' paths could not be tried in time", "waggle doctor"));
     }
     List<Finding> drops =
-        DroppedPacket.in(said).stream().map(DroppedPacket::finding).distinct().toList();
+        DroppedPacket.in(output).stream().map(DroppedPacket::finding).distinct().toList();
     if (!drops.isEmpty()) {
       return drops;
     }
     return List.of(
         probes.stream()
-            .filter(one -> !said.contains("answered " + one.address() + " " + one.port()))
+            .filter(one -> !output.contains("answered " + one.address() + " " + one.port()))
             .findFirst()
             .map(this::unanswered)
             .orElse(
@@ -88,7 +88,7 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
             .findFirst()
             .orElse("iptables-legacy -S   # its rules are not traced");
     return Finding.warn(
-        SUBJECT, probe.silence() + ", though no rule here was seen to drop the probe", next);
+        SUBJECT, probe.failureText() + ", though no rule here was seen to drop the probe", next);
   }
 
   private List<Probe> probes() {

@@ -13,7 +13,7 @@ final class UserChain {
   /** Ignores Waggle's own jump, which covers only its networks and only while the node runs. */
   private static final String JUMP = "-A (?!.*--comment waggle ).* -[jg] DOCKER-USER";
 
-  private static final String CURE =
+  private static final String ADVICE =
       ": move them to nftables (networking.md, Closing a published port)";
 
   private UserChain() {}
@@ -29,7 +29,7 @@ final class UserChain {
           Finding.warn(
               FIREWALL,
               "the engine does not jump to DOCKER-USER, so its rules close no port of its own containers"
-                  + CURE,
+                  + ADVICE,
               "iptables -I FORWARD -j DOCKER-USER   # until the next boot"));
     }
     if (acceptsEarlier(rules)) {
@@ -47,14 +47,14 @@ final class UserChain {
               "waggle settings ipv6=off   # on a manager, unless the ports are to be open"));
     }
     boolean engineUsesNftables =
-        machine.refusal(List.of("nft", "list", "table", "ip", "docker-bridges"), "").isEmpty();
+        machine.errorOf(List.of("nft", "list", "table", "ip", "docker-bridges"), "").isEmpty();
     return Optional.of(
         engineUsesNftables
             ? Finding.warn(
                 FIREWALL,
                 "the engine uses nftables, so the rules in DOCKER-USER end with the next boot,"
                     + " unless you have saved the jump to them"
-                    + CURE,
+                    + ADVICE,
                 "iptables -S DOCKER-USER")
             : Finding.ok(FIREWALL, "the rules in DOCKER-USER are in effect"));
   }

@@ -43,7 +43,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
       return Finding.fail(
           name,
           port + " refuses: its node is stopped, locked or no manager, or a firewall rejects it",
-          there("waggle doctor"),
+          onOtherNode("waggle doctor"),
           open("tcp", Integer.toString(at.port())));
     }
     return closed(Level.FAIL, "tcp", port, echo, open("tcp", Integer.toString(at.port())));
@@ -58,7 +58,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
             "tcp",
             at + "/tcp (probes; without them a restart of the node moves its tasks)",
             echo,
-            there(reset()));
+            onOtherNode(reset()));
   }
 
   /** Reports that a TCP connect through an overlay or the tunnel got a response. */
@@ -74,7 +74,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
             + "/udp ("
             + purpose
             + ") is open, but that machine's firewall drops input from the interfaces wb-*",
-        there("waggle doctor"));
+        onOtherNode("waggle doctor"));
   }
 
   /** Reports that no probe got a response, although both machines have the network. */
@@ -141,7 +141,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
   }
 
   private String open(String protocol, String ports) {
-    return there(rule(protocol, source, ports));
+    return onOtherNode(rule(protocol, source, ports));
   }
 
   private String rule(String protocol, String from, String ports) {
@@ -174,7 +174,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     };
   }
 
-  private String there(String command) {
+  private String onOtherNode(String command) {
     return command + "   # on " + name;
   }
 }

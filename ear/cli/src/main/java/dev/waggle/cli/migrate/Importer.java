@@ -60,7 +60,7 @@ final class Importer {
    * @throws Failure if the outcome of a write is unknown; no further request is sent
    */
   Outcome apply(List<Step> shown, Planner planner) {
-    Outcome outcome = persistently(shown, planner);
+    Outcome outcome = applyWithRetries(shown, planner);
     List<String> claimed =
         outcome.done().stream()
             .filter(step -> step.service().filter(Stopped::isStarting).isPresent())
@@ -71,11 +71,11 @@ final class Importer {
     }
     Planner starts = here -> StartPlan.of(here, claimed);
     List<Step> refused = new ArrayList<>(outcome.refused());
-    refused.addAll(persistently(starts.steps(here()), starts).refused());
+    refused.addAll(applyWithRetries(starts.steps(here()), starts).refused());
     return new Outcome(outcome.done(), refused);
   }
 
-  private Outcome persistently(List<Step> shown, Planner planner) {
+  private Outcome applyWithRetries(List<Step> shown, Planner planner) {
     List<Step> done = new ArrayList<>();
     List<Step> refused = attempt(shown, done);
     for (int i = 1; i < ATTEMPTS && !refused.isEmpty(); i++) {

@@ -17,7 +17,7 @@ import java.time.Instant;
 /** A saved inventory, for importing when Docker's managers are gone or unreachable. */
 record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
   private static final long FORMAT = 1;
-  private static final long MOST_BYTES = 64L << 20;
+  private static final long MAX_BYTES = 64L << 20;
 
   /** Writes the file atomically. Only its owner can read it: specs hold passwords. */
   static void save(Inventory inventory, Instant now, Path file) {
@@ -46,7 +46,7 @@ record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
   static InventoryFile load(Path file) {
     InventoryFile loaded;
     try (InputStream in = Files.newInputStream(file)) {
-      if (Files.size(file) > MOST_BYTES) {
+      if (Files.size(file) > MAX_BYTES) {
         throw new Failure(file + " is larger than 64 MB: it is not from waggle import --save");
       }
       loaded = EngineJson.api().fromJson(in, InventoryFile.class);

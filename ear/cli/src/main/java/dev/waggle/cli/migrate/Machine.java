@@ -39,7 +39,7 @@ record Machine(Node old, List<Node> named, Optional<Node> known) {
   }
 
   /** Formats a node as {@code ID (host2 at 10.0.0.2)}. */
-  static String shown(Node node) {
+  static String describe(Node node) {
     return "%s (%s at %s)"
         .formatted(node.id(), node.hostname(), node.status().addr().orElse("no address"));
   }
@@ -50,11 +50,11 @@ record Machine(Node old, List<Node> named, Optional<Node> known) {
   }
 
   /** Explains why no node matches for certain, and what the operator should do. */
-  String doubt() {
+  String whyUnmatched() {
     if (named.isEmpty()) {
       return old.hostname() + " has not joined. Run the import again when it has.";
     }
-    String nodes = named.stream().map(Machine::shown).collect(Collectors.joining(", "));
+    String nodes = named.stream().map(Machine::describe).collect(Collectors.joining(", "));
     return named.size() > 1
         ? "Several nodes have this host name: %s. Remove or rename all but %s's, which was at %s."
             .formatted(nodes, old.hostname(), address(old))

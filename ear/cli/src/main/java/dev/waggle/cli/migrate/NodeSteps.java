@@ -36,7 +36,7 @@ final class NodeSteps {
     Node old = docker.nodesNamed(name).get(0);
     Machine machine = Machine.of(old, docker, here);
     if (machine.named().size() > 1) {
-      return Step.compared(Kind.NODE, name, List.of(machine.doubt()));
+      return Step.compared(Kind.NODE, name, List.of(machine.whyUnmatched()));
     }
     if (machine.named().isEmpty()) {
       String was = old.spec().wantedRole().apiName() + ", " + availability(old).apiName();
@@ -56,9 +56,9 @@ final class NodeSteps {
                 notes.add("The label " + key + " is " + own + " here, " + value + " in Docker.");
               }
             });
-    notes.addAll(others(old, node));
+    notes.addAll(otherDifferences(old, node));
     if (machine.known().isEmpty() && !(added.isEmpty() && notes.isEmpty())) {
-      return Step.compared(Kind.NODE, name, List.of(machine.doubt()))
+      return Step.compared(Kind.NODE, name, List.of(machine.whyUnmatched()))
           .noting(added.isEmpty() ? List.of() : List.of(line(node, added, labels)))
           .noting(notes);
     }
@@ -70,7 +70,7 @@ final class NodeSteps {
             Kind.NODE,
             name,
             Action.UPDATE,
-            "add labels " + String.join(", ", added) + " to " + Machine.shown(node))
+            "add labels " + String.join(", ", added) + " to " + Machine.describe(node))
         .noting(notes)
         .writing(Write.post(path, node.spec().withLabels(labels)));
   }
@@ -81,7 +81,7 @@ final class NodeSteps {
         .collect(Collectors.joining("", "  docker node update ", node.key()));
   }
 
-  private static List<String> others(Node old, Node node) {
+  private static List<String> otherDifferences(Node old, Node node) {
     List<String> notes = new ArrayList<>();
     // A Down node was drained and demoted in order to leave, so ignore both settings.
     if (!Inventory.isDown(old)) {

@@ -66,7 +66,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
         constraints.set(at, key + node.id());
         notes.add(
             "Its constraint %s becomes %s%s. Change its stack file, too."
-                .formatted(expression, key, Machine.shown(node)));
+                .formatted(expression, key, Machine.describe(node)));
         continue;
       }
       open = true;
@@ -74,7 +74,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
       notes.add(
           "Its constraint %s waits for the new id of %s. Change its stack file then, too."
               .formatted(interim, pinned.get().hostname()));
-      notes.add(machine.doubt());
+      notes.add(machine.whyUnmatched());
       machine
           .candidate()
           .map(node -> replacing(interim, key + node.id(), own))
@@ -84,7 +84,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
   }
 
   /** Returns notes on the {@code node.id==} constraints that match no node of this swarm. */
-  static List<String> dead(ServiceSpec spec, Inventory here) {
+  static List<String> unsatisfiable(ServiceSpec spec, Inventory here) {
     List<String> notes = new ArrayList<>();
     Constraints.of(spec).stream()
         .filter(one -> !excludes(one))

@@ -191,7 +191,8 @@ final class ServiceSteps {
     for (PortConfig port : Stopped.ports(spec)) {
       for (Service own : here.services()) {
         if (own.endpoint().portsOrEmpty().stream().anyMatch(taken -> collide(port, taken))) {
-          return Optional.of("the service " + own.name() + " has port " + Stopped.outside(port));
+          return Optional.of(
+              "the service " + own.name() + " has port " + Stopped.publishedPortKey(port));
         }
       }
     }
@@ -200,7 +201,7 @@ final class ServiceSteps {
 
   private static boolean collide(PortConfig one, PortConfig other) {
     return one.publishedPortOrZero() != 0
-        && Stopped.outside(one).equals(Stopped.outside(other))
+        && Stopped.publishedPortKey(one).equals(Stopped.publishedPortKey(other))
         && (one.publishModeOrDefault() == PublishMode.INGRESS
             || other.publishModeOrDefault() == PublishMode.INGRESS);
   }

@@ -21,21 +21,21 @@ final class StartPlan {
    */
   static List<Step> of(Inventory here, List<String> names) {
     for (String name : names) {
-      if (here.services().stream().noneMatch(service -> isMeant(service, name))) {
+      if (here.services().stream().noneMatch(service -> matches(service, name))) {
         throw new Failure("no service or stack " + name + " here: see docker service ls");
       }
     }
     return here.services().stream()
         .filter(service -> Stopped.is(service.spec()))
-        .filter(service -> names.isEmpty() || names.stream().anyMatch(n -> isMeant(service, n)))
+        .filter(service -> names.isEmpty() || names.stream().anyMatch(n -> matches(service, n)))
         .map(
             service ->
                 step(service, names.contains(service.name()), here)
-                    .noting(Pins.dead(Stopped.start(service.spec()), here)))
+                    .noting(Pins.unsatisfiable(Stopped.start(service.spec()), here)))
         .toList();
   }
 
-  private static boolean isMeant(Service service, String name) {
+  private static boolean matches(Service service, String name) {
     return service.name().equals(name) || name.equals(service.spec().labelsOrEmpty().get(STACK));
   }
 

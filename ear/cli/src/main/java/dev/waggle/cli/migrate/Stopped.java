@@ -61,7 +61,8 @@ final class Stopped {
     labels.putAll(conditions);
     List<PortConfig> chosen = chosenPorts(spec, endpoint);
     if (!chosen.isEmpty()) {
-      labels.put(PORTS, chosen.stream().map(Stopped::outside).collect(Collectors.joining(",")));
+      labels.put(
+          PORTS, chosen.stream().map(Stopped::publishedPortKey).collect(Collectors.joining(",")));
     }
     ServiceSpec pinned = withChosenPorts(spec, endpoint);
     if (isCounted(spec)) {
@@ -86,7 +87,11 @@ final class Stopped {
                 spec.withLabels(labels),
                 Constraints.of(spec).stream().filter(one -> !one.equals(NOWHERE)).toList()),
             ports(spec).stream()
-                .map(p -> chosen.contains(outside(p)) ? p.withPublishedPort(Optional.empty()) : p)
+                .map(
+                    p ->
+                        chosen.contains(publishedPortKey(p))
+                            ? p.withPublishedPort(Optional.empty())
+                            : p)
                 .toList());
     return isCounted(spec) && spec.modeOrDefault().wantedTasks() == 0 && count.matches("\\d{1,9}")
         ? withCount(started, Long.parseLong(count))
@@ -108,7 +113,7 @@ final class Stopped {
     return withPorts(spec, endpoint.changedTo(spec).portsOrEmpty());
   }
 
-  static String outside(PortConfig port) {
+  static String publishedPortKey(PortConfig port) {
     return port.publishedPortOrZero() + "/" + port.protocolOrDefault().apiName();
   }
 

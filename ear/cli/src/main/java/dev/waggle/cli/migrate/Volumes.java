@@ -68,7 +68,7 @@ final class Volumes {
             .map(here::allNamed)
             .filter(nodes -> nodes.size() > 1)
             .flatMap(List::stream)
-            .map(Machine::shown)
+            .map(Machine::describe)
             .toList();
     if (!twins.isEmpty()) {
       return List.of(
@@ -102,7 +102,7 @@ final class Volumes {
     return List.of(
         data + ", but it could start with empty ones on " + String.join(", ", allowed) + ".",
         "Pin it to "
-            + homes.stream().map(Machine::shown).collect(Collectors.joining(", "))
+            + homes.stream().map(Machine::describe).collect(Collectors.joining(", "))
             + ", here and in its stack file:",
         update
             + pins.stream()

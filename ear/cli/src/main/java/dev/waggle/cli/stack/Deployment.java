@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** A deploy or a rollback: plan, ask, write, follow. */
 record Deployment(String stack, RolloutOptions options, StackApi api, Terminal terminal) {
-  private static final int MOST_PLANS = 4;
+  private static final int MAX_PLANS = 4;
 
   /** The request is built twice: without a check for the plan, and with one for the write. */
   private record Write(
@@ -91,7 +91,7 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
               stack,
               write.route(),
               write.request().apply(Optional.of(approved.orElse(plan.check()))),
-              approved.isEmpty() && plans < MOST_PLANS);
+              approved.isEmpty() && plans < MAX_PLANS);
       if (done.isPresent()) {
         terminal.say(
             done.get().notes().stream().filter(note -> !plan.notes().contains(note)).toList());

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
   private static final int LOG_LINES = 20;
   private static final int LONGEST_LINE = 1_000;
-  private static final int MOST_LOGS = 3;
+  private static final int MAX_LOGS = 3;
   private static final int FRAME_HEADER = 8;
 
   int follow(String stack, long revision) {
@@ -77,7 +77,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
     }
     failed.stream()
         .filter(part -> part.failedTask().filter(id -> id.matches(StackCommand.SAFE)).isPresent())
-        .limit(MOST_LOGS)
+        .limit(MAX_LOGS)
         .forEach(this::printLog);
     failed.forEach(part -> terminal.say(part.name() + " has failed: " + part.text()));
     return Exit.FAILED;

@@ -31,7 +31,7 @@ final class Project implements Sources {
   private static final String STDIN = "<stdin>";
 
   /** Above the loader's limit, so that the loader refuses it. */
-  private static final int MOST_PIPED = 8 << 20;
+  private static final int MAX_PIPED = 8 << 20;
 
   private final Caller caller;
   private final Path directory;
@@ -97,8 +97,7 @@ final class Project implements Sources {
     try (InputStream own = standard ? InputStream.nullInputStream() : new FileInputStream(word)) {
       // Without the buffer, Java 17 seeks in the pipe.
       piped.put(
-          name,
-          Payload.owning(new BufferedInputStream(standard ? in : own).readNBytes(MOST_PIPED)));
+          name, Payload.owning(new BufferedInputStream(standard ? in : own).readNBytes(MAX_PIPED)));
       return name;
     } catch (IOException e) {
       throw new Failure("cannot read " + word + " (" + e.getMessage() + "): name a file");
@@ -146,11 +145,11 @@ final class Project implements Sources {
   }
 
   @Override
-  public Entry read(String path, int mostBytes) {
+  public Entry read(String path, int maxBytes) {
     Payload known = piped.getOrDefault(path, files.get(path));
-    Entry entry = known != null ? new Content(known) : readDisk(path, mostBytes + 1);
+    Entry entry = known != null ? new Content(known) : readDisk(path, maxBytes + 1);
     if (entry instanceof Content content) {
-      if (content.bytes().size() > mostBytes) {
+      if (content.bytes().size() > maxBytes) {
         return Absent.TOO_LARGE;
       }
       files.put(path, content.bytes());

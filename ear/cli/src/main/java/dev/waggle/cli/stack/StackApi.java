@@ -39,21 +39,21 @@ final class StackApi {
 
   private final Connection connection;
   private final Terminal terminal;
-  private final Patience patience;
+  private final Polling polling;
   private final Duration timeout;
-  private Patience.Deadline deadline;
+  private Polling.Deadline deadline;
   private boolean reached;
   private boolean mayHaveWritten;
   private String writtenStack = "NAME";
 
   private record Refusal(List<Note> notes) {}
 
-  StackApi(Connection connection, Terminal terminal, Patience patience, Duration timeout) {
+  StackApi(Connection connection, Terminal terminal, Polling polling, Duration timeout) {
     this.connection = connection;
     this.terminal = terminal;
-    this.patience = patience;
+    this.polling = polling;
     this.timeout = timeout;
-    this.deadline = patience.start(timeout);
+    this.deadline = polling.start(timeout);
   }
 
   String swarm() {
@@ -105,7 +105,7 @@ final class StackApi {
   /** Starts the timeout. Empty if nothing was written, and the caller should plan again. */
   Optional<StackDeployed> write(String stack, String route, Object request, boolean mayPlanAgain) {
     writtenStack = stack;
-    deadline = patience.start(timeout);
+    deadline = polling.start(timeout);
     HttpAnswer answer = send("POST", stack + "/" + route, EngineJson.api().toJson(request), true);
     if (answer.status() == 409 && mayPlanAgain && !mayHaveWritten) {
       return Optional.empty();
@@ -115,19 +115,19 @@ final class StackApi {
 
   /** For what follows a failed rollout: it has its own outcome and its own time. */
   StackApi afresh() {
-    StackApi next = new StackApi(connection, terminal, patience, timeout);
+    StackApi next = new StackApi(connection, terminal, polling, timeout);
     next.reached = true;
     return next;
   }
 
   /** One short attempt, for what only adds to a message. */
   Optional<byte[]> tryGet(String path) {
-    return connection.tryGet(path, patience.shortestRequest());
+    return connection.tryGet(path, polling.shortestRequest());
   }
 
   private HttpAnswer read(String method, String stack, String route, String json) {
     if (!mayHaveWritten) {
-      deadline = patience.start(Collections.min(List.of(timeout, longest(method))));
+      deadline = polling.start(Collections.min(List.of(timeout, longest(method))));
     }
     return send(method, stack + "/" + route, json, false);
   }
@@ -176,7 +176,7 @@ final class StackApi {
       return new String(answer.body(), UTF_8);
     }
     ErrorResponse error = DockerClient.error(answer);
-    if (connection.isForeign(error, patience.shortestRequest())) {
+    if (connection.isForeign(error, polling.shortestRequest())) {
       throw new Failure(
           connection.notWaggle()
               + ". For Docker's own swarm use docker stack deploy, or move it with waggle import");

@@ -24,7 +24,7 @@ abstract class StackCommand extends SwarmCommand {
   boolean separator;
 
   /** Tests replace it. */
-  Patience patience = Patience.USUAL;
+  Polling polling = Polling.USUAL;
 
   String timeout = "10m";
 
@@ -53,7 +53,7 @@ abstract class StackCommand extends SwarmCommand {
             .filter(time -> !time.isZero() && time.toDays() < 365)
             .orElseThrow(() -> Failure.usage("--timeout needs a duration, like 90s or 10m"));
     Connection connection = target.likeDocker(call.caller());
-    StackApi api = new StackApi(connection, call.terminal(), patience, limit);
+    StackApi api = new StackApi(connection, call.terminal(), polling, limit);
     Failure failure;
     try (connection) {
       return run(call, api);

@@ -60,7 +60,7 @@ final class NodeWait {
   }
 
   /** As {@link #until}, but returns what is still missing instead of failing. */
-  String tryFor(Duration patience, Check check) throws InterruptedException {
+  String tryFor(Duration timeout, Check check) throws InterruptedException {
     long began = System.nanoTime();
     long moved = began;
     long saysAt = began + FIRST_SAID.toNanos();
@@ -76,7 +76,7 @@ final class NodeWait {
         last = signs;
         moved = now;
       }
-      if (now - moved > patience.toNanos() * (isBusy() ? BUSY_TIMES : 1)
+      if (now - moved > timeout.toNanos() * (isBusy() ? BUSY_TIMES : 1)
           || now - began > LONGEST.toNanos()) {
         return missing;
       }

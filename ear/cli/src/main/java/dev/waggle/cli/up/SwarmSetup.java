@@ -182,10 +182,10 @@ final class SwarmSetup {
   private record Count(long there, long wanted, String text) {}
 
   /** Waits for the wanted count while there is progress, and reports the count reached. */
-  private void await(Duration patience, Supplier<Count> counting) throws InterruptedException {
+  private void await(Duration timeout, Supplier<Count> counting) throws InterruptedException {
     AtomicReference<String> last = new AtomicReference<>("no answer");
     waiting.tryFor(
-        patience,
+        timeout,
         () -> {
           Count now = counting.get();
           last.set(now.text());

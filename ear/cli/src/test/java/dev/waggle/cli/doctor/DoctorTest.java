@@ -177,7 +177,7 @@ class DoctorTest {
 
     String first = Confinement.ALLOW_DNSMASQ.substring(0, Confinement.ALLOW_DNSMASQ.indexOf(';'));
     programs(first.replace("/etc/", root + "/etc/"), "typed");
-    assertThat(machine.refusal(List.of("typed"), "")).isEmpty();
+    assertThat(machine.errorOf(List.of("typed"), "")).isEmpty();
     assertThat(local)
         .content()
         .endsWith("\n/run/waggle-networks/** r,\n/run/waggle-networks/*/*.pid rw,\n");
@@ -367,14 +367,14 @@ class DoctorTest {
     Instant now = Instant.EPOCH;
     assertThat(
             List.of(
-                Disk.judged(root, "ext4", 5_000, 3),
-                Disk.judged(root, "ext4", 5_000, 300),
-                Disk.judged(root, "tmpfs", 5_000, 0),
-                Disk.judged(root, "ext4", 100, 3),
-                Clocks.judged(manager, Duration.ofSeconds(2)),
-                Clocks.judged(manager, Duration.ofMinutes(-2)),
-                Clocks.judged(manager, Duration.ofDays(-2)),
-                Clocks.judged(now.plusSeconds(1), now.plusSeconds(9), now)))
+                Disk.evaluate(root, "ext4", 5_000, 3),
+                Disk.evaluate(root, "ext4", 5_000, 300),
+                Disk.evaluate(root, "tmpfs", 5_000, 0),
+                Disk.evaluate(root, "ext4", 100, 3),
+                Clocks.evaluate(manager, Duration.ofSeconds(2)),
+                Clocks.evaluate(manager, Duration.ofMinutes(-2)),
+                Clocks.evaluate(manager, Duration.ofDays(-2)),
+                Clocks.evaluate(now.plusSeconds(1), now.plusSeconds(9), now)))
         .map(finding -> finding.level().name())
         .containsExactly("OK", "WARN", "WARN", "FAIL", "OK", "WARN", "FAIL", "FAIL");
     assertThat(manager).hasToString("[2001:db8::1]:2377");

@@ -106,7 +106,7 @@ class ImportPlanTest {
 
   @Test
   void a_port_that_docker_chose_is_claimed_and_an_interrupted_claim_is_finished() throws Exception {
-    assertThat(Stopped.ports(spec("shop_web")).stream().map(Stopped::outside))
+    assertThat(Stopped.ports(spec("shop_web")).stream().map(Stopped::publishedPortKey))
         .containsExactlyInAnyOrder("8080/tcp", "30000/tcp");
     Inventory here = here(docker, List.of(), created("shop_web"));
 

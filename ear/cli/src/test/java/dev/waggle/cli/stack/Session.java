@@ -88,8 +88,8 @@ final class Session {
                       onTerminal,
                       onTerminal)),
               command -> {
-                ((StackCommand) command).patience =
-                    new Patience(Duration.ofMillis(1), shortestRequest);
+                ((StackCommand) command).polling =
+                    new Polling(Duration.ofMillis(1), shortestRequest);
                 return command;
               });
       out = printed.toString(UTF_8);

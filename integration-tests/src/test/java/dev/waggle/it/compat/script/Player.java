@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Plays scripts on one swarm, one after the other, and cleans up after each. */
 final class Player {
   /** The slowest awaited step takes Docker less than half a minute. */
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   /** How long containers may remain after their service is removed. */
   private static final Duration LEFT_BEHIND = Duration.ofSeconds(30);
@@ -116,7 +116,7 @@ final class Player {
           return seen;
         }
       }
-      if (now - start > (CLEANING.lines().contains(line) ? LEFT_BEHIND : PATIENCE).toNanos()) {
+      if (now - start > (CLEANING.lines().contains(line) ? LEFT_BEHIND : TIMEOUT).toNanos()) {
         return seen;
       }
       pause();

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class Stage {
   static final int MACHINES = 3;
 
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Pattern MACHINE = Pattern.compile("\\{(w|ip)([1-3])\\}");
 
   private final Swarm swarm;
@@ -52,7 +52,7 @@ final class Stage {
     }
     captured.forEach((name, value) -> line.append(name + "='" + value + "'\n"));
     line.append(prelude).append('\n').append(machines(words));
-    return new Client(swarm.socket(host)).within(PATIENCE).shell(line.toString());
+    return new Client(swarm.socket(host)).within(TIMEOUT).shell(line.toString());
   }
 
   /** Defines the shell variable {@code $name} for later lines. */

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 public final class AgentEndpoint extends HttpServlet {
   private static final long serialVersionUID = 1L;
   private static final int MISDIRECTED = 421;
-  private static final int MOST_BODY = 8 << 20;
+  private static final int MAX_BODY = 8 << 20;
   private static final String SESSION = Paths.SESSION.substring(Paths.AGENT.length() + 1);
   private static final String NODE = "node ";
   static final String NOT_A_NODE =
@@ -48,7 +48,7 @@ public final class AgentEndpoint extends HttpServlet {
 
   @Override
   public void destroy() {
-    writers.end();
+    writers.shutdown();
   }
 
   @Override
@@ -62,7 +62,7 @@ public final class AgentEndpoint extends HttpServlet {
     } else if (path.length == 1 && path[0].equals(SESSION)) {
       open(node.get(), request, response);
     } else if (session.isPresent()) {
-      told(node.get(), session.get(), path[2], request, response);
+      postToSession(node.get(), session.get(), path[2], request, response);
     } else {
       Answers.fail(response, 404, "page not found");
     }
@@ -92,7 +92,7 @@ public final class AgentEndpoint extends HttpServlet {
     }
   }
 
-  private void told(
+  private void postToSession(
       NodeId node,
       SessionId session,
       String what,
@@ -100,10 +100,11 @@ public final class AgentEndpoint extends HttpServlet {
       HttpServletResponse response)
       throws IOException {
     if (what.equals(Paths.STATUSES)) {
-      Optional<AgentMessage.Statuses> told = body(request, response, AgentMessage.Statuses.class);
-      if (told.isPresent()) {
+      Optional<AgentMessage.Statuses> statuses =
+          body(request, response, AgentMessage.Statuses.class);
+      if (statuses.isPresent()) {
         LateAnswer answer = LateAnswer.to(request);
-        dispatch.statuses(node, session, told.get(), later(answer, this::answerReported));
+        dispatch.statuses(node, session, statuses.get(), later(answer, this::answerReported));
       }
     } else {
       Answers.fail(response, 404, "page not found");
@@ -122,7 +123,7 @@ public final class AgentEndpoint extends HttpServlet {
         refuse(response, refused.rejection());
       }
     } else {
-      Answers.taken(response);
+      Answers.noContent(response);
     }
   }
 
@@ -144,10 +145,10 @@ public final class AgentEndpoint extends HttpServlet {
 
   /** Writes the answer on a thread of this class, when the result comes. */
   private <T> Consumer<T> later(LateAnswer answer, Result<T> how) {
-    return result -> soon(() -> answer.give(response -> how.write(response, result)));
+    return result -> submitWrite(() -> answer.send(response -> how.write(response, result)));
   }
 
-  private void soon(Runnable writing) {
+  private void submitWrite(Runnable writing) {
     try {
       writers.execute(writing);
     } catch (RejectedExecutionException e) {
@@ -157,7 +158,7 @@ public final class AgentEndpoint extends HttpServlet {
 
   /** Points the agent to the leader if another manager leads; else sends the rejection. */
   private void refuse(HttpServletResponse response, Rejection rejection) throws IOException {
-    Optional<ManagerAddress> leader = dispatch.elsewhere();
+    Optional<ManagerAddress> leader = dispatch.remoteLeader();
     if (leader.isPresent()) {
       Answers.message(response, MISDIRECTED, new ManagerMessage.NotLeader(leader.get()));
     } else {
@@ -167,8 +168,8 @@ public final class AgentEndpoint extends HttpServlet {
 
   private static <M extends AgentMessage> Optional<M> body(
       HttpServletRequest request, HttpServletResponse response, Class<M> type) throws IOException {
-    byte[] body = request.getInputStream().readNBytes(MOST_BODY + 1);
-    if (body.length > MOST_BODY) {
+    byte[] body = request.getInputStream().readNBytes(MAX_BODY + 1);
+    if (body.length > MAX_BODY) {
       Answers.fail(response, 413, "the message is larger than 8 MiB");
       return Optional.empty();
     }

@@ -26,7 +26,7 @@ final class Answers {
     fail(response, HttpServletResponse.SC_NOT_FOUND, "the session is over: open a new one");
   }
 
-  static void taken(HttpServletResponse response) {
+  static void noContent(HttpServletResponse response) {
     response.setStatus(HttpServletResponse.SC_NO_CONTENT);
   }
 

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 
 /** The leader's calls to secret drivers. Each runs on its own thread, so none blocks another. */
 public final class DriverCalls {
-  static final int MOST_OF_SECRET = 8;
-  private static final int MOST_OF_DRIVER = 32;
+  static final int MAX_OF_SECRET = 8;
+  private static final int MAX_OF_DRIVER = 32;
 
   /** A retryable answer: if the task should stop, the agent's assignments will say so. */
   private static final SecretValue NOT_DUE =
@@ -44,7 +44,7 @@ public final class DriverCalls {
       return;
     }
     Map<Object, Integer> limits =
-        Map.of(wanted, 1, wanted.secret(), MOST_OF_SECRET, request.get().driver(), MOST_OF_DRIVER);
+        Map.of(wanted, 1, wanted.secret(), MAX_OF_SECRET, request.get().driver(), MAX_OF_DRIVER);
     if (!calls.enter(limits, Duration.ZERO)) {
       answer.accept(SecretValue.BUSY);
       return;

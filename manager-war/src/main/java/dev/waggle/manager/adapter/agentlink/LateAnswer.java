@@ -16,7 +16,7 @@ final class LateAnswer implements AsyncListener {
   private static final long LIMIT_MILLIS = 10_000;
 
   private final AsyncContext async;
-  private final AtomicBoolean given = new AtomicBoolean();
+  private final AtomicBoolean sent = new AtomicBoolean();
 
   private LateAnswer(AsyncContext async) {
     this.async = async;
@@ -40,8 +40,8 @@ final class LateAnswer implements AsyncListener {
   }
 
   /** Sends the response, unless one was sent already. */
-  void give(Body body) {
-    if (!given.compareAndSet(false, true)) {
+  void send(Body body) {
+    if (!sent.compareAndSet(false, true)) {
       return;
     }
     try {
@@ -55,17 +55,17 @@ final class LateAnswer implements AsyncListener {
 
   @Override
   public void onTimeout(AsyncEvent event) {
-    give(response -> Answers.fail(response, 503, Answers.ASK_AGAIN));
+    send(response -> Answers.fail(response, 503, Answers.ASK_AGAIN));
   }
 
   @Override
   public void onComplete(AsyncEvent event) {
-    given.set(true);
+    sent.set(true);
   }
 
   @Override
   public void onError(AsyncEvent event) {
-    given.set(true);
+    sent.set(true);
   }
 
   @Override

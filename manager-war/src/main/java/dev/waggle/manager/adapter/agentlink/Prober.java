@@ -19,7 +19,7 @@ public final class Prober {
   private Prober() {}
 
   /** Returns for each {@code host:port} whether it responded. Blocks for a second at most. */
-  public static List<Boolean> answer(List<String> addresses) {
+  public static List<Boolean> probeAll(List<String> addresses) {
     List<CompletableFuture<Boolean>> probes = addresses.stream().map(Prober::probe).toList();
     return probes.stream().map(CompletableFuture::join).toList();
   }

@@ -17,7 +17,7 @@ import java.util.Optional;
 @WebServlet(urlPatterns = Paths.SECRET_VALUE, asyncSupported = true)
 public final class SecretValueEndpoint extends HttpServlet {
   private static final long serialVersionUID = 1L;
-  private static final int MOST_BODY = 1 << 10;
+  private static final int MAX_BODY = 1 << 10;
 
   private final transient DriverCalls calls;
 
@@ -42,7 +42,7 @@ public final class SecretValueEndpoint extends HttpServlet {
     try {
       wanted =
           EngineJson.log()
-              .fromJson(request.getInputStream().readNBytes(MOST_BODY), SecretValue.Wanted.class);
+              .fromJson(request.getInputStream().readNBytes(MAX_BODY), SecretValue.Wanted.class);
     } catch (MalformedJsonException | IllegalArgumentException e) {
       Answers.fail(response, 400, String.valueOf(e.getMessage()));
       return;
@@ -52,6 +52,6 @@ public final class SecretValueEndpoint extends HttpServlet {
         node.get(),
         wanted,
         value ->
-            answer.give(late -> Answers.write(late, 200, EngineJson.log().toJsonBytes(value))));
+            answer.send(late -> Answers.write(late, 200, EngineJson.log().toJsonBytes(value))));
   }
 }

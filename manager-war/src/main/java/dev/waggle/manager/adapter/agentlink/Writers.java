@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
  * the stack traces and doubles its size.
  */
 final class Writers implements Executor {
-  static final int FEW = 4;
-  static final int MOST = 32;
+  static final int MIN_THREADS = 4;
+  static final int MAX_THREADS = 32;
   static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final Logger LOG = System.getLogger(Writers.class.getName());
 
@@ -30,7 +30,7 @@ final class Writers implements Executor {
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
   private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
   private final ThreadPoolExecutor pool =
-      new ThreadPoolExecutor(FEW, FEW, 30, TimeUnit.SECONDS, waiting, this::thread);
+      new ThreadPoolExecutor(MIN_THREADS, MIN_THREADS, 30, TimeUnit.SECONDS, waiting, this::thread);
 
   Writers(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -48,20 +48,20 @@ final class Writers implements Executor {
   /**
    * Queues a write, and grows the pool if the queue is stuck.
    *
-   * @throws RejectedExecutionException after {@link #end}
+   * @throws RejectedExecutionException after {@link #shutdown}
    */
   @Override
   public void execute(Runnable writing) {
     long now = nanoTime.getAsLong();
     pool.execute(new Writing(writing, now));
     if (waiting.peek() instanceof Writing first && now - first.since() >= STUCK_NANOS) {
-      takeOver();
+      grow();
     }
   }
 
-  private synchronized void takeOver() {
+  private synchronized void grow() {
     int before = pool.getCorePoolSize();
-    if (before == MOST || threads.size() < before) {
+    if (before == MAX_THREADS || threads.size() < before) {
       return;
     }
     LOG.log(
@@ -95,7 +95,7 @@ final class Writers implements Executor {
   }
 
   /** Rejects new writes, and waits up to two seconds for the queued ones. */
-  void end() {
+  void shutdown() {
     pool.shutdown();
     try {
       pool.awaitTermination(2, TimeUnit.SECONDS);

@@ -190,7 +190,8 @@ public final class Gate implements AutoCloseable {
     listener.open();
     socketForContainers = Optional.of(socket);
     long seconds = ENGINE_PERIOD.toSeconds();
-    io.next().scheduleWithFixedDelay(listener::follow, seconds, seconds, TimeUnit.SECONDS);
+    io.next()
+        .scheduleWithFixedDelay(listener::refreshPermissions, seconds, seconds, TimeUnit.SECONDS);
   }
 
   /**

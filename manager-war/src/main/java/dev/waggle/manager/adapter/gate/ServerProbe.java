@@ -25,7 +25,7 @@ final class ServerProbe {
   private static final Duration PERIOD = Duration.ofMillis(50);
 
   /** The first response needs a second of CPU time, which can take minutes on a busy machine. */
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private final LocalServer server;
   private final GateSecret secret;
@@ -39,8 +39,8 @@ final class ServerProbe {
   CompletionStage<@Nullable Void> answers(EventExecutor timer) {
     CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
     // Not a field: the client's thread ends only when the client is garbage collected.
-    HttpCalls client = new HttpCalls(Optional.empty(), Duration.ofSeconds(2), HttpCalls.MOST_BYTES);
-    ask(client, ready, timer, System.nanoTime() + PATIENCE.toNanos());
+    HttpCalls client = new HttpCalls(Optional.empty(), Duration.ofSeconds(2), HttpCalls.MAX_BYTES);
+    ask(client, ready, timer, System.nanoTime() + TIMEOUT.toNanos());
     return ready;
   }
 

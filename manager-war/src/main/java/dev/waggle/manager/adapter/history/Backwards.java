@@ -51,7 +51,10 @@ final class Backwards implements Iterator<HistoryRow> {
     linesOf(database, swarm).stream()
         .filter(
             one ->
-                query.before().map(place -> compare(one.epoch(), place.epoch()) <= 0).orElse(true))
+                query
+                    .before()
+                    .map(cursor -> compare(one.epoch(), cursor.epoch()) <= 0)
+                    .orElse(true))
         .forEach(lines::addFirst);
   }
 
@@ -113,15 +116,15 @@ final class Backwards implements Iterator<HistoryRow> {
 
   private void begin(HistoryLine next) {
     long through = database.through(next);
-    long last = place(next).map(place -> Math.min(place.index(), through)).orElse(through);
+    long last = cursor(next).map(cursor -> Math.min(cursor.index(), through)).orElse(through);
     line = Optional.of(next);
     unread =
         new EntryRange(
             oldest(database, next, complete).map(row -> row.key().index()).orElse(last + 1), last);
   }
 
-  private Optional<HistoryCursor> place(HistoryLine in) {
-    return query.before().filter(place -> place.epoch().equals(in.epoch()));
+  private Optional<HistoryCursor> cursor(HistoryLine in) {
+    return query.before().filter(cursor -> cursor.epoch().equals(in.epoch()));
   }
 
   private void fetch(HistoryLine from) {
@@ -136,11 +139,11 @@ final class Backwards implements Iterator<HistoryRow> {
     entries *= rows.size() < TOO_MANY / 4 && entries < range.first() ? 2 : 1;
     unread = new EntryRange(unread.first(), range.first() - 1);
     rows.stream()
-        .filter(row -> place(from).map(place -> isBefore(row.key(), place)).orElse(true))
+        .filter(row -> cursor(from).map(cursor -> isBefore(row.key(), cursor)).orElse(true))
         .forEach(fetched::addLast);
   }
 
-  private static boolean isBefore(HistoryKey row, HistoryCursor place) {
-    return row.index() < place.index() || row.position() < place.position();
+  private static boolean isBefore(HistoryKey row, HistoryCursor cursor) {
+    return row.index() < cursor.index() || row.position() < cursor.position();
   }
 }

@@ -29,7 +29,7 @@ record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line
     List<EntryRange> holes =
         own.ask(em -> HistorySelect.gaps(em, line)).stream().map(EntryRange::ofGap).toList();
     List<EntryRange> held = new EntryRange(own.deletedThrough(line) + 1, through).without(holes);
-    return shared.changeAndTell(em -> extend(em, held, through, now) || fillAGap(em, held));
+    return shared.inTransaction(em -> extend(em, held, through, now) || fillAGap(em, held));
   }
 
   private boolean extend(EntityManager em, List<EntryRange> held, long through, Instant now) {

@@ -265,7 +265,7 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   void change(Consumer<EntityManager> work) {
-    changeAndTell(
+    inTransaction(
         em -> {
           work.accept(em);
           return em;
@@ -273,7 +273,7 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   /** Runs the work in one transaction that excludes other writers, and returns its result. */
-  <T> T changeAndTell(Function<EntityManager, T> work) {
+  <T> T inTransaction(Function<EntityManager, T> work) {
     return ask(
         em -> {
           em.getTransaction().begin();

@@ -191,7 +191,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     try {
       return reading.apply(open.get());
     } catch (RuntimeException e) {
-      history.suspect(open.get(), e);
+      history.readFailed(open.get(), e);
       queue.wake();
       return unreadable.apply(HistoryTrouble.line(e));
     }

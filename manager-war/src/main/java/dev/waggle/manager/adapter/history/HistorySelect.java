@@ -52,10 +52,10 @@ final class HistorySelect {
   }
 
   /** Returns the last gap that begins before the cursor. */
-  static Optional<HistoryRow> gapBefore(EntityManager em, HistoryLine line, HistoryCursor place) {
+  static Optional<HistoryRow> gapBefore(EntityManager em, HistoryLine line, HistoryCursor cursor) {
     HistorySelect select = of(line);
     select.and("h.type = :type", "type", Optional.of(HistoryRow.GAP_TYPE));
-    select.before(place);
+    select.before(cursor);
     return select.page(em, 1).rows().stream().findFirst();
   }
 

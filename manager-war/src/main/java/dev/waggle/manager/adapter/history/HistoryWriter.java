@@ -67,7 +67,7 @@ final class HistoryWriter {
         queue.pause(firstPause.toMillis() * pauses);
       }
     }
-    writeTheLast();
+    drain();
   }
 
   private void step() throws InterruptedException {
@@ -83,7 +83,7 @@ final class HistoryWriter {
     pending = queue.take(BATCH_ROWS, wait.toMillis(), GATHERED_MILLIS);
     wasQuiet = pending.isEmpty();
     open.setIdle(recent.isEmpty() && wasQuiet);
-    history.requireUnsuspected();
+    history.rethrowReadFailure();
     writePending(open);
     recent.checkIfDue(open);
   }
@@ -110,7 +110,7 @@ final class HistoryWriter {
     writePending(open);
     open.sync();
     attempts = 0;
-    history.worked();
+    history.recovered();
   }
 
   private void writePending(HistoryDatabase open) {
@@ -147,7 +147,7 @@ final class HistoryWriter {
     }
   }
 
-  private void writeTheLast() {
+  private void drain() {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LAST_ROWS_MILLIS);
     try {
       Optional<HistoryDatabase> open = history.database();

@@ -14,7 +14,7 @@ final class OpenHistory {
 
   private Optional<HistoryDatabase> database = Optional.empty();
   private Optional<Throwable> trouble = Optional.empty();
-  private Optional<RuntimeException> suspicion = Optional.empty();
+  private Optional<RuntimeException> readFailure = Optional.empty();
   private long failures;
 
   synchronized Optional<HistoryDatabase> database() {
@@ -42,7 +42,7 @@ final class OpenHistory {
   }
 
   /** Clears the failure, once the pending rows are on disk. */
-  synchronized void worked() {
+  synchronized void recovered() {
     trouble = Optional.empty();
     LOG.log(Level.INFO, "this node is writing its history again");
   }
@@ -65,21 +65,21 @@ final class OpenHistory {
   synchronized void close() {
     database.ifPresent(HistoryDatabase::close);
     database = Optional.empty();
-    suspicion = Optional.empty();
+    readFailure = Optional.empty();
     notifyAll();
   }
 
   /** Records a failed read, for the writer to handle. */
-  synchronized void suspect(HistoryDatabase read, RuntimeException why) {
+  synchronized void readFailed(HistoryDatabase read, RuntimeException why) {
     if (database.filter(open -> open == read).isPresent()) {
-      suspicion = Optional.of(why);
+      readFailure = Optional.of(why);
     }
   }
 
   /** Rethrows the failure of a read, if there was one. */
-  synchronized void requireUnsuspected() {
-    if (suspicion.isPresent()) {
-      throw suspicion.get();
+  synchronized void rethrowReadFailure() {
+    if (readFailure.isPresent()) {
+      throw readFailure.get();
     }
   }
 

@@ -16,7 +16,7 @@ public record PostgresAddress(String url, Optional<String> user, Optional<String
   private static final Pattern URL =
       Pattern.compile("jdbc:postgresql://[^/@?=\\s]+/[^/?=\\s]+(\\?\\S*)?");
 
-  private static final int SILENCE_SECONDS = 60;
+  private static final int SOCKET_TIMEOUT_SECONDS = 60;
 
   /**
    * @throws IllegalArgumentException if the URL is not one of PostgreSQL
@@ -43,7 +43,7 @@ public record PostgresAddress(String url, Optional<String> user, Optional<String
     password.ifPresent(source::setPassword);
     source.setApplicationName("waggle");
     if (source.getSocketTimeout() == 0) {
-      source.setSocketTimeout(SILENCE_SECONDS);
+      source.setSocketTimeout(SOCKET_TIMEOUT_SECONDS);
     }
     return source;
   }

@@ -28,7 +28,7 @@ final class RowCleaning {
   /** Cleans the next rows; false once none are left. */
   boolean step(HistoryDatabase database) {
     if (!done) {
-      Optional<Long> end = database.changeAndTell(this::cleanNext);
+      Optional<Long> end = database.inTransaction(this::cleanNext);
       after = end.orElse(after);
       done = end.isEmpty();
     }

@@ -41,7 +41,7 @@ final class SharedHistory implements AutoCloseable {
 
   // Confined to the copy thread:
   private Optional<HistoryDatabase> database = Optional.empty();
-  private boolean troubleTold;
+  private boolean failureLogged;
   private final PostgresTrust trust;
 
   /** Runs after each start, because an older manager may have copied rows since the last. */
@@ -111,13 +111,13 @@ final class SharedHistory implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       upToDate = false;
       LOG.log(
-          troubleTold ? Level.DEBUG : Level.WARNING,
+          failureLogged ? Level.DEBUG : Level.WARNING,
           "cannot copy the history to "
               + address
               + ": "
               + HistoryTrouble.line(e)
               + "; keeping it on this node and retrying");
-      troubleTold = true;
+      failureLogged = true;
       disconnect();
     }
   }
@@ -135,8 +135,8 @@ final class SharedHistory implements AutoCloseable {
       } while (copy.step(clock.instant()));
     }
     cleaning.step(to);
-    if (troubleTold) {
-      troubleTold = false;
+    if (failureLogged) {
+      failureLogged = false;
       LOG.log(Level.INFO, "copying the history to " + address + " again");
     }
   }

@@ -45,7 +45,7 @@ public record LegacyPlugins(Path root) {
 
   private static final Pattern UNIX = Pattern.compile("unix://(/\\p{Print}+)");
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final int MOST_BYTES = 64 << 10;
+  private static final int MAX_BYTES = 64 << 10;
 
   /** The part of a plugin's {@code NAME.json} that Waggle reads. */
   public record PluginFile(String addr) {}
@@ -79,7 +79,7 @@ public record LegacyPlugins(Path root) {
   private static Path socketIn(Path file) throws IOException {
     String address;
     try (InputStream in = Files.newInputStream(file)) {
-      String text = new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
+      String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
       address =
           file.toString().endsWith(".json")
               ? EngineJson.api().fromJson(text, PluginFile.class).addr()
@@ -97,7 +97,7 @@ public record LegacyPlugins(Path root) {
   private static List<String> capabilities(String name, Path socket) throws IOException {
     try (LocalHttpExchange call =
         new LocalHttp(socket).send("POST", "/Plugin.Activate", "", TIMEOUT, ACCEPT)) {
-      HttpAnswer answer = call.answer(MOST_BYTES);
+      HttpAnswer answer = call.answer(MAX_BYTES);
       if (!answer.isSuccess()) {
         throw new IOException("it answered " + answer.status());
       }

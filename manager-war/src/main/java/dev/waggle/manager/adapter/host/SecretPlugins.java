@@ -11,7 +11,7 @@ import dev.waggle.node.EnginePlugins;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.SecretValue;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ public record SecretPlugins(
   private static final String CAPABILITY = "secretprovider";
 
   /** Fits the largest secret in base64, with a margin. */
-  private static final int MOST_BYTES = 700_000;
+  private static final int MAX_BYTES = 700_000;
 
   /** {@code DoNotReuse} is not read, because no value is ever reused. */
   public record Reply(Optional<Payload> value, Optional<String> err) {}
@@ -67,7 +67,7 @@ public record SecretPlugins(
     try (LocalHttpExchange call =
         new LocalHttp(socket(driver))
             .send("POST", "/SecretProvider.GetSecret", body, timeout, LegacyPlugins.ACCEPT)) {
-      return valueOf(call.answer(MOST_BYTES));
+      return valueOf(call.answer(MAX_BYTES));
     } catch (EnginePlugins.UnusableException e) {
       return SecretValue.failed(
           e.getMessage() + " on " + hostname + ": install and enable it on every manager");
@@ -90,7 +90,7 @@ public record SecretPlugins(
       return unreadable;
     }
     if (!reply.err().orElse("").isEmpty()) {
-      return SecretValue.refused(Brief.text(reply.err().get()));
+      return SecretValue.refused(ReportLimits.text(reply.err().get()));
     }
     if (answer.status() != 200) {
       return unreadable;

@@ -64,7 +64,7 @@ final class FileSet {
       Optional<MembershipFile> kept = MembershipFile.read(directory);
       if (kept.isPresent()) {
         all = kept.get();
-        follow(Set.of());
+        mirror(Set.of());
         return;
       }
     } catch (IOException e) {
@@ -186,7 +186,7 @@ final class FileSet {
     disk.sync(directory);
     all = next;
     unsynced = Optional.empty();
-    follow(staged);
+    mirror(staged);
   }
 
   /** Writes the files before the commit, so that a full disk cannot mix two memberships. */
@@ -211,7 +211,7 @@ final class FileSet {
   }
 
   /** Updates the single files to match. If that fails, the next start repairs them. */
-  private void follow(Set<String> staged) {
+  private void mirror(Set<String> staged) {
     try {
       mendSingleFiles(staged);
     } catch (IOException e) {

@@ -11,8 +11,8 @@ import java.util.Optional;
 /** Reads the plain-text greeting of a node that cannot serve TLS yet. It is not authenticated. */
 public final class Greetings {
 
-  private static final Duration STARTING_PATIENCE = Duration.ofSeconds(1);
-  private static final int MOST_BYTES = 256;
+  private static final Duration STARTING_TIMEOUT = Duration.ofSeconds(1);
+  private static final int MAX_BYTES = 256;
 
   private Greetings() {}
 
@@ -22,23 +22,23 @@ public final class Greetings {
    * @param address host and port at which it is probed
    */
   public static Optional<String> starting(NodeId node, String address) {
-    return after("starting " + node.value() + " ", address, STARTING_PATIENCE);
+    return after("starting " + node.value() + " ", address, STARTING_TIMEOUT);
   }
 
   /**
    * Returns the greeting's text after the prefix; empty if there is no such greeting.
    *
-   * @param patience the timeout for connecting, and again for reading
+   * @param timeout the timeout for connecting, and again for reading
    */
-  static Optional<String> after(String prefix, String address, Duration patience) {
-    int millis = Math.toIntExact(patience.toMillis());
+  static Optional<String> after(String prefix, String address, Duration timeout) {
+    int millis = Math.toIntExact(timeout.toMillis());
     try (Socket socket = new Socket()) {
       socket.connect(Addressing.socketAddress(address), millis);
       socket.setSoTimeout(millis);
-      byte[] said = new byte[MOST_BYTES];
+      byte[] banner = new byte[MAX_BYTES];
       // The greeting fits into one packet. More reads would let a slow peer hold this thread.
-      int length = Math.max(0, socket.getInputStream().read(said));
-      return Optional.of(new String(said, 0, length, US_ASCII))
+      int length = Math.max(0, socket.getInputStream().read(banner));
+      return Optional.of(new String(banner, 0, length, US_ASCII))
           .filter(text -> text.startsWith(prefix))
           .map(text -> text.substring(prefix.length()));
     } catch (IOException | IllegalArgumentException e) {

@@ -14,13 +14,13 @@ import java.util.Optional;
  * @param epoch the epoch of its swarm; empty while that must not be announced
  */
 public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration TIMEOUT = Duration.ofMillis(500);
 
   /** The greeting of that node on this machine. */
   public static String of(NodeId node, Optional<Epoch> epoch) {
     return prefix(node)
         + BootId.read().orElse("")
-        + epoch.map(told -> " " + told.count() + " " + told.nonce()).orElse("");
+        + epoch.map(current -> " " + current.count() + " " + current.nonce()).orElse("");
   }
 
   private static LockedGreeting parse(String text) {
@@ -42,14 +42,14 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
    * @param address host and port of its cluster port
    * @return empty unless the node reports that it is locked
    */
-  public static Optional<LockedGreeting> hear(NodeId node, String address) {
-    return hear(node, address, PATIENCE);
+  public static Optional<LockedGreeting> read(NodeId node, String address) {
+    return read(node, address, TIMEOUT);
   }
 
   /** Reads a node's greeting, with this timeout for connecting and again for reading. */
-  public static Optional<LockedGreeting> hear(NodeId node, String address, Duration patience) {
+  public static Optional<LockedGreeting> read(NodeId node, String address, Duration timeout) {
     try {
-      return Greetings.after(prefix(node), address, patience).map(LockedGreeting::parse);
+      return Greetings.after(prefix(node), address, timeout).map(LockedGreeting::parse);
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

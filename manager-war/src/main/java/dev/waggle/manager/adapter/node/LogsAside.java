@@ -16,7 +16,7 @@ final class LogsAside {
   private static final String PREFIX = NodeHome.RAFT + ".damaged-";
   private static final String LOCK = "lock";
   private static final String NEXT_KEY = "." + NodeHome.RAFT_KEY + ".next";
-  private static final int MOST = 3;
+  private static final int MAX_KEPT = 3;
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -45,7 +45,7 @@ final class LogsAside {
       putKey(nameOf(kept), key.get());
     }
     List<Path> all = all();
-    for (Path old : all.subList(0, Math.max(0, all.size() - MOST))) {
+    for (Path old : all.subList(0, Math.max(0, all.size() - MAX_KEPT))) {
       delete(old);
     }
     return Optional.of(kept);

@@ -250,7 +250,7 @@ public final class NodeHome implements AutoCloseable {
    *
    * @return whether a log key was added
    */
-  public synchronized boolean keep(LockSetting next) {
+  public synchronized boolean applyLockSetting(LockSetting next) {
     boolean seals = next.key().isPresent() && !next.key().equals(keys.setting().key());
     Optional<byte[]> ofLog = keys.get(RAFT_KEY).map(old -> seals ? RaftKeys.extended(old) : old);
     if (next.key().isEmpty()) {
@@ -371,15 +371,15 @@ public final class NodeHome implements AutoCloseable {
    * Replaces the node's identity and credentials, and deletes its Raft log and log key. The change
    * is atomic: no start finds the new identity with the old log.
    */
-  public void become(NodeIdentity next, NodeCredentials credentials) {
-    become(next, credentials, LockSetting.NONE);
+  public void replaceAndDropLog(NodeIdentity next, NodeCredentials credentials) {
+    replaceAndDropLog(next, credentials, LockSetting.NONE);
   }
 
   /**
    * Like the other overload, with an autolock setting. A worker also deletes the logs that were set
    * aside. Their sealed keys are never unsealed here: without autolock they are discarded.
    */
-  public synchronized void become(
+  public synchronized void replaceAndDropLog(
       NodeIdentity next, NodeCredentials credentials, LockSetting setting) {
     Map<String, Optional<byte[]>> all = credentialFiles(credentials);
     all.put(NodeDirectory.IDENTITY, json(next));

@@ -27,7 +27,7 @@ public final class Relocation {
    * as a tunnel, are no substitute even while this one has no address. Returns the address itself
    * if its interface has several.
    */
-  public String left(String host) {
+  public String interfaceOrAddress(String host) {
     return machine
         .interfaceOf(host)
         .filter(name -> present(name).filter(host::equals).isPresent())
@@ -35,30 +35,33 @@ public final class Relocation {
   }
 
   /**
-   * Returns the host to advertise. Prefers {@code asked}, then {@code told} if this machine still
-   * has it, then another usable address. Falls back to {@code told}.
+   * Returns the host to advertise. Prefers {@code asked}, then {@code advertised} if this machine
+   * still has it, then another usable address. Falls back to {@code advertised}.
    *
-   * @param told the address advertised so far
+   * @param advertised the address advertised so far
    * @param asked the requested address or interface
-   * @param ways this machine's source addresses towards other managers; empty if there are none
+   * @param sources this machine's source addresses towards other managers; empty if there are none
    */
-  public String host(String told, String asked, Optional<List<String>> ways) {
+  public String host(String advertised, String asked, Optional<List<String>> sources) {
     boolean typed = NetUtil.createInetAddressFromIpAddressString(asked) != null;
     return Stream.of(
-            present(asked).filter(host -> typed || isFit(host, told, ways)),
-            Optional.of(told).filter(machine::has),
-            option.flatMap(this::present).filter(host -> isFit(host, told, ways)),
-            ways.stream().flatMap(List::stream).filter(host -> isFit(host, told, ways)).findFirst())
+            present(asked).filter(host -> typed || isFit(host, advertised, sources)),
+            Optional.of(advertised).filter(machine::has),
+            option.flatMap(this::present).filter(host -> isFit(host, advertised, sources)),
+            sources.stream()
+                .flatMap(List::stream)
+                .filter(host -> isFit(host, advertised, sources))
+                .findFirst())
         .flatMap(Optional::stream)
         .findFirst()
-        .orElse(told);
+        .orElse(advertised);
   }
 
   /** Requires the same IP family: an interface that awaits its IPv4 lease may have IPv6. */
-  private boolean isFit(String host, String told, Optional<List<String>> ways) {
+  private boolean isFit(String host, String advertised, Optional<List<String>> sources) {
     return machine.interfaceOf(host).isPresent()
-        && host.contains(":") == told.contains(":")
-        && ways.filter(all -> !all.contains(host)).isEmpty();
+        && host.contains(":") == advertised.contains(":")
+        && sources.filter(all -> !all.contains(host)).isEmpty();
   }
 
   /** Resolves an address or interface name; empty unless this machine has the address. */

@@ -73,7 +73,7 @@ public final class EntryCodec {
     // Encoding twice saves a copy. That pays only for payloads, which are large and quick to
     // encode.
     return payloadBytes(snapshot) > MUCH_PAYLOAD
-        ? EngineJson.log().toCborBehind(format, snapshot)
+        ? EngineJson.log().toCborWithPrefix(format, snapshot)
         : withFormat(format, EngineJson.log().toCbor(snapshot));
   }
 

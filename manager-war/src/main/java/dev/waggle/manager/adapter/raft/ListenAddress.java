@@ -17,12 +17,12 @@ final class ListenAddress {
    * Returns the advertised address if this machine has it, otherwise the wildcard address: another
    * machine may forward connections, or this one may get the address soon.
    */
-  static InetAddress listening(InetAddress told) {
+  static InetAddress listening(InetAddress advertised) {
     try {
-      return told.isLoopbackAddress() || NetworkInterface.getByInetAddress(told) != null
-          ? told
+      return advertised.isLoopbackAddress() || NetworkInterface.getByInetAddress(advertised) != null
+          ? advertised
           : InetAddress.getByAddress(
-              new byte[told.getAddress().length == V4_BYTES ? V4_BYTES : V6_BYTES]);
+              new byte[advertised.getAddress().length == V4_BYTES ? V4_BYTES : V6_BYTES]);
     } catch (UnknownHostException e) {
       throw new AssertionError("an address of a wrong length", e);
     } catch (IOException e) {

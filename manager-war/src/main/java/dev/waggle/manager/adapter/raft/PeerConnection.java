@@ -20,18 +20,18 @@ final class PeerConnection extends TcpConnectionNonBlocking {
   private final RaftPort port;
   private final boolean dialled;
   private volatile boolean pending;
-  private volatile long heardAt;
-  private volatile boolean endedThere;
+  private volatile long receivedAt;
+  private volatile boolean closedByPeer;
 
   /** Wraps an accepted socket. Blocks until the peer has sent its address. */
   PeerConnection(Socket accepted, RaftPort port) throws Exception {
-    super(accepted, port, RaftPort.MOST_WAITING);
+    super(accepted, port, RaftPort.MAX_WAITING);
     this.port = port;
     this.dialled = false;
   }
 
   PeerConnection(Address to, RaftPort port) throws Exception {
-    super(to, port, RaftPort.MOST_WAITING);
+    super(to, port, RaftPort.MAX_WAITING);
     this.port = port;
     this.dialled = true;
   }
@@ -79,17 +79,17 @@ final class PeerConnection extends TcpConnectionNonBlocking {
    * Whether to keep this connection although the peer has opened another: it received data
    * recently, or both sides dialled at once. Otherwise the peer must have found it dead.
    */
-  boolean holds() {
+  boolean isWorthKeeping() {
     long now = System.nanoTime();
     boolean atOnce = now - begun < AT_ONCE_NANOS;
-    boolean speaks = isConnected() && now - heardAt < AT_ONCE_NANOS;
-    return isAnswered() && (speaks || atOnce);
+    boolean active = isConnected() && now - receivedAt < AT_ONCE_NANOS;
+    return isAnswered() && (active || atOnce);
   }
 
   /** JGroups calls this for each received message. */
   @Override
   protected void updateLastAccessed() {
-    heardAt = System.nanoTime();
+    receivedAt = System.nanoTime();
     super.updateLastAccessed();
   }
 
@@ -99,13 +99,13 @@ final class PeerConnection extends TcpConnectionNonBlocking {
   }
 
   /** Records that the peer has closed the connection. */
-  void endedThere() {
-    endedThere = true;
+  void closedByPeer() {
+    closedByPeer = true;
   }
 
   @Override
   public void close() throws IOException {
-    if (isAnswered() && !endedThere) {
+    if (isAnswered() && !closedByPeer) {
       port.gaveUp();
     }
     super.close();

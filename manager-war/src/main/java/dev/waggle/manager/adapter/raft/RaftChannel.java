@@ -22,7 +22,7 @@ final class RaftChannel implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
   /** How long the others may take to notice that this member's previous connection is gone. */
-  private static final Duration FORMER_SELF_LIMIT = Duration.ofSeconds(30);
+  private static final Duration DUPLICATE_ID_LIMIT = Duration.ofSeconds(30);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -33,15 +33,15 @@ final class RaftChannel implements AutoCloseable {
    * The join timeout doubles with each attempt, this many times at most. The coordinator's first
    * answer ends the wait.
    */
-  private static final int MOST_DOUBLED = 3;
+  private static final int MAX_DOUBLED = 3;
 
   private final RaftConfig config;
-  private final ShortMembers shortMembers;
+  private final LowDiskMembers lowDiskMembers;
   private volatile List<InetSocketAddress> managers;
   private volatile Optional<RaftStack> stack = Optional.empty();
 
-  RaftChannel(RaftConfig config, ShortMembers shortMembers) {
-    this.shortMembers = shortMembers;
+  RaftChannel(RaftConfig config, LowDiskMembers lowDiskMembers) {
+    this.lowDiskMembers = lowDiskMembers;
     this.config = config;
     this.managers = config.managers();
   }
@@ -74,12 +74,12 @@ final class RaftChannel implements AutoCloseable {
     boolean answered = false;
     for (int attempt = 0; ; attempt++) {
       // A learner can do nothing alone, and each new attempt repeats all TLS handshakes.
-      int doubled = config.isLearner() ? MOST_DOUBLED : Math.min(attempt, MOST_DOUBLED);
+      int doubled = config.isLearner() ? MAX_DOUBLED : Math.min(attempt, MAX_DOUBLED);
       Duration joining = config.tuning().joinTimeout().multipliedBy(1L << doubled);
       try {
         RaftStack tried =
             connectOnce(config.withTuning(config.tuning().withJoinTimeout(joining)), raft);
-        if (!isAloneInVain(tried)) {
+        if (!isLoneLearner(tried)) {
           return;
         }
         close(); // GMS made a view of this learner alone
@@ -88,7 +88,7 @@ final class RaftChannel implements AutoCloseable {
       } catch (SecurityException e) {
         refusedAt = refusedAt == 0 ? RunningRaft.now() : refusedAt;
         answered = true;
-        if (RunningRaft.now() - refusedAt > FORMER_SELF_LIMIT.toMillis() || !pause()) {
+        if (RunningRaft.now() - refusedAt > DUPLICATE_ID_LIMIT.toMillis() || !pause()) {
           throw new RaftStartException(
               "a manager with raft id " + config.raftId() + " already runs: stop it first", e);
         }
@@ -113,14 +113,14 @@ final class RaftChannel implements AutoCloseable {
     }
   }
 
-  private boolean isAloneInVain(RaftStack tried) {
-    return config.isLearner() && !tried.hasCompany();
+  private boolean isLoneLearner(RaftStack tried) {
+    return config.isLearner() && !tried.hasOtherMembers();
   }
 
-  private RaftStack connectOnce(RaftConfig patient, RunningRaft raft) {
+  private RaftStack connectOnce(RaftConfig attemptConfig, RunningRaft raft) {
     RaftStack attempt;
     try {
-      attempt = RaftStack.create(patient, managers, raft, shortMembers);
+      attempt = RaftStack.create(attemptConfig, managers, raft, lowDiskMembers);
     } catch (Exception e) {
       throw new RaftStartException("cannot set up the Raft connection (" + e + ")", e);
     }

@@ -44,7 +44,7 @@ import org.jgroups.JChannel;
  */
 public final class RaftGroup implements AutoCloseable {
   /** The largest payload of one entry. */
-  public static final int MOST_PAYLOAD = 2 << 20;
+  public static final int MAX_PAYLOAD = 2 << 20;
 
   private static final System.Logger LOG = System.getLogger(RaftGroup.class.getName());
   private static final Duration LEADING_LIMIT = Duration.ofSeconds(60);
@@ -59,7 +59,7 @@ public final class RaftGroup implements AutoCloseable {
   private final RunningRaft raft;
   private final LogFiles files;
   private final LogUpkeep upkeep;
-  private final ShortMembers shortMembers;
+  private final LowDiskMembers lowDiskMembers;
   private volatile Optional<LogCipher> nextCipher = Optional.empty();
   private final ExecutorService answering;
   private final RaftChannel connection;
@@ -71,8 +71,8 @@ public final class RaftGroup implements AutoCloseable {
     this.log = log;
     this.machine = machine;
     this.files = files;
-    this.shortMembers = new ShortMembers(config.raftId(), files::isShortOfSpace);
-    this.connection = new RaftChannel(config, shortMembers);
+    this.lowDiskMembers = new LowDiskMembers(config.raftId(), files::isShortOfSpace);
+    this.connection = new RaftChannel(config, lowDiskMembers);
     this.upkeep = new LogUpkeep(config.raftId());
     this.answering =
         Executors.newSingleThreadExecutor(
@@ -214,10 +214,10 @@ public final class RaftGroup implements AutoCloseable {
    * if it certainly is not in the log, with {@link OutcomeUnknownException} if the outcome is
    * unknown after the proposal timeout and this member no longer leads.
    *
-   * @throws IllegalArgumentException if the payload is empty or larger than {@link #MOST_PAYLOAD}
+   * @throws IllegalArgumentException if the payload is empty or larger than {@link #MAX_PAYLOAD}
    */
   public CompletableFuture<CommittedEntry> propose(long term, byte[] payload) {
-    if (payload.length == 0 || payload.length > MOST_PAYLOAD) {
+    if (payload.length == 0 || payload.length > MAX_PAYLOAD) {
       throw new IllegalArgumentException("payload of " + payload.length + " bytes");
     }
     byte[] copy = payload.clone();
@@ -290,7 +290,7 @@ public final class RaftGroup implements AutoCloseable {
   public List<String> fullDisks() {
     RaftStatus status = status();
     List<String> present = status.voters().stream().filter(status.reachable()::contains).toList();
-    List<String> full = present.stream().filter(shortMembers::includes).toList();
+    List<String> full = present.stream().filter(lowDiskMembers::includes).toList();
     return present.size() - full.size() < status.majority() ? full : List.of();
   }
 

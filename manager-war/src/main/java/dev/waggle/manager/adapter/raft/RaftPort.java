@@ -31,7 +31,7 @@ final class RaftPort extends TcpServer {
   private static final System.Logger LOG = System.getLogger(RaftPort.class.getName());
 
   /** The length of a member's send queue. Further messages are dropped. */
-  static final int MOST_WAITING = 512;
+  static final int MAX_WAITING = 512;
 
   private static final int BUFFER = 65_536;
 
@@ -39,10 +39,10 @@ final class RaftPort extends TcpServer {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
   /**
-   * @param inner the address to listen on
-   * @param told the advertised address
+   * @param bind the address to listen on
+   * @param advertised the advertised address
    */
-  record Place(InetAddress inner, InetAddress told, int port) {}
+  record PortAddress(InetAddress bind, InetAddress advertised, int port) {}
 
   private final TimeScheduler timer;
   private final Duration limit;
@@ -57,7 +57,7 @@ final class RaftPort extends TcpServer {
    * @param known whether an address belongs to a manager
    */
   RaftPort(
-      Place place,
+      PortAddress address,
       ThreadFactory threads,
       SocketFactory sockets,
       TimeScheduler timer,
@@ -65,32 +65,39 @@ final class RaftPort extends TcpServer {
       Predicate<InetAddress> known)
       throws Exception {
     super(
-        threads, sockets, place.inner(), place.port(), place.port(), place.told(), place.port(), 0);
+        threads,
+        sockets,
+        address.bind(),
+        address.port(),
+        address.port(),
+        address.advertised(),
+        address.port(),
+        0);
     this.timer = timer;
     this.limit = limit;
     this.unidentified = new UnidentifiedPeers(known);
-    acceptor = threads.newThread(new Ear(), "raft-port-" + place.port());
+    acceptor = threads.newThread(new HandshakeAcceptor(), "raft-port-" + address.port());
     usePeerConnections(true).tcpNodelay(true);
     socketConnectionTimeout(Math.toIntExact(CONNECT_LIMIT.toMillis()));
     peerAddressReadTimeout(Math.toIntExact(limit.toMillis()));
     setBufferedInputStreamSize(BUFFER).setBufferedOutputStreamSize(BUFFER);
   }
 
-  private final class Ear extends Acceptor {
+  private final class HandshakeAcceptor extends Acceptor {
     @Override
     protected void handleAccept(Socket socket) throws SocketException {
       socket.setSoLinger(true, 0); // or closing would block on TLS's close_notify
       unidentified.enter(socket);
-      if (!inThread("raft-greeting", socket, () -> greet(socket))) {
+      if (!inThread("raft-greeting", socket, () -> handshake(socket))) {
         unidentified.leave(socket);
       }
     }
   }
 
-  private void greet(Socket socket) {
+  private void handshake(Socket socket) {
     try {
-      PeerConnection line = within(socket, () -> new PeerConnection(socket, this));
-      addConnection(line.peerAddress(), line);
+      PeerConnection connection = within(socket, () -> new PeerConnection(socket, this));
+      addConnection(connection.peerAddress(), connection);
     } catch (Exception e) {
       LOG.log(System.Logger.Level.DEBUG, "rejected a connection to the Raft port: " + socket, e);
       Util.close(socket);
@@ -152,7 +159,7 @@ final class RaftPort extends TcpServer {
     try {
       if (!running()) {
         Util.close(arrived);
-      } else if (holds(peer) && local_addr.compareTo(peer) >= 0) {
+      } else if (hasConnectionWorthKeeping(peer) && local_addr.compareTo(peer) >= 0) {
         closeLater(arrived);
         arrived.start();
       } else {
@@ -177,18 +184,18 @@ final class RaftPort extends TcpServer {
     }
   }
 
-  private void closeLater(Connection line) {
-    ending.add(line);
-    timer.schedule(() -> end(line), limit.toMillis(), TimeUnit.MILLISECONDS);
+  private void closeLater(Connection connection) {
+    ending.add(connection);
+    timer.schedule(() -> end(connection), limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void end(Connection line) {
-    Util.close(line);
-    ending.remove(line);
+  private void end(Connection connection) {
+    Util.close(connection);
+    ending.remove(connection);
   }
 
-  private boolean holds(Address peer) {
-    return conns.get(peer) instanceof PeerConnection line && line.holds();
+  private boolean hasConnectionWorthKeeping(Address peer) {
+    return conns.get(peer) instanceof PeerConnection connection && connection.isWorthKeeping();
   }
 
   /** Records that this side closed a connection that the peer had accepted. */
@@ -202,11 +209,11 @@ final class RaftPort extends TcpServer {
   }
 
   @Override
-  public void connectionClosed(Connection line) {
-    if (line instanceof PeerConnection ours) {
-      ours.endedThere();
+  public void connectionClosed(Connection connection) {
+    if (connection instanceof PeerConnection ours) {
+      ours.closedByPeer();
     }
-    super.connectionClosed(line);
+    super.connectionClosed(connection);
   }
 
   /** Whether a connection to the peer is established, not merely being dialled. */
@@ -217,7 +224,7 @@ final class RaftPort extends TcpServer {
   /** Takes no lock and dials nobody. */
   Optional<Connection> established(Address peer) {
     return Optional.ofNullable(conns.get(peer))
-        .filter(line -> line.isConnected() && !line.isClosed());
+        .filter(connection -> connection.isConnected() && !connection.isClosed());
   }
 
   @Override

@@ -35,14 +35,14 @@ public final class RaftProtocol extends Protocol {
 
   private final Object snapshotTurn = new Object();
   private final RunningRaft raft;
-  private final ShortMembers shortMembers;
+  private final LowDiskMembers lowDiskMembers;
   private volatile Map<String, Address> addresses = Map.of();
   private volatile boolean warnedOfFormat;
   private @Nullable ElectionProtocol election;
 
-  RaftProtocol(RunningRaft raft, ShortMembers shortMembers) {
+  RaftProtocol(RunningRaft raft, LowDiskMembers lowDiskMembers) {
     this.raft = raft;
-    this.shortMembers = shortMembers;
+    this.lowDiskMembers = lowDiskMembers;
   }
 
   /** Whether it is an append, a snapshot or an answer to one. */
@@ -77,7 +77,7 @@ public final class RaftProtocol extends Protocol {
   }
 
   private void send(Address address, ElectionProtocol votes, RaftMessage message) {
-    byte[] body = shortMembers.encode(message);
+    byte[] body = lowDiskMembers.encode(message);
     if (message instanceof RaftMessage.VoteRequest || message instanceof RaftMessage.VoteAnswer) {
       votes.send(address, message.term(), body);
     } else {
@@ -99,7 +99,7 @@ public final class RaftProtocol extends Protocol {
       RaftMessage decoded =
           RaftMessageCodec.decode(message.getArray(), message.getOffset(), message.getLength());
       String from = Utils.extractRaftId(message.src());
-      shortMembers.received(
+      lowDiskMembers.received(
           from, decoded, message.getArray(), message.getOffset(), message.getLength());
       raft.event((node, now) -> node.receive(now, from, decoded));
     } catch (IOException e) {

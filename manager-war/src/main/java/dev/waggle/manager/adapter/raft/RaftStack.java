@@ -42,7 +42,7 @@ final class RaftStack implements AutoCloseable {
       RaftConfig config,
       List<InetSocketAddress> managers,
       RunningRaft running,
-      ShortMembers shortMembers)
+      LowDiskMembers lowDiskMembers)
       throws Exception {
     RaftTransport tcp = transport(config);
     tcp.managers(managers);
@@ -51,7 +51,7 @@ final class RaftStack implements AutoCloseable {
     if (config.isLearner()) {
       discovery.setValue("num_discovery_runs", LEARNER_DISCOVERIES);
     }
-    RaftProtocol raft = new RaftProtocol(running, shortMembers);
+    RaftProtocol raft = new RaftProtocol(running, lowDiskMembers);
     ElectionProtocol election = new ElectionProtocol(running, raft);
     raft.election(election);
     VERIFY_SUSPECT2 verification = new VERIFY_SUSPECT2();
@@ -79,11 +79,11 @@ final class RaftStack implements AutoCloseable {
 
   private static RaftTransport transport(RaftConfig config) {
     RaftTransport tcp = new RaftTransport();
-    InetAddress told = config.bind().getAddress();
-    tcp.setBindAddress(ListenAddress.listening(told))
+    InetAddress advertised = config.bind().getAddress();
+    tcp.setBindAddress(ListenAddress.listening(advertised))
         .setBindPort(config.bind().getPort())
         .setPortRange(0)
-        .setExternalAddr(told)
+        .setExternalAddr(advertised)
         .setExternalPort(config.bind().getPort())
         .setBundler(new RaftBundler());
     tcp.enableSuspectEvents(true);
@@ -111,7 +111,7 @@ final class RaftStack implements AutoCloseable {
   }
 
   /** Whether the view has another member. */
-  boolean hasCompany() {
+  boolean hasOtherMembers() {
     return channel.getView() != null && channel.getView().size() > 1;
   }
 

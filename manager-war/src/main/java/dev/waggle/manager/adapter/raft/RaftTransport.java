@@ -33,10 +33,10 @@ public final class RaftTransport extends BasicTCP {
   }
 
   /** The minimum time between two resets of the connection to a silent member. */
-  private static final long TRIAL_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long RESET_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** The handshake timeout. It blocks nothing else, so it is long enough for a busy peer. */
-  private static final Duration GREETING = Duration.ofSeconds(10);
+  private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
   private final Map<Address, Long> closedAt = new ConcurrentHashMap<>();
   private volatile Set<InetAddress> managers = Set.of();
@@ -53,7 +53,7 @@ public final class RaftTransport extends BasicTCP {
    * Closes the connections to silent members. After an outage, TCP backs off its retransmissions
    * for up to two minutes, whereas a new connection works as soon as the network does.
    */
-  void silent(Collection<? extends Address> members) {
+  void disconnectSilent(Collection<? extends Address> members) {
     long now = System.nanoTime();
     RaftPort open = port;
     for (Address member : members) {
@@ -71,7 +71,7 @@ public final class RaftTransport extends BasicTCP {
 
   private boolean isDue(Address address, long now) {
     Long then = closedAt.get(address);
-    return then == null || now - then > TRIAL_NANOS;
+    return then == null || now - then > RESET_INTERVAL_NANOS;
   }
 
   /** Sets the managers' addresses, whose handshakes are evicted last. */
@@ -100,11 +100,11 @@ public final class RaftTransport extends BasicTCP {
   public void start() throws Exception {
     RaftPort opened =
         new RaftPort(
-            new RaftPort.Place(getBindAddress(), getExternalAddr(), getBindPort()),
+            new RaftPort.PortAddress(getBindAddress(), getExternalAddr(), getBindPort()),
             getThreadFactory(),
             getSocketFactory(),
             getTimer(),
-            GREETING,
+            HANDSHAKE_TIMEOUT,
             address -> managers.contains(address));
     opened.receiver(this).addConnectionListener(this);
     port = opened;
@@ -153,14 +153,14 @@ public final class RaftTransport extends BasicTCP {
   boolean sendAtOnce(Message message) throws Exception {
     RaftPort open = port;
     PhysicalAddress to = getPhysicalAddressFromCache(message.dest());
-    Optional<Connection> line =
+    Optional<Connection> connection =
         open == null || to == null ? Optional.empty() : open.established(to);
-    if (line.isPresent()) {
+    if (connection.isPresent()) {
       ByteArrayDataOutputStream out = new ByteArrayDataOutputStream(message.size() + MSG_OVERHEAD);
       Util.writeMessage(message, out, false);
-      line.get().send(out.buffer(), 0, out.position());
+      connection.get().send(out.buffer(), 0, out.position());
     }
-    return line.isPresent();
+    return connection.isPresent();
   }
 
   @Override

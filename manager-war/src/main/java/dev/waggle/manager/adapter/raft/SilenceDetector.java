@@ -30,7 +30,7 @@ public final class SilenceDetector extends FD_ALL3 {
     ClassConfigurator.addProtocol(ID, SilenceDetector.class);
   }
 
-  private static final long ANSWER = 200;
+  private static final long VERIFY_MILLIS = 200;
 
   private final RaftTransport transport;
   private final VERIFY_SUSPECT2 verification;
@@ -40,7 +40,7 @@ public final class SilenceDetector extends FD_ALL3 {
 
   SilenceDetector(RaftTransport transport, VERIFY_SUSPECT2 verification, Supplier<Duration> limit) {
     this.transport = transport;
-    this.verification = verification.setTimeout(ANSWER);
+    this.verification = verification.setTimeout(VERIFY_MILLIS);
     this.limit = limit;
   }
 
@@ -48,7 +48,7 @@ public final class SilenceDetector extends FD_ALL3 {
   protected Runnable createTimeoutChecker() {
     Runnable checker = super.createTimeoutChecker();
     return () -> {
-      verification.setTimeout(ANSWER * limit.get().toMillis() / getTimeout());
+      verification.setTimeout(VERIFY_MILLIS * limit.get().toMillis() / getTimeout());
       sendHeartbeats();
       checker.run();
     };
@@ -82,8 +82,8 @@ public final class SilenceDetector extends FD_ALL3 {
   }
 
   @Override
-  protected <T> boolean needsToBeSuspected(Address member, T heard) {
-    if (!super.needsToBeSuspected(member, heard)) {
+  protected <T> boolean needsToBeSuspected(Address member, T heartbeats) {
+    if (!super.needsToBeSuspected(member, heartbeats)) {
       silentSince.remove(member);
       return false;
     }
@@ -102,6 +102,6 @@ public final class SilenceDetector extends FD_ALL3 {
   @Override
   protected void suspect(List<Address> suspects) {
     super.suspect(suspects);
-    transport.silent(suspects);
+    transport.disconnectSilent(suspects);
   }
 }

@@ -15,7 +15,7 @@ import org.jgroups.util.Util;
  * a manager's address are closed last. Any thread.
  */
 final class UnidentifiedPeers implements AutoCloseable {
-  static final int MOST = 32;
+  static final int MAX_PEERS = 32;
 
   /** In the order of arrival. */
   private final Map<Socket, InetAddress> present = new LinkedHashMap<>();
@@ -28,21 +28,21 @@ final class UnidentifiedPeers implements AutoCloseable {
 
   synchronized void enter(Socket socket) {
     present.put(socket, socket.getInetAddress());
-    if (present.size() > MOST) {
-      Socket one = whoGoes();
+    if (present.size() > MAX_PEERS) {
+      Socket one = nextToEvict();
       leave(one);
       Util.close(one);
     }
   }
 
-  private Socket whoGoes() {
-    Map<InetAddress, Long> crowds =
+  private Socket nextToEvict() {
+    Map<InetAddress, Long> perAddress =
         present.values().stream()
             .collect(Collectors.groupingBy(address -> address, Collectors.counting()));
     Comparator<Map.Entry<Socket, InetAddress>> unknownFirst =
         Comparator.comparing(entry -> known.test(entry.getValue()));
     return present.entrySet().stream()
-        .min(unknownFirst.thenComparing(entry -> -crowds.getOrDefault(entry.getValue(), 0L)))
+        .min(unknownFirst.thenComparing(entry -> -perAddress.getOrDefault(entry.getValue(), 0L)))
         .orElseThrow()
         .getKey();
   }

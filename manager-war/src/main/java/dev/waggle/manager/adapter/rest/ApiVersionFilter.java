@@ -103,8 +103,8 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
     return highest(request.getHeader(Headers.API_VERSION));
   }
 
-  private static ApiVersion highest(@Nullable String told) {
-    return told == null || told.isEmpty() ? ApiVersion.HIGHEST : new ApiVersion(told);
+  private static ApiVersion highest(@Nullable String header) {
+    return header == null || header.isEmpty() ? ApiVersion.HIGHEST : new ApiVersion(header);
   }
 
   private static Response refused(ApiVersion asked, String message) {

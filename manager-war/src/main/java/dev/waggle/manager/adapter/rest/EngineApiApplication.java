@@ -39,15 +39,17 @@ import java.util.stream.Collectors;
 public class EngineApiApplication extends Application {
   @Override
   public Set<Class<?>> getClasses() {
-    return all().stream().filter(type -> !isHandedOver(type)).collect(Collectors.toSet());
+    return all().stream().filter(type -> !isRegisteredAsInstance(type)).collect(Collectors.toSet());
   }
 
-  /** Returns the resources that are registered as instances: see {@link #isHandedOver}. */
+  /**
+   * Returns the resources that are registered as instances: see {@link #isRegisteredAsInstance}.
+   */
   @Override
   @SuppressWarnings("deprecation")
   public Set<Object> getSingletons() {
     return all().stream()
-        .filter(EngineApiApplication::isHandedOver)
+        .filter(EngineApiApplication::isRegisteredAsInstance)
         .<Object>map(type -> CDI.current().select(type).get())
         .collect(Collectors.toSet());
   }
@@ -56,7 +58,7 @@ public class EngineApiApplication extends Application {
    * RESTEasy refuses a resource class whose constructor only CDI can call, but takes an instance.
    * Jersey takes the class, and warns of each instance.
    */
-  private static boolean isHandedOver(Class<?> type) {
+  private static boolean isRegisteredAsInstance(Class<?> type) {
     return Hosting.shared()
         && type.isAnnotationPresent(RestResource.class)
         && !RuntimeDelegate.getInstance().getClass().getName().contains(".jersey.");

@@ -66,22 +66,22 @@ public class HistoryResource {
 
   @GET
   public Object page(@Context UriInfo uri, @Context SecurityContext caller) {
-    Function<String, Optional<String>> said =
+    Function<String, Optional<String>> parameter =
         name ->
             Optional.ofNullable(uri.getQueryParameters().getFirst(name))
                 .filter(value -> !value.isEmpty());
-    return answer(said, caller.isUserInRole(ConsoleRole.ADMINISTRATOR.apiName()));
+    return answer(parameter, caller.isUserInRole(ConsoleRole.ADMINISTRATOR.apiName()));
   }
 
   /**
    * @param readsSpecs whether the caller may see raw errors, which can quote a spec
    */
-  Object answer(Function<String, Optional<String>> said, boolean readsSpecs) {
+  Object answer(Function<String, Optional<String>> parameter, boolean readsSpecs) {
     UnaryOperator<HistoryRow> shown = readsSpecs ? row -> row : HistoryRow::unquoted;
-    HistoryQuery query = query(said);
-    Optional<String> by = said.apply("by").map(value -> part("by", value));
-    Optional<String> text = said.apply("text").map(value -> part("text", value));
-    boolean fold = QueryFlag.strictShort("fold", said.apply("fold").orElse(""));
+    HistoryQuery query = query(parameter);
+    Optional<String> by = parameter.apply("by").map(value -> part("by", value));
+    Optional<String> text = parameter.apply("text").map(value -> part("text", value));
+    boolean fold = QueryFlag.strictShort("fold", parameter.apply("fold").orElse(""));
     if (!fold && by.isEmpty() && text.isEmpty()) {
       HistoryPage page = history.page(query).orThrow();
       return new HistoryPage(page.rows().stream().map(shown).toList(), page.next());
@@ -124,19 +124,20 @@ public class HistoryResource {
     return text;
   }
 
-  static HistoryQuery query(Function<String, Optional<String>> said) {
+  static HistoryQuery query(Function<String, Optional<String>> parameter) {
     return new HistoryQuery(
-        said.apply("swarm"),
-        said.apply("since").map(text -> time("since", text)),
-        said.apply("until").map(text -> time("until", text)),
-        said.apply("type"),
-        said.apply("id"),
-        said.apply("name"),
-        said.apply("service"),
-        said.apply("node"),
-        said.apply("cursor")
+        parameter.apply("swarm"),
+        parameter.apply("since").map(text -> time("since", text)),
+        parameter.apply("until").map(text -> time("until", text)),
+        parameter.apply("type"),
+        parameter.apply("id"),
+        parameter.apply("name"),
+        parameter.apply("service"),
+        parameter.apply("node"),
+        parameter
+            .apply("cursor")
             .map(text -> HistoryCursor.parse(text).orElseThrow(() -> invalid("cursor", text))),
-        said.apply("limit").map(HistoryResource::limit).orElse(HistoryQuery.DEFAULT_LIMIT));
+        parameter.apply("limit").map(HistoryResource::limit).orElse(HistoryQuery.DEFAULT_LIMIT));
   }
 
   /**

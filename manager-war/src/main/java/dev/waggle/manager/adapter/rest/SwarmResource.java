@@ -54,7 +54,7 @@ public class SwarmResource {
         .read()
         .cluster()
         .orElseThrow(
-            () -> new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED)));
+            () -> new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY)));
   }
 
   /** Answers the node's id as a JSON string. */

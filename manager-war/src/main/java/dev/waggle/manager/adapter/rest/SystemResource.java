@@ -65,7 +65,7 @@ public class SystemResource {
         .header(HttpHeaders.CACHE_CONTROL, "no-cache, no-store, must-revalidate")
         .header("Pragma", "no-cache")
         .header("Builder-Version", builder)
-        .header("Swarm", membership.local().pingWord())
+        .header("Swarm", membership.local().pingHeader())
         .build();
   }
 

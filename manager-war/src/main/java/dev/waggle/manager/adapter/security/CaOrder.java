@@ -30,7 +30,7 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 /** A signing request for an external CA, and the checks of the certificate that it returns. */
 public final class CaOrder {
   /** If a cross-signed root expires during its rotation, the nodes no longer accept each other. */
-  private static final Duration SHORTEST_LINK = Duration.ofDays(7);
+  private static final Duration MIN_CROSS_SIGNED_LIFETIME = Duration.ofDays(7);
 
   private static final String CA_TRUE = "30030101ff";
 
@@ -196,8 +196,8 @@ public final class CaOrder {
               "it has another subject: " + signed.getSubjectX500Principal());
           require(signed.getBasicConstraints() >= 0, "it is no CA certificate");
           require(
-              NodeCertificate.isValidAt(signed, now.plus(SHORTEST_LINK)),
-              "it expires within " + SHORTEST_LINK.toDays() + " days");
+              NodeCertificate.isValidAt(signed, now.plus(MIN_CROSS_SIGNED_LIFETIME)),
+              "it expires within " + MIN_CROSS_SIGNED_LIFETIME.toDays() + " days");
         });
   }
 

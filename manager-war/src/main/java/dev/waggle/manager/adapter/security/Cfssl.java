@@ -22,7 +22,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** The {@code sign} endpoint of CFSSL's API, over mutual TLS. Calls block. Thread-safe. */
 final class Cfssl {
-  private static final int MOST_BYTES = 256 << 10;
+  private static final int MAX_BYTES = 256 << 10;
 
   private final Supplier<Optional<NodeCertificate>> own;
   private final Duration limit;
@@ -134,7 +134,7 @@ final class Cfssl {
                   new HttpCalls(
                       Optional.of(tls),
                       limit,
-                      MOST_BYTES,
+                      MAX_BYTES,
                       List.of(ReloadableTls.PROTOCOL, "TLSv1.2"))));
     }
     return last.orElseThrow().calls();

@@ -68,7 +68,7 @@ public final class ClientCertificates {
   }
 
   /** Whether the certificate's only OU is that of clients. The signature is not checked. */
-  static boolean isOne(X509Certificate shown) {
+  static boolean isClientCertificate(X509Certificate shown) {
     RDN[] units = subject(shown).getRDNs(BCStyle.OU);
     return units.length == 1
         && !units[0].isMultiValued()

@@ -50,7 +50,7 @@ public record ClusterPortTls(
     return new ReloadableTls(named(), clock)
         .clusterPortContext(
             shown ->
-                ClientCertificates.isOne(shown)
+                ClientCertificates.isClientCertificate(shown)
                     && ClientCertificates.signer(shown, roots).isPresent());
   }
 
@@ -79,7 +79,7 @@ public record ClusterPortTls(
         next.addExtension(was.getExtension(extension));
       }
       next.replaceExtension(Extension.subjectAlternativeName, false, names(was));
-      return own.shownAs(CertificateAuthority.signed(next, Pem.privateKey(root.key())));
+      return own.withLeaf(CertificateAuthority.signed(next, Pem.privateKey(root.key())));
     } catch (IOException | IllegalArgumentException e) {
       throw new GeneralSecurityException(
           "cannot encode the host names of this node's certificate", e);

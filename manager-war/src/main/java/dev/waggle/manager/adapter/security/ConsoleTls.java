@@ -52,7 +52,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
     NodeCertificate fresh = named.named();
     X509Certificate first = fresh.chain().get(0);
     NodeCertificate shown =
-        before.flatMap(pem -> twin(pem, first, named)).map(fresh::shownAs).orElse(fresh);
+        before.flatMap(pem -> twin(pem, first, named)).map(fresh::withLeaf).orElse(fresh);
     return of(shown.chain(), shown.key());
   }
 

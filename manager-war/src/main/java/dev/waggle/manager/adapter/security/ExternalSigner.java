@@ -31,11 +31,11 @@ public final class ExternalSigner {
   private static final int LONGEST_REASON = 300;
 
   /** The limit on node requests that wait for a CA at once. Each holds an API thread. */
-  private static final int TURNS = 4;
+  private static final int MAX_CONCURRENT = 4;
 
   private final Cfssl cfssl;
   private final InstantSource clock;
-  private final Semaphore turns = new Semaphore(TURNS);
+  private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
   /** By CA URL: why the last node request or test request failed. */
   private final Map<String, String> faults = new ConcurrentHashMap<>();
@@ -63,12 +63,12 @@ public final class ExternalSigner {
 
   /** Like {@link #sign}, but limits concurrency: to one request while all CAs are failing. */
   public String signForNode(ExternalRoot root, CaOrder order, ClusterId cluster) {
-    boolean away = isAway(root);
-    int needed = away ? TURNS : 1;
+    boolean allFailing = isUnavailable(root);
+    int needed = allFailing ? MAX_CONCURRENT : 1;
     try {
-      if (!turns.tryAcquire(needed, away ? 0 : 500, TimeUnit.MILLISECONDS)) {
+      if (!permits.tryAcquire(needed, allFailing ? 0 : 500, TimeUnit.MILLISECONDS)) {
         throw unavailable(
-            away ? String.join("; ", faults(root)) : "the external CA is busy: try again");
+            allFailing ? String.join("; ", faults(root)) : "the external CA is busy: try again");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -77,7 +77,7 @@ public final class ExternalSigner {
     try {
       return first(root, url -> askForNode(root, url, order, cluster));
     } finally {
-      turns.release(needed);
+      permits.release(needed);
     }
   }
 
@@ -97,7 +97,7 @@ public final class ExternalSigner {
   }
 
   /** Whether all CAs of the root are failing. */
-  public boolean isAway(ExternalRoot root) {
+  public boolean isUnavailable(ExternalRoot root) {
     return faults.keySet().containsAll(root.urls());
   }
 

@@ -23,7 +23,7 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
   private static final int EARLIER_ANSWERS = 2;
 
   /** The tolerated clock skew between the leaders that signed the certificates. */
-  private static final Duration CLOCKS_DIFFER = Duration.ofDays(1);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
   public IssuedCertificates {
     all = List.copyOf(all);
@@ -70,7 +70,7 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
 
   /** Whether {@code shown} is clearly older than all of these, and so has been replaced. */
   public boolean haveReplaced(X509Certificate shown) {
-    Instant latest = shown.getNotBefore().toInstant().plus(CLOCKS_DIFFER);
+    Instant latest = shown.getNotBefore().toInstant().plus(MAX_CLOCK_SKEW);
     return haveFormerKey()
         && all.stream().allMatch(one -> one.getNotBefore().toInstant().isAfter(latest));
   }

@@ -12,9 +12,9 @@ import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls.Identified;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.Paths;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.protocol.RenewRequest;
@@ -96,10 +96,10 @@ public final class JoinClient {
         return refused(mismatch.get());
       }
       requireManager(root, peer.chain());
-      Optional<String> outOfTime = outOfTime(peer.chain().get(0));
-      return outOfTime.isEmpty()
+      Optional<String> validityError = validityError(peer.chain().get(0));
+      return validityError.isEmpty()
           ? join(manager, request, key, root)
-          : new Unanswered<>(manager + ": " + outOfTime.get());
+          : new Unanswered<>(manager + ": " + validityError.get());
     } catch (GeneralSecurityException e) {
       return refused(manager + ": " + e.getMessage());
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
@@ -123,14 +123,14 @@ public final class JoinClient {
     Identity promised = new Identity(grant.nodeId(), grant.role(), grant.clusterId());
     JoinOutcome<JoinGrant> outcome = granted(grant, promised, key, grant.certificate(), root.pem());
     return outcome instanceof Granted<JoinGrant> granted
-        ? outOfTime(granted.certificate().chain().get(0))
+        ? validityError(granted.certificate().chain().get(0))
             .<JoinOutcome<JoinGrant>>map(why -> new Unanswered<>(manager + ": " + why))
             .orElse(outcome)
         : outcome;
   }
 
   /** Returns an error if the certificate is not valid now. A clock fix or renewal cures it. */
-  private Optional<String> outOfTime(X509Certificate certificate) {
+  private Optional<String> validityError(X509Certificate certificate) {
     Instant now = clock.instant();
     Instant from = certificate.getNotBefore().toInstant();
     Instant until = certificate.getNotAfter().toInstant();
@@ -185,14 +185,15 @@ public final class JoinClient {
    *
    * @param present presents this manager's certificate
    */
-  public Optional<ManagerLife> life(ReloadableTls present, String manager)
+  public Optional<EpochStatus> epochStatus(ReloadableTls present, String manager)
       throws InterruptedException {
     try {
       HttpAnswer answer =
-          new ManagerCall(present.context(PeerRule.MANAGER, EndedRule.ANYBODY), manager, limit)
+          new ManagerCall(
+                  present.context(PeerRule.MANAGER, ExpiredCertificateRule.ANYBODY), manager, limit)
               .get(Paths.EPOCH);
       return answer.status() == OK
-          ? Optional.of(JSON.fromJson(answer.body(), ManagerLife.class))
+          ? Optional.of(JSON.fromJson(answer.body(), EpochStatus.class))
           : Optional.empty();
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
       return Optional.empty();
@@ -206,7 +207,7 @@ public final class JoinClient {
    * @param present presents this manager's certificate
    * @param address host and port
    */
-  public Optional<String> miss(ReloadableTls present, NodeId manager, String address)
+  public Optional<String> whyUnreachable(ReloadableTls present, NodeId manager, String address)
       throws InterruptedException {
     PeerRule itself =
         peer ->
@@ -230,7 +231,7 @@ public final class JoinClient {
    * @param next presents the certificate
    * @param address host and port
    */
-  public boolean isTaken(ReloadableTls next, String address) throws InterruptedException {
+  public boolean isAccepted(ReloadableTls next, String address) throws InterruptedException {
     try {
       return new ManagerCall(next.context(PeerRule.MANAGER), address, limit).get(PING_PATH).status()
           != UNAVAILABLE;

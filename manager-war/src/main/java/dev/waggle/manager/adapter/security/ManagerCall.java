@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 /** Sends requests to one manager's cluster port, with a timeout. */
 final class ManagerCall {
   /** Small, because the peer may not be trusted yet. */
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private final HttpCalls client;
   private final String manager;
@@ -28,7 +28,7 @@ final class ManagerCall {
    * @param limit the timeout of a whole request
    */
   ManagerCall(SSLContext context, String manager, Duration limit) {
-    this.client = new HttpCalls(Optional.of(context), limit, MOST_BYTES);
+    this.client = new HttpCalls(Optional.of(context), limit, MAX_BYTES);
     this.manager = manager;
     this.limit = limit;
   }

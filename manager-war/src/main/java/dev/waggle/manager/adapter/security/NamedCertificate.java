@@ -25,9 +25,9 @@ import java.util.Set;
 public final class NamedCertificate {
   private static final Logger LOG = System.getLogger(NamedCertificate.class.getName());
   private static final String FILE = "named.crt";
-  private static final int MOST_HOSTS = 64;
+  private static final int MAX_HOSTS = 64;
   private static final Duration PAUSE = Duration.ofSeconds(10);
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final ExternalSigner signer;
   private final Path file;
@@ -51,10 +51,10 @@ public final class NamedCertificate {
 
   /** Returns the certificate with host names, or {@code own} until it is fetched. Never blocks. */
   public synchronized NodeCertificate of(Cluster cluster, NodeCertificate own, List<String> hosts) {
-    Optional<Held> usable = held.filter(one -> standsFor(one.named(), own));
+    Optional<Held> usable = held.filter(one -> canServeFor(one.named(), own));
     boolean mayFetch =
         fetching.filter(Thread::isAlive).isEmpty() && System.nanoTime() - retryNanos >= 0;
-    if (wanted.size() > MOST_HOSTS) {
+    if (wanted.size() > MAX_HOSTS) {
       wanted.clear();
     }
     wanted.addAll(hosts);
@@ -76,7 +76,7 @@ public final class NamedCertificate {
     Optional<Thread> thread = fetching;
     try {
       if (thread.isPresent()) {
-        thread.get().join(PATIENCE.toMillis());
+        thread.get().join(TIMEOUT.toMillis());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -84,7 +84,7 @@ public final class NamedCertificate {
   }
 
   /** After a renewal the old certificate serves until the next fetch, unless the roots changed. */
-  private boolean standsFor(NodeCertificate named, NodeCertificate own) {
+  private boolean canServeFor(NodeCertificate named, NodeCertificate own) {
     return named.isValidAt(clock.instant())
         && named.identity().equals(own.identity())
         && named.root().equals(own.root())
@@ -105,7 +105,7 @@ public final class NamedCertificate {
     try {
       CaOrder order = CaOrder.own(NodeKey.of(own), own.identity(), hosts);
       String pem = kept(root, order).orElseGet(() -> keep(signer.sign(root, order)));
-      held = Optional.of(new Held(own, own.shownAs(Pem.certificates(pem).get(0)), hosts));
+      held = Optional.of(new Held(own, own.withLeaf(Pem.certificates(pem).get(0)), hosts));
       fault = Optional.empty();
     } catch (GeneralSecurityException | RuntimeException e) {
       retryNanos = System.nanoTime() + PAUSE.toNanos();

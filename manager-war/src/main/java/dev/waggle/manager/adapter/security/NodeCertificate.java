@@ -107,7 +107,7 @@ public final class NodeCertificate {
   }
 
   /** Returns a copy with another leaf certificate of the same key, subject and issuer. */
-  NodeCertificate shownAs(X509Certificate twin) {
+  NodeCertificate withLeaf(X509Certificate twin) {
     return new NodeCertificate(
         key, Stream.concat(Stream.of(twin), chain.stream().skip(1)).toList(), root, identity);
   }

@@ -19,21 +19,22 @@ public final class ReloadableTls {
 
   private final SwappableKey key;
   private final InstantSource clock;
-  private final EndedRule ended;
+  private final ExpiredCertificateRule expiredRule;
 
   /** Creates an instance that rejects all expired certificates. */
   public ReloadableTls(NodeCertificate first, InstantSource clock) {
-    this(first, clock, EndedRule.NOBODY);
+    this(first, clock, ExpiredCertificateRule.NOBODY);
   }
 
   /**
    * @param clock decides whether a peer's certificate is valid
-   * @param ended which expired certificates are accepted, unless a context has its own rule
+   * @param expiredRule which expired certificates are accepted, unless a context has its own rule
    */
-  public ReloadableTls(NodeCertificate first, InstantSource clock, EndedRule ended) {
+  public ReloadableTls(
+      NodeCertificate first, InstantSource clock, ExpiredCertificateRule expiredRule) {
     this.key = new SwappableKey(first);
     this.clock = clock;
-    this.ended = ended;
+    this.expiredRule = expiredRule;
   }
 
   /** The certificate that new handshakes present. */
@@ -51,32 +52,37 @@ public final class ReloadableTls {
    * a server also serves clients without a certificate is the server's choice (want or need).
    */
   public SSLContext context(PeerRule rule) {
-    return context(rule, ended);
+    return context(rule, expiredRule);
   }
 
   /** Returns a context with its own rule for expired certificates. */
-  public SSLContext context(PeerRule rule, EndedRule whose) {
+  public SSLContext context(PeerRule rule, ExpiredCertificateRule onExpired) {
     return context(
         new KeyManager[] {key},
-        new SwarmTrust(() -> certificate().root(), ours(rule), whose, clock));
+        new SwarmTrust(() -> certificate().root(), inSameCluster(rule), onExpired, clock));
   }
 
   /** Returns the context of the Raft port, which also rejects {@code refused} certificates. */
-  public SSLContext logContext(PeerRule rule, Predicate<X509Certificate> refused) {
+  public SSLContext raftContext(PeerRule rule, Predicate<X509Certificate> refused) {
     return context(
         new KeyManager[] {key},
-        new SwarmTrust(() -> certificate().root(), ours(rule), ended, clock).refusing(refused));
+        new SwarmTrust(() -> certificate().root(), inSameCluster(rule), expiredRule, clock)
+            .refusing(refused));
   }
 
   /** Returns the cluster port's context, which accepts all nodes and the matching clients. */
   SSLContext clusterPortContext(Predicate<X509Certificate> clients) {
     SwarmTrust nodes =
-        new SwarmTrust(() -> certificate().root(), ours(PeerRule.MEMBER), EndedRule.ANYBODY, clock);
+        new SwarmTrust(
+            () -> certificate().root(),
+            inSameCluster(PeerRule.MEMBER),
+            ExpiredCertificateRule.ANYBODY,
+            clock);
     return context(new KeyManager[] {key}, new ClusterPortTrust(nodes, clients));
   }
 
   /** Adds a check of the cluster id, because another swarm may use the same root. */
-  private PeerRule ours(PeerRule rule) {
+  private PeerRule inSameCluster(PeerRule rule) {
     PeerRule sameCluster =
         peer ->
             peer.clusterId().equals(certificate().identity().clusterId())

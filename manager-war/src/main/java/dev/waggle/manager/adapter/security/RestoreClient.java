@@ -7,9 +7,9 @@ import dev.waggle.manager.core.membership.backup.CallList.Reply;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls.Identified;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.Followed;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.security.cert.CertificateException;
@@ -37,18 +37,20 @@ public final class RestoreClient {
   private final ManagerCall nodes;
 
   /** A manager, known by its certificate, and its epoch. */
-  public record Answered(ManagerAddress manager, ManagerLife life) {}
+  public record Answered(ManagerAddress manager, EpochStatus status) {}
 
   public RestoreClient(ReloadableTls own) {
-    this.managers = new ManagerCall(own.context(PeerRule.MANAGER, EndedRule.ANYBODY), "", MANAGER);
-    this.nodes = new ManagerCall(own.context(PeerRule.MEMBER, EndedRule.ANYBODY), "", NODE);
+    this.managers =
+        new ManagerCall(own.context(PeerRule.MANAGER, ExpiredCertificateRule.ANYBODY), "", MANAGER);
+    this.nodes =
+        new ManagerCall(own.context(PeerRule.MEMBER, ExpiredCertificateRule.ANYBODY), "", NODE);
   }
 
   /** Queries the identity and epoch of the manager at {@code address} (host and port). */
   public Answered manager(String address) throws IOException, InterruptedException {
     Identified peer = managers.at(address).getIdentified(Paths.EPOCH);
     return new Answered(
-        new ManagerAddress(node(peer), address), read(peer.answer(), ManagerLife.class));
+        new ManagerAddress(node(peer), address), read(peer.answer(), EpochStatus.class));
   }
 
   /** Whether the manager at {@code address} has this node's key on record. */

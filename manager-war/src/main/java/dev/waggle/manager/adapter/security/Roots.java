@@ -28,7 +28,7 @@ public final class Roots implements RootMaker {
   /** The limit on a root's PEM text, in characters. Every node object stores a copy. */
   static final int LONGEST = 8_000;
 
-  private static final int LEAST_RSA_BITS = 2_048;
+  private static final int MIN_RSA_BITS = 2_048;
   private static final int KEY_CERT_SIGN = 5;
   private static final String NOT_CROSSED =
       "unable to generate a cross-signed certificate for root rotation: ";
@@ -186,7 +186,7 @@ public final class Roots implements RootMaker {
     X509Certificate certificate = only(pem);
     String key = asked.signingCaKey().orElse("");
     if (!key.isEmpty() || !ExternalRoot.of(pem, asked, presentPem).urls().isEmpty()) {
-      return brought(certificate, key);
+      return supplied(certificate, key);
     }
     return known.stream()
         .filter(held -> only(held.certificate()).equals(certificate))
@@ -212,7 +212,7 @@ public final class Roots implements RootMaker {
     }
   }
 
-  private Root brought(X509Certificate certificate, String keyPem) {
+  private Root supplied(X509Certificate certificate, String keyPem) {
     try {
       String pem = Pem.certificate(certificate);
       require(pem.length() <= LONGEST, "it is longer than " + LONGEST + " characters");
@@ -236,8 +236,8 @@ public final class Roots implements RootMaker {
         "it may not sign certificates (it needs CA:TRUE and keyCertSign)");
     require(
         key instanceof ECPublicKey
-            || key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() >= LEAST_RSA_BITS,
-        "its key must be ECDSA, or RSA of " + LEAST_RSA_BITS + " bits or more");
+            || key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() >= MIN_RSA_BITS,
+        "its key must be ECDSA, or RSA of " + MIN_RSA_BITS + " bits or more");
     require(
         !(key instanceof ECPublicKey)
             || Keys.isCommon(new JcaX509CertificateHolder(certificate).getSubjectPublicKeyInfo()),

@@ -14,39 +14,43 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Trusts certificates that the swarm's root signed, that are valid now and that pass the peer rule.
- * An {@link EndedRule} may waive the validity period. Host names are not checked: addresses change,
- * and the certificate's subject identifies the node.
+ * An {@link ExpiredCertificateRule} may waive the validity period. Host names are not checked:
+ * addresses change, and the certificate's subject identifies the node.
  */
 final class SwarmTrust extends X509ExtendedTrustManager {
   private final Supplier<RootCertificate> root;
   private final PeerRule rule;
-  private final EndedRule ended;
+  private final ExpiredCertificateRule expiredRule;
   private final InstantSource clock;
   private final Predicate<X509Certificate> refused;
 
   SwarmTrust(Supplier<RootCertificate> root, PeerRule rule, InstantSource clock) {
-    this(root, rule, EndedRule.NOBODY, clock);
+    this(root, rule, ExpiredCertificateRule.NOBODY, clock);
   }
 
-  SwarmTrust(Supplier<RootCertificate> root, PeerRule rule, EndedRule ended, InstantSource clock) {
-    this(root, rule, ended, clock, shown -> false);
+  SwarmTrust(
+      Supplier<RootCertificate> root,
+      PeerRule rule,
+      ExpiredCertificateRule expiredRule,
+      InstantSource clock) {
+    this(root, rule, expiredRule, clock, shown -> false);
   }
 
   private SwarmTrust(
       Supplier<RootCertificate> root,
       PeerRule rule,
-      EndedRule ended,
+      ExpiredCertificateRule expiredRule,
       InstantSource clock,
       Predicate<X509Certificate> refused) {
     this.refused = refused;
     this.root = root;
     this.rule = rule;
-    this.ended = ended;
+    this.expiredRule = expiredRule;
     this.clock = clock;
   }
 
   SwarmTrust refusing(Predicate<X509Certificate> keys) {
-    return new SwarmTrust(root, rule, ended, clock, keys);
+    return new SwarmTrust(root, rule, expiredRule, clock, keys);
   }
 
   void check(List<X509Certificate> chain) throws CertificateException {
@@ -66,7 +70,8 @@ final class SwarmTrust extends X509ExtendedTrustManager {
   private Instant asOf(List<X509Certificate> chain, Instant now) throws CertificateException {
     Instant valid = chain.isEmpty() ? now : nearest(chain.get(0), now);
     boolean counts =
-        !valid.equals(now) && ended.accepts(Identity.of(chain.get(0)), chain.get(0).getPublicKey());
+        !valid.equals(now)
+            && expiredRule.accepts(Identity.of(chain.get(0)), chain.get(0).getPublicKey());
     return counts ? valid : now;
   }
 

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import java.security.cert.X509Certificate;
@@ -35,5 +35,5 @@ public interface AdmittingNode {
   IssuedCertificates issued(Node node);
 
   /** Returns this manager's answer to a query for its epoch. */
-  ManagerLife life(NodeIdentity self, Optional<NodeId> asking);
+  EpochStatus epochStatus(NodeIdentity self, Optional<NodeId> asking);
 }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** Probes the swarm's external CAs from this manager, to find faults before a node needs them. */
 public final class ExternalCaWatch {
   private static final Duration PERIOD = Duration.ofSeconds(30);
-  private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(5);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
   private final Supplier<Optional<Cluster>> cluster;
   private final ExternalSigner signer;
@@ -51,19 +51,21 @@ public final class ExternalCaWatch {
   }
 
   /** Returns whether all external CAs are unavailable, so no node can get a certificate. */
-  public boolean isAway() {
-    return root().filter(signer::isAway).isPresent();
+  public boolean isUnavailable() {
+    return root().filter(signer::isUnavailable).isPresent();
   }
 
   /** Whether agents may refuse this manager's certificate until an external CA renews it. */
-  public boolean hasLetExpire(NodeCertificate own, Instant now) {
-    return root().isPresent() && !own.isValidAt(isAway() ? now.plus(CLOCKS_DIFFER) : now);
+  public boolean isRenewalOverdue(NodeCertificate own, Instant now) {
+    return root().isPresent() && !own.isValidAt(isUnavailable() ? now.plus(MAX_CLOCK_SKEW) : now);
   }
 
   /** Returns the warnings for {@code docker info} and {@code waggle doctor}. */
   public List<String> warnings() {
     String effect =
-        isAway() ? "Joins, renewals and role changes wait for it" : "Another one signs meanwhile";
+        isUnavailable()
+            ? "Joins, renewals and role changes wait for it"
+            : "Another one signs meanwhile";
     return root().map(signer::faults).orElse(List.of()).stream()
         .map(
             fault ->
@@ -79,7 +81,7 @@ public final class ExternalCaWatch {
                 Metric.flag(
                     "waggle_external_ca_up",
                     "1 while an external CA works for this manager.",
-                    !signer.isAway(root)));
+                    !signer.isUnavailable(root)));
   }
 
   private Optional<ExternalRoot> root() {

@@ -28,17 +28,17 @@ import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.AddressChange;
-import dev.waggle.protocol.Brief;
 import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
 import dev.waggle.protocol.LockSetting;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.RaftSeat;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.protocol.RenewRequest;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.RootAnswer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -55,7 +55,7 @@ import java.util.stream.Stream;
 public final class LeaderAdmission implements Admission {
   private static final Logger LOG = System.getLogger(LeaderAdmission.class.getName());
   private static final long EXPIRY_CHECK_NANOS = TimeUnit.HOURS.toNanos(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final AdmittingNode runtime;
   private final LeaderSeats seats;
@@ -98,7 +98,7 @@ public final class LeaderAdmission implements Admission {
               throw new RejectedException(why);
             });
     Predicate<X509Certificate> hasItsKey = SameKey.as(request.certificateRequest());
-    NodeId id = askedBefore(state, hasItsKey, role).orElseGet(LeaderAdmission::freshNode);
+    NodeId id = alreadyAdmitted(state, hasItsKey, role).orElseGet(LeaderAdmission::freshNode);
     String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);
     String addr = reachedAt(request.addr(), peer);
     Optional<String> raftAddr =
@@ -153,7 +153,7 @@ public final class LeaderAdmission implements Admission {
   /** Admits the node at most once: a timed-out request may still run alongside its retry. */
   private Command<Admitted> once(NewNode joining, Predicate<X509Certificate> hasItsKey) {
     return (draft, context) ->
-        askedBefore(draft.state(), hasItsKey, joining.role())
+        alreadyAdmitted(draft.state(), hasItsKey, joining.role())
                 .orElse(joining.id())
                 .equals(joining.id())
             ? ClusterCommands.admit(joining).decide(draft, context)
@@ -161,7 +161,7 @@ public final class LeaderAdmission implements Admission {
   }
 
   /** Finds the node already admitted with this key, in case the first response was lost. */
-  private Optional<NodeId> askedBefore(
+  private Optional<NodeId> alreadyAdmitted(
       ClusterState state, Predicate<X509Certificate> hasItsKey, Role role) {
     return state.nodes().stream()
         .filter(node -> node.bookkeeping().observedRole() == role)
@@ -205,7 +205,7 @@ public final class LeaderAdmission implements Admission {
     if (runtime.current().thisNodeLeads() && now - checkedNanos >= EXPIRY_CHECK_NANOS) {
       checkedNanos = now;
       try {
-        certificates.noteEnds(runtime::issued);
+        certificates.recordExpired(runtime::issued);
       } catch (RejectedException e) {
         LOG.log(Level.DEBUG, "cannot check for expired certificates, retrying later", e);
       }
@@ -213,8 +213,8 @@ public final class LeaderAdmission implements Admission {
   }
 
   @Override
-  public ManagerLife life(Optional<NodeId> asking) {
-    return runtime.life(self(), asking);
+  public EpochStatus epochStatus(Optional<NodeId> asking) {
+    return runtime.epochStatus(self(), asking);
   }
 
   private Epoch epoch() {
@@ -233,7 +233,7 @@ public final class LeaderAdmission implements Admission {
     requireAddress(listeners.addr());
     requireAddress(listeners.raftAddr());
     if (runtime.identity().filter(self -> self.nodeId().equals(manager)).isEmpty()) {
-      missed(manager, listeners.addr())
+      whyUnreachable(manager, listeners.addr())
           .ifPresent(
               why -> {
                 throw new RejectedException(
@@ -260,13 +260,14 @@ public final class LeaderAdmission implements Admission {
   private static void requireAddress(String text) {
     if (HostAndPort.parse(text).filter(HostAndPort::isWellFormed).isEmpty()) {
       throw new RejectedException(
-          Rejection.badParameter("expected HOST:PORT, got " + Brief.text(text)));
+          Rejection.badParameter("expected HOST:PORT, got " + ReportLimits.text(text)));
     }
   }
 
-  private Optional<String> missed(NodeId manager, String address) {
+  private Optional<String> whyUnreachable(NodeId manager, String address) {
     try {
-      return new JoinClient(runtime.clock(), PATIENCE).miss(runtime.heldTls(), manager, address);
+      return new JoinClient(runtime.clock(), TIMEOUT)
+          .whyUnreachable(runtime.heldTls(), manager, address);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.of("interrupted");

@@ -85,7 +85,7 @@ final class LeaderCertificates {
                   + node.id()
                   + " expired too long ago to be renewed: the node must leave the swarm and join it again"));
     }
-    if (state.cluster().flatMap(ExternalRoot::ofNodes).isPresent() && !external.isAway()) {
+    if (state.cluster().flatMap(ExternalRoot::ofNodes).isPresent() && !external.isUnavailable()) {
       // Charge the write budget first, or a node could make the CA sign without limit.
       current.submitFor(
           node.id(), WriteBudget.Cost.RENEWAL, (draft, context) -> Verdict.accepted(node.id()));
@@ -114,7 +114,7 @@ final class LeaderCertificates {
       if (node.isPresent()
           && held.isPresent()
           && !isOwn.test(held.get())
-          && !ListedCertificates.counts(draft.state(), node.get(), issued, held.get())) {
+          && !ListedCertificates.isAccepted(draft.state(), node.get(), issued, held.get())) {
         return Verdict.refused(
             new Rejection.ByEngine(Rejection.EngineKind.FORBIDDEN, KeyGuard.OTHER_KEY));
       }
@@ -123,14 +123,14 @@ final class LeaderCertificates {
   }
 
   /** Records which nodes' certificates have expired. Called periodically. */
-  void noteEnds(Function<Node, IssuedCertificates> issued) {
+  void recordExpired(Function<Node, IssuedCertificates> issued) {
     ClusterState state = current.stale();
     Instant now = clock.instant();
     Set<NodeId> ended =
         LateRenewal.late(
             state,
             node -> issued.apply(node).end().filter(now::isAfter).isPresent(),
-            external.isAway());
+            external.isUnavailable());
     if (!LateRenewal.isNoted(state, ended)) {
       current.submit(LateRenewal.note(ended));
     }

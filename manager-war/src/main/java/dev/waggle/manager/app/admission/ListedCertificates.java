@@ -30,7 +30,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class ListedCertificates {
 
-  private volatile ClusterState told = ClusterState.empty();
+  private volatile ClusterState latest = ClusterState.empty();
 
   /** Each heartbeat is checked, so a node's text is parsed only when it has changed. */
   private final Map<NodeId, IssuedCertificates> parsed = new ConcurrentHashMap<>();
@@ -56,9 +56,9 @@ public final class ListedCertificates {
 
   /** Updates the listing from the newest state, which is empty on a worker. */
   @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
-  public synchronized void told(ClusterState state) {
-    ClusterState before = told;
-    told = state;
+  public synchronized void update(ClusterState state) {
+    ClusterState before = latest;
+    latest = state;
     if (state.nodes() != before.nodes() || !state.cluster().equals(before.cluster())) {
       listings = noListings(); // after the state, so that no outdated answer gets in
     }
@@ -79,35 +79,39 @@ public final class ListedCertificates {
    *
    * @param ownIsValid whether this manager's own certificate is valid by the same clock
    */
-  public Certificates.Worth worth(X509Certificate shown, Instant now, BooleanSupplier ownIsValid) {
+  public Certificates.CertificateStatus classify(
+      X509Certificate shown, Instant now, BooleanSupplier ownIsValid) {
     if (NodeCertificate.isValidAt(shown, now)) {
-      return Certificates.Worth.VALID;
+      return Certificates.CertificateStatus.VALID;
     }
-    Certificates.Worth worth = worth(shown);
-    return worth == Certificates.Worth.ENDED && !ownIsValid.getAsBoolean()
-        ? Certificates.Worth.VALID
+    Certificates.CertificateStatus worth = classify(shown);
+    return worth == Certificates.CertificateStatus.RENEWABLE && !ownIsValid.getAsBoolean()
+        ? Certificates.CertificateStatus.VALID
         : worth;
   }
 
   /** While the external CA is down, also accepts expired certificates that are renewable. */
-  public Certificates.Worth worthWithoutCa(X509Certificate shown, Instant now) {
-    ClusterState state = told;
-    return worth(
+  public Certificates.CertificateStatus classifyWithoutCa(X509Certificate shown, Instant now) {
+    ClusterState state = latest;
+    return classify(
         shown,
         now,
         () -> node(state, shown).filter(node -> LateRenewal.isOver(state, node)).isPresent());
   }
 
   /** Classifies an expired certificate: it is renewable only if its key is still listed. */
-  public Certificates.Worth worth(X509Certificate ended) {
-    return node(told, ended).filter(node -> issued(node).include(ended.getPublicKey())).isPresent()
-        ? Certificates.Worth.ENDED
-        : Certificates.Worth.FORGOTTEN;
+  public Certificates.CertificateStatus classify(X509Certificate ended) {
+    return node(latest, ended)
+            .filter(node -> issued(node).include(ended.getPublicKey()))
+            .isPresent()
+        ? Certificates.CertificateStatus.RENEWABLE
+        : Certificates.CertificateStatus.NOT_RENEWABLE;
   }
 
   /** Returns whether the peer is a manager and the key is listed for it. */
-  public boolean areOfManager(Identity peer, PublicKey key) {
-    return told.nodes()
+  public boolean isManagerKey(Identity peer, PublicKey key) {
+    return latest
+        .nodes()
         .get(peer.nodeId())
         .filter(node -> node.role() == Role.MANAGER && issued(node).include(key))
         .isPresent();
@@ -119,12 +123,12 @@ public final class ListedCertificates {
   }
 
   private Listing lookUp(X509Certificate shown) {
-    ClusterState state = told;
+    ClusterState state = latest;
     return state.cluster().isEmpty()
         ? Listing.LISTED
         : node(state, shown)
-            .map(node -> counts(state, node, issued(node), shown))
-            .map(counts -> counts ? Listing.LISTED : Listing.OTHER_KEY)
+            .map(node -> isAccepted(state, node, issued(node), shown))
+            .map(isAccepted -> isAccepted ? Listing.LISTED : Listing.OTHER_KEY)
             .orElse(Listing.NO_NODE);
   }
 
@@ -132,14 +136,14 @@ public final class ListedCertificates {
    * Returns whether the Raft port refuses the key. Without a leader, this manager's state may be
    * too old to list the next leader's key, so only keys known to be replaced are refused.
    */
-  public boolean keepsOutOfLog(X509Certificate shown, boolean leaderKnown) {
+  public boolean refusesOnRaftPort(X509Certificate shown, boolean leaderKnown) {
     return leaderKnown
         ? listing(shown) == Listing.OTHER_KEY
-        : node(told, shown).filter(node -> issued(node).haveReplaced(shown)).isPresent();
+        : node(latest, shown).filter(node -> issued(node).haveReplaced(shown)).isPresent();
   }
 
   /** Returns whether the state allows the node to present the certificate. */
-  static boolean counts(
+  static boolean isAccepted(
       ClusterState state, Node node, IssuedCertificates issued, X509Certificate shown) {
     return issued.include(shown.getPublicKey())
         || !(isComplete(state, node, issued) || issued.haveReplaced(shown));

@@ -81,7 +81,8 @@ public final class ReachabilityCheck implements AutoCloseable {
   }
 
   /** Opens a single listener that sends the given greeting. */
-  public static ReachabilityCheck saying(String greeting, InetSocketAddress at) throws IOException {
+  public static ReachabilityCheck withGreeting(String greeting, InetSocketAddress at)
+      throws IOException {
     ReachabilityCheck greeter = new ReachabilityCheck(greeting);
     greeter.open(at);
     return greeter;
@@ -104,8 +105,8 @@ public final class ReachabilityCheck implements AutoCloseable {
 
   private void greet(ServerSocket listener) {
     while (!listener.isClosed()) {
-      try (Socket guest = listener.accept();
-          OutputStream out = guest.getOutputStream()) {
+      try (Socket client = listener.accept();
+          OutputStream out = client.getOutputStream()) {
         out.write(greeting.getBytes(US_ASCII));
       } catch (IOException e) {
         LOG.log(Level.DEBUG, "cannot answer a reachability check: {0}", e.getMessage());
@@ -121,12 +122,12 @@ public final class ReachabilityCheck implements AutoCloseable {
    * Checks that the joining machine sends the expected greeting at the address.
    *
    * @param at host and port
-   * @param patienceMillis how long the machine waits for the answer to its join
+   * @param timeoutMillis how long the machine waits for the answer to its join
    * @throws RejectedException 400 for a wrong greeting or a refused connection. Anything else may
    *     be a lost packet or a busy machine: 503, so that it asks again
    */
-  static void require(String at, String greeting, OptionalLong patienceMillis) {
-    long millis = Math.max(SHORTEST_MILLIS, Math.min(patienceMillis.orElse(0) / 3, LONGEST_MILLIS));
+  static void require(String at, String greeting, OptionalLong timeoutMillis) {
+    long millis = Math.max(SHORTEST_MILLIS, Math.min(timeoutMillis.orElse(0) / 3, LONGEST_MILLIS));
     try {
       if (!greets(at, greeting, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis))) {
         throw unreachable(at, "a different process answers at that address");
@@ -148,11 +149,11 @@ public final class ReachabilityCheck implements AutoCloseable {
       InputStream in = socket.getInputStream();
       for (byte expected : greeting.getBytes(US_ASCII)) {
         socket.setSoTimeout(millisUntil(deadline));
-        int heard = in.read();
-        if (heard < 0) {
+        int received = in.read();
+        if (received < 0) {
           throw new EOFException("the connection was closed");
         }
-        if (heard != expected) {
+        if (received != expected) {
           return false;
         }
       }

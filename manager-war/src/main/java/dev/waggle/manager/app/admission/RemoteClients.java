@@ -49,10 +49,10 @@ public final class RemoteClients implements Clients, ClientIssuer {
   private static final Logger LOG = System.getLogger(RemoteClients.class.getName());
 
   /** Bounds the cache. Each address of this machine needs one TLS context. */
-  private static final int MOST_CONTEXTS = 16;
+  private static final int MAX_CONTEXTS = 16;
 
   /** How long the state may be stale. Longer than an election, so that streams survive one. */
-  private static final Duration UNINFORMED = Duration.ofSeconds(10);
+  private static final Duration MAX_STALENESS = Duration.ofSeconds(10);
 
   private final CurrentManager manager;
   private final Supplier<Optional<NodeCertificate>> own;
@@ -194,17 +194,17 @@ public final class RemoteClients implements Clients, ClientIssuer {
         .known()
         .flatMap(ClusterState::cluster)
         .map(cluster -> ClientRules.refusal(cluster, name, key, clock.instant()))
-        .orElse(Optional.of(LocalSwarm.WORKER_CANNOT_TELL));
+        .orElse(Optional.of(LocalSwarm.IS_WORKER));
   }
 
   @Override
-  public boolean isInformed() {
-    return manager.group().filter(group -> group.wasInformedWithin(UNINFORMED)).isPresent();
+  public boolean isUpToDate() {
+    return manager.group().filter(group -> group.wasInformedWithin(MAX_STALENESS)).isPresent();
   }
 
   @Override
   public Optional<SSLContext> tls(String address) {
-    if (contexts.size() > MOST_CONTEXTS) {
+    if (contexts.size() > MAX_CONTEXTS) {
       contexts.clear();
     }
     return manager

@@ -8,9 +8,9 @@ import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
-import dev.waggle.protocol.Brief;
 import dev.waggle.protocol.Followed;
 import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ReportLimits;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.Socket;
@@ -84,7 +84,7 @@ public final class OldSwarm {
   /** Why the backup must not be restored: the swarm runs, or a manager still has its data. */
   public Optional<String> refusal() {
     return managers.stream()
-        .filter(one -> one.life().hasLeader())
+        .filter(one -> one.status().hasLeader())
         .map(one -> one.manager().addr())
         .findFirst()
         .map(
@@ -96,7 +96,7 @@ public final class OldSwarm {
             () ->
                 managers.stream()
                     // Older versions do not report their last log index.
-                    .filter(one -> one.life().lastIndex() > 0 || one.life().led().isEmpty())
+                    .filter(one -> one.status().lastIndex() > 0 || one.status().led().isEmpty())
                     .findFirst()
                     .map(
                         one ->
@@ -106,7 +106,7 @@ public final class OldSwarm {
   }
 
   /** Why the swarm may be running, although no manager says so. The operator can overrule it. */
-  public Optional<String> doubt() {
+  public Optional<String> whyMayBeRunning() {
     Stream<String> told =
         nodes.entrySet().stream()
             .flatMap(
@@ -120,7 +120,7 @@ public final class OldSwarm {
                                 "node "
                                     + one.getKey().id()
                                     + " says that its manager "
-                                    + Brief.text(addr)
+                                    + ReportLimits.text(addr)
                                     + " has a leader")
                         .stream());
     Stream<String> mute =
@@ -148,7 +148,7 @@ public final class OldSwarm {
   /** Returns the epochs that the nodes reported. */
   public List<Long> epochs() {
     return Stream.concat(
-            answers().map(Followed::epoch), managers.stream().map(one -> one.life().count()))
+            answers().map(Followed::epoch), managers.stream().map(one -> one.status().count()))
         .toList();
   }
 

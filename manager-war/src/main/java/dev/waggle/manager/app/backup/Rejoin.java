@@ -15,13 +15,13 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.net.HostAndPort;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.Followed;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.RefusedRestores;
 import dev.waggle.protocol.RefusedRestores.WayBack;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.RestoredManager;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -90,7 +90,7 @@ public final class Rejoin implements AutoCloseable {
 
   private RestoredManager restoredAt(NodeIdentity self, String address, boolean asked) {
     Answered answered = managerAt(address);
-    long epoch = answered.life().count();
+    long epoch = answered.status().count();
     return new RestoredManager(
         RestoredManager.FORMAT, self.nodeId(), epoch, answered.manager(), asked);
   }
@@ -116,9 +116,9 @@ public final class Rejoin implements AutoCloseable {
       throws InterruptedException {
     String addr = manager.addr();
     try {
-      return Sighting.answered(addr, client.manager(addr).life(), counts);
+      return Sighting.answered(addr, client.manager(addr).status(), counts);
     } catch (IOException e) {
-      return LockedGreeting.hear(manager.nodeId(), addr, GREETING)
+      return LockedGreeting.read(manager.nodeId(), addr, GREETING)
           .map(said -> Sighting.locked(addr, said.epoch(), counts))
           .orElse(Sighting.NOBODY);
     }
@@ -127,22 +127,22 @@ public final class Rejoin implements AutoCloseable {
   /** Returns to the original swarm: lowers the agent's fence, then the identity's epoch. */
   private void goBack(NodeIdentity self, String address) {
     Answered earlier = managerAt(address);
-    ManagerLife life = earlier.life();
+    EpochStatus status = earlier.status();
     long wrong = Math.max(files.heldEpoch(), self.epoch().count());
-    if (life.count() >= wrong) {
+    if (status.count() >= wrong) {
       throw conflict(
           "manager " + address + " is not of an earlier swarm than the one that this node follows");
     }
-    if (life.removed()) {
+    if (status.removed()) {
       throw conflict(EpochRule.REMOVED);
     }
-    if (!life.led().orElse(true)) { // older versions do not report it
+    if (!status.led().orElse(true)) { // older versions do not report it
       throw conflict(
           "manager "
               + address
               + " has no leader: nothing was changed. Stop the restored manager, restart the original managers, and try again when they have one");
     }
-    if (self.seat().isPresent() && !self.epoch().equals(life.epoch())) {
+    if (self.seat().isPresent() && !self.epoch().equals(status.epoch())) {
       throw conflict("this node is a manager of the restored swarm: demote it there first");
     }
     RestoreClient client = new RestoreClient(owner.tls());
@@ -157,11 +157,11 @@ public final class Rejoin implements AutoCloseable {
             .map(RefusedRestores.Refusal::addr)
             .or(() -> files.managers(self).stream().map(ManagerAddress::addr).findFirst())
             .orElse("");
-    WayBack back = new WayBack(life.count(), earlier.manager());
+    WayBack back = new WayBack(status.count(), earlier.manager());
     files.apply(self.nodeId(), rule -> rule.refuse(wrong, from, Optional.of(back), Instant.now()));
     // While the agent follows the restored swarm, a renewal would raise the epoch again.
     files.awaitEpochBelow(wrong);
-    NodeIdentity next = self.withEpoch(life.epoch()).withManagers(List.of(earlier.manager()));
+    NodeIdentity next = self.withEpoch(status.epoch()).withManagers(List.of(earlier.manager()));
     if (self.seat().isEmpty()) {
       owner.replace(self, next);
     }
@@ -174,7 +174,7 @@ public final class Rejoin implements AutoCloseable {
   private static <V> V answer(String address, Queries.Query<String, V> query) {
     if (HostAndPort.parse(address).filter(HostAndPort::isWellFormed).isEmpty()) {
       throw new RejectedException(
-          Rejection.badParameter("expected HOST:PORT, got " + Brief.text(address)));
+          Rejection.badParameter("expected HOST:PORT, got " + ReportLimits.text(address)));
     }
     Queries.Result<V> result = Queries.ofAll(List.of(address), query).values().iterator().next();
     return result

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Reads and writes a node's files about restores. Thread-safe. */
 final class RejoinFiles {
   private static final Logger LOG = System.getLogger(RejoinFiles.class.getName());
-  private static final Duration AGENT_TURNS = Duration.ofSeconds(20);
+  private static final Duration AGENT_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration POLL = Duration.ofMillis(100);
 
   private final Path data;
@@ -53,7 +53,7 @@ final class RejoinFiles {
 
   /** Blocks until the agent has left that epoch. */
   void awaitEpochBelow(long epoch) {
-    long end = System.nanoTime() + AGENT_TURNS.toNanos();
+    long end = System.nanoTime() + AGENT_TIMEOUT.toNanos();
     while (heldEpoch() >= epoch) {
       if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
         throw new RejectedException(

@@ -42,7 +42,7 @@ public final class RestoreCalls implements AutoCloseable {
   private static final long DOWN_SECONDS = 30;
 
   /** Limits how many of the managers named by refusing nodes are queried. */
-  private static final int MOST_NAMED = 32;
+  private static final int MAX_NAMED = 32;
 
   private final CurrentManager current;
   private final Supplier<Optional<NodeIdentity>> self;
@@ -72,7 +72,7 @@ public final class RestoreCalls implements AutoCloseable {
     return current
         .known()
         .flatMap(CallList::rivalWarning)
-        .or(() -> self.get().flatMap(node -> ask(node, list -> list.warning(absent()))));
+        .or(() -> self.get().flatMap(node -> readList(node, list -> list.warning(absent()))));
   }
 
   private List<Node> absent() {
@@ -83,12 +83,12 @@ public final class RestoreCalls implements AutoCloseable {
         .orElse(List.of());
   }
 
-  private synchronized <T> T ask(NodeIdentity node, Function<CallList, T> question) {
+  private synchronized <T> T readList(NodeIdentity node, Function<CallList, T> question) {
     return question.apply(list(node));
   }
 
-  private synchronized void tell(NodeIdentity node, Consumer<CallList> news) {
-    news.accept(list(node));
+  private synchronized void updateList(NodeIdentity node, Consumer<CallList> update) {
+    update.accept(list(node));
   }
 
   /** Returns the current epoch's list. Replies to the calls of earlier epochs are dropped. */
@@ -101,7 +101,7 @@ public final class RestoreCalls implements AutoCloseable {
     try {
       RestoreClient client = new RestoreClient(tls.get());
       // The calls come first: the original swarm learns of this one only from workers that refuse.
-      List<Node> refusing = call(client, node, ask(node, list -> list.order(absent)));
+      List<Node> refusing = call(client, node, readList(node, list -> list.order(absent)));
       Stream<String> old =
           absent.stream()
               .filter(one -> one.role() == Role.MANAGER)
@@ -116,7 +116,7 @@ public final class RestoreCalls implements AutoCloseable {
 
   private void noteRival(RestoreClient client, NodeIdentity node, Stream<String> managers) {
     Queries.managers(client, managers).stream()
-        .filter(one -> one.life().hasLeader() && !one.life().epoch().equals(node.epoch()))
+        .filter(one -> one.status().hasLeader() && !one.status().epoch().equals(node.epoch()))
         .findFirst()
         .map(one -> BackupCommands.rivalSeen(one.manager().addr()))
         .ifPresent(current::submit);
@@ -130,7 +130,7 @@ public final class RestoreCalls implements AutoCloseable {
         .flatMap(result -> result.answer().stream())
         .flatMap(said -> said.managers().stream().map(ManagerAddress::addr))
         .distinct()
-        .limit(MOST_NAMED);
+        .limit(MAX_NAMED);
   }
 
   /** Calls the nodes, and returns those that refused. */
@@ -144,12 +144,14 @@ public final class RestoreCalls implements AutoCloseable {
     Queries.ofAll(
             nodes,
             one -> {
-              tell(node, list -> list.calling(one.id()));
+              updateList(node, list -> list.calling(one.id()));
               return Queries.ofNode(one, addr -> client.call(one.id(), addr, call));
             })
         .forEach(
             (one, result) -> {
-              result.answer().ifPresent(reply -> tell(node, list -> list.replied(one.id(), reply)));
+              result
+                  .answer()
+                  .ifPresent(reply -> updateList(node, list -> list.replied(one.id(), reply)));
               if (result
                   .answer()
                   .filter(reply -> reply.outcome() == CallList.Outcome.REFUSED)

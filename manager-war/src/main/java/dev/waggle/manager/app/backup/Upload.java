@@ -12,23 +12,23 @@ import java.util.concurrent.TimeUnit;
  * before the whole file is checked. Thread-safe.
  */
 final class Upload {
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  private final long mostBytes;
+  private final long maxBytes;
   private ByteBuffer file = ByteBuffer.allocate(0);
   private long touchedNanos;
 
-  Upload(long mostBytes) {
-    this.mostBytes = Math.min(mostBytes, Integer.MAX_VALUE / 2);
+  Upload(long maxBytes) {
+    this.maxBytes = Math.min(maxBytes, Integer.MAX_VALUE / 2);
   }
 
   synchronized void add(BackupPart part, long nowNanos) {
-    if (part.size() > mostBytes) {
+    if (part.size() > maxBytes) {
       throw refused(
           "the backup has "
               + part.size()
               + " bytes, and this node's heap can restore "
-              + mostBytes
+              + maxBytes
               + ": start the node with a larger --heap");
     }
     byte[] data = part.data().map(Payload::bytes).orElse(new byte[0]);
@@ -61,7 +61,7 @@ final class Upload {
 
   /** Frees the memory of an upload that was abandoned. */
   synchronized void expire(long nowNanos) {
-    if (file.capacity() > 0 && nowNanos - touchedNanos > PATIENCE_NANOS) {
+    if (file.capacity() > 0 && nowNanos - touchedNanos > TIMEOUT_NANOS) {
       drop();
     }
   }

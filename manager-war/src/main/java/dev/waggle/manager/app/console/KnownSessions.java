@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class KnownSessions implements People {
   private static final Logger LOG = System.getLogger(KnownSessions.class.getName());
-  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** A session kept only in memory. It is valid only in the swarm in which it was created. */
   private record Local(ConsoleSession session, Optional<ClusterId> swarm) {}
@@ -42,7 +42,7 @@ public final class KnownSessions implements People {
   private final PageKeys pageKeys = new PageKeys();
   private volatile Set<String> exposed = Set.of();
   private final AtomicLong refusals = new AtomicLong();
-  private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+  private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
   /**
    * @param state as this manager has applied it; empty on a worker
@@ -95,7 +95,7 @@ public final class KnownSessions implements People {
   synchronized ConsoleSession addLocal(
       ConsoleSessionId id, LinkTerms terms, String codeHash, String by) {
     local.keySet().removeIf(kept -> find(kept).isEmpty());
-    if (local.size() >= SessionCommands.MOST) {
+    if (local.size() >= SessionCommands.MAX) {
       throw new RejectedException(SessionCommands.full());
     }
     ConsoleSession link = terms.local().link(id, codeHash, by, clock.instant(), 0);
@@ -137,7 +137,7 @@ public final class KnownSessions implements People {
   }
 
   @Override
-  public boolean onlyViews(String key) {
+  public boolean isViewOnly(String key) {
     return pageKeys.isOutdated(key);
   }
 
@@ -156,7 +156,7 @@ public final class KnownSessions implements People {
   }
 
   @Override
-  public boolean holds(Caller.Person person) {
+  public boolean isValid(Caller.Person person) {
     return find(person.session())
         .filter(
             one ->
@@ -172,7 +172,7 @@ public final class KnownSessions implements People {
     long count = refusals.incrementAndGet();
     long now = System.nanoTime();
     long last = loggedNanos.get();
-    if (now - last >= QUIET_NANOS && loggedNanos.compareAndSet(last, now)) {
+    if (now - last >= LOG_INTERVAL_NANOS && loggedNanos.compareAndSet(last, now)) {
       LOG.log(
           Level.INFO, "the console refused " + what + " (refusals since the start: " + count + ")");
     }

@@ -66,7 +66,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
       return;
     }
     ManagerAddress leader =
-        manager.elsewhere().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
+        manager.remoteLeader().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
     byte[] body = EngineJson.api().toJsonBytes(new SessionChange.Sent(change));
     HttpAnswer answer;
     try {

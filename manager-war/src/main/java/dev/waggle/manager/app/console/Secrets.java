@@ -22,7 +22,7 @@ final class Secrets {
   }
 
   /** Returns 256 random bits, for a session's cookie or its key. */
-  String half() {
+  String token() {
     byte[] bytes = new byte[32];
     random.nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);

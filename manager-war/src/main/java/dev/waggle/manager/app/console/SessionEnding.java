@@ -20,11 +20,11 @@ final class SessionEnding {
   /** An older leader ends sessions one by one, so the rest can create links in the meantime. */
   private static final int ROUNDS = 3;
 
-  private final Reception.Parts parts;
+  private final LoginService.Parts parts;
   private final KnownSessions sessions;
   private final Asker asker;
 
-  SessionEnding(Reception.Parts parts, Asker asker) {
+  SessionEnding(LoginService.Parts parts, Asker asker) {
     this.parts = parts;
     this.sessions = parts.sessions();
     this.asker = asker;
@@ -99,6 +99,6 @@ final class SessionEnding {
   }
 
   private void awaitEnded(List<ConsoleSessionId> ids) {
-    Reception.await(() -> ids.stream().allMatch(id -> sessions.find(id).isEmpty()));
+    LoginService.await(() -> ids.stream().allMatch(id -> sessions.find(id).isEmpty()));
   }
 }

@@ -68,7 +68,7 @@ final class ControlLoop implements AutoCloseable {
   /** Access to the other managers. No call blocks. */
   interface Peers {
     /** Returns the managers that are reachable over Raft. */
-    Set<NodeId> heardByLog();
+    Set<NodeId> reachableByRaft();
 
     /** Returns the managers that are short of disk space, unless the rest form a quorum. */
     default List<NodeId> fullDisks() {
@@ -91,7 +91,7 @@ final class ControlLoop implements AutoCloseable {
   private final UnreadBeats unreadBeats = new UnreadBeats(); // guarded by itself
 
   /** Whether a turn is already scheduled to process the unread heartbeats. */
-  private final AtomicBoolean readsSoon = new AtomicBoolean();
+  private final AtomicBoolean readScheduled = new AtomicBoolean();
 
   private final Thread thread;
   private long againAtMillis;
@@ -236,10 +236,10 @@ final class ControlLoop implements AutoCloseable {
    * agents would time out and reconnect. An agent then learns of a lost session from its stream.
    */
   void heartbeat(
-      NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
+      NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.HeartbeatResult> answer) {
     if (isLarge) {
       note(node, session, beat, true);
-      answer.accept(Dispatcher.Heard.GOES_ON);
+      answer.accept(Dispatcher.HeartbeatResult.ACCEPTED);
     } else {
       post(
           () -> {
@@ -254,7 +254,7 @@ final class ControlLoop implements AutoCloseable {
     synchronized (unreadBeats) {
       unreadBeats.add(node, session, beat, processMillis());
     }
-    if (hasNews && !readsSoon.getAndSet(true)) {
+    if (hasNews && !readScheduled.getAndSet(true)) {
       post(() -> readAtMillis = clock.millis() + (isLarge ? BEATS_READ_EVERY_MILLIS : 0));
     }
   }
@@ -289,7 +289,7 @@ final class ControlLoop implements AutoCloseable {
     }
     if (readAtMillis <= clock.millis()) {
       readAtMillis = Long.MAX_VALUE;
-      readsSoon.set(false);
+      readScheduled.set(false);
     }
     readBeats();
   }
@@ -312,8 +312,8 @@ final class ControlLoop implements AutoCloseable {
     if (!turn.probes().isEmpty()) {
       peers.probe(turn.probes(), result -> post(() -> leader.probed(result)));
     }
-    if (turn.listens()) {
-      leader.heardByLog(peers.heardByLog(), processMillis(), clock.millis());
+    if (turn.pollRaft()) {
+      leader.onRaftContact(peers.reachableByRaft(), processMillis(), clock.millis());
     }
     shown = leader.shown();
     usage = leader.usage(clock.millis());

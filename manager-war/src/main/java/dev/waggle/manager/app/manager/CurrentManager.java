@@ -68,7 +68,7 @@ public final class CurrentManager
   private final NodeFacts facts;
   private volatile Runnable sessionsListener = () -> {};
   private volatile Runnable stateListener = () -> {};
-  private volatile Optional<ManagerRuntime> part = Optional.empty();
+  private volatile Optional<ManagerRuntime> runtime = Optional.empty();
 
   private volatile CompletableFuture<Void> nextChange = new CompletableFuture<>();
 
@@ -78,46 +78,46 @@ public final class CurrentManager
   }
 
   public void opened(ManagerRuntime opened) {
-    part = Optional.of(opened);
+    runtime = Optional.of(opened);
     sessionsChanged();
     leadershipChanged();
   }
 
   /** Returns the lifecycle's view of the Raft log; empty while the log is closed. */
   public Optional<OpenLog> openLog() {
-    return part.map(RunningLog::new);
+    return runtime.map(RunningLog::new);
   }
 
   /** Hands leadership on and closes the log, if this node is a manager. */
   public void close() {
-    part.ifPresent(ManagerRuntime::close);
-    part = Optional.empty();
+    runtime.ifPresent(ManagerRuntime::close);
+    runtime = Optional.empty();
     leadershipChanged();
   }
 
   /** The state as this manager has applied it; empty on a worker. */
   public Optional<ClusterState> known() {
-    return part.map(ManagerRuntime::state);
+    return runtime.map(ManagerRuntime::state);
   }
 
   /** Returns the Raft group; empty on a worker. */
   public Optional<RaftGroup> group() {
-    return part.map(ManagerRuntime::group);
+    return runtime.map(ManagerRuntime::group);
   }
 
   /** Returns the Raft log's health, for monitoring; empty on a worker. */
   public Optional<LogCondition> condition() {
-    return part.map(ManagerRuntime::condition);
+    return runtime.map(ManagerRuntime::condition);
   }
 
   /** Stores the latest survey of the managers, for {@link #whyNoLeader}. */
   public void surveyed(List<Leaderless.Voter> managers) {
-    part.ifPresent(open -> open.surveyed(managers));
+    runtime.ifPresent(open -> open.surveyed(managers));
   }
 
   /** Triggers a reconciliation of the Raft voters with the managers in the state. */
   public void checkRoles() {
-    part.ifPresent(ManagerRuntime::checkRoles);
+    runtime.ifPresent(ManagerRuntime::checkRoles);
   }
 
   /** Sets the one listener, which must not block. */
@@ -142,9 +142,9 @@ public final class CurrentManager
 
   /** Called when the leader may have changed. */
   public void leadershipChanged() {
-    CompletableFuture<Void> told = nextChange;
+    CompletableFuture<Void> previous = nextChange;
     nextChange = new CompletableFuture<>();
-    told.complete(null);
+    previous.complete(null);
     stateChanged();
   }
 
@@ -194,7 +194,7 @@ public final class CurrentManager
   }
 
   ManagerRuntime manager() {
-    return part.orElseThrow(() -> new RejectedException(Rejection.unavailable(whyNot())));
+    return runtime.orElseThrow(() -> new RejectedException(Rejection.unavailable(whyNot())));
   }
 
   private String whyNot() {
@@ -205,8 +205,8 @@ public final class CurrentManager
     return switch (now.controlAvailable() ? LocalSwarm.State.PENDING : now.state()) {
       case INACTIVE, ERROR -> LocalSwarm.IN_NO_SWARM;
       case LOCKED -> LocalSwarm.IS_LOCKED;
-      case PENDING -> LocalSwarm.MANAGER_IS_PREPARED;
-      case ACTIVE -> LocalSwarm.WORKER_CANNOT_TELL;
+      case PENDING -> LocalSwarm.MANAGER_NOT_READY;
+      case ACTIVE -> LocalSwarm.IS_WORKER;
     };
   }
 
@@ -226,27 +226,27 @@ public final class CurrentManager
 
   @Override
   public Optional<NodeId> leaderNode() {
-    return part.flatMap(ManagerRuntime::leader);
+    return runtime.flatMap(ManagerRuntime::leader);
   }
 
   @Override
   public boolean isReachable(NodeId manager) {
-    return part.filter(open -> open.isReachable(manager)).isPresent();
+    return runtime.filter(open -> open.isReachable(manager)).isPresent();
   }
 
   @Override
   public String whyNoLeader() {
-    return part.map(ManagerRuntime::whyNoLeader).orElse("");
+    return runtime.map(ManagerRuntime::whyNoLeader).orElse("");
   }
 
   @Override
   public LogMembers log() {
-    return part.map(ManagerRuntime::log).orElse(LogMembers.NONE);
+    return runtime.map(ManagerRuntime::log).orElse(LogMembers.NONE);
   }
 
   @Override
   public Optional<Leader> leader() {
-    return part.flatMap(open -> open.leader().flatMap(id -> address(open, id)));
+    return runtime.flatMap(open -> open.leader().flatMap(id -> address(open, id)));
   }
 
   private static Optional<Leader> address(ManagerRuntime open, NodeId id) {
@@ -257,56 +257,60 @@ public final class CurrentManager
 
   @Override
   public boolean thisNodeLeads() {
-    return part.filter(ManagerRuntime::leads).isPresent();
+    return runtime.filter(ManagerRuntime::leads).isPresent();
   }
 
   @Override
   public boolean isManager() {
-    return part.isPresent();
+    return runtime.isPresent();
   }
 
   @Override
   public boolean isStarting() {
     LocalStatus now = status.get();
-    return (now.expectsLog(facts) || part.filter(open -> !open.hasCaughtUp()).isPresent())
+    return (now.expectsLog(facts) || runtime.filter(open -> !open.hasCaughtUp()).isPresent())
         && now.error(facts).isEmpty();
   }
 
   @Override
   public boolean includes(String nodeId) {
-    return part.filter(open -> FormerManagers.include(open.state(), new NodeId(nodeId))).isEmpty();
+    return runtime
+        .filter(open -> FormerManagers.include(open.state(), new NodeId(nodeId)))
+        .isEmpty();
   }
 
   /** Returns whether the Raft port refuses the node despite its manager certificate. */
-  public boolean keepsOutOfLog(NodeId node) {
-    return part.filter(
+  public boolean refusesOnRaftPort(NodeId node) {
+    return runtime
+        .filter(
             open ->
-                FormerManagers.keptOutOfLog(
+                FormerManagers.isRefusedOnRaftPort(
                     open.state(), open.log(), open.leader().isPresent(), node))
         .isPresent();
   }
 
   Figures usage() {
-    return part.map(open -> open.control().usage()).orElse(Figures.NONE);
+    return runtime.map(open -> open.control().usage()).orElse(Figures.NONE);
   }
 
   /** Returns no metrics unless this manager leads. */
   public List<Metric> usageMetrics() {
-    return part.filter(any -> thisNodeLeads())
+    return runtime
+        .filter(any -> thisNodeLeads())
         .map(open -> UsageMetrics.of(open.state(), open.control().usage()))
         .orElse(List.of());
   }
 
   @Override
   public SortedMap<NodeId, ShownStatus> shown() {
-    return part.map(open -> open.control().shown()).orElseGet(TreeMap::new);
+    return runtime.map(open -> open.control().shown()).orElseGet(TreeMap::new);
   }
 
   @Override
-  public Optional<ManagerAddress> elsewhere() {
+  public Optional<ManagerAddress> remoteLeader() {
     return thisNodeLeads()
         ? Optional.empty()
-        : part.flatMap(
+        : runtime.flatMap(
             open ->
                 open.leader()
                     .flatMap(
@@ -318,7 +322,8 @@ public final class CurrentManager
   public void open(Hello hello, String address, Consumer<Verdict<ManagerMessage>> answer) {
     String from =
         Addressing.isLoopback(address)
-            ? part.flatMap(open -> open.clusterAddress(hello.nodeId()))
+            ? runtime
+                .flatMap(open -> open.clusterAddress(hello.nodeId()))
                 .map(Addressing::host)
                 .orElse(address)
             : address;
@@ -330,16 +335,16 @@ public final class CurrentManager
 
   /** Handles a node's heartbeat. Only the leader has sessions. */
   @Override
-  public void take(
-      NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
+  public void receive(
+      NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.HeartbeatResult> answer) {
     leading()
         .ifPresentOrElse(
             control -> control.heartbeat(node, session, beat, answer),
-            () -> answer.accept(Dispatcher.Heard.NO_SESSION));
+            () -> answer.accept(Dispatcher.HeartbeatResult.NO_SESSION));
   }
 
   @Override
-  public boolean note(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
+  public boolean receiveOneWay(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
     Optional<ControlLoop> control = leading();
     control.ifPresent(loop -> loop.note(node, session, beat, hasNews));
     return control.isPresent();
@@ -362,7 +367,7 @@ public final class CurrentManager
   }
 
   Optional<ControlLoop> leading() {
-    return part.filter(ManagerRuntime::leads).map(ManagerRuntime::control);
+    return runtime.filter(ManagerRuntime::leads).map(ManagerRuntime::control);
   }
 
   @Override

@@ -27,10 +27,10 @@ public final class Forecasts implements Forecaster {
   /** Processor time for one forecast. */
   private static final Duration BUDGET = Duration.ofSeconds(2);
 
-  private static final int MOST_WAITING = 4;
+  private static final int MAX_WAITING = 4;
 
   private final CurrentManager manager;
-  private final WorkLimiter limiter = new WorkLimiter(1, MOST_WAITING, Duration.ofMinutes(1));
+  private final WorkLimiter limiter = new WorkLimiter(1, MAX_WAITING, Duration.ofMinutes(1));
 
   public Forecasts(CurrentManager manager) {
     this.manager = manager;

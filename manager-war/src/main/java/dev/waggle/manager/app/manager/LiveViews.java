@@ -21,14 +21,14 @@ import java.util.Optional;
 /** The console's views of this manager's state, computed once per log index and shared. */
 public final class LiveViews implements ViewSource {
   private final CurrentManager current;
-  private final LeaderRemarks remarks;
+  private final LeaderStatusCache leaderStatuses;
 
   /** Weak, so that no old state stays in memory for a console that was closed. */
   private WeakReference<Shared> last = new WeakReference<>(null);
 
   public LiveViews(CurrentManager current, PeerHttp peers) {
     this.current = current;
-    this.remarks = new LeaderRemarks(LeaderRemarks.over(peers), System::nanoTime);
+    this.leaderStatuses = new LeaderStatusCache(LeaderStatusCache.over(peers), System::nanoTime);
   }
 
   @Override
@@ -39,8 +39,8 @@ public final class LiveViews implements ViewSource {
   @Override
   public Map<NodeId, ShownStatus> shown() {
     return current
-        .elsewhere()
-        .map(remarks::of)
+        .remoteLeader()
+        .map(leaderStatuses::of)
         .orElseGet(() -> current.thisNodeLeads() ? current.shown() : Map.of());
   }
 
@@ -50,7 +50,7 @@ public final class LiveViews implements ViewSource {
     ManagerRuntime manager = current.manager();
     ClusterState state = manager.state();
     if (state.cluster().isEmpty()) {
-      throw new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED));
+      throw new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
     }
     return shared(state, new Facts(Optional.of(manager.managers()), shown, manager.authors()));
   }

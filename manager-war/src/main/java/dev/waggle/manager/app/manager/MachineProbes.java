@@ -37,19 +37,19 @@ import java.util.stream.Stream;
  */
 public final class MachineProbes implements AutoCloseable {
   private static final int THREADS = 8;
-  private static final int MOST_WAITING = 4_096;
-  private static final int MOST_CONNECTS = 2_048;
+  private static final int MAX_WAITING = 4_096;
+  private static final int MAX_CONNECTS = 2_048;
 
   /** Concurrent requests per manager. Each may hold one of its 64 threads for a second. */
-  private static final int MOST_AT_A_MANAGER = 24;
+  private static final int MAX_AT_A_MANAGER = 24;
 
   /** In a large swarm the leader checks the nodes four times a second. */
-  private static final int REQUESTS_A_TURN = MOST_AT_A_MANAGER / 4;
+  private static final int REQUESTS_A_TURN = MAX_AT_A_MANAGER / 4;
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
   private final PeerHttp peers;
-  private final Semaphore connects = new Semaphore(MOST_CONNECTS);
+  private final Semaphore connects = new Semaphore(MAX_CONNECTS);
   private final CallCounts requests = new CallCounts();
 
   /** For blocking work: resolving a name and reading a greeting. */
@@ -63,14 +63,14 @@ public final class MachineProbes implements AutoCloseable {
             THREADS,
             30,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MOST_WAITING),
+            new ArrayBlockingQueue<>(MAX_WAITING),
             task -> Threads.daemon("waggle-probe", task),
             new ThreadPoolExecutor.DiscardPolicy());
     threads.allowCoreThreadTimeOut(true);
   }
 
   public void probe(NodeIdentity self, List<ProbeRequest> due, Consumer<ProbeResult> result) {
-    due.forEach(request -> threads.execute(() -> askHere(self.nodeId(), request, result)));
+    due.forEach(request -> threads.execute(() -> probeLocally(self.nodeId(), request, result)));
     for (ManagerAddress manager : self.otherManagers()) {
       List<ProbeRequest> asked =
           due.stream()
@@ -82,7 +82,7 @@ public final class MachineProbes implements AutoCloseable {
 
   /** Keeps batches as small as possible, since a dead machine delays its batch by a second. */
   private static List<List<ProbeRequest>> batches(List<ProbeRequest> all) {
-    int size = Math.min((all.size() - 1) / REQUESTS_A_TURN + 1, ProbeAnswer.MOST_MACHINES);
+    int size = Math.min((all.size() - 1) / REQUESTS_A_TURN + 1, ProbeAnswer.MAX_MACHINES);
     List<List<ProbeRequest>> batches = new ArrayList<>();
     for (int from = 0; from < all.size(); from += size) {
       batches.add(all.subList(from, Math.min(from + size, all.size())));
@@ -91,17 +91,17 @@ public final class MachineProbes implements AutoCloseable {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a probe that was not sent gives no result
-  private void askHere(NodeId self, ProbeRequest request, Consumer<ProbeResult> result) {
+  private void probeLocally(NodeId self, ProbeRequest request, Consumer<ProbeResult> result) {
     if (connects.tryAcquire()) {
       Prober.probe(request.address())
           .whenComplete((answered, notSent) -> connects.release())
           .thenApply(
               answered -> new ProbeResult(request.node(), self, answered, request.sentAtMillis()))
-          .thenAccept(found -> tell(found, request, result));
+          .thenAccept(found -> report(found, request, result));
     }
   }
 
-  private void tell(ProbeResult found, ProbeRequest request, Consumer<ProbeResult> result) {
+  private void report(ProbeResult found, ProbeRequest request, Consumer<ProbeResult> result) {
     result.accept(found);
     if (found.answered() && !request.alone()) {
       threads.execute(
@@ -113,7 +113,7 @@ public final class MachineProbes implements AutoCloseable {
   }
 
   /** Reports a result only if the manager's greeting says that it is locked. */
-  public void listen(
+  public void checkLocked(
       NodeIdentity self,
       ManagerAddress manager,
       ProbeRequest request,
@@ -123,7 +123,7 @@ public final class MachineProbes implements AutoCloseable {
 
   private static Optional<ProbeResult> locked(
       NodeIdentity self, ManagerAddress manager, ProbeRequest request) {
-    return LockedGreeting.hear(manager.nodeId(), manager.addr())
+    return LockedGreeting.read(manager.nodeId(), manager.addr())
         .map(LockedGreeting::bootId)
         .map(new ProbeResult(request.node(), self.nodeId(), true, request.sentAtMillis())::locked);
   }
@@ -135,7 +135,7 @@ public final class MachineProbes implements AutoCloseable {
         batch.stream()
             .map(request -> URLEncoder.encode(request.address(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&also=", Paths.PROBE + "?address=", ""));
-    Map<Object, Integer> limit = Map.of(manager.nodeId(), MOST_AT_A_MANAGER);
+    Map<Object, Integer> limit = Map.of(manager.nodeId(), MAX_AT_A_MANAGER);
     if (requests.enter(limit, Duration.ZERO)) {
       CompletableFuture.completedFuture(manager.addr())
           .thenCompose(address -> peers.get(address, path, LIMIT))
@@ -155,14 +155,14 @@ public final class MachineProbes implements AutoCloseable {
   }
 
   private static Stream<ProbeResult> results(
-      NodeId judge, List<ProbeRequest> batch, ProbeAnswer said) {
+      NodeId prober, List<ProbeRequest> batch, ProbeAnswer said) {
     List<Boolean> answers =
         Stream.concat(Stream.of(said.answered()), said.also().stream()).toList();
     return IntStream.range(0, Math.min(batch.size(), answers.size()))
         .mapToObj(
             i ->
                 new ProbeResult(
-                    batch.get(i).node(), judge, answers.get(i), batch.get(i).sentAtMillis()));
+                    batch.get(i).node(), prober, answers.get(i), batch.get(i).sentAtMillis()));
   }
 
   @Override

@@ -227,7 +227,7 @@ public final class ManagerRuntime implements AutoCloseable {
 
   /** Returns whether the manager is a reachable voter that can help elect the next leader. */
   boolean isReachable(NodeId manager) {
-    return group.status().standing().stream().anyMatch(id -> nodeOf(id).equals(manager));
+    return group.status().reachableVoters().stream().anyMatch(id -> nodeOf(id).equals(manager));
   }
 
   /** Host and port of a manager's cluster port. */
@@ -332,7 +332,7 @@ public final class ManagerRuntime implements AutoCloseable {
 
   private final class Peers implements ControlLoop.Peers {
     @Override
-    public Set<NodeId> heardByLog() {
+    public Set<NodeId> reachableByRaft() {
       return group.status().reachable().stream()
           .map(ManagerRuntime::nodeOf)
           .collect(Collectors.toSet());

@@ -55,7 +55,7 @@ public final class PeerHttp {
     Optional<SSLContext> now = tls.get();
     if (!now.equals(clientTls)) {
       clientTls = now;
-      client = now.map(context -> new HttpCalls(now, CONNECT, HttpCalls.MOST_BYTES));
+      client = now.map(context -> new HttpCalls(now, CONNECT, HttpCalls.MAX_BYTES));
     }
     return client;
   }

@@ -17,7 +17,7 @@ public final class SpaceWatch {
   private static final Logger LOG = System.getLogger(SpaceWatch.class.getName());
 
   /** The maximum backoff, in polls. It is reset once the log has run for that many polls. */
-  private static final int SELDOM = 12;
+  private static final int MAX_BACKOFF_POLLS = 12;
 
   /** Enough free bytes for the largest log entry. */
   private static final long ROOM = 4 << 20;
@@ -44,8 +44,8 @@ public final class SpaceWatch {
     warn(warningOf(space));
     if (space != LogSpace.EXHAUSTED) {
       hadRoom = false;
-      runningPolls = Math.min(runningPolls + 1, SELDOM);
-      stoppedPolls = runningPolls == SELDOM ? 0 : stoppedPolls;
+      runningPolls = Math.min(runningPolls + 1, MAX_BACKOFF_POLLS);
+      stoppedPolls = runningPolls == MAX_BACKOFF_POLLS ? 0 : stoppedPolls;
       return false;
     }
     runningPolls = 0;
@@ -54,7 +54,7 @@ public final class SpaceWatch {
     boolean hasRoom = DiskSpace.free(data).orElse(0) >= ROOM;
     boolean freed = hasRoom && !hadRoom;
     hadRoom = hasRoom;
-    return freed || Integer.bitCount(stoppedPolls) == 1 || stoppedPolls % SELDOM == 0;
+    return freed || Integer.bitCount(stoppedPolls) == 1 || stoppedPolls % MAX_BACKOFF_POLLS == 0;
   }
 
   private Optional<String> warningOf(LogSpace space) {

@@ -30,7 +30,7 @@ record LogWatcher(
 
   @Override
   public void applied(Applied entry) {
-    runtime.listed().told(entry.state());
+    runtime.listed().update(entry.state());
     history.applied(entry);
     events.applied(entry);
     runtime.current().stateChanged();
@@ -53,7 +53,7 @@ record LogWatcher(
 
   @Override
   public void restored(ClusterState state) {
-    runtime.listed().told(state);
+    runtime.listed().update(state);
     history.restored(state);
     events.restored(state);
     runtime.current().sessionsChanged();
@@ -66,10 +66,12 @@ record LogWatcher(
         !requests.isEmpty()
             && runtime
                 .shown()
-                .filter(own -> runtime.externalCa().hasLetExpire(own, runtime.clock().instant()))
+                .filter(
+                    own -> runtime.externalCa().isRenewalOverdue(own, runtime.clock().instant()))
                 .isPresent();
-    Consumer<ProbeResult> told = expired ? found -> result.accept(found.ofExpiredLeader()) : result;
-    runtime.identity().ifPresent(self -> probe(self, requests, told));
+    Consumer<ProbeResult> listener =
+        expired ? found -> result.accept(found.ofExpiredLeader()) : result;
+    runtime.identity().ifPresent(self -> probe(self, requests, listener));
   }
 
   private void probe(NodeIdentity self, List<ProbeRequest> requests, Consumer<ProbeResult> result) {
@@ -79,7 +81,7 @@ record LogWatcher(
           .current()
           .known()
           .flatMap(state -> Roster.manager(state, request.node()))
-          .ifPresent(manager -> probes.listen(self, manager, request, result));
+          .ifPresent(manager -> probes.checkLocked(self, manager, request, result));
     }
   }
 }

@@ -31,7 +31,7 @@ import java.util.Optional;
 final class ManagerLock implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerLock.class.getName());
 
-  private static final Duration JUST_NOW = Duration.ofSeconds(2);
+  private static final Duration MAX_STALENESS = Duration.ofSeconds(2);
 
   private static final String NEVER_FETCHED =
       "WARNING: This manager stopped before the unlock key of its new swarm was known to be fetched."
@@ -66,7 +66,7 @@ final class ManagerLock implements AutoCloseable {
     try {
       greeter =
           Optional.of(
-              ReachabilityCheck.saying(
+              ReachabilityCheck.withGreeting(
                   LockedGreeting.of(
                       self.nodeId(),
                       Optional.of(self.epoch()).filter(any -> self.stage() != Stage.FORCING)),
@@ -120,13 +120,13 @@ final class ManagerLock implements AutoCloseable {
   void follow() {
     noteFetches();
     boolean leads = current.thisNodeLeads(); // read first, so that the state is current
-    boolean hasAll = leads || current.group().filter(ManagerLock::hasAll).isPresent();
-    Optional<LockSetting> said =
+    boolean isCaughtUp = leads || current.group().filter(ManagerLock::isCaughtUp).isPresent();
+    Optional<LockSetting> replicated =
         current.known().flatMap(ClusterState::cluster).map(LockSetting::of);
     try {
-      said.ifPresent(setting -> follow(setting, leads, hasAll));
+      replicated.ifPresent(setting -> follow(setting, leads, isCaughtUp));
     } catch (RuntimeException e) {
-      if (said.flatMap(LockSetting::key).or(() -> home.lockSetting().key()).isEmpty()) {
+      if (replicated.flatMap(LockSetting::key).or(() -> home.lockSetting().key()).isEmpty()) {
         LOG.log(Level.DEBUG, "cannot note that autolock is still off, retrying", e);
         return;
       }
@@ -148,9 +148,9 @@ final class ManagerLock implements AutoCloseable {
     }
   }
 
-  private static boolean hasAll(RaftGroup log) {
+  private static boolean isCaughtUp(RaftGroup log) {
     RaftStatus status = log.status();
-    return log.wasInformedWithin(JUST_NOW) && status.appliedIndex() == status.lastIndex();
+    return log.wasInformedWithin(MAX_STALENESS) && status.appliedIndex() == status.lastIndex();
   }
 
   /**
@@ -158,15 +158,16 @@ final class ManagerLock implements AutoCloseable {
    * the log ends at one, it was restored from a file backup. The leader then writes its disk's
    * setting to the state, and the other managers adopt the state's version number.
    */
-  private void follow(LockSetting said, boolean leads, boolean hasAll) {
+  private void follow(LockSetting replicated, boolean leads, boolean isCaughtUp) {
     LockSetting kept = home.lockSetting();
-    boolean sameKey = kept.key().equals(said.key());
+    boolean sameKey = kept.key().equals(replicated.key());
     boolean putBack =
-        (sameKey ? hasAll : leads) && (kept.isAfter(said) || kept.index() > said.index());
+        (sameKey ? isCaughtUp : leads)
+            && (kept.isAfter(replicated) || kept.index() > replicated.index());
     if (putBack && !sameKey) {
       current.submit(Autolock.restore(kept));
-      current.stale().cluster().map(LockSetting::of).ifPresent(home::keep);
-    } else if ((putBack || said.isAfter(kept)) && home.keep(said)) {
+      current.stale().cluster().map(LockSetting::of).ifPresent(home::applyLockSetting);
+    } else if ((putBack || replicated.isAfter(kept)) && home.applyLockSetting(replicated)) {
       current.group().ifPresent(this::reseal);
     }
     warning = Optional.empty();

@@ -14,10 +14,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.EpochStatus;
+import dev.waggle.protocol.EpochStatus.LogFault;
+import dev.waggle.protocol.EpochStatus.LostEntry;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
-import dev.waggle.protocol.ManagerLife.LogFault;
-import dev.waggle.protocol.ManagerLife.LostEntry;
 import dev.waggle.protocol.NodeIdentity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 final class ManagerPoll implements AutoCloseable {
 
   private static final Logger LOG = System.getLogger(ManagerPoll.class.getName());
-  private static final long PATIENCE_MILLIS = 1_500;
+  private static final long TIMEOUT_MILLIS = 1_500;
 
   /** Long enough for packet loss and load: forcing discards the data of a silent manager. */
   private static final long BEFORE_FORCE_MILLIS = 8_000;
@@ -49,11 +49,11 @@ final class ManagerPoll implements AutoCloseable {
   private static final Duration SLOW_GREETING = Duration.ofSeconds(3);
 
   /** Limits the managers queried by a periodic poll. */
-  private static final int MOST_MANAGERS = 16;
+  private static final int MAX_MANAGERS = 16;
 
   /** Asks a manager which epoch of the swarm it is in; empty if it does not answer in time. */
   interface Asker {
-    Optional<ManagerLife> ask(ManagerAddress manager) throws InterruptedException;
+    Optional<EpochStatus> ask(ManagerAddress manager) throws InterruptedException;
   }
 
   private interface Query<T> {
@@ -69,19 +69,20 @@ final class ManagerPoll implements AutoCloseable {
   }
 
   /** Returns the epoch status of each manager that answers in time, in the given order. */
-  Map<ManagerAddress, ManagerLife> lives(List<ManagerAddress> managers, boolean patiently)
+  Map<ManagerAddress, EpochStatus> epochStatuses(List<ManagerAddress> managers, boolean beforeForce)
       throws InterruptedException {
-    return answers(managers, asker::ask, patiently);
+    return answers(managers, asker::ask, beforeForce);
   }
 
   /** Returns the managers that report being locked, with their epochs. Not authenticated. */
-  Map<ManagerAddress, Optional<Epoch>> locked(List<ManagerAddress> managers, boolean patiently)
+  Map<ManagerAddress, Optional<Epoch>> locked(List<ManagerAddress> managers, boolean beforeForce)
       throws InterruptedException {
-    Query<LockedGreeting> hear =
-        patiently
-            ? manager -> LockedGreeting.hear(manager.nodeId(), manager.addr(), SLOW_GREETING)
-            : manager -> LockedGreeting.hear(manager.nodeId(), manager.addr());
-    return answers(managers, manager -> hear.to(manager).map(LockedGreeting::epoch), patiently);
+    Query<LockedGreeting> readGreeting =
+        beforeForce
+            ? manager -> LockedGreeting.read(manager.nodeId(), manager.addr(), SLOW_GREETING)
+            : manager -> LockedGreeting.read(manager.nodeId(), manager.addr());
+    return answers(
+        managers, manager -> readGreeting.to(manager).map(LockedGreeting::epoch), beforeForce);
   }
 
   /** Returns the condition of all known managers, this one included. Blocks for up to 3 s. */
@@ -102,18 +103,18 @@ final class ManagerPoll implements AutoCloseable {
             .values()
             .stream()
             .toList();
-    Map<ManagerAddress, ManagerLife> lives = lives(others, false);
+    Map<ManagerAddress, EpochStatus> epochStatuses = epochStatuses(others, false);
     Map<ManagerAddress, Optional<Epoch>> locked =
-        locked(others.stream().filter(other -> !lives.containsKey(other)).toList(), false);
+        locked(others.stream().filter(other -> !epochStatuses.containsKey(other)).toList(), false);
     ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().advertise());
-    lives.put(own, life(runtime, self, Optional.empty()));
+    epochStatuses.put(own, epochStatus(runtime, self, Optional.empty()));
     List<Voter> found = new ArrayList<>();
     for (ManagerAddress one : Stream.concat(Stream.of(own), others.stream()).toList()) {
       String name = Leaderless.name(state, one.nodeId(), Optional.of(one.addr()));
-      ManagerLife life = lives.get(one);
+      EpochStatus epochStatus = epochStatuses.get(one);
       found.add(
-          life != null
-              ? Voter.of(one.nodeId(), name, life, self.epoch(), self.notOurs())
+          epochStatus != null
+              ? Voter.of(one.nodeId(), name, epochStatus, self.epoch(), self.notOurs())
               : Voter.of(
                   one.nodeId(), name, locked.containsKey(one) ? Condition.LOCKED : Condition.OFF));
     }
@@ -121,7 +122,7 @@ final class ManagerPoll implements AutoCloseable {
   }
 
   /** Builds this manager's answer to a query for its epoch. */
-  static ManagerLife life(NodeRuntime runtime, NodeIdentity self, Optional<NodeId> asking) {
+  static EpochStatus epochStatus(NodeRuntime runtime, NodeIdentity self, Optional<NodeId> asking) {
     CurrentManager current = runtime.current();
     Optional<RaftStatus> log = current.group().map(RaftGroup::status);
     Optional<LostEntry> lost =
@@ -131,7 +132,7 @@ final class ManagerPoll implements AutoCloseable {
             .map(entry -> new LostEntry(entry.name(), entry.term(), entry.index()));
     boolean stopped = log.flatMap(RaftStatus::failure).isPresent();
     boolean setAside = runtime.status().state() instanceof Recovering;
-    return new ManagerLife(
+    return new EpochStatus(
         self.epoch().count(),
         self.epoch().nonce(),
         Optional.of(current.leaderNode().isPresent()),
@@ -148,12 +149,12 @@ final class ManagerPoll implements AutoCloseable {
   }
 
   private <T> Map<ManagerAddress, T> answers(
-      List<ManagerAddress> managers, Query<T> query, boolean patiently)
+      List<ManagerAddress> managers, Query<T> query, boolean beforeForce)
       throws InterruptedException {
-    long millis = patiently ? BEFORE_FORCE_MILLIS : PATIENCE_MILLIS;
+    long millis = beforeForce ? BEFORE_FORCE_MILLIS : TIMEOUT_MILLIS;
     List<Callable<Optional<T>>> queries = new ArrayList<>();
     managers.stream()
-        .limit(patiently ? managers.size() : MOST_MANAGERS)
+        .limit(beforeForce ? managers.size() : MAX_MANAGERS)
         .forEach(one -> queries.add(() -> query.to(one)));
     List<Future<Optional<T>>> sent = threads.invokeAll(queries, millis, TimeUnit.MILLISECONDS);
     Map<ManagerAddress, T> answers = new LinkedHashMap<>();

@@ -98,15 +98,15 @@ final class ManagerStart implements AutoCloseable {
     CurrentManager current = runtime.current();
     return runtime
         .openTls()
-        .logContext(
+        .raftContext(
             PeerRule.MANAGER.and(
                 peer ->
-                    current.keepsOutOfLog(peer.nodeId())
+                    current.refusesOnRaftPort(peer.nodeId())
                         ? Optional.of("node " + peer.nodeId() + " is not a manager any more")
                         : Optional.empty()),
             shown ->
                 !runtime.isOwn(shown)
-                    && runtime.listed().keepsOutOfLog(shown, current.leaderNode().isPresent()));
+                    && runtime.listed().refusesOnRaftPort(shown, current.leaderNode().isPresent()));
   }
 
   void connect(List<RaftSeat.Voter> voters) {

@@ -69,7 +69,7 @@ final class NodeActions {
       home.replace(save.identity(), save.credentials());
       runtime.present(save.credentials());
     } else if (action instanceof SaveRole save) {
-      home.become(save.identity(), save.credentials(), save.lock());
+      home.replaceAndDropLog(save.identity(), save.credentials(), save.lock());
     } else if (action instanceof Wipe) {
       home.wipe();
     } else if (action instanceof OpenKeys open) {

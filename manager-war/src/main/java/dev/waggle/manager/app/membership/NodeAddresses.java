@@ -111,7 +111,7 @@ public final class NodeAddresses {
         advertise,
         raft(listen, advertise),
         dataPath,
-        Optional.of(text.isEmpty() && ours ? relocation().left(host) : text),
+        Optional.of(text.isEmpty() && ours ? relocation().interfaceOrAddress(host) : text),
         !ours);
   }
 
@@ -131,17 +131,17 @@ public final class NodeAddresses {
    */
   Listeners now(NodeIdentity self) {
     Listeners kept = self.listeners();
-    String told = Addressing.host(kept.advertise());
+    String oldHost = Addressing.host(kept.advertise());
     if (kept.elsewhere()) {
       return kept;
     }
     Optional<String> asked = kept.asked().filter(text -> !text.isEmpty());
     if (asked.isEmpty()) {
-      return onThisMachine().has(told) ? asked(kept, told) : kept;
+      return onThisMachine().has(oldHost) ? asked(kept, oldHost) : kept;
     }
-    String host = relocation().host(told, asked.get(), waysToOthers(self));
+    String host = relocation().host(oldHost, asked.get(), sourceAddresses(self));
     return new Listeners(
-        listen(kept.listen(), told, host),
+        listen(kept.listen(), oldHost, host),
         Addressing.withHost(kept.advertise(), host),
         Addressing.withHost(kept.raft(), host),
         kept.dataPath(),
@@ -160,7 +160,7 @@ public final class NodeAddresses {
     return !listeners.elsewhere() && !onThisMachine().has(Addressing.host(listeners.advertise()));
   }
 
-  private static Optional<List<String>> waysToOthers(NodeIdentity self) {
+  private static Optional<List<String>> sourceAddresses(NodeIdentity self) {
     List<ManagerAddress> others = self.otherManagers();
     return others.isEmpty()
         ? Optional.empty()
@@ -175,9 +175,9 @@ public final class NodeAddresses {
    * Returns the new listen address. If it equalled the advertised address, it changes along with
    * it. Any other address is kept, unless it is gone and {@code --listen} names a local one.
    */
-  private String listen(String kept, String told, String advertised) {
+  private String listen(String kept, String oldHost, String advertised) {
     String host = Addressing.host(kept);
-    if (host.equals(told)) {
+    if (host.equals(oldHost)) {
       return Addressing.withHost(kept, advertised);
     }
     return has(kept)

@@ -163,7 +163,7 @@ final class NodeLifecycle implements SwarmMembership {
     runtime.lock().fetches().handedOut(key);
     CompletableFuture.delayedExecutor(
             KeyFetches.DELIVERY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-        .execute(() -> loop.tell(new NodeEvent.StateChanged()));
+        .execute(() -> loop.post(new NodeEvent.StateChanged()));
   }
 
   private static Supplier<Rejection> continues(String change) {

@@ -70,7 +70,7 @@ final class NodeLoop implements AutoCloseable {
   }
 
   /** Posts an event from any thread. After {@link #close} it is dropped, as in a crash. */
-  void tell(NodeEvent event) {
+  void post(NodeEvent event) {
     onThread(() -> step(event));
   }
 
@@ -78,7 +78,7 @@ final class NodeLoop implements AutoCloseable {
     long client = numbers.incrementAndGet();
     CompletableFuture<Void> answer = new CompletableFuture<>();
     clients.put(client, answer);
-    tell(new NodeEvent.Requested(client, request));
+    post(new NodeEvent.Requested(client, request));
     if (thread.isShutdown()) {
       refuseAll();
     }
@@ -156,7 +156,7 @@ final class NodeLoop implements AutoCloseable {
     try {
       running.put(job, where.submit(report));
     } catch (OutOfMemoryError noThread) {
-      tell(failed(job, noThread));
+      post(failed(job, noThread));
     }
   }
 

@@ -92,7 +92,7 @@ public final class NodeMembership implements AutoCloseable {
             home.directory());
     this.logs = new ManagerStart(runtime, history, options.acceptCut(), this::stateChanged);
     JoinClient client = new JoinClient(clock, CALL);
-    this.poll = new ManagerPoll(manager -> client.life(runtime.heldTls(), manager.addr()));
+    this.poll = new ManagerPoll(manager -> client.epochStatus(runtime.heldTls(), manager.addr()));
     JoinRequests joins = new JoinRequests(addresses, clock, options.join());
     this.actions = new NodeActions(runtime, logs, joins, steps);
     NodeQueries queries = new NodeQueries(runtime, addresses, joins, poll, admission);
@@ -112,7 +112,7 @@ public final class NodeMembership implements AutoCloseable {
   }
 
   private void stateChanged() {
-    loop.tell(new NodeEvent.StateChanged());
+    loop.post(new NodeEvent.StateChanged());
     clients.prepare();
   }
 
@@ -130,7 +130,7 @@ public final class NodeMembership implements AutoCloseable {
 
   /** Resumes the membership that the data directory holds. */
   public void start() {
-    loop.tell(new NodeEvent.TimePassed());
+    loop.post(new NodeEvent.TimePassed());
     upkeep.scheduleWithFixedDelay(this::keepUp, UPKEEP_SECONDS, UPKEEP_SECONDS, TimeUnit.SECONDS);
   }
 

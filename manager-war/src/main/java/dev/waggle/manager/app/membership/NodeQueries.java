@@ -28,8 +28,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.node.AssignedRole;
 import dev.waggle.node.RestoreFiles;
-import dev.waggle.node.ToldRole;
 import dev.waggle.protocol.AddressChange;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.NodeIdentity;
@@ -50,7 +50,7 @@ final class NodeQueries implements NodeLoop.Answers {
   private final AgentDirectory agent;
 
   /** Caches the agent's role file, which is polled often and parsed only when it has changed. */
-  private volatile Optional<ToldRole.Read> told = Optional.empty();
+  private volatile Optional<AssignedRole.Read> cachedRole = Optional.empty();
 
   NodeQueries(
       NodeRuntime runtime,
@@ -112,7 +112,7 @@ final class NodeQueries implements NodeLoop.Answers {
     } else if (query instanceof LeaveSeat ask) {
       return ask.answer(seats.leave(ask.self()));
     } else if (query instanceof NewSeat ask) {
-      return ask.answer(seats.again(ask.self()));
+      return ask.answer(seats.readmit(ask.self()));
     } else if (query instanceof ReportAddresses ask) {
       return ask.answer(
           seats.moved(
@@ -121,9 +121,9 @@ final class NodeQueries implements NodeLoop.Answers {
       runtime.current().begin(ask.command());
       return ask.answer(true);
     } else if (query instanceof Epochs ask) {
-      return ask.answer(poll.lives(ask.managers(), ask.patiently()));
+      return ask.answer(poll.epochStatuses(ask.managers(), ask.beforeForce()));
     } else if (query instanceof LockedManagers ask) {
-      return ask.answer(poll.locked(ask.managers(), ask.patiently()));
+      return ask.answer(poll.locked(ask.managers(), ask.beforeForce()));
     } else if (query instanceof SurveyManagers ask) {
       List<Leaderless.Voter> found = poll.survey(ask.self(), runtime);
       runtime.current().surveyed(found);
@@ -133,8 +133,8 @@ final class NodeQueries implements NodeLoop.Answers {
   }
 
   private Optional<RoleHint> role() {
-    Optional<ToldRole.Read> now = ToldRole.read(data, told);
-    told = now;
+    Optional<AssignedRole.Read> now = AssignedRole.read(data, cachedRole);
+    cachedRole = now;
     return now.map(read -> new RoleHint(read.role(), read.trust(), read.stamp()));
   }
 

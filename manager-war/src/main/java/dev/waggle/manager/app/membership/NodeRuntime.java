@@ -4,7 +4,7 @@ import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.NodeHome;
-import dev.waggle.manager.adapter.security.EndedRule;
+import dev.waggle.manager.adapter.security.ExpiredCertificateRule;
 import dev.waggle.manager.adapter.security.ExternalSigner;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;
@@ -22,7 +22,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
-import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import java.net.InetSocketAddress;
@@ -152,8 +152,8 @@ final class NodeRuntime implements AdmittingNode {
   }
 
   @Override
-  public ManagerLife life(NodeIdentity self, Optional<NodeId> asking) {
-    return ManagerPoll.life(this, self, asking);
+  public EpochStatus epochStatus(NodeIdentity self, Optional<NodeId> asking) {
+    return ManagerPoll.epochStatus(this, self, asking);
   }
 
   @Override
@@ -187,7 +187,7 @@ final class NodeRuntime implements AdmittingNode {
   }
 
   ReloadableTls tls(NodeCertificate shown) {
-    return new ReloadableTls(shown, clock, listed::areOfManager);
+    return new ReloadableTls(shown, clock, listed::isManagerKey);
   }
 
   /** Returns the certificate that the cluster port presents; empty while the port is closed. */
@@ -212,7 +212,7 @@ final class NodeRuntime implements AdmittingNode {
       return open.get().held();
     }
     ReloadableTls held = heldTls();
-    SSLContext server = held.context(PeerRule.MEMBER, EndedRule.ANYBODY);
+    SSLContext server = held.context(PeerRule.MEMBER, ExpiredCertificateRule.ANYBODY);
     tls = Optional.of(new Tls(held, server, held.context(PeerRule.MANAGER)));
     return held;
   }
@@ -240,7 +240,7 @@ final class NodeRuntime implements AdmittingNode {
 
   void closeLog() {
     current.close();
-    listed.told(ClusterState.empty());
+    listed.update(ClusterState.empty());
   }
 
   void close(boolean staysManager) {

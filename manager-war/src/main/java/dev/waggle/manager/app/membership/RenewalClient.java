@@ -75,6 +75,6 @@ final class RenewalClient {
   }
 
   boolean isAccepted(TryCertificate asked) throws InterruptedException {
-    return client.isTaken(runtime.tls(NodeCertificate.of(asked.next())), asked.manager().addr());
+    return client.isAccepted(runtime.tls(NodeCertificate.of(asked.next())), asked.manager().addr());
   }
 }

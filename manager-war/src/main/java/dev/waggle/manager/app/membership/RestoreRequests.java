@@ -74,7 +74,7 @@ final class RestoreRequests {
         new OldSwarm(backup, id, new RestoreClient(runtime.tls(NodeCertificate.of(credentials))));
     refuseIf(old.refusal());
     refuseIf(EpochRule.forbidByLocked(poll.locked(old.listening(), true).keySet()));
-    refuseIf(old.doubt().filter(any -> !request.force()));
+    refuseIf(old.whyMayBeRunning().filter(any -> !request.force()));
     Epoch epoch =
         runtime.facts().freshEpoch(restored.epoch(old.epochs(), runtime.clock().instant()));
     ClusterState state =

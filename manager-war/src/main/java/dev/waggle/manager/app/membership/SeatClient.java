@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
  */
 final class SeatClient {
   private static final Logger LOG = System.getLogger(SeatClient.class.getName());
-  private static final Duration ANSWER = Duration.ofSeconds(8);
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
   private final PeerHttp peers;
   private final BooleanSupplier leads;
   private final Admission here;
@@ -55,7 +55,7 @@ final class SeatClient {
   }
 
   /** Requests a new raft id; empty if no manager grants it. */
-  Optional<RaftSeat> again(NodeIdentity self) {
+  Optional<RaftSeat> readmit(NodeIdentity self) {
     return granted(self, Paths.SEAT_AGAIN).map(SeatClient::seat);
   }
 
@@ -109,7 +109,7 @@ final class SeatClient {
       ManagerAddress manager, String path, HttpRequest.BodyPublisher body) {
     try {
       Optional<HttpAnswer> answer =
-          peers.ask(manager.addr(), path, ANSWER, HttpRequest.newBuilder().POST(body));
+          peers.ask(manager.addr(), path, TIMEOUT, HttpRequest.newBuilder().POST(body));
       answer.ifPresent(
           got ->
               LOG.log(

@@ -12,11 +12,11 @@ import java.util.function.BooleanSupplier;
 /** Checks the certificates that other nodes present at the cluster port. */
 record ShownCertificates(NodeRuntime runtime) implements Certificates {
   @Override
-  public Worth of(X509Certificate shown) {
+  public CertificateStatus of(X509Certificate shown) {
     Instant now = runtime.clock().instant();
-    return !NodeCertificate.isValidAt(shown, now) && runtime.externalCa().isAway()
-        ? runtime.listed().worthWithoutCa(shown, now)
-        : runtime.listed().worth(shown, now, () -> runtime.certificate().isValidAt(now));
+    return !NodeCertificate.isValidAt(shown, now) && runtime.externalCa().isUnavailable()
+        ? runtime.listed().classifyWithoutCa(shown, now)
+        : runtime.listed().classify(shown, now, () -> runtime.certificate().isValidAt(now));
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param fullDisks the managers that are short of disk space, unless the rest form a quorum
  */
-record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
+record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
   /** The growth allowed on full disks. A service spec fits; the log's reserve holds hundreds. */
   private static final long SMALL_BYTES = 32 << 10;
 
@@ -29,7 +29,7 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
   /** Why the command that turned one draft into the other is refused. */
   Optional<Rejection> refusal(Draft before, Draft after) {
     if (isTooMuch(before.state(), after.state()) || hasTooManyTasks(before.state(), after)) {
-      return Optional.of(Refusals.full(mostObjects));
+      return Optional.of(Refusals.full(maxObjects));
     }
     if (!fullDisks.isEmpty() && isLarge(before.state(), after)) {
       return Optional.of(
@@ -41,7 +41,7 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
   // Refuse only growth. A swarm over the limit (smaller heap, ended tasks) must stay editable.
   private boolean isTooMuch(ClusterState before, ClusterState after) {
     return after.objectsWanted() > before.objectsWanted()
-        && Math.max(after.objectsWanted(), after.objectsHeld()) > mostObjects;
+        && Math.max(after.objectsWanted(), after.objectsHeld()) > maxObjects;
   }
 
   /**
@@ -50,7 +50,7 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
    */
   private boolean hasTooManyTasks(ClusterState before, Draft draft) {
     ClusterState after = draft.state();
-    long room = mostObjects - after.objectsWanted();
+    long room = maxObjects - after.objectsWanted();
     if (after.globalWeights().isEmpty() || GlobalTasks.atMost(after) <= room) {
       return false;
     }
@@ -62,7 +62,7 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
         ServiceId id = new ServiceId(change.ref().key());
         added += GlobalTasks.of(after, id, nodes) - GlobalTasks.of(before, id, nodes);
       } else if (change instanceof Change.Put put && put.object() instanceof Node node) {
-        addsPlaces |= after.objectsHeld() > mostObjects && addsPlaces(before, node);
+        addsPlaces |= after.objectsHeld() > maxObjects && addsPlaces(before, node);
       }
     }
     return (added > 0 || addsPlaces) && GlobalTasks.on(after, nodes) > room;

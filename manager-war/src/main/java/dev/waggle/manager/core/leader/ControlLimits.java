@@ -10,7 +10,7 @@ package dev.waggle.manager.core.leader;
  * @param entryLimitBytes the maximum size of an entry; a command that needs more is refused
  * @param answerWithinMillis the timeout for a waiting client
  * @param stepDownAfterMillis the leader steps down if a proposal has no outcome for this long
- * @param mostObjects the maximum of services, tasks and other objects that commands may create
+ * @param maxObjects the maximum of services, tasks and other objects that commands may create
  */
 public record ControlLimits(
     int queuedCommands,
@@ -19,14 +19,14 @@ public record ControlLimits(
     long entryLimitBytes,
     long answerWithinMillis,
     long stepDownAfterMillis,
-    long mostObjects) {
+    long maxObjects) {
   /** Heap reserved for the server, the log and requests in progress. */
   private static final long HEAP_BESIDE_STATE = 64L << 20;
 
   /** A service takes 2 KB, a task less. The rest is for the copies that a snapshot makes. */
   private static final long HEAP_PER_OBJECT = 5 * 1024;
 
-  private static final long LEAST_OBJECTS = 1_000;
+  private static final long MIN_OBJECTS = 1_000;
 
   /** The production limits, without a limit on objects; see {@link #forHeap}. */
   public static final ControlLimits DEFAULT =
@@ -44,14 +44,14 @@ public record ControlLimits(
       throw new IllegalArgumentException(
           "answer within " + answerWithinMillis + ", step down after " + stepDownAfterMillis);
     }
-    if (mostObjects < 1) {
+    if (maxObjects < 1) {
       throw new IllegalArgumentException("a plane that keeps nothing");
     }
   }
 
   /** Returns the production limits, with as many objects as fit into this maximum heap. */
   public static ControlLimits forHeap(long heapBytes) {
-    long most = Math.max(LEAST_OBJECTS, (heapBytes - HEAP_BESIDE_STATE) / HEAP_PER_OBJECT);
+    long max = Math.max(MIN_OBJECTS, (heapBytes - HEAP_BESIDE_STATE) / HEAP_PER_OBJECT);
     return new ControlLimits(
         DEFAULT.queuedCommands,
         DEFAULT.commandsPerRound,
@@ -59,6 +59,6 @@ public record ControlLimits(
         DEFAULT.entryLimitBytes,
         DEFAULT.answerWithinMillis,
         DEFAULT.stepDownAfterMillis,
-        most);
+        max);
   }
 }

@@ -58,7 +58,7 @@ public final class Deciders {
             new Allocator(dispatcher.releases()),
             dispatcher::takesTasks,
             isSettled));
-    held.add(new HistoryTrimmer(limits.mostObjects()));
+    held.add(new HistoryTrimmer(limits.maxObjects()));
     all.add(new RestoreHold(held, dispatcher::takesTasks));
     all.add(new StackKeeper());
     all.add(new PayloadReaper());

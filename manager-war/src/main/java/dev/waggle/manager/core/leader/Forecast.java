@@ -110,11 +110,11 @@ public final class Forecast {
     return round.draft();
   }
 
-  private Effects effects(Playback future, boolean goesOnUnasked) {
-    Playback anyway = new Playback(state, around);
-    if (goesOnUnasked) {
-      anyway.playOnly(future.trace().inPlay());
+  private Effects effects(Playback future, boolean needsBaseline) {
+    Playback baseline = new Playback(state, around);
+    if (needsBaseline) {
+      baseline.playOnly(future.trace().tracked());
     }
-    return new Effects(future.trace(), anyway.trace());
+    return new Effects(future.trace(), baseline.trace());
   }
 }

@@ -2,10 +2,10 @@ package dev.waggle.manager.core.leader;
 
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
-import dev.waggle.manager.core.agents.dispatch.HeardByLog;
 import dev.waggle.manager.core.agents.dispatch.ImageCleanup;
 import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
+import dev.waggle.manager.core.agents.dispatch.RaftContacts;
 import dev.waggle.manager.core.agents.dispatch.SessionFeeds;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.agents.dispatch.UnreadBeats;
@@ -51,21 +51,21 @@ public final class Leader {
   private final Dispatcher dispatcher;
   private final ControlPlane plane;
   private final SessionFeeds feeds;
-  private final HeardByLog heardByLog = new HeardByLog();
+  private final RaftContacts raftContacts = new RaftContacts();
   private final Set<NodeId> storingOutcomes = new HashSet<>();
-  private long nextListenMillis;
+  private long nextRaftPollMillis;
 
   /**
    * What the driver has to do now.
    *
    * @param probes the probes to send; their results go to {@link #probed}
    * @param stepDown why another manager should lead
-   * @param listens whether to pass the reachable managers to {@link #heardByLog}
+   * @param pollRaft whether to pass the reachable managers to {@link #raftContacts}
    * @param againAtMillis the latest time for the next turn, if nothing happens before; may lie in
    *     the past
    */
   public record Turn(
-      List<ProbeRequest> probes, Optional<String> stepDown, boolean listens, long againAtMillis) {}
+      List<ProbeRequest> probes, Optional<String> stepDown, boolean pollRaft, long againAtMillis) {}
 
   /** Lets the simulation inject faulty parts. The plane must use the same dispatcher. */
   public Leader(Dispatcher dispatcher, ControlPlane plane) {
@@ -97,24 +97,24 @@ public final class Leader {
     long now = context.clusterMillis();
     plane.step(context).ifPresent(log);
     dispatcher.usage().tick(plane.state(), now);
-    boolean listens = now >= nextListenMillis;
-    if (listens) {
-      nextListenMillis = now + HeardByLog.EVERY_MILLIS;
+    boolean pollRaft = now >= nextRaftPollMillis;
+    if (pollRaft) {
+      nextRaftPollMillis = now + RaftContacts.EVERY_MILLIS;
     }
     if (!plane.isLeading()) {
       feeds.closeAll();
-      long again = Math.min(plane.nextDeadlineMillis(), nextListenMillis);
-      return new Turn(List.of(), Optional.empty(), listens, again);
+      long again = Math.min(plane.nextDeadlineMillis(), nextRaftPollMillis);
+      return new Turn(List.of(), Optional.empty(), pollRaft, again);
     }
-    if (listens) {
+    if (pollRaft) {
       feeds.keepAlive();
     }
     feeds.send(plane.state(), plane.isWritingSplitRound(), now);
     return new Turn(
         dispatcher.takeProbes(),
         plane.reasonToStepDown(now),
-        listens,
-        Math.min(plane.nextDeadlineMillis(), Math.min(nextListenMillis, feeds.nextMillis())));
+        pollRaft,
+        Math.min(plane.nextDeadlineMillis(), Math.min(nextRaftPollMillis, feeds.nextMillis())));
   }
 
   // --- the log
@@ -148,8 +148,8 @@ public final class Leader {
   public void leading(long term, long nowMillis) {
     feeds.newTerm(term);
     dispatcher.inTerm(term);
-    heardByLog.leading();
-    nextListenMillis = nowMillis;
+    raftContacts.leading();
+    nextRaftPollMillis = nowMillis;
     plane.leading(term, nowMillis);
   }
 
@@ -168,10 +168,10 @@ public final class Leader {
    *
    * @param processMillis a clock of the process, which unlike cluster time never jumps
    */
-  public void heardByLog(Collection<NodeId> managers, long processMillis, long nowMillis) {
-    heardByLog.polled(managers, processMillis);
+  public void onRaftContact(Collection<NodeId> managers, long processMillis, long nowMillis) {
+    raftContacts.polled(managers, processMillis);
     if (plane.isLeading()) {
-      heardByLog.tell(dispatcher, processMillis, nowMillis);
+      raftContacts.reportTo(dispatcher, processMillis, nowMillis);
     }
   }
 
@@ -243,12 +243,12 @@ public final class Leader {
   }
 
   /** Processes a heartbeat. Only the leader has sessions. */
-  public Dispatcher.Heard heartbeat(
+  public Dispatcher.HeartbeatResult heartbeat(
       NodeId node, SessionId session, Heartbeat beat, long nowMillis) {
     if (!plane.isLeading()) {
-      return Dispatcher.Heard.NO_SESSION;
+      return Dispatcher.HeartbeatResult.NO_SESSION;
     }
-    feeds.heard(node, beat);
+    feeds.onHeartbeat(node, beat);
     beat.usage()
         .filter(any -> dispatcher.isCurrent(node, session))
         .ifPresent(report -> dispatcher.usage().take(state(), node, report, nowMillis));

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * Others are frozen, except that their stopping tasks end and free their resources.
  */
 final class Playback {
-  private static final int MOST_ROUNDS = 2_000;
+  private static final int MAX_ROUNDS = 2_000;
 
   /** Less than the number of tasks that an orchestrator creates in one round. */
   private static final int FEW_CHANGES = 1_000;
@@ -98,13 +98,13 @@ final class Playback {
 
   /** Applies the draft without running any decider, as in a swarm that has lost its quorum. */
   void withoutLeader(Draft asked) {
-    trace.asked(asked);
+    trace.recordRequest(asked);
     apply(asked);
   }
 
   /** Simulates the draft's effects, starting rounds until {@code share} of the budget is used. */
   void play(Draft asked, double share) {
-    trace.asked(asked);
+    trace.recordRequest(asked);
     warmUp();
     Optional<Ending> ending = Optional.empty();
     if (!decide(asked.fork())) {
@@ -112,7 +112,7 @@ final class Playback {
       ending = Optional.of(Ending.OUT_OF_BUDGET);
     }
     for (int round = 1; ending.isEmpty(); round++) {
-      ending = step(round < MOST_ROUNDS && around.spent().getAsDouble() < share);
+      ending = step(round < MAX_ROUNDS && around.spent().getAsDouble() < share);
     }
     trace.end(ending.get(), context.clusterMillis());
   }
@@ -121,7 +121,7 @@ final class Playback {
   void playOnly(Set<ServiceId> services) {
     Draft draft = new Draft(first);
     for (ServiceId id : services) {
-      if (trace.enter(id)) {
+      if (trace.track(id)) {
         draft.markDirty(id);
         bringIntoPlay(id);
       }
@@ -228,14 +228,14 @@ final class Playback {
     Applied entry =
         StateReducer.apply(state, state.appliedIndex() + 1, term, draft.toTransaction(term, now));
     state = entry.state();
-    trace.saw(entry, now).forEach(this::bringIntoPlay);
+    trace.observe(entry, now).forEach(this::bringIntoPlay);
     for (ClusterEvent event : entry.events()) {
       StoredObject object = event.after().or(event::before).orElseThrow();
       if (!(object instanceof Task task)) {
         events.add(event);
         // Skip node deadlines: orphaning a lost node's tasks a day later is not part of a plan.
         deadlines.applied(object instanceof Service ? List.of(event) : List.of());
-      } else if (task.serviceId().filter(trace::isInPlay).isPresent()) {
+      } else if (task.serviceId().filter(trace::isTracked).isPresent()) {
         events.add(event);
         deadlines.applied(List.of(event));
         event.after().ifPresent(exists -> agents.assigned(state, task, now));

@@ -38,7 +38,7 @@ final class Round {
    * @param fullDisks see {@link Capacity}
    */
   void take(CommandQueue queue, List<NodeId> fullDisks) {
-    Capacity capacity = new Capacity(limits.mostObjects(), fullDisks, sizes);
+    Capacity capacity = new Capacity(limits.maxObjects(), fullDisks, sizes);
     long bytes = 0;
     while (!queue.isEmpty() && decided.size() < limits.commandsPerRound()) {
       WaitingCommand<?> next = queue.first();
@@ -95,8 +95,8 @@ final class Round {
       // Keep nodes in the commands' entry: a volume's pin is derived only in this round.
       boolean goesWithCommands =
           parts.isEmpty() && !commanded.isEmpty() && change.ref().kind() == ObjectKind.NODE;
-      long most = goesWithCommands ? limits.entryLimitBytes() : limits.entryTargetBytes();
-      if (bytes > 0 && bytes + sizes.of(change) > most) {
+      long max = goesWithCommands ? limits.entryLimitBytes() : limits.entryTargetBytes();
+      if (bytes > 0 && bytes + sizes.of(change) > max) {
         parts.add(partOf(whole, part, parts.isEmpty()));
         part = new ArrayList<>();
         bytes = 0;

@@ -57,7 +57,7 @@ final class WaitingCommand<R> {
         .map(
             result ->
                 command
-                    .again(result)
+                    .replayResult(result)
                     .map(Verdict::accepted)
                     .orElseGet(() -> Verdict.refused(Refusals.DONE_BEFORE)))
         .orElseGet(() -> Verdict.refused(Refusals.REFUSED_BEFORE));

@@ -182,8 +182,7 @@ public final class ClusterState {
     return specOf(task)
         .map(
             spec ->
-                logs.isEmpty()
-                        || spec.taskTemplate().logDriver().filter(Driver::saysSomething).isPresent()
+                logs.isEmpty() || spec.taskTemplate().logDriver().filter(Driver::isSet).isPresent()
                     ? spec
                     : spec.withTaskTemplate(spec.taskTemplate().withLogDriver(logs)));
   }
@@ -417,7 +416,9 @@ public final class ClusterState {
     b.position = new Position(snapshot.index(), snapshot.term(), snapshot.clusterMillis());
     b.answer(snapshot.answered());
     SharedNetworks networks = new SharedNetworks();
-    snapshot.objects().forEach(one -> b.change(Optional.empty(), Optional.of(networks.in(one))));
+    snapshot
+        .objects()
+        .forEach(one -> b.change(Optional.empty(), Optional.of(networks.intern(one))));
     return b.build();
   }
 

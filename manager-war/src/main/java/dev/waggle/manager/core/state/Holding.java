@@ -32,7 +32,7 @@ public record Holding(String space, long number) {
   /** The space of the machines' own addresses: a network may lie on their subnet. */
   public static final String MACHINES = "machines";
 
-  public static final String OF_GUESTS = "/guests";
+  public static final String OF_STANDALONE = "/guests";
   private static final int LENGTHS = 64;
 
   /** The space of the addresses of tasks, services, nodes and leases. */
@@ -46,8 +46,8 @@ public record Holding(String space, long number) {
   }
 
   /** The space of standalone containers' addresses, which engines and users choose. */
-  public static String guests(NetworkId network) {
-    return addresses(network) + OF_GUESTS;
+  public static String standalone(NetworkId network) {
+    return addresses(network) + OF_STANDALONE;
   }
 
   public static String ports(PortProtocol protocol) {
@@ -111,8 +111,8 @@ public record Holding(String space, long number) {
         .flatMapToLong(address -> Ipv4.parse(address).stream())
         .forEach(address -> held.add(new Holding(MACHINES, address)));
     part.reported().guests().stream()
-        .flatMap(guest -> guest.addresses().stream())
-        .forEach(at -> held.add(new Holding(guests(at.network()), Ipv4.number(at.ip()))));
+        .flatMap(container -> container.addresses().stream())
+        .forEach(at -> held.add(new Holding(standalone(at.network()), Ipv4.number(at.ip()))));
   }
 
   private static Holding address(NetworkId network, String cidr) {

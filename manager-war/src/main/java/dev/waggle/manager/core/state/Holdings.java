@@ -103,13 +103,13 @@ public final class Holdings {
   }
 
   /** Returns whether a standalone container also uses this address. */
-  public boolean isHeldByGuest(Holding held) {
-    return isHeld(held.space() + Holding.OF_GUESTS, held.number());
+  public boolean isHeldByStandalone(Holding held) {
+    return isHeld(held.space() + Holding.OF_STANDALONE, held.number());
   }
 
-  /** The highest number that is held in the space, up to {@code most}. */
-  public Optional<Long> highest(String space, long most) {
-    return counts.get(space).map(held -> held.floorKey(most));
+  /** The highest number that is held in the space, up to {@code max}. */
+  public Optional<Long> highest(String space, long max) {
+    return counts.get(space).map(held -> held.floorKey(max));
   }
 
   /** Returns the highest allocated subnet that overlaps this one, even of a removed network. */

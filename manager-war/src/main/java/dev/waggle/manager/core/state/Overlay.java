@@ -56,7 +56,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
   }
 
   /** Returns whether the network's spec names the overlay driver, or no driver. */
-  public static boolean isAskedBy(Network network) {
+  public static boolean usesOverlayDriver(Network network) {
     return network
         .spec()
         .driverConfiguration()

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Confined to the control thread.
  */
 public final class Releases {
-  private static final int MOST = 16_384;
+  private static final int MAX = 16_384;
 
   /** Longer than a leader needs to detect a lagging node and record its impairment. */
   private static final long RECENT_MILLIS = 30_000;
@@ -52,7 +52,7 @@ public final class Releases {
 
   /** Keeps only VNIs and addresses, standalone ones too: only their reuse can misroute traffic. */
   private static Optional<Holding> asInTables(Holding held) {
-    String space = held.space().replace(Holding.OF_GUESTS, "");
+    String space = held.space().replace(Holding.OF_STANDALONE, "");
     return space.equals(Holding.VNIS) || Ids.isWellFormed(space)
         ? Optional.of(new Holding(space, held.number()))
         : Optional.empty();
@@ -69,7 +69,7 @@ public final class Releases {
     freed.remove(held);
     freed.put(held, release);
     newestIndex = release.index();
-    if (freed.size() > MOST) {
+    if (freed.size() > MAX) {
       freed.remove(freed.keySet().iterator().next());
     }
   }

@@ -74,7 +74,7 @@ record ServiceIndexes(
   }
 
   /** An autoscaled service counts with its maximum, because scaling up cannot be refused. */
-  private static long mostTasks(Service service) {
+  private static long maxTasks(Service service) {
     long wanted = service.spec().modeOrDefault().wantedTasks();
     return service
         .policies()
@@ -85,9 +85,7 @@ record ServiceIndexes(
   }
 
   private static long wanted(Optional<Service> service) {
-    return service
-        .map(s -> Math.min(Integer.MAX_VALUE, mostTasks(s)) * weight(s.spec()))
-        .orElse(0L);
+    return service.map(s -> Math.min(Integer.MAX_VALUE, maxTasks(s)) * weight(s.spec())).orElse(0L);
   }
 
   /** A task carries a copy of each of its networks, as large as itself. */

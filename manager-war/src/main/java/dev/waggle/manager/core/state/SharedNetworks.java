@@ -16,14 +16,14 @@ final class SharedNetworks {
   private final Map<NetworkId, Network> last = new HashMap<>();
 
   /** Returns an equal object that uses the shared network instances. */
-  StoredObject in(StoredObject object) {
+  StoredObject intern(StoredObject object) {
     return object instanceof Task task && task.networksAttachments().isPresent()
         ? task.withNetworksAttachments(
-            task.networksAttachments().map(all -> all.stream().map(this::in).toList()))
+            task.networksAttachments().map(all -> all.stream().map(this::intern).toList()))
         : object;
   }
 
-  private NetworkAttachment in(NetworkAttachment on) {
+  private NetworkAttachment intern(NetworkAttachment on) {
     Network shared =
         last.merge(
             on.network().id(), on.network(), (known, own) -> known.equals(own) ? known : own);

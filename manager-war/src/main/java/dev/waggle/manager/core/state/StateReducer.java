@@ -41,7 +41,7 @@ public final class StateReducer {
       Change change = tx.changes().get(i);
       ObjectRef ref = change.ref();
       Optional<StoredObject> before = changed.add(ref) ? found.get(i) : next.build().find(ref);
-      Optional<StoredObject> after = after(change, index).map(networks::in);
+      Optional<StoredObject> after = after(change, index).map(networks::intern);
       next.change(before, after);
       events.add(new ClusterEvent(index, ref, before, after, change.by()));
     }

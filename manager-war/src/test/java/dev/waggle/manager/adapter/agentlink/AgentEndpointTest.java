@@ -132,7 +132,7 @@ class AgentEndpointTest {
   void what_nobody_answers_is_answered_once_by_the_time_limit() throws Exception {
     LateAnswer answer = LateAnswer.to(exchange.request("/session", CALLER, new byte[0]));
     exchange.timesOut();
-    answer.give(Answers::taken);
+    answer.send(Answers::noContent);
 
     assertThat(exchange.status()).isEqualTo(503);
     assertThat(exchange.completions()).isEqualTo(1);
@@ -181,7 +181,7 @@ class AgentEndpointTest {
     private CompletableFuture<Verdict<Integer>> reported = now(Verdict.refused(NO_LEADER));
 
     @Override
-    public Optional<ManagerAddress> elsewhere() {
+    public Optional<ManagerAddress> remoteLeader() {
       return elsewhere;
     }
 

@@ -41,7 +41,7 @@ class DriverCallsTest implements Proposals, SecretDrivers {
     DriverCalls calls = new DriverCalls(this, this);
     CompletableFuture<SecretValue> first = ask(calls, 1, "slow");
     assertThat(ask(calls, 1, "slow")).isCompletedWithValue(SecretValue.BUSY);
-    for (int slot = 2; slot <= DriverCalls.MOST_OF_SECRET; slot++) {
+    for (int slot = 2; slot <= DriverCalls.MAX_OF_SECRET; slot++) {
       assertThat(ask(calls, slot, "slow")).isNotDone();
     }
     assertThat(ask(calls, 9, "slow")).isCompletedWithValue(SecretValue.BUSY);

@@ -41,7 +41,7 @@ class ProberTest {
     try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       String open = "127.0.0.1:" + server.getLocalPort();
 
-      assertThat(Prober.answer(List.of("", open, "", "", open)))
+      assertThat(Prober.probeAll(List.of("", open, "", "", open)))
           .containsExactly(false, true, false, false, true);
     }
   }

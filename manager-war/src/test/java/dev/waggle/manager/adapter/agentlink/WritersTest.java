@@ -21,7 +21,7 @@ class WritersTest {
   @AfterEach
   void end() {
     never.countDown();
-    writers.end();
+    writers.shutdown();
   }
 
   private void getStuck(int threads) {
@@ -42,17 +42,17 @@ class WritersTest {
 
   @Test
   void more_threads_write_what_waits_behind_stuck_ones() {
-    getStuck(Writers.FEW);
+    getStuck(Writers.MIN_THREADS);
     writers.execute(written::incrementAndGet);
     now.addAndGet(Writers.STUCK_NANOS);
     writers.execute(written::incrementAndGet);
     await().untilAsserted(() -> assertThat(written).hasValue(2));
-    getStuck(Writers.FEW);
+    getStuck(Writers.MIN_THREADS);
   }
 
   @Test
   void nobody_takes_over_what_waits_but_a_little() throws Exception {
-    getStuck(Writers.FEW);
+    getStuck(Writers.MIN_THREADS);
     writers.execute(written::incrementAndGet);
     now.addAndGet(Writers.STUCK_NANOS - 1);
     writers.execute(written::incrementAndGet);
@@ -62,9 +62,9 @@ class WritersTest {
 
   @Test
   void the_threads_do_not_become_ever_more() throws Exception {
-    int threads = Writers.FEW;
+    int threads = Writers.MIN_THREADS;
     getStuck(threads);
-    while (threads < Writers.MOST) {
+    while (threads < Writers.MAX_THREADS) {
       writers.execute(written::incrementAndGet);
       now.addAndGet(Writers.STUCK_NANOS);
       writers.execute(written::incrementAndGet);
@@ -81,7 +81,7 @@ class WritersTest {
 
   @Test
   void nothing_is_taken_after_the_end() {
-    writers.end();
+    writers.shutdown();
     assertThatThrownBy(() -> writers.execute(written::incrementAndGet))
         .isInstanceOf(RejectedExecutionException.class);
   }

@@ -23,7 +23,7 @@ public final class FakeClients implements Clients {
   }
 
   @Override
-  public boolean isInformed() {
+  public boolean isUpToDate() {
     return informed;
   }
 }

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.gate;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static dev.waggle.arch.Verdict.bites;
+import static dev.waggle.arch.Verdict.assertFinds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -54,26 +54,26 @@ class GateArchitectureTest {
   @Test
   void the_packages_form_no_cycle() {
     NO_CYCLES.check(CLASSES);
-    bites(NO_CYCLES, "gate", "KnowsAHandler", "KnowsTheProxy");
+    assertFinds(NO_CYCLES, "gate", "KnowsAHandler", "KnowsTheProxy");
   }
 
   @Test
   void no_package_imports_the_one_that_joins_them() {
     NOBODY_IMPORTS_THE_TOP.check(CLASSES);
-    bites(NOBODY_IMPORTS_THE_TOP, "gate", "KnowsTheTop");
+    assertFinds(NOBODY_IMPORTS_THE_TOP, "gate", "KnowsTheTop");
   }
 
   @Test
   void the_proxy_and_the_handlers_do_not_know_each_other() {
     TRANSPORT_KNOWS_NO_HANDLER.check(CLASSES);
     HANDLERS_KNOW_NO_TRANSPORT.check(CLASSES);
-    bites(TRANSPORT_KNOWS_NO_HANDLER, "gate", "KnowsAHandler");
-    bites(HANDLERS_KNOW_NO_TRANSPORT, "gate", "KnowsTheProxy");
+    assertFinds(TRANSPORT_KNOWS_NO_HANDLER, "gate", "KnowsAHandler");
+    assertFinds(HANDLERS_KNOW_NO_TRANSPORT, "gate", "KnowsTheProxy");
   }
 
   @Test
   void the_proxy_reads_no_path() {
     TRANSPORT_READS_NO_PATH.check(CLASSES);
-    bites(TRANSPORT_READS_NO_PATH, "gate", "ReadsAPath");
+    assertFinds(TRANSPORT_READS_NO_PATH, "gate", "ReadsAPath");
   }
 }

@@ -243,9 +243,9 @@ class GateFilterTest {
     assertThat(worker.isUserInRole("manager")).isFalse();
     assertThat(worker.isUserInRole("local")).isFalse();
 
-    HttpServletRequest stranger = seen("anonymous 10.0.0.1");
-    assertThat(stranger.getUserPrincipal().getName()).isEqualTo("anonymous 10.0.0.1");
-    assertThat(stranger.isUserInRole("anonymous")).isFalse();
+    HttpServletRequest unauthenticated = seen("anonymous 10.0.0.1");
+    assertThat(unauthenticated.getUserPrincipal().getName()).isEqualTo("anonymous 10.0.0.1");
+    assertThat(unauthenticated.isUserInRole("anonymous")).isFalse();
   }
 
   @Test

@@ -30,7 +30,7 @@ public final class TestHandlers {
   private TestHandlers() {}
 
   /** Routes a request. Describes the gate's own response, or the request that it forwards. */
-  public static String told(Upstreams upstreams, String method, String target, String body) {
+  public static String route(Upstreams upstreams, String method, String target, String body) {
     HandlerTable table =
         Handlers.of(
             new EventSources(new EventJournal(InstantSource.system()), (wanted, answer) -> {}),
@@ -41,11 +41,11 @@ public final class TestHandlers {
             new NodeCalls(1),
             new KnownNetworks(),
             Optional::empty);
-    return told(table, upstreams, method, target, body);
+    return route(table, upstreams, method, target, body);
   }
 
   /** Single quotes stand for double quotes, in the body and in the result. */
-  public static String told(
+  public static String route(
       HandlerTable table, Upstreams upstreams, String method, String target, String body) {
     NextHop hop =
         table

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate;
 
-import static dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard.NO_SESSION;
+import static dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult.NO_SESSION;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.gate.access.Certificates;
@@ -52,7 +52,7 @@ public final class TestNode implements AutoCloseable {
           Duration.ofSeconds(60));
 
   /** Limits with long timeouts, for tests of the connection limit per address. */
-  public static final GateLimits PATIENT =
+  public static final GateLimits LONG_TIMEOUTS =
       new GateLimits(
           2000,
           200,
@@ -88,7 +88,7 @@ public final class TestNode implements AutoCloseable {
   public volatile Assignments assignments = (node, session, stream, answer) -> answer.accept(false);
   public volatile Optional<Path> engineSocket;
   public volatile Optional<SSLContext> tls = Optional.empty();
-  public volatile Certificates.Worth worth = Certificates.Worth.VALID;
+  public volatile Certificates.CertificateStatus worth = Certificates.CertificateStatus.VALID;
 
   public TestNode() throws IOException {
     this("one", GateLimits.DEFAULTS);
@@ -110,14 +110,14 @@ public final class TestNode implements AutoCloseable {
                 () -> engineSocket,
                 leaders,
                 id -> !formerManagers.contains(id),
-                (node, session, beat, answer) -> heartbeats.take(node, session, beat, answer),
+                (node, session, beat, answer) -> heartbeats.receive(node, session, beat, answer),
                 (node, session, to, answer) -> assignments.stream(node, session, to, answer),
                 new EventSources(journal, (wanted, answer) -> history.read(wanted, answer)),
                 () -> tls,
                 () -> tls,
                 new Certificates() {
                   @Override
-                  public Worth of(X509Certificate shown) {
+                  public CertificateStatus of(X509Certificate shown) {
                     return worth;
                   }
 

@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HistoryProjectorTest {
   private static final HistoryLine LINE =
       new HistoryLine(new ClusterId("swarm00000000000000000000"), new Epoch(1, "abc"));
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir private Path directory;
   private final EntryLog log = new EntryLog();
@@ -115,7 +115,7 @@ class HistoryProjectorTest {
   }
 
   private static List<HistoryRow> awaitRows(HistoryProjector projector, int count) {
-    return await().atMost(PATIENCE).until(() -> found(projector), rows -> rows.size() >= count);
+    return await().atMost(TIMEOUT).until(() -> found(projector), rows -> rows.size() >= count);
   }
 
   @Test
@@ -137,7 +137,7 @@ class HistoryProjectorTest {
     // A read waits only some seconds for rows that are still being written.
     List<HistoryRow> all =
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(
                 () ->
                     projector
@@ -284,7 +284,7 @@ class HistoryProjectorTest {
     }
     feed.applied(log.put(web(99)));
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> rows(first),
             rows -> !rows.isEmpty() && rows.size() <= 12 && rows.get(0).key().index() == 41);
@@ -309,7 +309,7 @@ class HistoryProjectorTest {
     opened.add(later);
     assertThat(rows(later)).as("its clock may be wrong").hasSize(1);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               // Keep advancing the clock, since the first retention check only sets the baseline.
@@ -327,7 +327,7 @@ class HistoryProjectorTest {
     HistoryLine other =
         new HistoryLine(new ClusterId("other00000000000000000000"), new Epoch(1, "abc"));
     projector.feed(other).applied(new EntryLog().put(node("n1").build()));
-    await().atMost(PATIENCE).until(() -> page(projector, Query.of("type=node")).rows().size() == 1);
+    await().atMost(TIMEOUT).until(() -> page(projector, Query.of("type=node")).rows().size() == 1);
     assertThat(page(projector, Query.of("").swarm(LINE.swarm().value())).rows())
         .extracting(HistoryRow::type)
         .containsExactly("service");
@@ -413,7 +413,7 @@ class HistoryProjectorTest {
 
     FailingDisk.FULL.set(true);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               feed.applied(log.put(web(100 + log.state().appliedIndex())));
@@ -427,7 +427,7 @@ class HistoryProjectorTest {
 
     FailingDisk.FULL.set(false);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               feed.applied(log.put(web(100 + log.state().appliedIndex())));
@@ -436,7 +436,7 @@ class HistoryProjectorTest {
     long last = log.state().appliedIndex();
     List<HistoryRow> rows =
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(
                 () -> {
                   feed.applied(log.put(web(100 + log.state().appliedIndex())));
@@ -460,12 +460,12 @@ class HistoryProjectorTest {
     FailingDisk.FULL.set(true);
     feed.applied(log.put(web(2)));
     found(projector); // H2 has the row in memory, and fails to store it later
-    await().atMost(PATIENCE).until(() -> projector.failures() > 0);
+    await().atMost(TIMEOUT).until(() -> projector.failures() > 0);
     feed.applied(log.put(web(3)));
-    await().atMost(PATIENCE).until(() -> projector.failures() > 12);
+    await().atMost(TIMEOUT).until(() -> projector.failures() > 12);
     FailingDisk.FULL.set(false);
 
-    await().atMost(PATIENCE).until(projector::isWriting);
+    await().atMost(TIMEOUT).until(projector::isWriting);
     assertThat(awaitRows(projector, 3))
         .extracting(HistoryRow::action)
         .containsExactly("update", "update", "create");
@@ -477,7 +477,7 @@ class HistoryProjectorTest {
     Files.writeString(home(), "a file where the directory should be");
     HistoryProjector projector = projector();
     projector.feed(LINE).applied(log.put(web(1)));
-    await().atMost(PATIENCE).until(() -> projector.failures() > 0);
+    await().atMost(TIMEOUT).until(() -> projector.failures() > 0);
     Verdict<HistoryPage> refused = projector.page(Query.of("").build());
     Rejection why = ((Verdict.Refused<HistoryPage>) refused).rejection();
     assertThat(why.message()).startsWith("the history of this node cannot be read: ");

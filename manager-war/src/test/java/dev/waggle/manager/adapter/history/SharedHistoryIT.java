@@ -37,7 +37,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 class SharedHistoryIT {
   private static final HistoryLine LINE =
       new HistoryLine(new ClusterId("swarm00000000000000000000"), new Epoch(1, "abc"));
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final AtomicInteger DATABASES = new AtomicInteger();
 
   @TempDir private static Path server;
@@ -124,7 +124,7 @@ class SharedHistoryIT {
 
   private static void eventually(org.awaitility.core.ThrowingRunnable check) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(300))
         .ignoreExceptions()
         .untilAsserted(check);

@@ -102,7 +102,7 @@ class FailedWipeTest {
       home.install(Homes.IDENTITY, Homes.CREDENTIALS);
       writeLog(home);
       disk.fullAfterDelete = true;
-      home.become(Homes.RENEWED, Homes.NEXT);
+      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT);
       assertThat(disk.full).isTrue();
       disk.fullAfterDelete = false;
       disk.full = false;

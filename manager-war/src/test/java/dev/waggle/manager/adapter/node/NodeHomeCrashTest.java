@@ -105,7 +105,7 @@ class NodeHomeCrashTest {
   void another_member_never_finds_the_old_log() throws IOException {
     killEverywhere(
         NodeHomeCrashTest::becomeManager,
-        home -> home.become(Homes.RENEWED, Homes.NEXT),
+        home -> home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT),
         MANAGER,
         new Found(
             Optional.of(Homes.RENEWED), Optional.of(Homes.NEXT), Optional.empty(), false, false));
@@ -145,9 +145,9 @@ class NodeHomeCrashTest {
     Path directory = prepared(NodeHomeCrashTest::becomeManager);
     try (NodeHome home = open(directory, new QuickDisk())) {
       home.setRaftAside(Instant.EPOCH);
-      home.become(Homes.RENEWED, Homes.NEXT);
+      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT);
       assertThat(aside(directory)).as("a manager with a new seat").hasSize(1);
-      home.become(worker, Homes.NEXT);
+      home.replaceAndDropLog(worker, Homes.NEXT);
       assertThat(aside(directory)).isEmpty();
     }
     Files.createDirectory(directory.resolve("raft.damaged-19700101T000000.000Z"));

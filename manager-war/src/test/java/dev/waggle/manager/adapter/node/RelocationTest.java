@@ -38,9 +38,9 @@ class RelocationTest {
   @Test
   void an_address_that_was_left_to_the_machine_is_that_of_its_interface() {
     Relocation now = on(card(CARD, OLD, "fd00::5"), card("eth1", NEW, "10.0.0.98"));
-    assertThat(now.left(OLD)).isEqualTo(CARD);
-    assertThat(now.left(NEW)).as("one of two").isEqualTo(NEW);
-    assertThat(on(found("lo", Kind.LOOPBACK, "127.0.0.1")).left("127.0.0.1"))
+    assertThat(now.interfaceOrAddress(OLD)).isEqualTo(CARD);
+    assertThat(now.interfaceOrAddress(NEW)).as("one of two").isEqualTo(NEW);
+    assertThat(on(found("lo", Kind.LOOPBACK, "127.0.0.1")).interfaceOrAddress("127.0.0.1"))
         .isEqualTo("127.0.0.1");
   }
 

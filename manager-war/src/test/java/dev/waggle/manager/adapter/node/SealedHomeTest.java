@@ -80,7 +80,7 @@ class SealedHomeTest {
       manager(data, change.equals("on") ? OFF : on(FIRST));
       try (NodeHome home = open(data, new CrashingDisk(steps))) {
         home.unlock(FIRST);
-        home.keep(change.equals("off") ? OFF : on(SECOND));
+        home.applyLockSetting(change.equals("off") ? OFF : on(SECOND));
         killed = false;
         assertThat(keysInFiles(data)).isEqualTo(change.equals("off") ? 3 : 0);
       } catch (CrashingDisk.Crash expected) {
@@ -92,7 +92,7 @@ class SealedHomeTest {
             .isTrue();
         assertThat(home.credentials()).contains(OWN);
         assertThat(home.raftKey()).startsWith(ofLog);
-        home.keep(OFF);
+        home.applyLockSetting(OFF);
         assertThat(aside.resolve("raft.key")).hasBinaryContent(ofAside);
       }
     }
@@ -109,7 +109,7 @@ class SealedHomeTest {
       manager(data, on(FIRST));
       try (NodeHome home = open(data, new CrashingDisk(steps))) {
         home.unlock(FIRST);
-        home.keep(unfetched);
+        home.applyLockSetting(unfetched);
         home.replace(Homes.IDENTITY, OWN);
         killed = false;
       } catch (CrashingDisk.Crash expected) {
@@ -123,7 +123,7 @@ class SealedHomeTest {
         if (!killed) {
           assertThat(home.lockSetting()).isEqualTo(unfetched);
           assertThat(home.unlock(SECOND)).isTrue();
-          home.keep(on(SECOND));
+          home.applyLockSetting(on(SECOND));
           assertThat(home.unlock(FIRST)).isFalse();
         }
       }
@@ -157,7 +157,7 @@ class SealedHomeTest {
     manager(temp, on(FIRST));
     try (NodeHome home = open(temp, new Disk())) {
       home.unlock(FIRST);
-      home.become(Homes.RENEWED, Homes.NEXT);
+      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT);
     }
     try (NodeHome home = open(temp, new Disk())) {
       assertThat(home.credentials()).contains(Homes.NEXT);

@@ -128,9 +128,9 @@ class DiskRaftIT {
   @Test
   void an_entry_of_two_megabytes_is_replicated_and_one_byte_more_is_refused() throws Exception {
     try (RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1", "b.1", "c.1")) {
-      assertThat(group.writePadded(RaftGroup.MOST_PAYLOAD)).hasSize(RaftGroup.MOST_PAYLOAD);
+      assertThat(group.writePadded(RaftGroup.MAX_PAYLOAD)).hasSize(RaftGroup.MAX_PAYLOAD);
       RaftGroup leader = group.awaitLeader().group();
-      assertThatThrownBy(() -> leader.propose(1, new byte[RaftGroup.MOST_PAYLOAD + 1]))
+      assertThatThrownBy(() -> leader.propose(1, new byte[RaftGroup.MAX_PAYLOAD + 1]))
           .isInstanceOf(IllegalArgumentException.class);
       group.write(3);
       group.awaitAgreement();
@@ -202,8 +202,8 @@ class DiskRaftIT {
     }
 
     @Override
-    public void note(String name, ByteBuffer content) throws IOException {
-      files.note(name, content);
+    public void overwriteUnsynced(String name, ByteBuffer content) throws IOException {
+      files.overwriteUnsynced(name, content);
     }
 
     @Override

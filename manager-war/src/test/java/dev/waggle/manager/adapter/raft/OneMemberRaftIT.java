@@ -79,7 +79,7 @@ class OneMemberRaftIT {
       assertThatThrownBy(() -> group.propose(term + 1, bytes("x")).get(30, TimeUnit.SECONDS))
           .isInstanceOf(ExecutionException.class)
           .hasCauseInstanceOf(NotLeaderException.class);
-      assertThatThrownBy(() -> group.propose(term, new byte[RaftGroup.MOST_PAYLOAD + 1]))
+      assertThatThrownBy(() -> group.propose(term, new byte[RaftGroup.MAX_PAYLOAD + 1]))
           .isInstanceOf(IllegalArgumentException.class);
       assertThat(group.status().majority()).isEqualTo(1);
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests managers' Raft ports on loopback, including with unauthenticated peers. */
 class RaftPortTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration LONG = Duration.ofMinutes(10);
 
   private final DefaultThreadFactory threads = new DefaultThreadFactory("test", true);
@@ -55,12 +55,12 @@ class RaftPortTest {
       this.address = address;
       this.port =
           new RaftPort(
-              new RaftPort.Place(inner, address.getAddress(), address.getPort()),
+              new RaftPort.PortAddress(inner, address.getAddress(), address.getPort()),
               threads,
               RaftTls.sockets(tls),
               timer,
               limit,
-              stranger -> false);
+              unauthenticated -> false);
       port.receiver(
           new ReceiverAdapter() {
             @Override
@@ -114,23 +114,24 @@ class RaftPortTest {
   }
 
   @Test
-  void strangers_who_trickle_or_are_silent_keep_nobody_waiting() throws Exception {
+  void unauthenticated_clients_who_trickle_or_are_silent_keep_nobody_waiting() throws Exception {
     Manager a = new Manager(LONG);
     Trickle trickle = open(new Trickle(a.address));
-    for (int i = 0; i < 3 * UnidentifiedPeers.MOST; i++) {
+    for (int i = 0; i < 3 * UnidentifiedPeers.MAX_PEERS; i++) {
       open(new Socket(a.address.getAddress(), a.address.getPort()));
     }
-    await().atMost(PATIENCE).until(trickle::hasSpoken);
+    await().atMost(TIMEOUT).until(trickle::hasSpoken);
     Manager b = new Manager(LONG);
     b.say("in", a.address);
-    await().atMost(PATIENCE).until(() -> a.heard.contains("in"));
+    await().atMost(TIMEOUT).until(() -> a.heard.contains("in"));
   }
 
   @Test
-  void the_limit_is_one_on_the_whole_however_often_a_stranger_speaks() throws Exception {
+  void the_limit_is_one_on_the_whole_however_often_an_unauthenticated_client_speaks()
+      throws Exception {
     Manager a = new Manager(Duration.ofMillis(500));
     Trickle trickle = open(new Trickle(a.address));
-    await().atMost(PATIENCE).until(() -> trickle.timesCutOff() > 1);
+    await().atMost(TIMEOUT).until(() -> trickle.timesCutOff() > 1);
   }
 
   @Test
@@ -140,7 +141,7 @@ class RaftPortTest {
     Manager b = new Manager(LONG);
     a.say("lost", (InetSocketAddress) frozen.getLocalSocketAddress());
     a.say("there", b.address);
-    await().atMost(PATIENCE).until(() -> b.heard.contains("there"));
+    await().atMost(TIMEOUT).until(() -> b.heard.contains("there"));
   }
 
   @Test
@@ -152,7 +153,7 @@ class RaftPortTest {
     open(frozen.accept());
     frozen.setSoTimeout(50);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(SocketTimeoutException.class)
         .until(
             () -> {
@@ -169,11 +170,11 @@ class RaftPortTest {
     InetAddress higher = InetAddress.getByAddress(new byte[] {127, 0, 0, 3});
     Manager b = new Manager(new InetSocketAddress(higher, FreePorts.inARow(1)), limit);
     before.say("before", b.address);
-    await().atMost(PATIENCE).until(() -> b.heard.contains("before"));
+    await().atMost(TIMEOUT).until(() -> b.heard.contains("before"));
     InetAddress elsewhere = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
     Manager a = new Manager(before.address, elsewhere, limit);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               a.say("again", b.address);
@@ -184,11 +185,11 @@ class RaftPortTest {
 
   /** A closed socket still holds its TLS buffers. */
   @Test
-  void a_stranger_that_has_gone_is_not_held_until_the_limit() throws Exception {
+  void an_unauthenticated_client_that_has_gone_is_not_held_until_the_limit() throws Exception {
     Manager a = new Manager(LONG);
     WeakReference<Socket> gone = greeted(a);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               System.gc();
@@ -197,9 +198,9 @@ class RaftPortTest {
   }
 
   private static WeakReference<Socket> greeted(Manager by) throws Exception {
-    Socket stranger = new Socket();
-    assertThat(by.port.within(stranger, stranger::isClosed)).isFalse();
-    return new WeakReference<>(stranger);
+    Socket unauthenticated = new Socket();
+    assertThat(by.port.within(unauthenticated, unauthenticated::isClosed)).isFalse();
+    return new WeakReference<>(unauthenticated);
   }
 
   /** A sender may see the port open, but ask for its connection only after the port has closed. */
@@ -219,7 +220,7 @@ class RaftPortTest {
       Manager b = new Manager(LONG);
       a.say("to b", b.address);
       b.say("to a", a.address);
-      await().atMost(PATIENCE).until(() -> a.heard.contains("to a") && b.heard.contains("to b"));
+      await().atMost(TIMEOUT).until(() -> a.heard.contains("to a") && b.heard.contains("to b"));
     }
     assertThat(opened).isNotEmpty();
   }

@@ -60,7 +60,7 @@ class RaftProtocolTest {
     RaftMember member = new RaftMember("a.1", THREE, RaftTuning.DEFAULT);
     Replica replica = new Replica(member, log, machine, (work, then) -> {}, rules);
     running = new RunningRaft(replica, (to, message) -> {}, false, why -> {});
-    raft = new RaftProtocol(running, new ShortMembers("a.1", () -> false));
+    raft = new RaftProtocol(running, new LowDiskMembers("a.1", () -> false));
     election = new ElectionProtocol(running, raft);
     raft.election(election);
     running.start();

@@ -33,7 +33,7 @@ import org.jgroups.util.Util;
 /** Members of one real group in this JVM, each with its own directory, port and channel. */
 final class RealGroup implements AutoCloseable {
   static final LogCipher CIPHER = LogCipher.of(Map.of(1, new byte[32]));
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   static final class Member {
     final RaftConfig config;
@@ -102,7 +102,7 @@ final class RealGroup implements AutoCloseable {
 
   void promote(String id) {
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(
             () -> {
@@ -159,7 +159,7 @@ final class RealGroup implements AutoCloseable {
     return leader()
         .orElseGet(
             () ->
-                Awaitility.await().atMost(PATIENCE).until(this::leader, Optional::isPresent).get());
+                Awaitility.await().atMost(TIMEOUT).until(this::leader, Optional::isPresent).get());
   }
 
   Optional<Member> leader() {
@@ -179,7 +179,7 @@ final class RealGroup implements AutoCloseable {
 
   /** Like {@link #write()}, padded to at least {@code size} bytes. */
   String writePadded(int size) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       String unique = "w" + System.nanoTime();
       String text = unique + "x".repeat(Math.max(0, size - unique.length()));
@@ -207,7 +207,7 @@ final class RealGroup implements AutoCloseable {
   /** Waits until all running members agree, and have each acknowledged write once, in order. */
   void awaitAgreement() {
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               List<List<String>> states =
@@ -223,7 +223,7 @@ final class RealGroup implements AutoCloseable {
   }
 
   void await(String what, Callable<Boolean> condition) {
-    Awaitility.await(what).atMost(PATIENCE).until(condition);
+    Awaitility.await(what).atMost(TIMEOUT).until(condition);
   }
 
   @Override

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The threads that send to other members, in a real channel. */
 class SendersRaftIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path dir;
 
@@ -80,7 +80,7 @@ class SendersRaftIT {
       new Thread(other).start();
 
       bundler.send(new EmptyMessage(member));
-      assertThat(other).succeedsWithin(PATIENCE);
+      assertThat(other).succeedsWithin(TIMEOUT);
 
       AtomicBoolean taken = new AtomicBoolean();
       bundler.send(
@@ -92,7 +92,7 @@ class SendersRaftIT {
             }
           });
 
-      await().atMost(PATIENCE).untilTrue(taken);
+      await().atMost(TIMEOUT).untilTrue(taken);
     }
   }
 

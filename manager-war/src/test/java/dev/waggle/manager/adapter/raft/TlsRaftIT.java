@@ -59,7 +59,8 @@ class TlsRaftIT {
 
   /** The kernel still accepts connections for a frozen process, which never responds. */
   @Test
-  void a_frozen_manager_and_strangers_who_trickle_keep_no_other_out() throws Exception {
+  void a_frozen_manager_and_unauthenticated_clients_who_trickle_keep_no_other_out()
+      throws Exception {
     try (RealGroup group = new RealGroup(dir, RaftTuning.DEFAULT).withTls(context())) {
       InetSocketAddress leader = group.init("a.1").config.bind();
       for (String id : List.of("b.1", "c.1")) {
@@ -83,8 +84,9 @@ class TlsRaftIT {
     }
   }
 
-  private static void refused(RaftConfig stranger) {
-    assertThatThrownBy(() -> RaftGroup.open(stranger, RealGroup.CIPHER, new RecordingMachine()))
+  private static void refused(RaftConfig foreignConfig) {
+    assertThatThrownBy(
+            () -> RaftGroup.open(foreignConfig, RealGroup.CIPHER, new RecordingMachine()))
         .isInstanceOf(RaftStartException.class);
   }
 

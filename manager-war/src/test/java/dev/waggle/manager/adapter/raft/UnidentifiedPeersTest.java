@@ -44,7 +44,7 @@ class UnidentifiedPeersTest {
   void the_oldest_of_the_largest_crowd_leaves() {
     Socket alone = enters(address(1));
     Socket first = enters(address(2));
-    for (int i = 2; i < UnidentifiedPeers.MOST; i++) {
+    for (int i = 2; i < UnidentifiedPeers.MAX_PEERS; i++) {
       enters(address(2));
     }
     assertThat(first.isClosed()).isFalse();
@@ -58,7 +58,7 @@ class UnidentifiedPeersTest {
   void a_manager_stays_however_many_come_from_elsewhere() {
     Socket manager = enters(MANAGER);
     Socket first = enters(address(1));
-    for (int i = 2; i < 3 * UnidentifiedPeers.MOST; i++) {
+    for (int i = 2; i < 3 * UnidentifiedPeers.MAX_PEERS; i++) {
       enters(address(i));
     }
     assertThat(first.isClosed()).isTrue();

@@ -256,7 +256,7 @@ final class FieldTrial {
   }
 
   private void noteSwarm() {
-    ReplicatedState log = new ReplicatedState(new Unheard());
+    ReplicatedState log = new ReplicatedState(new NoOpListener());
     log.install(1, 1, EntryCodec.encode(swarm.state().snapshot()));
     decisions.add(log.snapshotInterval());
     decisions.add(swarm.state().nodes().stream().map(Node::role).toList());
@@ -290,7 +290,7 @@ final class FieldTrial {
     return json.getBytes(StandardCharsets.UTF_8);
   }
 
-  private static final class Unheard implements ReplicatedState.Listener {
+  private static final class NoOpListener implements ReplicatedState.Listener {
     @Override
     public void applied(Applied entry) {}
 

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 
 class ExternalSignerTest {
   private static final Identity WHO = new Identity(Swarm.NODE, Role.WORKER, Swarm.CLUSTER);
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @AutoClose private final FakeCfssl ca;
-  private final ExternalSigner signer = signer(PATIENCE);
+  private final ExternalSigner signer = signer(TIMEOUT);
   private final NodeKey key = NodeKey.generate();
 
   ExternalSignerTest() throws Exception {
@@ -92,7 +92,7 @@ class ExternalSignerTest {
       assertThat(NodeCertificate.of(key.pem(), sign(both), ca.pem()).identity()).isEqualTo(WHO);
       assertThat(other.asked).hasValue(0);
       assertThat(signer.faults(both)).singleElement().asString().contains("not signed by the root");
-      assertThat(signer.isAway(both)).isFalse();
+      assertThat(signer.isUnavailable(both)).isFalse();
     }
   }
 
@@ -102,10 +102,10 @@ class ExternalSignerTest {
     assertThat(ca.asked).hasValue(0);
     refused("CA certificate", draft -> draft.isCa = true);
     signer.probe(ca.root(), Swarm.CLUSTER);
-    assertThat(signer.isAway(ca.root())).isTrue();
+    assertThat(signer.isUnavailable(ca.root())).isTrue();
     ca.twist = draft -> {};
     signer.probe(ca.root(), Swarm.CLUSTER);
-    assertThat(signer.isAway(ca.root())).isFalse();
+    assertThat(signer.isUnavailable(ca.root())).isFalse();
   }
 
   @Test
@@ -116,7 +116,7 @@ class ExternalSignerTest {
     FutureTask<String> waiting = new FutureTask<>(() -> sign(ca.root()));
     try {
       new Thread(waiting).start();
-      await().atMost(PATIENCE).until(() -> ca.asked.get() == 2);
+      await().atMost(TIMEOUT).until(() -> ca.asked.get() == 2);
       assertThatThrownBy(() -> sign(ca.root())).hasMessageContaining("CA certificate");
       assertThatThrownBy(
               () -> signer(Duration.ofMillis(100)).sign(ca.root(), CaOrder.trial(Swarm.CLUSTER)))
@@ -143,10 +143,10 @@ class ExternalSignerTest {
     refused(
         "unreadable",
         draft -> draft.instead = draft.subject.contains(WHO.nodeId().value()) ? refusal : "");
-    assertThat(signer.isAway(ca.root())).isFalse();
+    assertThat(signer.isUnavailable(ca.root())).isFalse();
 
     refused("unreadable", draft -> draft.instead = refusal);
-    assertThat(signer.isAway(ca.root())).isTrue();
+    assertThat(signer.isUnavailable(ca.root())).isTrue();
   }
 
   @Test

@@ -346,8 +346,8 @@ class JoinClientTest {
 
   @Test
   void nothing_is_renewed_by_a_manager_of_another_swarm() throws Exception {
-    ReloadableTls stranger = new ReloadableTls(new Swarm().certificate(Role.WORKER), Swarm.CLOCK);
-    assertThat(client.renew(stranger, address(), key, RAFT)).isInstanceOf(Unanswered.class);
+    ReloadableTls foreignTls = new ReloadableTls(new Swarm().certificate(Role.WORKER), Swarm.CLOCK);
+    assertThat(client.renew(foreignTls, address(), key, RAFT)).isInstanceOf(Unanswered.class);
     assertThat(asked).isEmpty();
   }
 

@@ -75,11 +75,11 @@ class ReloadableTlsTest {
 
   @Test
   void another_cluster_of_the_same_root_is_refused() throws Exception {
-    Identity stranger =
+    Identity foreignIdentity =
         new Identity(OTHER, Role.MANAGER, new ClusterId("t7kmbwq1eedsu821webfwybfp"));
     refusedByServer(
         tls(Role.MANAGER).context(PeerRule.MEMBER),
-        trustingAll(swarm.certificate(stranger, Duration.ofDays(1))),
+        trustingAll(swarm.certificate(foreignIdentity, Duration.ofDays(1))),
         "not part of organization: " + Swarm.CLUSTER);
   }
 
@@ -100,7 +100,7 @@ class ReloadableTlsTest {
     NodeCertificate known = swarm.certificate(other, Duration.ofHours(1));
     NodeCertificate stolen = swarm.certificate(other, Duration.ofHours(1));
     InstantSource later = InstantSource.offset(Swarm.CLOCK, Duration.ofHours(2));
-    EndedRule rule = (peer, key) -> key.equals(known.chain().get(0).getPublicKey());
+    ExpiredCertificateRule rule = (peer, key) -> key.equals(known.chain().get(0).getPublicKey());
     SSLContext server =
         new ReloadableTls(swarm.certificate(Role.MANAGER), later, rule).context(PeerRule.MANAGER);
 

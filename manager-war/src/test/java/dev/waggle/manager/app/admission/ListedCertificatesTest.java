@@ -7,8 +7,8 @@ import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.adapter.gate.access.Certificates.CertificateStatus;
 import dev.waggle.manager.adapter.gate.access.Certificates.Listing;
-import dev.waggle.manager.adapter.gate.access.Certificates.Worth;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
@@ -82,7 +82,7 @@ class ListedCertificatesTest {
     Draft draft = new Draft(state);
     change.accept(draft);
     state = Clusters.committed(draft, at(1));
-    known.told(state);
+    known.update(state);
   }
 
   @Test
@@ -94,7 +94,7 @@ class ListedCertificatesTest {
 
     for (X509Certificate other : List.of(first, unknown(M1))) {
       assertThat(known.listing(other)).isEqualTo(Listing.OTHER_KEY);
-      assertThat(known.keepsOutOfLog(other, true)).isTrue();
+      assertThat(known.refusesOnRaftPort(other, true)).isTrue();
       assertThatThrownBy(() -> renewed(M1, Optional.of(other)))
           .hasMessageContaining("does not list this node's key");
     }
@@ -109,8 +109,8 @@ class ListedCertificatesTest {
     issued(M1);
     now = now.minus(Duration.ofHours(1)); // the next leader's clock is behind
 
-    assertThat(known.keepsOutOfLog(unknown(M1), false)).isFalse();
-    assertThat(known.keepsOutOfLog(old, false)).isTrue();
+    assertThat(known.refusesOnRaftPort(unknown(M1), false)).isFalse();
+    assertThat(known.refusesOnRaftPort(old, false)).isTrue();
   }
 
   @Test
@@ -149,13 +149,15 @@ class ListedCertificatesTest {
   void a_key_counts_for_the_node_that_it_was_issued_to() throws Exception {
     X509Certificate shown = issued(nodeId("m1"));
 
-    assertThat(known.worth(shown)).isEqualTo(Worth.ENDED);
-    assertThat(known.areOfManager(manager("m1"), shown.getPublicKey())).isTrue();
+    assertThat(known.classify(shown)).isEqualTo(CertificateStatus.RENEWABLE);
+    assertThat(known.isManagerKey(manager("m1"), shown.getPublicKey())).isTrue();
     issued(nodeId("m1"));
-    assertThat(known.worth(shown)).as("the one before").isEqualTo(Worth.ENDED);
+    assertThat(known.classify(shown)).as("the one before").isEqualTo(CertificateStatus.RENEWABLE);
     issued(nodeId("m1"));
-    assertThat(known.worth(shown)).as("an earlier one").isEqualTo(Worth.FORGOTTEN);
-    assertThat(known.areOfManager(manager("m1"), shown.getPublicKey())).isFalse();
+    assertThat(known.classify(shown))
+        .as("an earlier one")
+        .isEqualTo(CertificateStatus.NOT_RENEWABLE);
+    assertThat(known.isManagerKey(manager("m1"), shown.getPublicKey())).isFalse();
   }
 
   @Test
@@ -163,11 +165,14 @@ class ListedCertificatesTest {
     X509Certificate shown = issued(nodeId("w1"));
     Instant aYearAhead = Instant.now().plus(Duration.ofDays(365));
 
-    assertThat(known.worth(shown, aYearAhead, () -> true)).isEqualTo(Worth.ENDED);
-    assertThat(known.worth(shown, aYearAhead, () -> false)).isEqualTo(Worth.VALID);
-    assertThat(known.worth(shown, Instant.EPOCH, () -> false)).isEqualTo(Worth.VALID);
-    known.told(clusterWith(aManager()));
-    assertThat(known.worth(shown, aYearAhead, () -> false)).isEqualTo(Worth.FORGOTTEN);
+    assertThat(known.classify(shown, aYearAhead, () -> true))
+        .isEqualTo(CertificateStatus.RENEWABLE);
+    assertThat(known.classify(shown, aYearAhead, () -> false)).isEqualTo(CertificateStatus.VALID);
+    assertThat(known.classify(shown, Instant.EPOCH, () -> false))
+        .isEqualTo(CertificateStatus.VALID);
+    known.update(clusterWith(aManager()));
+    assertThat(known.classify(shown, aYearAhead, () -> false))
+        .isEqualTo(CertificateStatus.NOT_RENEWABLE);
   }
 
   /** A former manager may renew as a worker, but cannot join the Raft group. */
@@ -175,31 +180,31 @@ class ListedCertificatesTest {
   void who_is_no_manager_any_more_is_none_by_an_old_certificate() throws Exception {
     X509Certificate shown = issued(nodeId("w1"));
 
-    assertThat(known.worth(shown)).isEqualTo(Worth.ENDED);
-    assertThat(known.areOfManager(manager("w1"), shown.getPublicKey())).isFalse();
+    assertThat(known.classify(shown)).isEqualTo(CertificateStatus.RENEWABLE);
+    assertThat(known.isManagerKey(manager("w1"), shown.getPublicKey())).isFalse();
   }
 
   @Test
   void a_node_that_was_removed_has_none() throws Exception {
     X509Certificate shown = issued(nodeId("w1"));
-    known.told(clusterWith(aManager()));
+    known.update(clusterWith(aManager()));
 
-    assertThat(known.worth(shown)).isEqualTo(Worth.FORGOTTEN);
+    assertThat(known.classify(shown)).isEqualTo(CertificateStatus.NOT_RENEWABLE);
   }
 
   @Test
   void listeners_hear_of_the_first_state_and_of_removals_only() {
     AtomicInteger calls = new AtomicInteger();
     Runnable unsubscribe = known.onRemoval(calls::incrementAndGet);
-    known.told(state);
-    known.told(clusterWith(Clusters.cluster(), aManager(), node("w1"), node("w2")));
+    known.update(state);
+    known.update(clusterWith(Clusters.cluster(), aManager(), node("w1"), node("w2")));
     assertThat(calls).hasValue(1);
 
-    known.told(clusterWith(Clusters.cluster(), aManager(), node("w2"), node("w3")));
+    known.update(clusterWith(Clusters.cluster(), aManager(), node("w2"), node("w3")));
     assertThat(calls).hasValue(2);
 
     unsubscribe.run();
-    known.told(state);
+    known.update(state);
     assertThat(calls).hasValue(2);
   }
 
@@ -208,12 +213,12 @@ class ListedCertificatesTest {
     X509Certificate shown = issued(nodeId("w1"));
     Instant later = now.plus(Duration.ofDays(31));
     write(draft -> LateRenewal.note(Set.of(nodeId("w1"))).decide(draft, at(1)).orThrow());
-    assertThat(known.worthWithoutCa(shown, later)).isEqualTo(Worth.VALID);
+    assertThat(known.classifyWithoutCa(shown, later)).isEqualTo(CertificateStatus.VALID);
 
-    known.told(Clusters.committed(new Draft(state), at(Duration.ofDays(31).toMillis())));
-    assertThat(known.worthWithoutCa(shown, later)).isEqualTo(Worth.ENDED);
+    known.update(Clusters.committed(new Draft(state), at(Duration.ofDays(31).toMillis())));
+    assertThat(known.classifyWithoutCa(shown, later)).isEqualTo(CertificateStatus.RENEWABLE);
 
-    known.told(clusterWith(aManager()));
-    assertThat(known.worthWithoutCa(shown, later)).isEqualTo(Worth.FORGOTTEN);
+    known.update(clusterWith(aManager()));
+    assertThat(known.classifyWithoutCa(shown, later)).isEqualTo(CertificateStatus.NOT_RENEWABLE);
   }
 }

@@ -79,7 +79,7 @@ class ConsoleCertificateTest {
     install(first, first);
     try (ConsoleManager manager =
         new ConsoleManager(
-            Clusters.clusterWith(ofFormat(2)), options(port), dir, TestNode.PATIENT)) {
+            Clusters.clusterWith(ofFormat(2)), options(port), dir, TestNode.LONG_TIMEOUTS)) {
       LinkGrant link = manager.link(ConsoleRole.VIEWER);
       assertThat(link.link()).startsWith("https://127.0.0.1:" + port + "/ui/#");
       assertThat(manager.logins(ROOT).open(new SignIn(link.code(), false, false)).setCookie())
@@ -107,7 +107,7 @@ class ConsoleCertificateTest {
                 Clusters.clusterWith(ofFormat(2)),
                 options(taken.getLocalPort()),
                 dir,
-                TestNode.PATIENT)) {
+                TestNode.LONG_TIMEOUTS)) {
       assertThatThrownBy(() -> manager.link(ConsoleRole.VIEWER))
           .hasMessageContainingAll("already in use", "--console ADDR:PORT");
       assertThat(manager.logins(ROOT).list()).isEmpty();

@@ -47,7 +47,7 @@ class ConsoleGateTest {
 
   @BeforeEach
   void open() throws IOException {
-    manager = open(TestNode.PATIENT);
+    manager = open(TestNode.LONG_TIMEOUTS);
   }
 
   @AfterEach
@@ -181,7 +181,7 @@ class ConsoleGateTest {
   }
 
   @Test
-  void only_a_session_lifts_the_limits_of_a_stranger() throws IOException {
+  void only_a_session_lifts_the_limits_of_an_unauthenticated_client() throws IOException {
     Duration minute = Duration.ofMinutes(1);
     manager.close();
     manager =
@@ -199,7 +199,7 @@ class ConsoleGateTest {
                 minute,
                 Duration.ofMillis(700)));
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.VIEWER);
-    String large = "Content-Length: " + (GateLimits.STRANGERS_BODY + 1);
+    String large = "Content-Length: " + (GateLimits.UNAUTHENTICATED_BODY + 1);
     AtomicReference<Wire> known = new AtomicReference<>();
     // Retry: on a busy machine an unauthenticated connection may time out before its request.
     await()
@@ -211,8 +211,8 @@ class ConsoleGateTest {
               return known.get().get(VIEW, anna.with()).status() == 200;
             });
     try (Wire kept = known.get();
-        Wire stranger = manager.connect()) {
-      assertThat(stranger.in.read()).isEqualTo(-1);
+        Wire unauthenticated = manager.connect()) {
+      assertThat(unauthenticated.in.read()).isEqualTo(-1);
       assertThat(kept.post("/waggle/v1/plan", "x".repeat(100_000), anna.with()).text())
           .contains("body 100000");
       await()
@@ -229,7 +229,7 @@ class ConsoleGateTest {
     TestCa ca = new TestCa();
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.OPERATOR);
     try (ConsoleManager leader =
-        new ConsoleManager(manager.state, LOOPBACK, dir, TestNode.PATIENT)) {
+        new ConsoleManager(manager.state, LOOPBACK, dir, TestNode.LONG_TIMEOUTS)) {
       leader.node.tls = Optional.of(ca.manager("node2"));
       manager.node.tls = Optional.of(ca.manager("node1"));
       InetSocketAddress at = leader.node.openCluster();

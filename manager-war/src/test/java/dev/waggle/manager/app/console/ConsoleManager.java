@@ -77,8 +77,8 @@ final class ConsoleManager implements AutoCloseable {
             "",
             List.of(new LocalSwarm.RemoteManager("m", "10.0.0.7:2377")),
             List.of());
-    return new Reception(
-        new Reception.Parts(sessions, port, this::store, () -> state, () -> self), asker);
+    return new LoginService(
+        new LoginService.Parts(sessions, port, this::store, () -> state, () -> self), asker);
   }
 
   private void store(SessionChange change) {

@@ -42,7 +42,7 @@ class EndedSessionsTest {
             Clusters.clusterWith(ofFormat(2)),
             new ConsoleOptions(Optional.empty(), Optional.empty()),
             dir,
-            TestNode.PATIENT);
+            TestNode.LONG_TIMEOUTS);
     manager.node.openCluster();
     session("anna", ROOT);
     session("ben", ROOT);

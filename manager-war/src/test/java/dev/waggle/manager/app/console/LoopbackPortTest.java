@@ -43,7 +43,10 @@ class LoopbackPortTest {
   private void start(ClusterState state) throws IOException {
     manager =
         new ConsoleManager(
-            state, new ConsoleOptions(Optional.empty(), Optional.empty()), dir, TestNode.PATIENT);
+            state,
+            new ConsoleOptions(Optional.empty(), Optional.empty()),
+            dir,
+            TestNode.LONG_TIMEOUTS);
     TestNode.await(
         manager.node.gate.openCluster(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster)));

@@ -63,7 +63,7 @@ class SessionSharesTest {
           MEGABYTE,
           MINUTE,
           2 * MEGABYTE,
-          TestNode.PATIENT.leaderWait(),
+          TestNode.LONG_TIMEOUTS.leaderWait(),
           MINUTE,
           MINUTE);
 

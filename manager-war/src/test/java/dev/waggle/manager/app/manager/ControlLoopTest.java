@@ -7,9 +7,9 @@ import static dev.waggle.manager.app.manager.LeadingControl.got;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.manager.app.manager.LeadingControl.Told;
+import dev.waggle.manager.app.manager.LeadingControl.RecordingStream;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.agents.nettable.Pace;
 import dev.waggle.manager.core.commands.node.NodeCommands;
@@ -71,7 +71,7 @@ class ControlLoopTest {
   void in_a_large_swarm_a_heartbeat_does_not_wait_for_a_busy_leader() {
     SessionId session = leader.session(W1);
     growLarge();
-    whileBusy(() -> assertThat(leader.beat(W1, session)).isEqualTo(Heard.GOES_ON));
+    whileBusy(() -> assertThat(leader.beat(W1, session)).isEqualTo(HeartbeatResult.ACCEPTED));
   }
 
   @Test
@@ -88,7 +88,7 @@ class ControlLoopTest {
           }
         });
 
-    assertThat(leader.streams(W1, session, new Told())).as("has its session").isTrue();
+    assertThat(leader.streams(W1, session, new RecordingStream())).as("has its session").isTrue();
   }
 
   @Test
@@ -97,7 +97,7 @@ class ControlLoopTest {
     growLarge();
     Heartbeat plain = new Heartbeat(0, Optional.empty(), Optional.empty(), List.of());
     Heartbeat sampled =
-        plain.reporting(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of())));
+        plain.withUsage(Optional.of(new UsageReport(Use.of(1, 1), Optional.empty(), Map.of())));
 
     whileBusy(
         () ->
@@ -143,7 +143,7 @@ class ControlLoopTest {
     }
   }
 
-  private TaskId assigned(Told told) {
+  private TaskId assigned(RecordingStream told) {
     assertThat(told.next()).isInstanceOf(Complete.class);
     leader.run(
         ServiceCommands.create(
@@ -170,7 +170,7 @@ class ControlLoopTest {
 
   @Test
   void the_task_of_a_new_service_reaches_the_agent_that_has_a_session() {
-    Told told = leader.stream(W1, leader.session(W1));
+    RecordingStream told = leader.stream(W1, leader.session(W1));
     TaskId task = assigned(told);
 
     assertThat(leader.state().tasksOn(W1)).extracting("id").containsExactly(task);
@@ -229,20 +229,20 @@ class ControlLoopTest {
   @Test
   void an_agent_hears_that_a_node_beside_it_is_gone_now_or_later() {
     SessionId session = leader.session(W1);
-    Told told = leader.stream(W1, session);
+    RecordingStream told = leader.stream(W1, session);
     leader.beat(W1, session, W2);
     leader.run(NodeCommands.remove(W2.value(), true));
     assertThat(told.next(NodesGone.class).nodes()).containsExactly(W2);
 
     SessionId next = leader.session(W1);
-    Told toldNext = leader.stream(W1, next);
+    RecordingStream toldNext = leader.stream(W1, next);
     leader.beat(W1, next, W2);
     assertThat(toldNext.next(NodesGone.class).nodes()).containsExactly(W2);
   }
 
   @Test
   void every_agent_is_told_all_again_when_the_swarm_was_made_anew() {
-    Told told = leader.stream(W1, leader.session(W1));
+    RecordingStream told = leader.stream(W1, leader.session(W1));
     told.next(Complete.class);
     leader.run(
         RoleCommands.forced(
@@ -253,31 +253,32 @@ class ControlLoopTest {
   @Test
   void who_does_not_lead_any_more_closes_the_streams_and_opens_none() {
     SessionId session = leader.session(W1);
-    Told told = leader.stream(W1, session);
+    RecordingStream told = leader.stream(W1, session);
     leader.control().following();
 
     got(told.closed);
-    assertThat(leader.streams(W1, session, new Told())).isFalse();
+    assertThat(leader.streams(W1, session, new RecordingStream())).isFalse();
   }
 
   @Test
   void an_agent_that_takes_nothing_more_loses_stream_and_session() {
     SessionId session = leader.session(W1);
-    Told told = leader.stream(W1, session);
-    assertThat(leader.beat(W1, session)).isEqualTo(Heard.GOES_ON);
+    RecordingStream told = leader.stream(W1, session);
+    assertThat(leader.beat(W1, session)).isEqualTo(HeartbeatResult.ACCEPTED);
     told.full();
 
     got(told.closed);
     await()
         .atMost(BUDGET)
-        .untilAsserted(() -> assertThat(leader.beat(W1, session)).isEqualTo(Heard.NO_SESSION));
+        .untilAsserted(
+            () -> assertThat(leader.beat(W1, session)).isEqualTo(HeartbeatResult.NO_SESSION));
   }
 
   @Test
   void a_second_stream_of_a_session_takes_the_place_of_the_first() {
     SessionId session = leader.session(W1);
-    Told first = leader.stream(W1, session);
-    Told second = leader.stream(W1, session);
+    RecordingStream first = leader.stream(W1, session);
+    RecordingStream second = leader.stream(W1, session);
 
     got(first.closed);
     assertThat(second.next()).isInstanceOf(Complete.class);
@@ -287,13 +288,13 @@ class ControlLoopTest {
   @Test
   void a_stream_with_nothing_to_say_shows_that_it_lives() {
     SessionId session = leader.session(W1);
-    Told told = leader.stream(W1, session);
+    RecordingStream told = leader.stream(W1, session);
     assertThat(told.next(KeepAlive.class)).isEqualTo(told.next(KeepAlive.class));
   }
 
   @Test
   void an_agent_learns_of_managers_that_came_after_it() {
-    Told told = leader.stream(W1, leader.session(W1));
+    RecordingStream told = leader.stream(W1, leader.session(W1));
     assertThat(told.next()).isInstanceOf(Complete.class);
     leader.run(
         (draft, context) -> {
@@ -316,7 +317,7 @@ class ControlLoopTest {
 
   @Test
   void the_agent_of_a_node_that_is_removed_is_told_so() {
-    Told told = leader.stream(W1, leader.session(W1));
+    RecordingStream told = leader.stream(W1, leader.session(W1));
     leader.run(NodeCommands.remove(W1.value(), true));
 
     assertThat(told.next(NodeRemoved.class)).isNotNull();
@@ -342,6 +343,6 @@ class ControlLoopTest {
 
   @Test
   void whom_the_log_hears_is_asked_without_any_other_event() {
-    got(leader.askedWhomTheLogHears);
+    got(leader.reachabilityQueried);
   }
 }

@@ -54,7 +54,7 @@ class FormerLeaderTest {
 
   private final class Peers implements ControlLoop.Peers {
     @Override
-    public Set<NodeId> heardByLog() {
+    public Set<NodeId> reachableByRaft() {
       checkedAt = clock.get();
       return answering;
     }

@@ -6,7 +6,7 @@ import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.nodeId;
 
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
 import dev.waggle.manager.core.state.Applied;
@@ -45,7 +45,7 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
 
   final BlockingQueue<ProbeRequest> probes = new LinkedBlockingQueue<>();
   final BlockingQueue<Runnable> held = new LinkedBlockingQueue<>();
-  final CompletableFuture<Void> askedWhomTheLogHears = new CompletableFuture<>();
+  final CompletableFuture<Void> reachabilityQueried = new CompletableFuture<>();
   private final ControlLoop control =
       new ControlLoop(
           M1,
@@ -94,8 +94,8 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
   }
 
   @Override
-  public Set<NodeId> heardByLog() {
-    askedWhomTheLogHears.complete(null);
+  public Set<NodeId> reachableByRaft() {
+    reachabilityQueried.complete(null);
     return Set.of(M1);
   }
 
@@ -127,22 +127,22 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
     return ((SessionStarted) opened.orThrow()).sessionId();
   }
 
-  Heard beat(NodeId node, SessionId session, NodeId... beside) {
-    CompletableFuture<Heard> heard = new CompletableFuture<>();
+  HeartbeatResult beat(NodeId node, SessionId session, NodeId... beside) {
+    CompletableFuture<HeartbeatResult> heard = new CompletableFuture<>();
     Heartbeat beat = new Heartbeat(1_000_000, Optional.empty(), Optional.empty(), List.of(beside));
     control.heartbeat(node, session, beat, heard::complete);
     return got(heard);
   }
 
-  Told stream(NodeId node, SessionId session) {
-    Told told = new Told();
+  RecordingStream stream(NodeId node, SessionId session) {
+    RecordingStream told = new RecordingStream();
     if (!streams(node, session, told)) {
       throw new AssertionError("no session " + session);
     }
     return told;
   }
 
-  boolean streams(NodeId node, SessionId session, Told to) {
+  boolean streams(NodeId node, SessionId session, RecordingStream to) {
     CompletableFuture<Boolean> known = new CompletableFuture<>();
     control.stream(node, session, to, known::complete);
     return got(known);
@@ -157,7 +157,7 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
   }
 
   /** Records the messages sent to an agent. */
-  static final class Told implements AgentDispatch.Stream {
+  static final class RecordingStream implements AgentDispatch.Stream {
     final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final BlockingQueue<ManagerMessage> messages = new LinkedBlockingQueue<>();
     private volatile boolean full;

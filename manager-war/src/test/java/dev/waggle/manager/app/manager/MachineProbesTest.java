@@ -155,7 +155,8 @@ class MachineProbesTest {
         IntStream.range(0, machines).mapToObj(n -> new ProbeRequest(ASKED, ":" + n, n)).toList();
     Set<ProbeResult> opinions = ConcurrentHashMap.newKeySet();
     Consumer<ProbeResult> ofOther =
-        result -> Optional.of(result).filter(r -> r.judge().equals(OTHER)).ifPresent(opinions::add);
+        result ->
+            Optional.of(result).filter(r -> r.prober().equals(OTHER)).ifPresent(opinions::add);
     await()
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofSeconds(1))

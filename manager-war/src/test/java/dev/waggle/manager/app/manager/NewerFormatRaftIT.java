@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** R16: this version joins a swarm whose leader is newer and writes what it cannot read. */
 class NewerFormatRaftIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final LogCipher CIPHER = LogCipher.of(Map.of(1, new byte[32]));
   private static final byte NEWER = (byte) (EntryCodec.FORMAT + 1);
 
@@ -44,7 +44,7 @@ class NewerFormatRaftIT {
   @BeforeEach
   void a_newer_version_leads() {
     leader = RaftGroup.open(config("a.1", leaderAddress), CIPHER, newer);
-    await().atMost(PATIENCE).until(() -> newer.leadership instanceof Leadership.Leading);
+    await().atMost(TIMEOUT).until(() -> newer.leadership instanceof Leadership.Leading);
   }
 
   @AfterEach
@@ -67,22 +67,22 @@ class NewerFormatRaftIT {
     long term = ((Leadership.Leading) newer.leadership).term();
     byte[] entry = EntryCodec.encode(new Transaction(term, 1, List.of(), List.of()));
     entry[0] = format;
-    return leader.propose(term, entry).get(PATIENCE.toSeconds(), TimeUnit.SECONDS).index();
+    return leader.propose(term, entry).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).index();
   }
 
   @Test
   void it_stops_before_the_entry_that_it_cannot_read_and_gets_no_seat() throws Exception {
     long readable = write((byte) EntryCodec.FORMAT);
     try (RaftGroup joiner = joins()) {
-      await().atMost(PATIENCE).until(() -> state.appliedIndex() >= readable);
+      await().atMost(TIMEOUT).until(() -> state.appliedIndex() >= readable);
       long unreadable = write(NEWER);
-      await().atMost(PATIENCE).until(() -> joiner.status().failure().isPresent());
+      await().atMost(TIMEOUT).until(() -> joiner.status().failure().isPresent());
       assertThat(state.appliedIndex()).isEqualTo(unreadable - 1);
       assertThat(stopped.orElseThrow())
           .contains("format " + NEWER, "reads up to " + EntryCodec.FORMAT, "newer version");
 
-      await().atMost(PATIENCE).until(() -> !leader.status().reachable().contains("b.1"));
-      assertThatThrownBy(() -> leader.addVoter("b.1").get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+      await().atMost(TIMEOUT).until(() -> !leader.status().reachable().contains("b.1"));
+      assertThatThrownBy(() -> leader.addVoter("b.1").get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
           .hasMessageContaining("b.1 is not connected");
       assertThat(leader.status().voters()).containsExactly("a.1");
       assertThat(write(NEWER)).as("the swarm goes on").isGreaterThan(unreadable);

@@ -92,7 +92,7 @@ class NodeLoopTest {
   @Test
   void a_hanging_query_does_not_hold_up_a_leave() {
     try (NodeLoop loop = loop(AgentNews.class, this::hang)) {
-      loop.tell(new NodeEvent.TimePassed());
+      loop.post(new NodeEvent.TimePassed());
       assertThat(hanging).succeedsWithin(BUDGET);
 
       assertThat(loop.request(LEAVE)).succeedsWithin(BUDGET);

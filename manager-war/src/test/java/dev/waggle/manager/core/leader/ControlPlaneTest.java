@@ -464,7 +464,7 @@ class ControlPlaneTest {
     world.settle();
     List<Long> rounds = new ArrayList<>();
     world.deciders.add((draft, context) -> rounds.add(context.clusterMillis()));
-    long at = down + Orphaning.PATIENCE.toMillis();
+    long at = down + Orphaning.TIMEOUT.toMillis();
     assertThat(world.plane().nextDeadlineMillis()).isEqualTo(at);
 
     world.now = at - 1;

@@ -142,9 +142,9 @@ class FullStateTest {
 
   @Test
   void the_heap_says_how_much_fits() {
-    assertThat(ControlLimits.forHeap(192L << 20).mostObjects()).isEqualTo(26_214);
-    assertThat(ControlLimits.forHeap(1L << 30).mostObjects()).isEqualTo(196_608);
-    assertThat(ControlLimits.forHeap(64L << 20).mostObjects()).isEqualTo(1_000);
+    assertThat(ControlLimits.forHeap(192L << 20).maxObjects()).isEqualTo(26_214);
+    assertThat(ControlLimits.forHeap(1L << 30).maxObjects()).isEqualTo(196_608);
+    assertThat(ControlLimits.forHeap(64L << 20).maxObjects()).isEqualTo(1_000);
   }
 
   private ClusterState state() {

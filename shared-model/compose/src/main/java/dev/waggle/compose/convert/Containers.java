@@ -21,7 +21,8 @@ record Containers(Conversion stack) {
     added.forEach(dropped::remove);
     List<String> entrypoint = words(service.get("entrypoint"));
     if (entrypoint.isEmpty()) {
-      stack.idle(service.get("entrypoint"), "in a swarm if it is empty: move the command here");
+      stack.warnNoEffect(
+          service.get("entrypoint"), "in a swarm if it is empty: move the command here");
     }
     Body credentials = service.get("credential_spec").body();
     Map<String, String> filled =
@@ -53,7 +54,8 @@ record Containers(Conversion stack) {
   private String image(Value service) {
     Value build = service.get("build");
     if (service.entries().containsKey("image")) {
-      stack.idle(build, "in a swarm, which pulls the image: run docker compose build --push");
+      stack.warnNoEffect(
+          build, "in a swarm, which pulls the image: run docker compose build --push");
     } else if (build.isPresent()) {
       stack.error(build, "a swarm does not build: add image, then run docker compose build --push");
     } else if (!service.node().has("provider")) {
@@ -113,7 +115,7 @@ record Containers(Conversion stack) {
       if (line.contains(":")) {
         lines.add(line);
       } else {
-        stack.idle(item, "without an address: write NAME=ADDRESS");
+        stack.warnNoEffect(item, "without an address: write NAME=ADDRESS");
       }
     }
     return lines.stream()
@@ -129,7 +131,7 @@ record Containers(Conversion stack) {
     Value test = check.get("test");
     List<String> words = test.scalar() == null ? test.texts() : List.of("CMD-SHELL", test.text());
     if (!words.isEmpty() && !List.of("CMD", "CMD-SHELL", "NONE").contains(words.get(0))) {
-      stack.idle(test, "unless the list starts with CMD, CMD-SHELL or NONE");
+      stack.warnNoEffect(test, "unless the list starts with CMD, CMD-SHELL or NONE");
     }
     return check.isPresent() ? check.body().put("Test", words) : null;
   }

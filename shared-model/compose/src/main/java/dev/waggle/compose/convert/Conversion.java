@@ -10,10 +10,10 @@ import java.util.Map;
 /** The shared state of one conversion: the validated tree, names, notes and size budget. */
 final class Conversion {
   /** Twice a deploy's limit. Below this, the manager's more detailed error takes over. */
-  private static final long MOST_BYTES = 4 << 20;
+  private static final long MAX_BYTES = 4 << 20;
 
-  private static final int MOST_OBJECTS = 500;
-  private static final long MOST_STEPS = 1_000_000;
+  private static final int MAX_OBJECTS = 500;
+  private static final long MAX_STEPS = 1_000_000;
   private static final int BYTES_OF_A_VALUE = 32;
 
   /** A list item costs more, because it can be the short form of a mapping. */
@@ -83,7 +83,7 @@ final class Conversion {
   /** Charges the budget for a step that expands its input: a port range, file or repeated name. */
   void spend(Node at, long bytes) {
     spent += bytes;
-    if (spent > MOST_BYTES) {
+    if (spent > MAX_BYTES) {
       throw new LoadException(
           at,
           "makes the stack too large for one deploy: split it, or use fewer ports, mounts or files");
@@ -92,17 +92,17 @@ final class Conversion {
 
   /** Counts a network, secret or config: each takes time on the leader's control thread. */
   void count(Value definition) {
-    if (++objects > MOST_OBJECTS) {
+    if (++objects > MAX_OBJECTS) {
       throw new LoadException(
           definition.node(),
-          "a stack can create " + MOST_OBJECTS + " networks, secrets and configs: split it");
+          "a stack can create " + MAX_OBJECTS + " networks, secrets and configs: split it");
     }
   }
 
   /** Counts the work of a service's templates: the leader validates all services in one round. */
   void countSteps(Value service, long more) {
     steps += more;
-    if (steps > MOST_STEPS) {
+    if (steps > MAX_STEPS) {
       throw new LoadException(
           service.node(),
           "the templates of all services take over 1,000,000 steps: use fewer loops, or split the stack");
@@ -110,7 +110,7 @@ final class Conversion {
   }
 
   /** Warns that the value has no effect, if it is set. */
-  void idle(Value value, String why) {
+  void warnNoEffect(Value value, String why) {
     if (value.isPresent()) {
       warning(value, "has no effect " + why);
     }

@@ -61,7 +61,7 @@ public final class Converter {
         .filter(Conversion::isExternal)
         .flatMap(definition -> definition.entries().values().stream())
         .filter(value -> !List.of("name", "external").contains(value.node().name()))
-        .forEach(value -> stack.idle(value, "on what is external"));
+        .forEach(value -> stack.warnNoEffect(value, "on what is external"));
     return new Converted(
         new StackSpecs(services, networks.used(), payloads.secrets(), payloads.configs()),
         payloads.supplies(),

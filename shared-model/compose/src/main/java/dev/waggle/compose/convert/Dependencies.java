@@ -20,7 +20,7 @@ final class Dependencies {
     this.stack = stack;
     services = stack.root.get("services").entries();
     services.forEach((key, service) -> awaited.put(key, read(service.get("depends_on"))));
-    refuseCircle();
+    refuseCycle();
   }
 
   boolean mustComplete(String key) {
@@ -49,7 +49,7 @@ final class Dependencies {
       Value use = entry.getValue();
       Value target = services.get(entry.getKey());
       if (target != null && target.get("deploy.replicas").or(target.get("scale")).is(0L)) {
-        stack.idle(use, "while that service has 0 replicas");
+        stack.warnNoEffect(use, "while that service has 0 replicas");
       } else if (target != null) {
         names.add(entry.getKey());
       } else if (use.get("required").is(false)) {
@@ -61,16 +61,17 @@ final class Dependencies {
         jobs.add(entry.getKey());
       }
       if (use.get("restart").is(true)) {
-        stack.idle(use.get("restart"), "in a swarm: let the service reconnect by itself");
+        stack.warnNoEffect(use.get("restart"), "in a swarm: let the service reconnect by itself");
       }
       if (use.get("required").is(false) && names.contains(entry.getKey())) {
-        stack.idle(use.get("required"), "while the stack has that service: it is waited for");
+        stack.warnNoEffect(
+            use.get("required"), "while the stack has that service: it is waited for");
       }
     }
     return names;
   }
 
-  private void refuseCircle() {
+  private void refuseCycle() {
     Set<String> seen = new HashSet<>();
     for (String key : services.keySet()) {
       visit(key, new ArrayList<>(), seen);

@@ -27,7 +27,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     for (Value mount : service.get("volumes").items()) {
       Value earlier = byTarget.put(mount.text("target"), mount);
       if (earlier != null) {
-        stack.idle(earlier, "because a later mount has the same target");
+        stack.warnNoEffect(earlier, "because a later mount has the same target");
       }
     }
     return Stream.concat(
@@ -40,7 +40,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     String type = mount.text("type");
     Stream.of("bind", "volume", "tmpfs")
         .filter(other -> !other.equals(type))
-        .forEach(other -> stack.idle(mount.get(other), "on a mount of another type"));
+        .forEach(other -> stack.warnNoEffect(mount.get(other), "on a mount of another type"));
     checkTarget(mount, mount.text("target"));
     boolean hasSource = mount.get("source").isPresent();
     if (type.equals("volume")) {
@@ -68,13 +68,13 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
   private Body volume(Value mount) {
     String key = mount.text("source");
     if (key.isEmpty()) {
-      stack.idle(mount.get("volume"), "on an anonymous volume: give it a source");
+      stack.warnNoEffect(mount.get("volume"), "on an anonymous volume: give it a source");
       return mount.body();
     }
     Value volume = stack.definition("volumes", key, mount);
     Body options = mount.get("volume").body();
     if (Conversion.isExternal(volume)) {
-      stack.idle(mount.get("volume.labels"), "on what is external");
+      stack.warnNoEffect(mount.get("volume.labels"), "on what is external");
     } else {
       stack.spend(volume.node());
       Map<String, String> labels = mount.get("volume.labels").pairs();
@@ -123,7 +123,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
         stack
             .project
             .reader()
-            .file(mount.get("source").node().withText(path), Payloads.MOST_CONFIG_BYTES, false);
+            .file(mount.get("source").node().withText(path), Payloads.MAX_CONFIG_BYTES, false);
       }
     } else if (stack.isDocker()) {
       stack.warning(mount, "must exist on each node: --dialect compose sends or creates it");
@@ -140,7 +140,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     String[] parts = item.text().split(":", 2);
     checkTarget(item, parts[0]);
     Body body = Body.of("Type", "tmpfs").put("Target", parts[0]);
-    for (String option : (parts.length == 1 ? "" : parts[1]).split(",", ShortForms.MOST_OPTIONS)) {
+    for (String option : (parts.length == 1 ? "" : parts[1]).split(",", ShortForms.MAX_OPTIONS)) {
       String name = option.split("=", 2)[0];
       Node value = item.node().withText(option.substring(option.indexOf('=') + 1));
       switch (name) {

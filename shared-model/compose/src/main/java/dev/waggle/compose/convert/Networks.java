@@ -29,7 +29,7 @@ final class Networks {
       } else if (!named.isEmpty()) {
         stack.error(mode, "cannot be combined with networks: remove one of them");
       }
-      stack.idle(alias, "with network_mode");
+      stack.warnNoEffect(alias, "with network_mode");
       return List.of(Body.of("Target", mode.text()));
     }
     if (alias.isPresent()) {
@@ -80,7 +80,7 @@ final class Networks {
     List<Value> pools = network.get("ipam.config").items();
     body.put("EnableIPv6", network.get("enable_ipv6").json());
     if (network.get("enable_ipv4").is(false)) {
-      stack.idle(network.get("enable_ipv4"), "in a swarm, which needs IPv4");
+      stack.warnNoEffect(network.get("enable_ipv4"), "in a swarm, which needs IPv4");
     }
     new Refusals(stack).network(name, network, pools);
     return body.put("IPAM.Driver", network.text("ipam.driver"))

@@ -30,7 +30,7 @@ import java.util.function.Function;
 
 /** Secrets and configs: those that the files define, and a config for each mounted file. */
 final class Payloads {
-  static final int MOST_CONFIG_BYTES = SpecValidator.CONFIG_LIMIT - 1;
+  static final int MAX_CONFIG_BYTES = SpecValidator.CONFIG_LIMIT - 1;
 
   /** Leaves room for a dash and 12 hash digits within the 64 characters of a name. */
   private static final int LONGEST_STEM = 51;
@@ -84,7 +84,7 @@ final class Payloads {
     String name = configName(path);
     if (!modes.containsKey(path)) {
       Payload bytes =
-          stack.project.reader().fileIfThere(mount.node(), path, MOST_CONFIG_BYTES).orElse(null);
+          stack.project.reader().fileIfThere(mount.node(), path, MAX_CONFIG_BYTES).orElse(null);
       if (bytes == null || bytes.size() == 0) {
         return Optional.empty();
       }
@@ -135,7 +135,7 @@ final class Payloads {
     } else if (definition.get("driver").isPresent()) {
       add(definition, body.put("Driver.Options", definition.get("driver_opts").json()), secret);
     } else {
-      stack.idle(definition.get("driver_opts"), "without driver");
+      stack.warnNoEffect(definition.get("driver_opts"), "without driver");
       bytes(given.get(0).node(), secret, name)
           .ifPresent(
               bytes -> {
@@ -151,7 +151,7 @@ final class Payloads {
     if (origin.name().equals("file")) {
       supplies.add(new Supply(new Input(Input.Kind.FILE, origin.text()), secret, name));
       return reader.file(
-          origin, secret ? SpecValidator.SECRET_LIMIT - 1 : MOST_CONFIG_BYTES, secret);
+          origin, secret ? SpecValidator.SECRET_LIMIT - 1 : MAX_CONFIG_BYTES, secret);
     } else if (origin.name().equals("environment")) {
       supplies.add(new Supply(new Input(Input.Kind.VARIABLE, origin.text()), secret, name));
       text = reader.variable(origin, secret);

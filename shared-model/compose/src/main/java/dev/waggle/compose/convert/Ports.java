@@ -23,7 +23,7 @@ record Ports(Conversion stack) {
 
   List<Body> of(Value service) {
     if (List.of("host", "none").contains(service.text("network_mode"))) {
-      stack.idle(service.get("ports"), "with this network_mode");
+      stack.warnNoEffect(service.get("ports"), "with this network_mode");
       return List.of();
     }
     return service.get("ports").items().stream()

@@ -74,12 +74,13 @@ final class RunLabel {
     } else if (!count.is("0")) {
       add(request, "--gpus", "all");
       if (!count.is("all") && !count.is("-1")) {
-        stack.idle(count, "in a swarm, so a task gets all GPUs of its node: use device_ids");
+        stack.warnNoEffect(
+            count, "in a swarm, so a task gets all GPUs of its node: use device_ids");
       }
     }
     request.get("capabilities").items().stream()
         .filter(capability -> !List.of("gpu", "compute", "utility").contains(capability.text()))
-        .forEach(other -> stack.idle(other, "in a swarm: set NVIDIA_DRIVER_CAPABILITIES"));
+        .forEach(other -> stack.warnNoEffect(other, "in a swarm: set NVIDIA_DRIVER_CAPABILITIES"));
   }
 
   /** Validates each option separately, so that an error points to its line. */

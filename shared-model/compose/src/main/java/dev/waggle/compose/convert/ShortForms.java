@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Expands the short syntax of a port, mount, secret or config to its long syntax. */
 final class ShortForms {
   /** The limit on a mount's options. Any further ones are read as one unknown option. */
-  static final int MOST_OPTIONS = 30;
+  static final int MAX_OPTIONS = 30;
 
   private static final Pattern PORT =
       Pattern.compile(
@@ -63,7 +63,7 @@ final class ShortForms {
     Node mount = set(text.empty(Node.Kind.MAP), "type", isPath ? "bind" : "volume");
     set(mount, "source", source);
     set(mount, "target", parts.group(source.isEmpty() ? 1 : 2));
-    for (String option : Objects.requireNonNullElse(parts.group(3), "").split(",", MOST_OPTIONS)) {
+    for (String option : Objects.requireNonNullElse(parts.group(3), "").split(",", MAX_OPTIONS)) {
       switch (option) {
         // The consistency means nothing on Linux.
         case "", "cached", "delegated", "consistent" -> {}

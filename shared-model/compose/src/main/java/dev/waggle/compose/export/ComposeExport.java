@@ -73,7 +73,7 @@ public final class ComposeExport {
     Loaded again = load(scope, dialect, yaml);
     Stream<String> lost =
         again.specs().services().stream()
-            .flatMap(loaded -> ApiTree.differences("", inForce(scoped), inForce(loaded)))
+            .flatMap(loaded -> ApiTree.differences("", effective(scoped), effective(loaded)))
             .filter(SUPPLIED.asMatchPredicate().negate())
             .map(path -> path.substring(1).replaceAll("\\[\\d+]", ""))
             .distinct()
@@ -91,7 +91,7 @@ public final class ComposeExport {
   }
 
   /** Clients differ in which defaults and empty objects they send, and loading sorts lists. */
-  private static Object inForce(ServiceSpec spec) {
+  private static Object effective(ServiceSpec spec) {
     ServiceSpec filled = SpecDefaults.service(SpecNormalizer.service(spec, () -> ""));
     return ApiTree.unordered(ApiTree.sparse(ApiTree.of(filled)));
   }

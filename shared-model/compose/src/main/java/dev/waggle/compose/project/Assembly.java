@@ -18,14 +18,14 @@ import java.util.Optional;
 
 /** Merges a project's documents into one tree, resolving {@code include} and {@code extends}. */
 final class Assembly {
-  private final Reading reading;
+  private final LoadContext reading;
   private final Merger merger;
   private final Map<String, Variables> variablesByFile = new HashMap<>();
   private final Deque<String> including = new ArrayDeque<>();
   private final Deque<Node> extending = new ArrayDeque<>();
   private final Map<Variables, Map<String, Node>> extendedFiles = new HashMap<>();
 
-  Assembly(Reading reading) {
+  Assembly(LoadContext reading) {
     this.reading = reading;
     this.merger = new Merger(reading, Dialect.COMPOSE);
   }
@@ -63,7 +63,9 @@ final class Assembly {
           .flatMap(old -> old.get(entry.name()))
           .filter(old -> isYaml(old) && !isYaml(entry) && !old.text().equals(entry.text()))
           .ifPresent(
-              old -> reading.differs(old, "this is replaced by a later env_file", "keeps it"));
+              old ->
+                  reading.warnDialectsDiffer(
+                      old, "this is replaced by a later env_file", "keeps it"));
     }
   }
 

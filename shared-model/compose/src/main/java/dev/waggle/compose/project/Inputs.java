@@ -16,7 +16,7 @@ public interface Inputs {
     PROBE
   }
 
-  Optional<Payload> file(Node at, String path, int mostBytes, Need need);
+  Optional<Payload> file(Node at, String path, int maxBytes, Need need);
 
   Optional<String> variable(String name);
 
@@ -24,7 +24,7 @@ public interface Inputs {
   Optional<Payload> secret(Input.Kind kind, String name);
 
   /** Probes the source of a bind, unless it links out of the project. */
-  Optional<Payload> mounted(Node at, String path, int mostBytes);
+  Optional<Payload> mounted(Node at, String path, int maxBytes);
 
   void missingVariable(Node at, String name, String advice);
 }

@@ -42,10 +42,10 @@ final class Merger {
 
   private static final Pattern ZERO = Pattern.compile("|false|0[smh]?");
 
-  private final Reading reading;
+  private final LoadContext reading;
   private final Dialect rules;
 
-  Merger(Reading reading, Dialect rules) {
+  Merger(LoadContext reading, Dialect rules) {
     this.reading = reading;
     this.rules = rules;
   }
@@ -89,7 +89,7 @@ final class Merger {
       if (rules == Dialect.COMPOSE || over.isScalar()) {
         return over;
       }
-      reading.differs(over, over.tag() + " is ignored", "drops the earlier value");
+      reading.warnDialectsDiffer(over, over.tag() + " is ignored", "drops the earlier value");
     }
     Optional<Node> special =
         rules == Dialect.DOCKER ? asDocker(base, over.tagged(""), path) : Optional.empty();
@@ -141,24 +141,25 @@ final class Merger {
       }
     } else if (path.equals(SERVICE + "/networks/*") && over.isMap()) {
       base.remove("aliases")
-          .ifPresent(old -> reading.differs(old, "a later file drops these", "keeps them"));
+          .ifPresent(
+              old -> reading.warnDialectsDiffer(old, "a later file drops these", "keeps them"));
     } else if (path.equals(SERVICE + "/logging")
         && !base.has("options")
         && !changesLogDriver(base, over, path)) {
       over.remove("options")
           .ifPresent(
               lost ->
-                  reading.differs(
+                  reading.warnDialectsDiffer(
                       lost,
                       "these are dropped, because the earlier file has none",
                       "applies them"));
     } else if (path.matches("/(networks|volumes|secrets|configs)/\\*")) {
       if (base.entries().stream().anyMatch(old -> !old.isScalar() || !over.has(old.name()))) {
-        reading.differs(over, "the earlier definition is replaced", "merges both");
+        reading.warnDialectsDiffer(over, "the earlier definition is replaced", "merges both");
       }
       return Optional.of(over);
     } else if (path.equals(SERVICE + "/healthcheck/test")) {
-      reading.differs(over, "this is appended to the earlier test", "replaces it");
+      reading.warnDialectsDiffer(over, "this is appended to the earlier test", "replaces it");
       return Optional.of(joined(over, test(base), test(over)));
     } else if (isZero(over)
         && (base.isScalar() || REPLACED.matcher(path).matches())
@@ -170,7 +171,7 @@ final class Merger {
 
   private Node ignoring(Node zero, Node base) {
     if (!base.text().equals(zero.text()) || !base.children().isEmpty()) {
-      reading.differs(zero, "an empty, false or zero override is ignored", "applies it");
+      reading.warnDialectsDiffer(zero, "an empty, false or zero override is ignored", "applies it");
     }
     return base;
   }
@@ -244,7 +245,7 @@ final class Merger {
     for (Node item : all) {
       Node old = items.put(identity.get().apply(item), item);
       if (old != null && !asCompose.apply(old).equals(asCompose.apply(item))) {
-        reading.differs(
+        reading.warnDialectsDiffer(
             place, "the item at " + old.file() + ":" + old.line() + " is replaced", "keeps both");
       }
     }

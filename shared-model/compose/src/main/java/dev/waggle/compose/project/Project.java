@@ -39,7 +39,7 @@ public record Project(
   /** Reads secrets, configs and mounted files. A stack revision does not store their bytes. */
   public interface Reader {
     /** Reads the file that the node names. On failure, reports an error and returns empty. */
-    Optional<Payload> file(Node path, int mostBytes, boolean secret);
+    Optional<Payload> file(Node path, int maxBytes, boolean secret);
 
     /** Reads the variable that the node names. If unset, reports an error and returns empty. */
     Optional<String> variable(Node name, boolean secret);
@@ -48,6 +48,6 @@ public record Project(
      * Reads the source of a bind mount, if it is a file. Reports no error, because a manager cannot
      * distinguish a directory from a file that was not sent.
      */
-    Optional<Payload> fileIfThere(Node bind, String path, int mostBytes);
+    Optional<Payload> fileIfThere(Node bind, String path, int maxBytes);
   }
 }

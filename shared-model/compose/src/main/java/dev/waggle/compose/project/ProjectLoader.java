@@ -1,6 +1,6 @@
 package dev.waggle.compose.project;
 
-import static dev.waggle.compose.project.Reading.NOWHERE;
+import static dev.waggle.compose.project.LoadContext.NOWHERE;
 
 import dev.waggle.compose.project.Inputs.Need;
 import dev.waggle.compose.tree.LoadException;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Finds a project's files, name and profiles, and builds the {@link Project}. Single-use. */
 public final class ProjectLoader implements Project.Reader {
-  private static final int MOST_SERVICES = 200;
+  private static final int MAX_SERVICES = 200;
   private static final List<String> DEFAULT_FILES =
       List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
   private static final List<String> OVERRIDE_FILES =
@@ -37,7 +37,7 @@ public final class ProjectLoader implements Project.Reader {
           "docker-compose.override.yaml");
 
   private final StackSource request;
-  private final Reading reading;
+  private final LoadContext reading;
   private final Assembly assembly;
   private final Variables variables;
   private List<String> files = List.of();
@@ -45,7 +45,7 @@ public final class ProjectLoader implements Project.Reader {
 
   public ProjectLoader(StackSource request, Dialect dialect, Inputs inputs, Notes notes) {
     this.request = request;
-    reading = new Reading(dialect, inputs, notes);
+    reading = new LoadContext(dialect, inputs, notes);
     assembly = new Assembly(reading);
     variables = new Variables(reading, inputs::variable);
   }
@@ -103,12 +103,12 @@ public final class ProjectLoader implements Project.Reader {
   }
 
   @Override
-  public Optional<Payload> file(Node path, int mostBytes, boolean secret) {
+  public Optional<Payload> file(Node path, int maxBytes, boolean secret) {
     return reading
         .inputs
         .secret(Input.Kind.FILE, path.text())
         .filter(unused -> secret)
-        .or(() -> reading.inputs.file(path, path.text(), mostBytes, Need.REQUIRED));
+        .or(() -> reading.inputs.file(path, path.text(), maxBytes, Need.REQUIRED));
   }
 
   @Override
@@ -132,8 +132,8 @@ public final class ProjectLoader implements Project.Reader {
   }
 
   @Override
-  public Optional<Payload> fileIfThere(Node bind, String path, int mostBytes) {
-    return reading.inputs.mounted(bind, path, mostBytes);
+  public Optional<Payload> fileIfThere(Node bind, String path, int maxBytes) {
+    return reading.inputs.mounted(bind, path, maxBytes);
   }
 
   private String normal(String path) {
@@ -169,7 +169,10 @@ public final class ProjectLoader implements Project.Reader {
     return names.stream()
         .filter(
             name ->
-                reading.inputs.file(NOWHERE, name, Reading.LARGEST_FILE, Need.OPTIONAL).isPresent())
+                reading
+                    .inputs
+                    .file(NOWHERE, name, LoadContext.LARGEST_FILE, Need.OPTIONAL)
+                    .isPresent())
         .findFirst();
   }
 
@@ -233,8 +236,8 @@ public final class ProjectLoader implements Project.Reader {
         services.remove(service.name());
       }
     }
-    if (services.entries().size() > MOST_SERVICES) {
-      throw new LoadException(services, "has more than " + MOST_SERVICES + "; split the stack");
+    if (services.entries().size() > MAX_SERVICES) {
+      throw new LoadException(services, "has more than " + MAX_SERVICES + "; split the stack");
     }
     if (services.entries().isEmpty()) {
       reading.notes.error(services, "the stack has no service; add one, or activate a profile");

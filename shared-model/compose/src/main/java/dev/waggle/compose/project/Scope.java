@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The directory and variables of a Compose file. Resolves its paths and interpolates it. */
-record Scope(Reading reading, String directory, Variables variables) {
+record Scope(LoadContext reading, String directory, Variables variables) {
   private static final List<String> SECTIONS =
       List.of("services", "networks", "volumes", "secrets", "configs");
   private static final Pattern URL = Pattern.compile("[a-z]+://|git@|github\\.com/");

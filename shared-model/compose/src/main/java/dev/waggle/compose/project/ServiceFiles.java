@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Folds a service's {@code env_file} and {@code label_file} into its environment and labels. */
-record ServiceFiles(Reading reading, Variables variables) {
+record ServiceFiles(LoadContext reading, Variables variables) {
   void fold(Node service) {
     if (service.has("environment") || service.has("env_file")) {
       Node own = pairs(service, "environment");
@@ -55,7 +55,8 @@ record ServiceFiles(Reading reading, Variables variables) {
     Optional<String> value = variables.get(entry.name());
     reading.budget.spend(entry, 0, value.orElse("").length());
     if (!entry.isNull() && !value.orElse("").isEmpty()) {
-      reading.differs(entry, "the empty value is replaced with the shell's", "leaves it empty");
+      reading.warnDialectsDiffer(
+          entry, "the empty value is replaced with the shell's", "leaves it empty");
     } else if (reading.isDocker()
         && entry.isNull()
         && !variables.asCompose(entry.name()).equals(value)) {
@@ -117,7 +118,7 @@ record ServiceFiles(Reading reading, Variables variables) {
       boolean compared =
           compose.mistake().map(at -> entry.value().line() <= at.line()).orElse(true);
       if (compared && !entry.value().text().replace("$$", "$").equals(byStart.get(entry.start()))) {
-        reading.differs(
+        reading.warnDialectsDiffer(
             entry.value(),
             "quotes, spaces, comments and $ are kept in the value",
             "interprets them");

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class Variables {
   static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
 
-  private final Reading reading;
+  private final LoadContext reading;
   private final Function<String, Optional<String>> outer;
   private final Map<String, String> own = new HashMap<>();
   private Optional<String> stack = Optional.empty();
   private @Nullable Variables withDotEnv;
 
-  Variables(Reading reading, Function<String, Optional<String>> outer) {
+  Variables(LoadContext reading, Function<String, Optional<String>> outer) {
     this.reading = reading;
     this.outer = outer;
   }
@@ -65,7 +65,7 @@ final class Variables {
     Optional<String> value = peek(name);
     if (value.isEmpty() && reading.inputs.secret(Input.Kind.VARIABLE, name).isPresent()) {
       reading.inputs.missingVariable(
-          Reading.NOWHERE, name, "it is kept only for secrets, so enter it again");
+          LoadContext.NOWHERE, name, "it is kept only for secrets, so enter it again");
     }
     return value;
   }
@@ -86,7 +86,7 @@ final class Variables {
     }
     if (withDotEnv == null) {
       withDotEnv = inner();
-      withDotEnv.read(Reading.NOWHERE, ".env", Need.PROBE);
+      withDotEnv.read(LoadContext.NOWHERE, ".env", Need.PROBE);
     }
     return withDotEnv.peek(name);
   }
@@ -133,14 +133,15 @@ final class Variables {
   private void compare(Node node, Template docker) {
     Template compose = reading.template(node, this::peek);
     if (!compose.text().equals(docker.text()) || compose.required.size() > docker.required.size()) {
-      reading.differs(node, "variables are replaced by older rules", "gives another result");
+      reading.warnDialectsDiffer(
+          node, "variables are replaced by older rules", "gives another result");
     } else if (!reading.template(node, this::asCompose).text().equals(docker.text())) {
       ignoredDotEnv(node);
     }
   }
 
   void ignoredDotEnv(Node at) {
-    reading.differs(
+    reading.warnDialectsDiffer(
         at, "only the shell's variables are used", "has a value from .env or the stack's name");
   }
 

@@ -3,7 +3,7 @@ package dev.waggle.compose.tree;
 /** Bounds the time and memory of one load. Each step that can expand its input is charged. */
 public final class Budget {
   /** The nesting limit of values, variable defaults, {@code extends} and {@code include}. */
-  private static final int DEEPEST = 50;
+  private static final int MAX_DEPTH = 50;
 
   private static final int LONGEST_VALUE = 1 << 20;
 
@@ -11,8 +11,8 @@ public final class Budget {
   private long characters = 16_000_000;
 
   public static void checkDepth(Node at, int depth) {
-    if (depth > DEEPEST) {
-      throw new LoadException(at, "is nested more than " + DEEPEST + " levels deep; use fewer");
+    if (depth > MAX_DEPTH) {
+      throw new LoadException(at, "is nested more than " + MAX_DEPTH + " levels deep; use fewer");
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Collects one load's distinct notes. A note must not quote a value: it may be a password. */
 public final class Notes {
   /** The limit on notes per level, so that warnings never hide an error. */
-  public static final int MOST = 200;
+  public static final int MAX_PER_LEVEL = 200;
 
   private static final int LONGEST = 600;
   private static final Pattern NAME = Pattern.compile("[^=:@\\s]{0,100}");
@@ -42,16 +42,17 @@ public final class Notes {
 
   public void add(Level level, Node at, String text) {
     Set<Note> notes = byLevel.computeIfAbsent(level, unused -> new LinkedHashSet<>());
-    if (notes.size() < MOST) {
+    if (notes.size() < MAX_PER_LEVEL) {
       notes.add(new Note(level, shown(at.file()), at.line(), shown(at.key()), shown(text)));
-    } else if (notes.size() == MOST) {
-      notes.add(new Note(level, "", 0, "", "only " + MOST + " notes of this level are shown"));
+    } else if (notes.size() == MAX_PER_LEVEL) {
+      notes.add(
+          new Note(level, "", 0, "", "only " + MAX_PER_LEVEL + " notes of this level are shown"));
     }
   }
 
   /** Whether a further note would be dropped. */
   public boolean isFull(Level level) {
-    return byLevel.getOrDefault(level, Set.of()).size() > MOST;
+    return byLevel.getOrDefault(level, Set.of()).size() > MAX_PER_LEVEL;
   }
 
   /** Errors first; then by file and line. */

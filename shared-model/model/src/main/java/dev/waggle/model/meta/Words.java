@@ -10,7 +10,7 @@ public final class Words {
   private static final List<String> BYTES = List.of("B", "KB", "MB", "GB", "TB", "PB", "EB");
   private static final int SHIFT = 10;
   private static final double NANO = 1e9;
-  private static final int MOST_NAMES = 3;
+  private static final int MAX_NAMES = 3;
   private static final long EXACT_SECONDS = 90;
   private static final long EXACT_MINUTES = 90;
   private static final long EXACT_HOURS = 48;
@@ -74,10 +74,10 @@ public final class Words {
     if (names.size() == 1) {
       return names.get(0);
     }
-    int first = Math.min(names.size(), MOST_NAMES) - 1;
+    int first = Math.min(names.size(), MAX_NAMES) - 1;
     return String.join(", ", names.subList(0, first))
         + " and "
-        + (names.size() <= MOST_NAMES ? names.get(first) : (names.size() - first) + " others");
+        + (names.size() <= MAX_NAMES ? names.get(first) : (names.size() - first) + " others");
   }
 
   /** Rounds a duration to a single unit: "45 s", "12 min", "3 days". */

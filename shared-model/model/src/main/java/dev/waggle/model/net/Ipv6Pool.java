@@ -12,10 +12,10 @@ public record Ipv6Pool(
   private static final int MORE_BITS = 128 - 32;
 
   /** The smallest MTU that IPv6 allows. */
-  public static final int LEAST_MTU = 1_280;
+  public static final int MIN_MTU = 1_280;
 
   /** Whether the IPv4 address maps to an address of this pool. */
-  public boolean pairs(String ipv4) {
+  public boolean maps(String ipv4) {
     return span.contains(Ipv4.number(ipv4));
   }
 
@@ -48,7 +48,7 @@ public record Ipv6Pool(
   }
 
   /** Returns an error if the range is too small to map every IPv4 address. */
-  public Optional<String> lack() {
+  public Optional<String> sizeError() {
     int longest = span.length() + MORE_BITS;
     return range.length() <= longest
         ? Optional.empty()

@@ -18,10 +18,10 @@ public record LeaseClaims(
   public static final LeaseClaims NONE = new LeaseClaims(List.of(), List.of(), List.of());
 
   /** The limit on one node's leased addresses, on all networks together. */
-  public static final int MOST = 2_000;
+  public static final int MAX_ADDRESSES = 2_000;
 
   /** The limit on one node's pending requests. */
-  public static final int MOST_REQUESTS = 64;
+  public static final int MAX_REQUESTS = 64;
 
   public LeaseClaims {
     kept = List.copyOf(kept);

@@ -44,7 +44,7 @@ public record Cluster(
   }
 
   @Override
-  public Cluster answered() {
+  public Cluster redacted() {
     return spec.caConfig()
         .map(ca -> withSpec(spec.withCaConfig(ca.withoutSigningKey())))
         .orElse(this);

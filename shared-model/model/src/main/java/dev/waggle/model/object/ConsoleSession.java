@@ -41,7 +41,7 @@ public record ConsoleSession(
   public static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}";
 
   /** How long a link can be opened. */
-  public static final Duration TO_OPEN = Duration.ofMinutes(10);
+  public static final Duration LINK_LIFETIME = Duration.ofMinutes(10);
 
   public ConsoleSession {
     makers = makers.map(List::copyOf);
@@ -72,7 +72,7 @@ public record ConsoleSession(
   }
 
   private Duration validity() {
-    return isOpened() || lifetime.compareTo(TO_OPEN) < 0 ? lifetime : TO_OPEN;
+    return isOpened() || lifetime.compareTo(LINK_LIFETIME) < 0 ? lifetime : LINK_LIFETIME;
   }
 
   @Override

@@ -36,7 +36,7 @@ public record Secret(
   }
 
   @Override
-  public Secret answered() {
+  public Secret redacted() {
     return withSpec(spec.withoutData());
   }
 

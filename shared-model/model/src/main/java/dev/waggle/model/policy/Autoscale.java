@@ -38,7 +38,7 @@ public record Autoscale(long min, long max, Use target, Duration downAfter) {
   }
 
   /** The explanation for a client that asks for another replica count. */
-  public String whyItHas(String service, long replicas) {
+  public String explainReplicas(String service, long replicas) {
     return "%s has %s, because it autoscales within %s: change the label %s, or scale it to 0 to stop it"
         .formatted(service, Words.count(replicas, "replica"), range(), Label.AUTOSCALE.key());
   }

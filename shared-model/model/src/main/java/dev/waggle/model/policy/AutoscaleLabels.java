@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 
 /** Reads {@code dev.waggle.autoscale} and the labels below it: all of them, or none. */
 record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
-  private static final int MOST_REPLICAS = 1_000;
-  private static final int MOST_PERCENT = 1_000;
+  private static final int MAX_REPLICAS = 1_000;
+  private static final int MAX_PERCENT = 1_000;
   private static final Pattern RANGE = Pattern.compile("(\\d{1,9}) *- *(\\d{1,9})");
   private static final Pattern PERCENT = Pattern.compile("(\\d{1,9}) ?%");
   private static final Duration DOWN_AFTER = Duration.ofMinutes(5);
-  private static final Duration LEAST_DOWN_AFTER = Duration.ofSeconds(30);
-  private static final Duration MOST_DOWN_AFTER = Duration.ofDays(1);
+  private static final Duration MIN_DOWN_AFTER = Duration.ofSeconds(30);
+  private static final Duration MAX_DOWN_AFTER = Duration.ofDays(1);
 
   Optional<Autoscale> read() {
     if (!reader.has(Label.AUTOSCALE)) {
@@ -51,7 +51,7 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
     BadValue.unless(range.matches(), "write the replicas as MIN-MAX");
     long min = Long.parseLong(range.group(1));
     long max = Long.parseLong(range.group(2));
-    BadValue.unless(min >= 1 && max <= MOST_REPLICAS, "the replicas must be from 1 to 1,000");
+    BadValue.unless(min >= 1 && max <= MAX_REPLICAS, "the replicas must be from 1 to 1,000");
     BadValue.unless(min <= max, "write the smaller number first");
     BadValue.unless(
         !reader.has(Label.VOLUMES) || Label.VOLUMES.is(spec.labelsOrEmpty(), VolumeRules.PER_NODE),
@@ -72,7 +72,7 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
     Matcher number = PERCENT.matcher(value);
     long percent = number.matches() ? Long.parseLong(number.group(1)) : 0;
     BadValue.unless(
-        percent >= 1 && percent <= MOST_PERCENT, "it must be a whole percentage from 1% to 1000%");
+        percent >= 1 && percent <= MAX_PERCENT, "it must be a whole percentage from 1% to 1000%");
     TaskSpec task = spec.taskTemplateOrEmpty();
     BadValue.unless(
         measure.share(task) > 0,
@@ -89,8 +89,7 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
 
   private static Duration downAfter(String value) {
     return GoDuration.parse(value)
-        .filter(
-            time -> time.compareTo(LEAST_DOWN_AFTER) >= 0 && time.compareTo(MOST_DOWN_AFTER) <= 0)
+        .filter(time -> time.compareTo(MIN_DOWN_AFTER) >= 0 && time.compareTo(MAX_DOWN_AFTER) <= 0)
         .orElseThrow(() -> new BadValue("it must be a duration from 30s to 24h"));
   }
 }

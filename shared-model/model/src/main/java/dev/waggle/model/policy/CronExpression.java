@@ -63,7 +63,7 @@ record CronExpression(
             CronField.WEEKDAY.parse(fields[4]),
             !isAny(fields[2]) && !isAny(fields[4]),
             isAny(fields[1]));
-    BadValue.unless(cron.everComes(), "this date never comes");
+    BadValue.unless(cron.matchesAnyDate(), "this date never comes");
     return cron;
   }
 
@@ -72,7 +72,7 @@ record CronExpression(
   }
 
   /** Whether any date matches. Ignores weekdays: each date falls on each one in some year. */
-  private boolean everComes() {
+  private boolean matchesAnyDate() {
     return eitherDay
         || Arrays.stream(Month.values())
             .anyMatch(

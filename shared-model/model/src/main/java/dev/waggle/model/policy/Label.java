@@ -34,7 +34,7 @@ public enum Label {
 
   public static final String PREFIX = "dev.waggle.";
 
-  private static final int MOST_EDITS = 2;
+  private static final int MAX_EDITS = 2;
 
   /** The kinds of objects with labels. A secret also accepts the labels of a config. */
   public enum Owner {
@@ -98,16 +98,16 @@ public enum Label {
       return Optional.empty();
     }
     return Arrays.stream(values())
-        .filter(label -> label.editsFrom(lower) <= MOST_EDITS)
+        .filter(label -> label.editsFrom(lower) <= MAX_EDITS)
         .min(Comparator.comparingInt(label -> label.editsFrom(lower)));
   }
 
   private int editsFrom(String typed) {
     String name =
         this == PIN
-            ? typed.substring(0, typed.indexOf('.', PREFIX.length() + MOST_EDITS) + 1)
+            ? typed.substring(0, typed.indexOf('.', PREFIX.length() + MAX_EDITS) + 1)
             : typed;
-    return Math.abs(name.length() - key.length()) > MOST_EDITS
+    return Math.abs(name.length() - key.length()) > MAX_EDITS
         ? Integer.MAX_VALUE
         : Spelling.edits(name, key);
   }

@@ -26,7 +26,7 @@ public record LocalData(
   private static final int MAX_STEM = 40;
 
   /** System paths are never pinned: a task wants those of whichever node it runs on. */
-  private static final Pattern OF_THE_SYSTEM =
+  private static final Pattern SYSTEM_PATHS =
       Pattern.compile(
           "/(proc|sys|dev|run|boot|bin|sbin|lib|lib64|usr/(s?bin|lib|src|share/zoneinfo)|etc/ssl/certs|var/run|var/lib/docker/containers)(/.*)?"
               + "|/(|etc|tmp|usr|var|var/log|var/lib/docker|var/lib/docker/volumes)|.*\\.sock"
@@ -53,7 +53,7 @@ public record LocalData(
     }
     return Optional.of(normalized(source))
         .filter(path -> mount.kind().equals(Optional.of(MountType.BIND)) && path.startsWith("/"))
-        .filter(path -> !path.contains("{{") && !OF_THE_SYSTEM.matcher(path).matches())
+        .filter(path -> !path.contains("{{") && !SYSTEM_PATHS.matcher(path).matches())
         .map(path -> new LocalData(PATH + nameOf(path), path, Optional.of(path), target, writable));
   }
 

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** The content of a registry secret: {@code USER:PASSWORD}, as any editor or shell writes it. */
 public final class RegistryAccount {
   /** The login is sent with each task. The longest cloud registry tokens are half this size. */
-  private static final int MOST_BYTES = 8_192;
+  private static final int MAX_BYTES = 8_192;
 
   /** A password may have colons and several lines, as a key in JSON has. */
   private static final Pattern LOGIN =
@@ -29,8 +29,7 @@ public final class RegistryAccount {
 
   /** Parses a secret that {@link Labels#registry} accepted, or throws. No error quotes it. */
   public static RegistryAccount of(Payload data) {
-    BadValue.unless(
-        data.size() <= MOST_BYTES, "the secret must hold USER:PASSWORD in 8 KB at most");
+    BadValue.unless(data.size() <= MAX_BYTES, "the secret must hold USER:PASSWORD in 8 KB at most");
     byte[] bytes = data.bytes();
     // Windows PowerShell writes UTF-16. No UTF-8 has the bytes of its BOM.
     boolean wide = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;

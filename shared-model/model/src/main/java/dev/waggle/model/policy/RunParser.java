@@ -21,7 +21,7 @@ final class RunParser {
       Pattern.compile("(?s)(--[a-z0-9-]{1,40}(?==|$)|-[a-zA-Z])(.*)");
   private static final Pattern SIZE =
       Pattern.compile("(\\d+(?:\\.\\d+)?) ?(?:([kmgt])(?:i?b)?|b?)");
-  private static final long MOST_SHM_BYTES = 1L << 50;
+  private static final long MAX_SHM_BYTES = 1L << 50;
 
   private final Resources reserved;
   private final Deque<String> words = new ArrayDeque<>();
@@ -144,7 +144,7 @@ final class RunParser {
       bytes = Math.scalb(Double.parseDouble(size.group(1)), 10 * unit);
     }
     BadValue.unless(
-        bytes >= 1 && bytes <= (double) MOST_SHM_BYTES, "--shm-size takes a size such as 256m");
+        bytes >= 1 && bytes <= (double) MAX_SHM_BYTES, "--shm-size takes a size such as 256m");
     return (long) bytes;
   }
 

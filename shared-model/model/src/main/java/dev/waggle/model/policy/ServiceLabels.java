@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 
 /** Turns the labels of a service into its {@link Policies}. */
 final class ServiceLabels {
-  private static final int MOST_DEPENDENCIES = 20;
+  private static final int MAX_DEPENDENCIES = 20;
   private static final Pattern BETWEEN_NAMES = Pattern.compile("[,\\s]+");
   private static final Pattern SERVICE = Pattern.compile("/?[a-zA-Z0-9][\\w-]{0,62}");
   private static final Duration LATE = Duration.ofHours(1);
-  private static final Duration LEAST_LATE = Duration.ofMinutes(1);
-  private static final Duration MOST_LATE = Duration.ofDays(7);
+  private static final Duration MIN_LATE = Duration.ofMinutes(1);
+  private static final Duration MAX_LATE = Duration.ofDays(7);
 
   private final ServiceSpec spec;
   private final LabelReader reader;
@@ -68,7 +68,7 @@ final class ServiceLabels {
             .distinct()
             .toList();
     BadValue.unless(
-        names.size() <= MOST_DEPENDENCIES, "it names more than " + MOST_DEPENDENCIES + " services");
+        names.size() <= MAX_DEPENDENCIES, "it names more than " + MAX_DEPENDENCIES + " services");
     BadValue.unless(
         names.stream().noneMatch(spec.nameOrEmpty()::equalsIgnoreCase),
         spec.nameOrEmpty() + " would wait for itself");
@@ -144,7 +144,7 @@ final class ServiceLabels {
 
   private static Duration late(String value) {
     return GoDuration.parse(value)
-        .filter(late -> late.compareTo(LEAST_LATE) >= 0 && late.compareTo(MOST_LATE) <= 0)
+        .filter(late -> late.compareTo(MIN_LATE) >= 0 && late.compareTo(MAX_LATE) <= 0)
         .orElseThrow(() -> new BadValue("it must be a duration from 1m to 168h"));
   }
 }

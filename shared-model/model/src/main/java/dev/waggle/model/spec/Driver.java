@@ -11,7 +11,7 @@ public record Driver(Optional<String> name, Optional<Map<String, String>> option
     options = options.map(Copies::of);
   }
 
-  public boolean saysSomething() {
+  public boolean isSet() {
     return !name.orElse("").isEmpty() || !options.orElse(Map.of()).isEmpty();
   }
 }

@@ -30,7 +30,7 @@ public record Note(Level level, String file, int line, String key, String text) 
   }
 
   /** Returns a note at the same position, with another level and text. */
-  public Note saying(Level other, String words) {
+  public Note withMessage(Level other, String words) {
     return new Note(other, file, line, key, words);
   }
 

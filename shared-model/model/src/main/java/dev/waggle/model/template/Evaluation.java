@@ -85,7 +85,7 @@ final class Evaluation {
     if (over instanceof Labels labels) {
       for (Map.Entry<String, String> label : labels.labels().entrySet()) {
         work.bytes((long) label.getKey().length() + label.getValue().length());
-        if (!turn(loop, frame, Text.of(label.getKey()), Text.of(label.getValue()))) {
+        if (!iterate(loop, frame, Text.of(label.getKey()), Text.of(label.getValue()))) {
           break;
         }
       }
@@ -97,7 +97,7 @@ final class Evaluation {
             "can't use " + count.number() + " to iterate over more than one variable");
       }
       long n = 0;
-      while (n < count.number() && turn(loop, frame, count, new Whole(n, count.isByte()))) {
+      while (n < count.number() && iterate(loop, frame, count, new Whole(n, count.isByte()))) {
         n++;
       }
       return count.number() > 0;
@@ -109,7 +109,7 @@ final class Evaluation {
   }
 
   /** Runs one iteration. Returns false after a {@code break}. */
-  private boolean turn(Branch loop, Frame frame, Value key, Value element) {
+  private boolean iterate(Branch loop, Frame frame, Value key, Value element) {
     work.step(0);
     List<String> names = loop.pipeline().targets().names();
     for (int i = 0; i < names.size(); i++) {

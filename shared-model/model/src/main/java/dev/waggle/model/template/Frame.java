@@ -167,9 +167,9 @@ final class Frame {
 
   private Value call(String name, Located whole, Arguments given, Value dot) {
     Functions.Signature signature = Functions.signature(name).orElse(Functions.ONE_STRING);
-    if (given.count() < signature.least()
-        || (given.count() > signature.least() && !signature.variadic())) {
-      String wanted = (signature.variadic() ? "at least " : "") + signature.least();
+    if (given.count() < signature.minArguments()
+        || (given.count() > signature.minArguments() && !signature.variadic())) {
+      String wanted = (signature.variadic() ? "at least " : "") + signature.minArguments();
       throw fault(
           "wrong number of args for " + name + ": want " + wanted + " got " + given.count());
     }

@@ -16,10 +16,10 @@ final class Functions {
   static final int ESCAPED_BYTES = 6;
 
   /**
-   * @param least how many arguments the function needs
+   * @param minArguments how many arguments the function needs
    * @param strings how many leading arguments must be strings
    */
-  record Signature(int least, boolean variadic, int strings) {}
+  record Signature(int minArguments, boolean variadic, int strings) {}
 
   private Functions() {}
 

@@ -35,7 +35,7 @@ final class Lexer {
   }
 
   /** A lexical error becomes the last token, so that earlier parse errors are reported first. */
-  static List<Token> cut(String input, Work work) {
+  static List<Token> tokenize(String input, Work work) {
     work.step(input.length());
     Lexer lexer = new Lexer(input, work);
     try {

@@ -118,10 +118,10 @@ final class Printf {
     return number >= 0;
   }
 
-  private Optional<Integer> star(int least, String mark) {
+  private Optional<Integer> star(int min, String mark) {
     if (next < args.size()
         && args.get(next++) instanceof Whole whole
-        && whole.number() >= least
+        && whole.number() >= min
         && whole.number() <= LARGEST) {
       return Optional.of((int) whole.number());
     }

@@ -19,7 +19,7 @@ public final class SpecTemplates {
   private static final String MOUNTS = "expanding mounts failed: ";
 
   private final TemplateScope scope;
-  private final Work work = new Work(Work.MOST_STEPS);
+  private final Work work = new Work(Work.MAX_STEPS);
 
   private SpecTemplates(TemplateScope scope) {
     this.scope = scope;
@@ -54,7 +54,7 @@ public final class SpecTemplates {
     } catch (TemplateException e) {
       // Validation reports it.
     }
-    return Work.MOST_STEPS - templates.work.stepsLeft();
+    return Work.MAX_STEPS - templates.work.stepsLeft();
   }
 
   private ContainerSpec all(ContainerSpec container) {
@@ -124,7 +124,7 @@ public final class SpecTemplates {
     try {
       return Template.expand(text, scope, work);
     } catch (TemplateException e) {
-      throw e.behind(failed);
+      throw e.withPrefix(failed);
     }
   }
 }

@@ -7,7 +7,7 @@ public final class Template {
   /** The template name in Docker's error messages. */
   static final String NAME = "expansion";
 
-  private static final int MOST_NAME_STEPS = 5_000;
+  private static final int MAX_NAME_STEPS = 5_000;
 
   private Template() {}
 
@@ -18,12 +18,12 @@ public final class Template {
 
   /** Expands a host name with a lower limit of work, because the leader does so for each task. */
   public static String expandName(String text, TemplateScope scope) {
-    return expand(text, scope, new Work(MOST_NAME_STEPS));
+    return expand(text, scope, new Work(MAX_NAME_STEPS));
   }
 
   /** Expands a secret or config, which may have any encoding. */
   public static byte[] expand(byte[] payload, TemplateScope scope) {
-    return expandBytes(new String(payload, ISO_8859_1), scope, new Work(Work.MOST_STEPS))
+    return expandBytes(new String(payload, ISO_8859_1), scope, new Work(Work.MAX_STEPS))
         .getBytes(ISO_8859_1);
   }
 

@@ -28,7 +28,7 @@ public final class TemplateException extends RuntimeException {
   }
 
   /** Returns a copy whose message has a prefix that names the failing field. */
-  TemplateException behind(String words) {
+  TemplateException withPrefix(String words) {
     return new TemplateException(words + text(), limit);
   }
 

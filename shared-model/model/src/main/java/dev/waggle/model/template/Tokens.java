@@ -15,7 +15,7 @@ final class Tokens {
 
   Tokens(String input, Work work) {
     this.input = input;
-    this.tokens = Lexer.cut(input, work);
+    this.tokens = Lexer.tokenize(input, work);
   }
 
   Token peek() {

@@ -2,7 +2,7 @@ package dev.waggle.model.template;
 
 /** Limits the work of one spec's or payload's templates, whose loops could stall the leader. */
 final class Work {
-  static final int MOST_STEPS = 500_000;
+  static final int MAX_STEPS = 500_000;
 
   /** The depth of a block or a called template. */
   static final int BLOCK = 1;
@@ -13,10 +13,10 @@ final class Work {
   private static final int BYTES_PER_STEP = 32;
 
   /** This depth uses less than half of a 512 KB thread stack. */
-  private static final int MOST_DEPTH = 120;
+  private static final int MAX_DEPTH = 120;
 
   /** The limit on a result, which is more than any container can be given. */
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
 
   private long left;
   private int depth;
@@ -43,7 +43,7 @@ final class Work {
 
   void descend(int levels) {
     depth += levels;
-    if (depth > MOST_DEPTH) {
+    if (depth > MAX_DEPTH) {
       throw TemplateException.limit("nested too deeply: use fewer blocks, calls or parentheses");
     }
   }
@@ -54,8 +54,8 @@ final class Work {
 
   void append(StringBuilder out, String bytes) {
     bytes(bytes.length());
-    if (out.length() + bytes.length() > MOST_BYTES) {
-      throw TemplateException.limit("the result is longer than " + MOST_BYTES + " bytes");
+    if (out.length() + bytes.length() > MAX_BYTES) {
+      throw TemplateException.limit("the result is longer than " + MAX_BYTES + " bytes");
     }
     out.append(bytes);
   }

@@ -18,7 +18,7 @@ public record UsageReport(Use machine, Use size, Optional<DiskUse> disk, Map<Tas
   public static final Duration PERIOD = Duration.ofSeconds(10);
 
   /** Keeps a heartbeat below the size limit of all manager versions. */
-  public static final int MOST_TASKS = 1_500;
+  public static final int MAX_TASKS = 1_500;
 
   public UsageReport {
     tasks = Collections.unmodifiableMap(new LinkedHashMap<>(tasks));

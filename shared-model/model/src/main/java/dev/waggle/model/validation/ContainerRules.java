@@ -28,10 +28,10 @@ import java.util.Set;
 
 /** SwarmKit's validation rules for a container spec. */
 final class ContainerRules {
-  private static final Duration LEAST_HEALTH_TIME = Duration.ofMillis(1);
+  private static final Duration MIN_HEALTH_TIME = Duration.ofMillis(1);
 
   /** The dummy task with which Docker validates templates. Its service has no labels. */
-  private static final TemplateScope ANYBODY =
+  private static final TemplateScope SAMPLE_SCOPE =
       new TemplateScope(
           new ServiceNames("serviceid", "servicename", Map.of()),
           new NodeNames("nodeid", "nodeHostname", "os", "architecture"),
@@ -52,7 +52,7 @@ final class ContainerRules {
   static Optional<Violation> container(ContainerSpec sent) {
     ContainerSpec container;
     try {
-      container = SpecTemplates.expanded(sent, ANYBODY);
+      container = SpecTemplates.expanded(sent, SAMPLE_SCOPE);
     } catch (TemplateException e) {
       return Optional.of(invalid(e.text()));
     }
@@ -63,7 +63,7 @@ final class ContainerRules {
   }
 
   static long templateSteps(ContainerSpec container) {
-    return SpecTemplates.steps(container, ANYBODY);
+    return SpecTemplates.steps(container, SAMPLE_SCOPE);
   }
 
   private static Optional<Violation> secrets(List<SecretReference> references) {
@@ -181,7 +181,7 @@ final class ContainerRules {
 
   private static Optional<Violation> time(Optional<Duration> time, String what) {
     return when(
-        time.filter(t -> !t.isZero() && t.compareTo(LEAST_HEALTH_TIME) < 0).isPresent(),
+        time.filter(t -> !t.isZero() && t.compareTo(MIN_HEALTH_TIME) < 0).isPresent(),
         () -> invalid("ContainerSpec: " + what + " in HealthConfig cannot be less than 1ms"));
   }
 }

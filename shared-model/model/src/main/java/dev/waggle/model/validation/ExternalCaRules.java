@@ -10,15 +10,15 @@ import java.util.Optional;
 
 /** Validates {@code CAConfig.ExternalCAs}. */
 final class ExternalCaRules {
-  private static final int MOST = 10;
+  private static final int MAX_CAS = 10;
   private static final int LONGEST = 16_000;
   private static final int LAST_PORT = 65_535;
 
   private ExternalCaRules() {}
 
   static Optional<Violation> check(List<ExternalCa> all) {
-    return all.size() > MOST
-        ? Optional.of(bad("a swarm has at most " + MOST + " external CAs"))
+    return all.size() > MAX_CAS
+        ? Optional.of(bad("a swarm has at most " + MAX_CAS + " external CAs"))
         : all.stream().flatMap(one -> fault(one).stream()).findFirst().map(why -> bad(why));
   }
 

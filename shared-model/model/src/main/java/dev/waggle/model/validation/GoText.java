@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 
 /** Formats values as Go does, for Docker's error messages. */
 public final class GoText {
-  private static final int LEAST_EXPONENT = -4;
+  private static final int MIN_EXPONENT = -4;
   private static final int LARGEST_EXPONENT = 21;
 
   private GoText() {}
@@ -13,7 +13,7 @@ public final class GoText {
   static String shortest(double value) {
     BigDecimal digits = BigDecimal.valueOf(value).stripTrailingZeros();
     int exponent = digits.precision() - digits.scale() - 1;
-    if (digits.signum() == 0 || exponent >= LEAST_EXPONENT && exponent < LARGEST_EXPONENT) {
+    if (digits.signum() == 0 || exponent >= MIN_EXPONENT && exponent < LARGEST_EXPONENT) {
       return digits.toPlainString();
     }
     BigDecimal mantissa = digits.scaleByPowerOfTen(-exponent);

@@ -25,13 +25,13 @@ import java.util.Set;
 
 /** SwarmKit's validation rules for a service spec. */
 final class ServiceRules {
-  private static final long LEAST_NANO_CPUS = 1_000_000;
+  private static final long MIN_NANO_CPUS = 1_000_000;
   private static final double NANOS = 1e9;
 
   /** The limit on one service's tasks. No manager could hold the state of more. */
-  static final long MOST_TASKS = 100_000;
+  static final long MAX_TASKS = 100_000;
 
-  private static final long LEAST_MEMORY = 4 * 1024 * 1024;
+  private static final long MIN_MEMORY = 4 * 1024 * 1024;
 
   private ServiceRules() {}
 
@@ -61,7 +61,7 @@ final class ServiceRules {
   }
 
   private static Optional<Violation> tooMany(long tasks, String what) {
-    return when(tasks > MOST_TASKS, () -> invalid(what + " must not exceed " + MOST_TASKS));
+    return when(tasks > MAX_TASKS, () -> invalid(what + " must not exceed " + MAX_TASKS));
   }
 
   private static Optional<Violation> task(TaskSpec task) {
@@ -96,7 +96,7 @@ final class ServiceRules {
     return first(
         () ->
             when(
-                nanoCpus != 0 && nanoCpus < LEAST_NANO_CPUS,
+                nanoCpus != 0 && nanoCpus < MIN_NANO_CPUS,
                 () ->
                     invalid(
                         "invalid cpu value "
@@ -104,7 +104,7 @@ final class ServiceRules {
                             + ": Must be at least 0.001")),
         () ->
             when(
-                memory != 0 && memory < LEAST_MEMORY,
+                memory != 0 && memory < MIN_MEMORY,
                 () -> invalid("invalid memory value " + memory + ": Must be at least 4MiB")));
   }
 

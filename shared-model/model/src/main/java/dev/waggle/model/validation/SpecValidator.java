@@ -27,11 +27,11 @@ public final class SpecValidator {
   /** The label of Docker's predefined networks. Users cannot set it. */
   public static final String PREDEFINED = "com.docker.swarm.predefined";
 
-  public static final long MOST_REPLICAS = ServiceRules.MOST_TASKS;
+  public static final long MAX_REPLICAS = ServiceRules.MAX_TASKS;
 
   public static final int SECRET_LIMIT = 512_000;
   public static final int CONFIG_LIMIT = 1_024_000;
-  private static final Duration LEAST_EXPIRY = Duration.ofHours(1);
+  private static final Duration MIN_EXPIRY = Duration.ofHours(1);
 
   private SpecValidator() {}
 
@@ -136,7 +136,7 @@ public final class SpecValidator {
                             + " provided")),
         () ->
             when(
-                spec.nodeCertExpiry().compareTo(LEAST_EXPIRY) < 0,
+                spec.nodeCertExpiry().compareTo(MIN_EXPIRY) < 0,
                 () -> invalid("minimum certificate expiry time is: 1h0m0s")),
         () ->
             when(

@@ -27,7 +27,7 @@ public record BackupHeader(boolean byUnlockKey, int iterations, Payload salt, In
   private static final int ITERATIONS = 210_000;
 
   /** A file must not keep a node busy for hours. */
-  private static final int MOST_ITERATIONS = 10_000_000;
+  private static final int MAX_ITERATIONS = 10_000_000;
 
   /** The header of a new file. */
   public static BackupHeader create(boolean byUnlockKey, Instant takenAt) {
@@ -60,7 +60,7 @@ public record BackupHeader(boolean byUnlockKey, int iterations, Payload salt, In
     in.get(salt);
     long seconds = in.getLong();
     if (iterations < 1
-        || iterations > MOST_ITERATIONS
+        || iterations > MAX_ITERATIONS
         || seconds < 0
         || seconds > Instant.MAX.getEpochSecond()) {
       throw new BadBackup("the backup's header is invalid: use another backup");

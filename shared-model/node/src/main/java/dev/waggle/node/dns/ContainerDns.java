@@ -17,7 +17,7 @@ import java.util.Optional;
 public record ContainerDns(
     List<String> servers, List<String> options, Optional<String> resolvConf) {
   /** The engine ignores all further servers. */
-  private static final int MOST_SERVERS = 3;
+  private static final int MAX_SERVERS = 3;
 
   private static final String NDOTS = "ndots:";
 
@@ -68,7 +68,7 @@ public record ContainerDns(
     ServerPair.of(servers.subList(1, servers.size()))
         .filter(pair -> !overlays.stream().allMatch(Overlay::internal))
         .filter(pair -> pair.canBeRelayed(overlays.stream().map(Overlay::subnet).toList()))
-        .ifPresent(pair -> all.add(MOST_SERVERS - 1, pair.relay()));
+        .ifPresent(pair -> all.add(MAX_SERVERS - 1, pair.relay()));
     return all;
   }
 
@@ -91,7 +91,7 @@ public record ContainerDns(
       // The default route of a macvlan network does not lead to the relay.
       machine.behindStub().stream().filter(one -> isReachable(one, overlays)).forEach(servers::add);
     }
-    return servers.subList(0, Math.min(servers.size(), MOST_SERVERS - 1));
+    return servers.subList(0, Math.min(servers.size(), MAX_SERVERS - 1));
   }
 
   private static boolean isReachable(String server, List<Overlay> overlays) {

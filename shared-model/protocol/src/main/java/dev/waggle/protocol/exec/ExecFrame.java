@@ -32,7 +32,7 @@ public enum ExecFrame {
   public static final byte PURPOSE = 2;
 
   public static final int HEADER_BYTES = 3;
-  public static final int MOST_BYTES = 0xffff;
+  public static final int MAX_BYTES = 0xffff;
 
   /**
    * The target and operation of the call.
@@ -90,24 +90,24 @@ public enum ExecFrame {
   /**
    * Returns the frame header for content of {@code length} bytes.
    *
-   * @throws IllegalArgumentException if the length exceeds {@link #MOST_BYTES}
+   * @throws IllegalArgumentException if the length exceeds {@link #MAX_BYTES}
    */
   public byte[] header(int length) {
-    if (length > MOST_BYTES) {
+    if (length > MAX_BYTES) {
       throw new IllegalArgumentException("a frame of " + length + " bytes");
     }
     return new byte[] {(byte) ordinal(), (byte) (length >> 8), (byte) length};
   }
 
   /** A whole frame; throws as {@link #header} does. */
-  public byte[] around(byte[] content) {
+  public byte[] encode(byte[] content) {
     return ByteBuffer.allocate(HEADER_BYTES + content.length)
         .put(header(content.length))
         .put(content)
         .array();
   }
 
-  public byte[] alone() {
+  public byte[] encodeEmpty() {
     return header(0);
   }
 }

@@ -62,7 +62,7 @@ public final class LeanReader {
   private void add(LeanTable.Rows rows) {
     Shape shape = rows.shape();
     require(
-        shape.names().size() <= LeanTable.MOST_NAMES
+        shape.names().size() <= LeanTable.MAX_NAMES
             && shape.names().stream()
                 .allMatch(name -> name.beginning().length() <= LeanTable.LONGEST_NAME),
         "a row has too many or too long names");

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record LeanTable(Networks rest, List<Rows> rows, List<Patches> patches, long check) {
   /** A task has the container's name, its host name and its short id. */
-  static final int MOST_NAMES = 3;
+  static final int MAX_NAMES = 3;
 
   static final int LONGEST_NAME = 253;
 

@@ -72,7 +72,7 @@ public final class LeanWriter {
     if (patch.isPresent()) {
       patches.computeIfAbsent(patch.get(), key -> new ArrayList<>()).add(member);
     } else if (position(row) >= 0
-        && row.names().size() <= LeanTable.MOST_NAMES
+        && row.names().size() <= LeanTable.MAX_NAMES
         && row.names().stream().allMatch(name -> name.length() <= LeanTable.LONGEST_NAME)) {
       shapes.computeIfAbsent(shape(row), key -> new ArrayList<>()).add(member);
     } else {

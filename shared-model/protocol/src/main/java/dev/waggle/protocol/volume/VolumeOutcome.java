@@ -14,7 +14,7 @@ public record VolumeOutcome(
     Optional<VolumeDetails> created,
     Map<String, String> publishContext) {
   /** The limit on outcomes in one heartbeat. */
-  public static final int MOST = 16;
+  public static final int MAX_PER_HEARTBEAT = 16;
 
   public static VolumeOutcome done(VolumeOrder order) {
     return done(order, Optional.empty(), Map.of());

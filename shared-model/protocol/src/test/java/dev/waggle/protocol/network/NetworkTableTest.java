@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 class NetworkTableTest {
   private final Random random = new Random(1);
 
-  private List<MemberRow> rows(int most) {
+  private List<MemberRow> rows(int max) {
     return random
-        .ints(random.nextInt(most), 0, 20)
+        .ints(random.nextInt(max), 0, 20)
         .mapToObj(
             id ->
                 new MemberRow(

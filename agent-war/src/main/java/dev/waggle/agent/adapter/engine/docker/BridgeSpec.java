@@ -3,8 +3,8 @@ package dev.waggle.agent.adapter.engine.docker;
 import dev.waggle.agent.core.lease.Slices;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Site;
+import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.OverlayLabels;
-import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.node.PoolsLabel;
 import dev.waggle.protocol.network.NetworkForm;
@@ -32,7 +32,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
    * unprotected. The mesh's own rules close the network again.
    */
   static boolean mustBeUnprotected(NetworkForm form, EngineQuestions questions) {
-    return form == NetworkForm.MESH && questions.speaks("1.48");
+    return form == NetworkForm.MESH && questions.supportsApi("1.48");
   }
 
   static boolean isUnprotected(EngineNetwork network) {
@@ -40,7 +40,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
   }
 
   String name() {
-    return StandInNames.preferred(row.name(), row.ingress());
+    return EngineNetworkNames.preferred(row.name(), row.ingress());
   }
 
   /** Returns the body of the create request, without the name. */
@@ -83,7 +83,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
   }
 
   boolean isMetBy(EngineNetwork network) {
-    return isMetButForOptions(network)
+    return isMetIgnoringOptions(network)
         && (isSlice(network.range()) || network.range().equals(range()))
         && !isBlockedOn(network)
         && (!givesHostARoute(network) || carriesPorts())
@@ -106,11 +106,11 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     return unprotected && !isUnprotected(network);
   }
 
-  boolean isMetButForOptions(EngineNetwork network) {
+  boolean isMetIgnoringOptions(EngineNetwork network) {
     return network.standsFor(row.id())
         && isUsable(network)
         && (isSlice(network.range()) || network.range().equals(noRange()))
-        && network.label(OverlayLabels.FORM).equals(formWord());
+        && network.label(OverlayLabels.FORM).equals(formLabel());
   }
 
   /**
@@ -119,7 +119,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
    * all, the engine would assign the tasks' addresses.
    */
   private String range() {
-    return Slices.toBegin(site, row).map(Subnet::toString).orElse(noRange());
+    return Slices.forNewNetwork(site, row).map(Subnet::toString).orElse(noRange());
   }
 
   private String noRange() {
@@ -160,7 +160,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     labels.put(OverlayLabels.NETWORK, row.id().value());
     labels.put(OverlayLabels.SWARM, site.swarm().value());
     labels.put(OverlayLabels.NAME, row.name());
-    labels.put(OverlayLabels.FORM, formWord());
+    labels.put(OverlayLabels.FORM, formLabel());
     row.pools().ifPresent(pools -> labels.put(PoolsLabel.NAME, PoolsLabel.text(pools)));
     if (row.attachable()) {
       labels.put(OverlayLabels.ATTACHABLE, "true");
@@ -171,7 +171,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     return labels;
   }
 
-  private String formWord() {
+  private String formLabel() {
     return form.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -45,7 +45,7 @@ record ContainerEndpoint(
   }
 
   /** Whether the engine has given an endpoint other addresses than it was asked for. */
-  static boolean isAmiss(JsonNode shown) {
+  static boolean hasWrongAddress(JsonNode shown) {
     String asked = shown.at("/IPAMConfig/IPv4Address").asText("");
     Audit.Endpoint given = addressesOf(shown);
     return Ipv4.parse(asked).isPresent()

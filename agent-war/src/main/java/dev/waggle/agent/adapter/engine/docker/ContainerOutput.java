@@ -22,7 +22,7 @@ final class ContainerOutput implements TaskOutput {
   private static final int FIRST_BYTES = 4 << 10;
 
   /** An engine cuts lines at 16 KB, unless its log driver says otherwise. */
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private static final int HEADER_BYTES = 8;
   private static final int STDERR = 2;
@@ -87,7 +87,7 @@ final class ContainerOutput implements TaskOutput {
     if (ended && buffer.hasRemaining()) {
       throw new IOException("the engine closed the log stream early");
     }
-    if (buffer.remaining() == MOST_BYTES) {
+    if (buffer.remaining() == MAX_BYTES) {
       throw new IOException("the engine sent a log message larger than 1 MB");
     }
     buffer =

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * many clients leave the engine time for its tasks. Shared between threads.
  */
 final class ContainerOutputs {
-  private static final int MOST_REMEMBERED = 4_000;
+  private static final int MAX_REMEMBERED = 4_000;
 
   private final EngineQuestions questions;
   private final URI engine;
@@ -39,7 +39,7 @@ final class ContainerOutputs {
       if (EngineAnswers.view(shown.get()).phase() == Phase.CREATED) {
         return Optional.empty();
       }
-      if (terminals.size() >= MOST_REMEMBERED) {
+      if (terminals.size() >= MAX_REMEMBERED) {
         terminals.clear();
       }
       terminal = shown.get().path("Config").path("Tty").asBoolean();

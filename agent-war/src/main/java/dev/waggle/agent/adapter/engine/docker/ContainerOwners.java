@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * labels are used only while no id is known. Thread-safe.
  */
 final class ContainerOwners {
-  static final int MOST_IMAGES = 256;
+  static final int MAX_IMAGES = 256;
 
   private final EngineQuestions questions;
   private final Map<TaskRef, String> ids = new ConcurrentHashMap<>();
@@ -34,12 +34,12 @@ final class ContainerOwners {
   }
 
   /** Records the container that was created or found for the task. */
-  void know(TaskRef task, String container) {
+  void register(TaskRef task, String container) {
     ids.put(task, container);
   }
 
   /** Records an id that was stored before a restart, unless this process already knows one. */
-  void recall(TaskRef task, String container) {
+  void restore(TaskRef task, String container) {
     ids.putIfAbsent(task, container);
   }
 
@@ -58,7 +58,7 @@ final class ContainerOwners {
                 .asText("")
                 .equals(task.task().value());
     if (isSuccessor) {
-      know(task, EngineAnswers.id(shown));
+      register(task, EngineAnswers.id(shown));
     }
     return isSuccessor;
   }
@@ -75,7 +75,7 @@ final class ContainerOwners {
   boolean isOf(TaskRef task, JsonNode listed) {
     return known(task)
         .map(EngineAnswers.id(listed)::equals)
-        .orElseGet(() -> ContainerName.isTasks(listed) && !isOfCopy(task, listed));
+        .orElseGet(() -> ContainerName.isTaskContainer(listed) && !isOfCopy(task, listed));
   }
 
   /** Detects a container run by hand from a {@code docker commit} of the task's container. */
@@ -87,7 +87,7 @@ final class ContainerOwners {
     String labelled = tasksOfImages.get(image);
     if (labelled == null) {
       labelled = questions.image(image).map(ContainerName::taskLabelOfImage).orElse("");
-      if (tasksOfImages.size() >= MOST_IMAGES) {
+      if (tasksOfImages.size() >= MAX_IMAGES) {
         tasksOfImages.clear();
       }
       tasksOfImages.put(image, labelled);

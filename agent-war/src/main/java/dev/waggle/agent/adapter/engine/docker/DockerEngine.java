@@ -21,7 +21,7 @@ import dev.waggle.agent.adapter.engine.host.FirstProcess;
 import dev.waggle.agent.adapter.engine.host.HostGauges;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.image.ImageStore;
-import dev.waggle.agent.core.lease.Tenants;
+import dev.waggle.agent.core.lease.StandaloneAddresses;
 import dev.waggle.agent.core.localnet.TaskAliases;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.task.ContainerView;
@@ -71,9 +71,9 @@ public final class DockerEngine
   private final DockerHttpClient measuring;
 
   /** The client for changes. It has no timeout; a caller cancels by interrupting. */
-  private final DockerClient patient;
+  private final DockerClient untimed;
 
-  private final NetworkRequests patientRequests;
+  private final NetworkRequests untimedRequests;
   private final ImagePuller images;
   private final TaskFiles files;
 
@@ -124,11 +124,11 @@ public final class DockerEngine
     this.shutdown = new EngineShutdown(clients, QUICK);
     this.outputs = new ContainerOutputs(questions, clients.address());
     DockerHttpClient unlimited = clients.connection(Optional.empty());
-    this.patient = clients.client(unlimited);
-    this.patientRequests = new NetworkRequests(unlimited, clients.mapper());
+    this.untimed = clients.client(unlimited);
+    this.untimedRequests = new NetworkRequests(unlimited, clients.mapper());
     this.images =
         new ImagePuller(
-            new SharedPulls(unlimited, SharedPulls.MOMENT),
+            new SharedPulls(unlimited, SharedPulls.TICK),
             questions,
             "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
   }
@@ -142,7 +142,7 @@ public final class DockerEngine
   /** Lets tasks join swarm networks, which this node implements in the given form. */
   public DockerEngine networked(NetworkForm form) {
     TaskDns dns = new TaskDns(questions, clients.directory().resolve("etc"), () -> described);
-    networks = Optional.of(new TaskNetworks(form, questions, patientRequests, dns));
+    networks = Optional.of(new TaskNetworks(form, questions, untimedRequests, dns));
     return this;
   }
 
@@ -154,8 +154,8 @@ public final class DockerEngine
   public Bridges bridges() {
     TaskNetworks ofTasks =
         networks.orElseThrow(() -> new IllegalStateException("the engine is not networked"));
-    NetworkWatch watch = new NetworkWatch(patient, owners);
-    ofTasks.whenAmiss(watch::hint);
+    NetworkWatch watch = new NetworkWatch(untimed, owners);
+    ofTasks.onCheckNeeded(watch::hint);
     EngineQuestions own = new EngineQuestions(quick);
     return new EngineBridges(
         ofTasks,
@@ -169,7 +169,7 @@ public final class DockerEngine
   /** Returns a store for image clean-up. Later pulls are queued in it; the caller must drain it. */
   public ImageStore imageStore() {
     EngineImages store = new EngineImages(questions, clients.client(quick));
-    images.noteIn(store);
+    images.recordPullsIn(store);
     return store;
   }
 
@@ -187,8 +187,8 @@ public final class DockerEngine
     return disks.report(query);
   }
 
-  public Tenants tenants() {
-    return new EngineTenants(questions);
+  public StandaloneAddresses standaloneAddresses() {
+    return new EngineStandaloneAddresses(questions);
   }
 
   /** Creates a network with a local driver for a standalone container, unless the engine has it. */
@@ -240,10 +240,10 @@ public final class DockerEngine
             .orElse(task);
     try {
       return sockets
-          .map(own -> own.create(task, change -> made(kept, change)))
-          .orElseGet(() -> made(kept, request -> {}));
+          .map(own -> own.create(task, change -> createContainer(kept, change)))
+          .orElseGet(() -> createContainer(kept, request -> {}));
     } catch (RuntimeException e) {
-      throw TaskNetworks.judged(task, EngineAnswers.failure("", e));
+      throw TaskNetworks.classify(task, EngineAnswers.failure("", e));
     }
   }
 
@@ -262,20 +262,20 @@ public final class DockerEngine
     starting.add(ref.task());
     try {
       networksOf(task).ifPresent(own -> own.connect(task, found.id()));
-      sockets.ifPresent(own -> own.link(task, patient, found.id()));
+      sockets.ifPresent(own -> own.link(task, untimed, found.id()));
       mayHaveRun.add(ref);
-      patient.startContainerCmd(found.id()).exec();
+      untimed.startContainerCmd(found.id()).exec();
     } catch (NotModifiedException e) {
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
     } catch (RuntimeException e) {
       EngineFailure refused = EngineAnswers.failure("starting container failed: ", e);
-      return runningAllTheSame(task, TaskNetworks.judged(task, refused));
+      return runningOrThrow(task, TaskNetworks.classify(task, refused));
     }
     return inspect(ref).orElseThrow(() -> missing(task));
   }
 
   /** Ignores a refused start if the container runs anyway, or its replacement would run too. */
-  private ContainerView runningAllTheSame(AssignedTask task, EngineFailure refused) {
+  private ContainerView runningOrThrow(AssignedTask task, EngineFailure refused) {
     if (refused.isTemporary()) {
       throw refused;
     }
@@ -299,8 +299,8 @@ public final class DockerEngine
   }
 
   @Override
-  public void recall(TaskRef task, String container) {
-    owners.recall(task, container);
+  public void restoreContainerId(TaskRef task, String container) {
+    owners.restore(task, container);
   }
 
   @Override
@@ -319,10 +319,11 @@ public final class DockerEngine
       found.ifPresent(view -> discardFiles(task, view));
       return found;
     }
-    asked(
+    translateFailures(
         "",
         () -> {
-          stopContainer(found.get().id(), isInVain(rule, found.get()) ? StopRule.DEFAULT : rule);
+          stopContainer(
+              found.get().id(), ignoresStopSignal(rule, found.get()) ? StopRule.DEFAULT : rule);
           return found;
         });
     Optional<ContainerView> after = inspect(task);
@@ -338,7 +339,7 @@ public final class DockerEngine
     Optional<ContainerView> stopped = stop(task, rule);
     stopped.ifPresent(
         view ->
-            asked(
+            translateFailures(
                 "",
                 () -> {
                   removeContainer(view.id());
@@ -365,7 +366,7 @@ public final class DockerEngine
   }
 
   @Override
-  public SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node) {
+  public SortedMap<NodeId, Set<TaskId>> tasksOfOtherNodes(NodeId node) {
     SortedMap<NodeId, Set<TaskId>> found = new TreeMap<>();
     for (TaskRef ref : containers(List.of(ContainerName.NODE_LABEL)).keySet()) {
       found.computeIfAbsent(ref.node(), id -> new TreeSet<>()).add(ref.task());
@@ -391,13 +392,13 @@ public final class DockerEngine
   @Override
   public Watch watch(NodeId node, Changes changed, Runnable broken) {
     EventWatch watch = new EventWatch(starting, owners::isKnown, changed, broken);
-    asked(
+    translateFailures(
         "",
         () ->
-            patient
+            untimed
                 .eventsCmd()
                 .withEventTypeFilter("container")
-                .withEventFilter(EventWatch.TELLING)
+                .withEventFilter(EventWatch.TASK_EVENTS)
                 .withLabelFilter(Map.of(ContainerName.NODE_LABEL, node.value()))
                 .exec(watch));
     return watch::end;
@@ -437,7 +438,7 @@ public final class DockerEngine
     images.close();
     quick.close();
     measuring.close();
-    patient.close();
+    untimed.close();
   }
 
   private Optional<GuardedData> dataOf(AssignedTask task) {
@@ -448,7 +449,7 @@ public final class DockerEngine
     return networks.filter(any -> TaskNetworks.areNeededBy(task));
   }
 
-  private ContainerView made(AssignedTask task, Consumer<CreateContainerCmd> change) {
+  private ContainerView createContainer(AssignedTask task, Consumer<CreateContainerCmd> change) {
     TaskRef ref = TaskRef.of(task);
     ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
     int needed = translator.filePlaces().size();
@@ -460,7 +461,7 @@ public final class DockerEngine
           networksOf(task)
               .map(on -> on.create(task, request))
               .orElseGet(() -> request.exec().getId());
-      owners.know(ref, id);
+      owners.register(ref, id);
       unstarted.add(ref);
       return ContainerView.created(id);
     } catch (NotFoundException e) {
@@ -480,7 +481,7 @@ public final class DockerEngine
   }
 
   private CreateContainerCmd request(ContainerSpecTranslator translator, List<Path> mounted) {
-    CreateContainerCmd request = patient.createContainerCmd(translator.image().name());
+    CreateContainerCmd request = untimed.createContainerCmd(translator.image().name());
     translator.fill(request, mounted, security(mounted.size()).selinux());
     return request;
   }
@@ -514,7 +515,7 @@ public final class DockerEngine
             .filter(listed -> owners.isOf(task, listed))
             .map(EngineAnswers::id)
             .findFirst();
-    found.ifPresent(id -> owners.know(task, id));
+    found.ifPresent(id -> owners.register(task, id));
     return found;
   }
 
@@ -543,9 +544,9 @@ public final class DockerEngine
   }
 
   /** Whether the container ignores SIGTERM. A custom stop signal is assumed to be handled. */
-  private boolean isInVain(StopRule rule, ContainerView container) {
+  private boolean ignoresStopSignal(StopRule rule, ContainerView container) {
     return rule.guessed()
-        && FirstProcess.isDeaf(container.pid())
+        && FirstProcess.ignoresSigterm(container.pid())
         && questions
             .container(container.id())
             .map(shown -> shown.path("Config").path("StopSignal").asText(""))
@@ -555,7 +556,7 @@ public final class DockerEngine
 
   private void stopContainer(String id, StopRule rule) {
     try {
-      var request = patient.stopContainerCmd(id);
+      var request = untimed.stopContainerCmd(id);
       rule.seconds().ifPresent(request::withTimeout);
       request.exec();
     } catch (NotModifiedException | NotFoundException e) {
@@ -565,13 +566,13 @@ public final class DockerEngine
 
   private void removeContainer(String id) {
     try {
-      patient.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
+      untimed.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
     } catch (NotFoundException e) {
       return; // already removed
     }
   }
 
-  private static <T> T asked(String prefix, Supplier<T> question) {
+  private static <T> T translateFailures(String prefix, Supplier<T> question) {
     try {
       return question.get();
     } catch (RuntimeException e) {

@@ -58,9 +58,11 @@ final class EngineAnswers {
     }
     if (thrown instanceof DockerException refused && refused.getHttpStatus() >= 300) {
       String text = prefix + EngineError.message(Objects.toString(refused.getMessage(), ""));
-      boolean passing =
+      boolean temporary =
           refused.getHttpStatus() == TOO_MANY || refused.getHttpStatus() == UNAVAILABLE;
-      return passing ? EngineFailure.temporary(text, refused) : EngineFailure.fatal(text, refused);
+      return temporary
+          ? EngineFailure.temporary(text, refused)
+          : EngineFailure.fatal(text, refused);
     }
     List<Throwable> causes = causes(thrown);
     String why = causes.get(causes.size() - 1).getMessage();

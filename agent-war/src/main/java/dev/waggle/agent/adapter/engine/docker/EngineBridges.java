@@ -65,8 +65,8 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public void together(Runnable calls) {
-    questions.together(calls);
+  public void withCachedLists(Runnable calls) {
+    questions.withCachedLists(calls);
   }
 
   @Override
@@ -98,9 +98,9 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public List<MemberRow> guests(Site site) {
+  public List<MemberRow> standaloneContainers(Site site) {
     try {
-      return EngineGuests.of(site, questions);
+      return StandaloneMembers.of(site, questions);
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
@@ -137,7 +137,7 @@ final class EngineBridges implements Bridges {
 
   @Override
   public void watch(Runnable changed) {
-    events.tell(changed);
+    events.setListener(changed);
   }
 
   @Override
@@ -162,7 +162,7 @@ final class EngineBridges implements Bridges {
                   .noneMatch(
                       spec ->
                           (spec.isMetBy(network) && !isDueToGo(spec))
-                              || staysForGuests(spec, network));
+                              || isNeededByStandalone(spec, network));
       if (!unwanted || isSpared(network) || !requests.remove(network)) {
         left.add(network);
       } else {
@@ -183,8 +183,8 @@ final class EngineBridges implements Bridges {
             || System.nanoTime() - since >= LINGER.toNanos());
   }
 
-  private boolean staysForGuests(BridgeSpec spec, EngineNetwork network) {
-    return spec.isMetButForOptions(network) && EngineGuests.dependOn(network, questions);
+  private boolean isNeededByStandalone(BridgeSpec spec, EngineNetwork network) {
+    return spec.isMetIgnoringOptions(network) && StandaloneMembers.dependOn(network, questions);
   }
 
   private boolean isSpared(EngineNetwork network) {
@@ -247,7 +247,7 @@ final class EngineBridges implements Bridges {
       if (found.isEmpty()) {
         String why = refusals.getOrDefault(row.id(), "it was just removed outside of the swarm");
         unready.put(row.id(), "the engine has no network for " + row.subnet() + ": " + why);
-      } else if (spec.isMetButForOptions(found.get())) {
+      } else if (spec.isMetIgnoringOptions(found.get())) {
         removableAt.put(found.get().id(), System.nanoTime());
       } else if (!spec.isUsable(found.get())) {
         unready.put(

@@ -153,7 +153,7 @@ final class EngineDisks {
   /** Translates an entry of the engine's container list. */
   static DataUser user(JsonNode listed) {
     JsonNode labels = listed.path("Labels");
-    boolean task = ContainerName.isTasks(listed);
+    boolean task = ContainerName.isTaskContainer(listed);
     String project = labels.path(task ? Labels.STACK : "com.docker.compose.project").asText("");
     // A link adds a name of the form /other/alias.
     String name =

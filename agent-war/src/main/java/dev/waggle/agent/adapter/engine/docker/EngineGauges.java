@@ -50,7 +50,7 @@ final class EngineGauges implements Gauges {
   public Optional<Counters> ask(ContainerStatus container) {
     // Rootless on cgroup v1: the engine's stats would cover the user's whole session.
     if (info.get()
-        .filter(told -> told.path("CgroupDriver").asText("").equals("none"))
+        .filter(engineInfo -> engineInfo.path("CgroupDriver").asText("").equals("none"))
         .isPresent()) {
       return Optional.empty();
     }
@@ -82,14 +82,14 @@ final class EngineGauges implements Gauges {
   public Optional<DiskUse> disk() {
     return info.get()
         .filter(this::isHere)
-        .flatMap(told -> ofDirectories(told).or(this::diskOfOwnContainer));
+        .flatMap(engineInfo -> ofDirectories(engineInfo).or(this::diskOfOwnContainer));
   }
 
   /** Skips Docker Desktop: under WSL it shares this kernel, but not this file system. */
-  private Optional<DiskUse> ofDirectories(JsonNode told) {
-    return told.path("OperatingSystem").asText("").startsWith("Docker Desktop")
+  private Optional<DiskUse> ofDirectories(JsonNode engineInfo) {
+    return engineInfo.path("OperatingSystem").asText("").startsWith("Docker Desktop")
         ? Optional.empty()
-        : fullest(EngineAnswers.directories(told, containerd));
+        : fullest(EngineAnswers.directories(engineInfo, containerd));
   }
 
   private static Optional<DiskUse> fullest(List<Path> places) {
@@ -106,8 +106,9 @@ final class EngineGauges implements Gauges {
   }
 
   /** Whether the engine is on this machine. A socket may lead to a VM, TCP to a similar host. */
-  private boolean isHere(JsonNode told) {
-    return host.matches(told.path("KernelVersion").asText(""), told.path("MemTotal").asLong())
-        && (bySocket || told.path("Name").asText("").equals(HostFacts.hostname()));
+  private boolean isHere(JsonNode engineInfo) {
+    return host.matches(
+            engineInfo.path("KernelVersion").asText(""), engineInfo.path("MemTotal").asLong())
+        && (bySocket || engineInfo.path("Name").asText("").equals(HostFacts.hostname()));
   }
 }

@@ -61,7 +61,7 @@ final class EngineImages implements ImageStore {
   }
 
   /** Runs and records a pull, and returns its error. A failure to record it is ignored. */
-  Optional<String> noting(String name, Supplier<Optional<String>> pull) {
+  Optional<String> recordPull(String name, Supplier<Optional<String>> pull) {
     CompletableFuture<Optional<Before>> own = new CompletableFuture<>();
     CompletableFuture<Optional<Before>> first = befores.putIfAbsent(name, own);
     try {

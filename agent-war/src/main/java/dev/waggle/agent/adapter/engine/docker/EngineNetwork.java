@@ -2,10 +2,10 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.OverlayPools;
-import dev.waggle.model.net.StandInNames;
 import dev.waggle.node.PoolsLabel;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ record EngineNetwork(JsonNode listed) {
   /** Returns the swarm network's name, or a name with its id if the plain name is taken. */
   static String freeName(String name, NetworkId id, List<EngineNetwork> all) {
     boolean taken = all.stream().anyMatch(network -> network.name().equals(name));
-    return taken ? StandInNames.second(name, id.value()) : name;
+    return taken ? EngineNetworkNames.second(name, id.value()) : name;
   }
 
   /** Finds the engine network that represents a swarm network. */
@@ -25,14 +25,14 @@ record EngineNetwork(JsonNode listed) {
 
   boolean standsFor(NetworkId id) {
     return mark()
-        .map(StandInNames.Mark::id)
+        .map(EngineNetworkNames.Mark::id)
         .orElse(label(OverlayLabels.NETWORK))
         .equals(id.value());
   }
 
   /** Parses the owner from the name. A {@code --config-from} network cannot have labels. */
-  Optional<StandInNames.Mark> mark() {
-    return configFrom().isEmpty() ? Optional.empty() : StandInNames.mark(name());
+  Optional<EngineNetworkNames.Mark> mark() {
+    return configFrom().isEmpty() ? Optional.empty() : EngineNetworkNames.mark(name());
   }
 
   String id() {

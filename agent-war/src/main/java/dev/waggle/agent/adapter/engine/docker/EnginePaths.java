@@ -38,7 +38,7 @@ final class EnginePaths {
             .filter(
                 any ->
                     info.path("KernelVersion").asText("").equals(System.getProperty("os.version")))
-            .flatMap(HostPaths::around);
+            .flatMap(HostPaths::containing);
   }
 
   String storage() {
@@ -100,11 +100,12 @@ final class EnginePaths {
       if (refusal.isTemporary()) {
         throw refusal;
       }
-      String words = refusal.text();
-      if (words.contains("bind source path does not exist") || words.endsWith("not a directory")) {
+      String message = refusal.text();
+      if (message.contains("bind source path does not exist")
+          || message.endsWith("not a directory")) {
         return Content.MISSING;
       }
-      return e instanceof NotFoundException && words.contains(NO_IMAGE)
+      return e instanceof NotFoundException && message.contains(NO_IMAGE)
           ? Content.FILLED
           : Content.UNKNOWN;
     }

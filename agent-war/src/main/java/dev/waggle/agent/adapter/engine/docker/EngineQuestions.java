@@ -36,7 +36,7 @@ final class EngineQuestions {
 
   private final DockerHttpClient http;
 
-  /** Lists cached during {@link #together}, by request path. */
+  /** Lists cached during {@link #withCachedLists}, by request path. */
   private final Map<String, List<JsonNode>> shared = new HashMap<>();
 
   private boolean shares;
@@ -49,7 +49,7 @@ final class EngineQuestions {
    * Runs work in which networks and containers are listed only once. An instance on which this is
    * called is confined to one thread.
    */
-  void together(Runnable work) {
+  void withCachedLists(Runnable work) {
     shares = true;
     try {
       work.run();
@@ -109,10 +109,10 @@ final class EngineQuestions {
   /** Skips the costly {@code /version} before engine 29: those serve all old API versions. */
   ExecFrame.Ready apiVersions() {
     Optional<ApiVersion> highest = highestApi();
-    Optional<JsonNode> told =
+    Optional<JsonNode> version =
         highest.filter(it -> !it.isBelow("1.52")).flatMap(any -> ask("/version", ""));
     return new ExecFrame.Ready(
-        told.map(it -> it.path("MinAPIVersion").asText("")).orElse(""),
+        version.map(it -> it.path("MinAPIVersion").asText("")).orElse(""),
         highest.map(ApiVersion::text).orElse(""));
   }
 
@@ -121,7 +121,7 @@ final class EngineQuestions {
   }
 
   /** Whether the engine has this version of the API, or a later one. */
-  boolean speaks(String api) {
+  boolean supportsApi(String api) {
     return highestApi().filter(highest -> !highest.isBelow(api)).isPresent();
   }
 
@@ -211,8 +211,8 @@ final class EngineQuestions {
         return Optional.empty();
       }
       if (status >= 300) {
-        String words = new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        throw new DockerException(words, status);
+        String message = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        throw new DockerException(message, status);
       }
       return Optional.of(JSON.readTree(body));
     } catch (JsonProcessingException e) {

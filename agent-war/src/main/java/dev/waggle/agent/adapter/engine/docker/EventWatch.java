@@ -22,9 +22,9 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
   private static final String DIE = "die";
 
   /** The events that can change a task's state without any action by this node. */
-  static final String[] TELLING = {START, KILL, DIE, "oom", "destroy", "health_status"};
+  static final String[] TASK_EVENTS = {START, KILL, DIE, "oom", "destroy", "health_status"};
 
-  private final Consumer<Event> heard;
+  private final Consumer<Event> listener;
   private final Runnable broken;
   private final AtomicBoolean over = new AtomicBoolean();
   private volatile boolean ended;
@@ -38,11 +38,11 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
    */
   EventWatch(
       Set<TaskId> starting, Predicate<String> isKnown, Engine.Changes changed, Runnable broken) {
-    this(event -> tellTask(event, starting, isKnown, changed), broken);
+    this(event -> notifyTask(event, starting, isKnown, changed), broken);
   }
 
-  EventWatch(Consumer<Event> heard, Runnable broken) {
-    this.heard = heard;
+  EventWatch(Consumer<Event> listener, Runnable broken) {
+    this.listener = listener;
     this.broken = broken;
   }
 
@@ -57,10 +57,10 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
 
   @Override
   public void onNext(Event event) {
-    heard.accept(event);
+    listener.accept(event);
   }
 
-  private static void tellTask(
+  private static void notifyTask(
       Event event, Set<TaskId> starting, Predicate<String> isKnown, Engine.Changes changed) {
     if (event.getActor() != null && event.getActor().getAttributes() != null) {
       Optional.ofNullable(event.getActor().getAttributes().get(ContainerName.TASK_LABEL))
@@ -83,13 +83,13 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
 
   @Override
   public void onError(Throwable thrown) {
-    tellBroken(); // not to super, which would log a stack trace
+    notifyBroken(); // not to super, which would log a stack trace
   }
 
   @Override
   public void onComplete() {
     super.onComplete();
-    tellBroken();
+    notifyBroken();
   }
 
   void end() {
@@ -102,7 +102,7 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
     }
   }
 
-  private void tellBroken() {
+  private void notifyBroken() {
     if (over.compareAndSet(false, true)) {
       broken.run();
     }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /** Decides whether a task's image is pulled, and says why it is missing. Shared between threads. */
 final class ImagePuller implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ImagePuller.class.getName());
-  private static final int MOST_KEPT = 1_000;
+  private static final int MAX_KEPT = 1_000;
 
   /** Matches URL queries, to hide them: engine errors may quote a registry's signed URL. */
   private static final Pattern QUERY = Pattern.compile("(https?://[^\\s\"?]*+\\?)[^\\s\"]*+");
@@ -39,7 +39,7 @@ final class ImagePuller implements AutoCloseable {
           new LinkedHashMap<>(16, 0.75f, true) {
             @Override
             protected boolean removeEldestEntry(Map.Entry<WantedImage, Optional<String>> eldest) {
-              return size() > MOST_KEPT;
+              return size() > MAX_KEPT;
             }
           });
 
@@ -52,7 +52,7 @@ final class ImagePuller implements AutoCloseable {
     this.preferOffline = preferOffline;
   }
 
-  void noteIn(EngineImages images) {
+  void recordPullsIn(EngineImages images) {
     store = Optional.of(images);
   }
 
@@ -68,7 +68,7 @@ final class ImagePuller implements AutoCloseable {
     Optional<String> error =
         image.hasDigest() && questions.hasImage(image.name())
             ? Optional.empty()
-            : store.map(own -> own.noting(image.name(), pull)).orElseGet(pull);
+            : store.map(own -> own.recordPull(image.name(), pull)).orElseGet(pull);
     if (error.filter(CUT_OFF.asPredicate()).isPresent()) {
       throw EngineFailure.unclear("the engine broke off the pull: " + error.get());
     }

@@ -40,18 +40,18 @@ final class MemoryFiles {
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private final List<Path> parents;
-  private final boolean mayGive;
+  private final boolean mayChown;
   private final AtomicBoolean remounted = new AtomicBoolean();
   private volatile Optional<Path> known = Optional.empty();
 
   /**
    * Uses the first of these directories that is in memory and writable.
    *
-   * @param mayGive whether this process may chown files, as root can
+   * @param mayChown whether this process may chown files, as root can
    */
-  MemoryFiles(List<Path> parents, boolean mayGive) {
+  MemoryFiles(List<Path> parents, boolean mayChown) {
     this.parents = List.copyOf(parents);
-    this.mayGive = mayGive;
+    this.mayChown = mayChown;
   }
 
   /** Uses the host's usual tmpfs directories. */
@@ -110,7 +110,7 @@ final class MemoryFiles {
         own(path, file, security);
         Files.setAttribute(path, "unix:mode", file.mode());
         boolean forbidden = (file.mode() & ANY_EXECUTES) != 0 && !Files.isExecutable(path);
-        if (forbidden && mayGive && !security.equals(ContainerSecurity.NONE)) {
+        if (forbidden && mayChown && !security.equals(ContainerSecurity.NONE)) {
           allowExecution();
         }
       } catch (IOException e) {
@@ -134,7 +134,7 @@ final class MemoryFiles {
   }
 
   private void own(Path path, ContainerFile file, ContainerSecurity security) throws IOException {
-    if (mayGive) {
+    if (mayChown) {
       Files.setAttribute(path, "unix:uid", security.rootUid() + file.uid());
       Files.setAttribute(path, "unix:gid", security.rootGid() + file.gid());
     } else if (file.uid() != 0 || file.gid() != 0) {

@@ -111,13 +111,13 @@ final class NetworkRequests {
   private JsonNode send(Request request) {
     try (Response response = http.execute(request);
         InputStream body = response.getBody()) {
-      String words = new String(body.readAllBytes(), StandardCharsets.UTF_8);
+      String text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
       return switch (response.getStatusCode()) {
-        case 200, 201, 204 -> json.readTree(words);
-        case 400 -> throw new BadRequestException(words);
-        case 404 -> throw new NotFoundException(words);
-        case 409 -> throw new ConflictException(words);
-        default -> throw new DockerException(words, response.getStatusCode());
+        case 200, 201, 204 -> json.readTree(text);
+        case 400 -> throw new BadRequestException(text);
+        case 404 -> throw new NotFoundException(text);
+        case 409 -> throw new ConflictException(text);
+        default -> throw new DockerException(text, response.getStatusCode());
       };
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -30,12 +30,12 @@ final class NetworkWatch {
     this.owners = owners;
   }
 
-  void tell(Runnable changed) {
+  void setListener(Runnable changed) {
     listener = Optional.of(changed);
   }
 
-  void whenBroken(Runnable told) {
-    broken = told;
+  void whenBroken(Runnable callback) {
+    broken = callback;
   }
 
   /** Tells the listener that it is time to check. */
@@ -67,7 +67,7 @@ final class NetworkWatch {
                       String.format(Locale.ROOT, "%d.%09d", now.getEpochSecond(), now.getNano()))
                   .withEventTypeFilter("network", CONTAINER)
                   .withEventFilter("create", "destroy", "connect", "disconnect", "start")
-                  .exec(new EventWatch(this::heard, this::broke)));
+                  .exec(new EventWatch(this::onEvent, this::broke)));
     }
   }
 
@@ -82,8 +82,10 @@ final class NetworkWatch {
     broken.run();
   }
 
-  private void heard(Event event) {
-    if (event.getType() == EventType.CONTAINER ? startsGuest(event) : changesNetwork(event)) {
+  private void onEvent(Event event) {
+    if (event.getType() == EventType.CONTAINER
+        ? startsForeignContainer(event)
+        : changesNetwork(event)) {
       hint();
     }
   }
@@ -92,7 +94,7 @@ final class NetworkWatch {
    * Whether a foreign container has started. Its connect event is too early: it is not yet listed
    * as running. It may also be another node's task with a host port.
    */
-  private boolean startsGuest(Event event) {
+  private boolean startsForeignContainer(Event event) {
     return "start".equals(event.getAction())
         && Optional.ofNullable(event.getActor())
             .map(EventActor::getId)

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.OverlayLabels;
-import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.ConfigFrom;
@@ -53,7 +53,7 @@ final class OnDemandNetworks {
     mayExist = true;
     providedAtNanos.put(network.id(), System.nanoTime());
     List<EngineNetwork> all = questions.networks();
-    Optional<EngineNetwork> found = theOne(network, all);
+    Optional<EngineNetwork> found = findAndDeduplicate(network, all);
     if (found.isPresent()) {
       return found.get();
     }
@@ -67,7 +67,7 @@ final class OnDemandNetworks {
     } catch (EngineFailure.Fatal refused) {
       failure = refused; // ignored if another node on this engine has just created the network
     }
-    found = theOne(network, questions.networks());
+    found = findAndDeduplicate(network, questions.networks());
     if (found.isEmpty()) {
       throw failure;
     }
@@ -117,7 +117,8 @@ final class OnDemandNetworks {
           containers.stream()
               .filter(listed -> ContainerEndpoint.needs(listed, network))
               .anyMatch(
-                  listed -> !ContainerName.isTasks(listed) || (!afterTask && !hasExited(listed)));
+                  listed ->
+                      !ContainerName.isTaskContainer(listed) || (!afterTask && !hasExited(listed)));
       left |= reserved || held || !requests.remove(network);
     }
     mayExist = left;
@@ -132,7 +133,7 @@ final class OnDemandNetworks {
   }
 
   /** Removes duplicates and keeps the oldest. Before engine 25, racing creates both succeed. */
-  private Optional<EngineNetwork> theOne(Network network, List<EngineNetwork> all) {
+  private Optional<EngineNetwork> findAndDeduplicate(Network network, List<EngineNetwork> all) {
     List<EngineNetwork> found =
         all.stream()
             .filter(own -> own.standsFor(network.id()))
@@ -143,7 +144,7 @@ final class OnDemandNetworks {
   }
 
   private static String markedName(Network network) {
-    return StandInNames.marked(network.name(), network.id().value());
+    return EngineNetworkNames.marked(network.name(), network.id().value());
   }
 
   private static Optional<String> configFrom(Network network) {

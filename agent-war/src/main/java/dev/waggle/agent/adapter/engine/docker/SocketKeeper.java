@@ -163,8 +163,8 @@ final class SocketKeeper implements AutoCloseable {
       return Optional.empty();
     }
     return steps.stream()
-        .filter(step -> !step.isWell())
-        .map(Programs.Ended::complaint)
+        .filter(step -> !step.succeeded())
+        .map(Programs.Ended::errorLine)
         .findFirst()
         .or(() -> Optional.of("the mount had no effect"));
   }

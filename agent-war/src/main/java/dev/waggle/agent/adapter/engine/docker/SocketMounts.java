@@ -39,7 +39,7 @@ final class SocketMounts implements AutoCloseable {
   private final SocketKeeper keeper;
 
   /** Tasks that got the engine's socket, because the engine could not mount the node's. */
-  private final Set<TaskRef> withTheEngines = ConcurrentHashMap.newKeySet();
+  private final Set<TaskRef> withEngineSocket = ConcurrentHashMap.newKeySet();
 
   /** Starts a {@link SocketKeeper}. */
   SocketMounts(SharedSocket shared, EngineQuestions questions) {
@@ -78,14 +78,14 @@ final class SocketMounts implements AutoCloseable {
           "the engine cannot mount this node''s API socket, so task {0} gets the engine''s own socket: {1}",
           task.id(),
           refused.getMessage());
-      withTheEngines.add(TaskRef.of(task));
+      withEngineSocket.add(TaskRef.of(task));
       return made;
     }
   }
 
   /** Creates the socket's symlinks in a container that is not started yet. Idempotent. */
   void link(AssignedTask task, DockerClient client, String container) {
-    if (withTheEngines.contains(TaskRef.of(task))) {
+    if (withEngineSocket.contains(TaskRef.of(task))) {
       return;
     }
     for (String target : plan(task).links()) {
@@ -98,7 +98,7 @@ final class SocketMounts implements AutoCloseable {
   }
 
   void forget(TaskRef task) {
-    withTheEngines.remove(task);
+    withEngineSocket.remove(task);
   }
 
   private SocketPlan plan(AssignedTask task) {

@@ -72,7 +72,7 @@ final class TaskFiles {
   Optional<String> follow(TaskRef task, JsonNode shown) {
     JsonNode state = shown.path("State");
     if (!Set.of("running", "paused").contains(state.path("Status").asText(""))) {
-      rest(task, shown, state.path("Status").asText(""));
+      followStopped(task, shown, state.path("Status").asText(""));
       return Optional.empty();
     }
     String run = EngineAnswers.id(shown) + " " + state.path("StartedAt").asText("");
@@ -85,17 +85,17 @@ final class TaskFiles {
 
   /** Like {@link #follow}, for a list entry. Also recreates the files that a reboot has erased. */
   void followListed(TaskRef task, JsonNode listed) {
-    rest(task, listed, listed.path("State").asText(""));
+    followStopped(task, listed, listed.path("State").asText(""));
   }
 
-  private void rest(TaskRef task, JsonNode container, String state) {
+  private void followStopped(TaskRef task, JsonNode container, String state) {
     if (state.equals("exited") || state.equals("dead")) {
       seal(task, container, EngineAnswers.id(container) + " ended", true);
     } else if (state.equals("created")) {
       try {
         reserve(task, count(task, container));
       } catch (EngineFailure e) {
-        complain(task, e);
+        logFailure(task, e);
       }
     }
   }
@@ -144,7 +144,7 @@ final class TaskFiles {
       }
       return first;
     } catch (IOException | EngineFailure e) {
-      complain(task, e);
+      logFailure(task, e);
       return Optional.empty();
     }
   }
@@ -177,7 +177,7 @@ final class TaskFiles {
             .count();
   }
 
-  private static void complain(TaskRef task, Exception e) {
+  private static void logFailure(TaskRef task, Exception e) {
     LOG.log(
         Level.WARNING,
         "cannot update the files of the secrets and configs of task {0}: {1}",

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Puts the container of a task on the swarm's networks. Calls may be repeated, on any thread. */
 final class TaskNetworks {
   /** Temporary errors. "Address" is capitalized for a container IP, but not for a host port. */
-  private static final Pattern PASSING =
+  private static final Pattern TEMPORARY_ERROR =
       Pattern.compile(
           "(^|: )Address already in use$|network \\S+ (not found|is ambiguous)"
               + "|[Nn]o such network|could not find a network matching");
@@ -39,7 +39,7 @@ final class TaskNetworks {
   private final NetworkRequests requests;
   private final OnDemandNetworks onDemand;
   private final TaskDns dns;
-  private volatile Runnable amiss = () -> {};
+  private volatile Runnable checkNeeded = () -> {};
 
   TaskNetworks(NetworkForm form, EngineQuestions questions, NetworkRequests requests, TaskDns dns) {
     this.form = form;
@@ -55,8 +55,8 @@ final class TaskNetworks {
   }
 
   /** Makes the failure retryable if a network was just pruned or an address is still in use. */
-  static EngineFailure judged(AssignedTask task, EngineFailure failure) {
-    return areNeededBy(task) && PASSING.matcher(failure.text()).find()
+  static EngineFailure classify(AssignedTask task, EngineFailure failure) {
+    return areNeededBy(task) && TEMPORARY_ERROR.matcher(failure.text()).find()
         ? EngineFailure.unclear(failure.text(), failure)
         : failure;
   }
@@ -84,14 +84,14 @@ final class TaskNetworks {
   String create(AssignedTask task, CreateContainerCmd request) {
     List<EngineNetwork> all = questions.networks();
     List<ContainerEndpoint> endpoints = endpoints(task, all);
-    boolean takesAll = endpoints.size() == 1 || questions.speaks("1.44");
+    boolean takesAll = endpoints.size() == 1 || questions.supportsApi("1.44");
     List<ContainerEndpoint> first = takesAll ? endpoints : endpoints.subList(0, 1);
     if (form != NetworkForm.MESH) {
       return requests.createContainer(request, first);
     }
     HostConfig host = Objects.requireNonNull(request.getHostConfig());
     if (endpoints.size() > 1 && endpoints.stream().anyMatch(ContainerEndpoint::ingress)) {
-      allowOtherWayBack(host);
+      loosenReversePathFilter(host);
     }
     return dns.create(task, host, all, () -> requests.createContainer(request, first));
   }
@@ -120,18 +120,20 @@ final class TaskNetworks {
   }
 
   /** Sets the listener that is called, on any thread, when the bridges need a check at once. */
-  void whenAmiss(Runnable listener) {
-    amiss = listener;
+  void onCheckNeeded(Runnable listener) {
+    checkNeeded = listener;
   }
 
   /** Requests a bridge check if the inspected container needs one. Runs after each start. */
   void check(JsonNode shown) {
     if (form == NetworkForm.MESH
-        && (ContainerEndpoint.allOf(shown).valueStream().anyMatch(ContainerEndpoint::isAmiss)
+        && (ContainerEndpoint.allOf(shown)
+                .valueStream()
+                .anyMatch(ContainerEndpoint::hasWrongAddress)
             || !shown.at("/HostConfig/PortBindings").isEmpty()
             // Older versions set no fallback nameserver, so the swarm's resolver must forward.
             || shown.at("/HostConfig/Dns").size() == 1)) {
-      amiss.run();
+      checkNeeded.run();
     }
   }
 
@@ -190,7 +192,7 @@ final class TaskNetworks {
             .filter(own -> Subnet.parse(own.subnet()).filter(s -> s.contains(address)).isPresent())
             .orElseThrow(() -> notYet(network));
     if (removeIfBlocked(found)) {
-      amiss.run();
+      checkNeeded.run();
       throw notYet(network);
     }
     return found;
@@ -203,7 +205,7 @@ final class TaskNetworks {
   private boolean removeIfBlocked(EngineNetwork bridge) {
     return !BridgeSpec.isUnprotected(bridge)
         && BridgeSpec.mustBeUnprotected(form, questions)
-        && !EngineGuests.dependOn(bridge, questions)
+        && !StandaloneMembers.dependOn(bridge, questions)
         && requests.remove(bridge);
   }
 
@@ -211,7 +213,7 @@ final class TaskNetworks {
    * Clients come by ingress, and answers may leave by another network. A container inherits the
    * host's reverse path filter, and a strict one would drop those clients.
    */
-  private static void allowOtherWayBack(HostConfig host) {
+  private static void loosenReversePathFilter(HostConfig host) {
     Map<String, String> sysctls = new TreeMap<>(Map.of("net.ipv4.conf.all.rp_filter", "2"));
     Optional.ofNullable(host.getSysctls()).ifPresent(sysctls::putAll);
     host.withSysctls(sysctls);

@@ -15,7 +15,7 @@ import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.protocol.AssignedTask;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class TaskWarnings {
     found.checkPorts();
     info.ifPresent(found::checkLimits);
     if (!found.warnings.isEmpty()) {
-      String text = Brief.text("warning: " + String.join("; ", found.warnings));
+      String text = ReportLimits.text("warning: " + String.join("; ", found.warnings));
       LOG.log(Level.WARNING, "task {0}: {1}", ContainerName.of(task), text);
       Map<String, String> labels = new TreeMap<>(Objects.requireNonNull(request.getLabels()));
       labels.put(LABEL + task.id(), text);
@@ -97,8 +97,8 @@ final class TaskWarnings {
     volume(name)
         .ifPresent(
             volume -> {
-              keeps(name, "options", otherOptions(options, volume));
-              keeps(name, "labels", unmet(labels, volume.path("Labels")));
+              warnOfMismatch(name, "options", otherOptions(options, volume));
+              warnOfMismatch(name, "labels", unmet(labels, volume.path("Labels")));
             });
   }
 
@@ -136,7 +136,7 @@ final class TaskWarnings {
     return keys;
   }
 
-  private void keeps(String volume, String what, Set<String> keys) {
+  private void warnOfMismatch(String volume, String what, Set<String> keys) {
     if (!keys.isEmpty()) {
       warnings.add(
           "volume %s exists on this node with other %s (%s) and keeps them: use another name, or remove the volume"
@@ -147,13 +147,13 @@ final class TaskWarnings {
   private void checkVersion() {
     boolean startInterval =
         spec.containerOrEmpty().healthcheck().flatMap(Healthcheck::startInterval).isPresent();
-    if (startInterval && !engine.speaks("1.44")) {
+    if (startInterval && !engine.supportsApi("1.44")) {
       warnings.add("the health check's start interval needs Docker Engine 25 or newer");
     }
     boolean tmpfs =
         spec.containerOrEmpty().mountsOrEmpty().stream()
             .anyMatch(mount -> mount.tmpfsOptions().flatMap(own -> own.options()).isPresent());
-    if (tmpfs && !engine.speaks("1.46")) {
+    if (tmpfs && !engine.supportsApi("1.46")) {
       warnings.add("the options of a tmpfs need Docker Engine 27 or newer");
     }
   }
@@ -170,9 +170,10 @@ final class TaskWarnings {
 
   private void checkLimits(JsonNode info) {
     Optional<Limit> limits = spec.resources().flatMap(ResourceRequirements::limits);
-    lacks(info, "MemoryLimit", limits.flatMap(Limit::memoryBytes), "memory");
-    lacks(info, "SwapLimit", spec.resources().flatMap(ResourceRequirements::swapBytes), "swap");
-    lacks(info, "PidsLimit", limits.flatMap(Limit::pids), "pids");
+    warnIfUnsupported(info, "MemoryLimit", limits.flatMap(Limit::memoryBytes), "memory");
+    warnIfUnsupported(
+        info, "SwapLimit", spec.resources().flatMap(ResourceRequirements::swapBytes), "swap");
+    warnIfUnsupported(info, "PidsLimit", limits.flatMap(Limit::pids), "pids");
     if (info.path("CgroupVersion").asText("").equals("2")
         && spec.resources()
             .flatMap(ResourceRequirements::memorySwappiness)
@@ -182,7 +183,7 @@ final class TaskWarnings {
     }
   }
 
-  private void lacks(JsonNode info, String feature, Optional<Long> limit, String what) {
+  private void warnIfUnsupported(JsonNode info, String feature, Optional<Long> limit, String what) {
     if (limit.filter(amount -> amount >= 0).isPresent() && !info.path(feature).asBoolean(true)) {
       warnings.add("this node's kernel ignores the " + what + " limit: see docker info there");
     }

@@ -14,7 +14,7 @@ public final class FirstProcess {
   /** Matches only a process that is PID 1 of a nested pid namespace. */
   private static final Pattern FIRST = Pattern.compile("(?m)^NSpid:(\\s+[0-9]+)+\\s+1$");
 
-  private static final Pattern HEARD = Pattern.compile("(?m)^Sig(?:Cgt|Blk):\\s+([0-9a-f]{16})$");
+  private static final Pattern HANDLED = Pattern.compile("(?m)^Sig(?:Cgt|Blk):\\s+([0-9a-f]{16})$");
 
   private FirstProcess() {}
 
@@ -22,21 +22,21 @@ public final class FirstProcess {
    * Whether a container's PID 1 ignores {@code SIGTERM}. Unlike other processes, PID 1 is not
    * terminated by a signal that it does not handle. Returns false if unknown.
    */
-  public static boolean isDeaf(long pid) {
+  public static boolean ignoresSigterm(long pid) {
     try {
       Path status = Path.of("/proc", Long.toString(pid), "status");
-      return isDeaf(Files.readString(status, StandardCharsets.ISO_8859_1));
+      return ignoresSigterm(Files.readString(status, StandardCharsets.ISO_8859_1));
     } catch (IOException e) {
       return false; // the process has exited, or runs on another machine
     }
   }
 
-  static boolean isDeaf(String status) {
-    long heard = 0;
-    Matcher signals = HEARD.matcher(status);
+  static boolean ignoresSigterm(String status) {
+    long handled = 0;
+    Matcher signals = HANDLED.matcher(status);
     while (signals.find()) {
-      heard |= Long.parseUnsignedLong(signals.group(1), 16);
+      handled |= Long.parseUnsignedLong(signals.group(1), 16);
     }
-    return FIRST.matcher(status).find() && (heard & TERM) == 0;
+    return FIRST.matcher(status).find() && (handled & TERM) == 0;
   }
 }

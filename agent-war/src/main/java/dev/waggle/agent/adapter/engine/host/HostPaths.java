@@ -60,7 +60,7 @@ public final class HostPaths {
    * Returns the file system view that contains the engine's data root, or empty if the node cannot
    * see it. A node in a container reaches it through {@code /proc/1/root}.
    */
-  public static Optional<HostPaths> around(Path dataRoot) {
+  public static Optional<HostPaths> containing(Path dataRoot) {
     HostPaths first = of(Proc.ROOT.resolve("1/root"), 1);
     HostPaths own = own();
     return (first.isSameRoot(own) ? Stream.of(own) : Stream.of(first, own))

@@ -45,7 +45,7 @@ public interface Proc {
   }
 
   /** Whether {@link #children} works. A kernel can be built without that file. */
-  default boolean tellsChildren(long pid) {
+  default boolean listsChildren(long pid) {
     return read(pid, "task/" + pid + "/children").isPresent();
   }
 

@@ -25,7 +25,7 @@ final class OutputTimes {
   private static final int PAIR = 2 * Long.BYTES;
 
   /** Marks are read in batches: a slow task has one per line, too many to search for each. */
-  private static final int AT_ONCE = 256;
+  private static final int BATCH_SIZE = 256;
 
   private OutputTimes() {}
 
@@ -60,7 +60,7 @@ final class OutputTimes {
   }
 
   /** Runs the action while no marks are written: a new file would block a directory's deletion. */
-  static synchronized void withoutNotes(Runnable action) {
+  static synchronized void withoutMarks(Runnable action) {
     action.run();
   }
 
@@ -119,15 +119,15 @@ final class OutputTimes {
         }
       }
       return low < pairs && pair(notes, 0).length() == inode
-          ? pairs(notes, low, (int) Math.min(AT_ONCE, pairs - low))
+          ? pairs(notes, low, (int) Math.min(BATCH_SIZE, pairs - low))
           : List.of();
     } catch (IOException e) {
       return List.of();
     }
   }
 
-  private static List<Mark> pairs(FileChannel notes, long first, int most) throws IOException {
-    ByteBuffer pairs = ByteBuffer.allocate(most * PAIR);
+  private static List<Mark> pairs(FileChannel notes, long first, int max) throws IOException {
+    ByteBuffer pairs = ByteBuffer.allocate(max * PAIR);
     notes.read(pairs, first * PAIR);
     List<Mark> marks = new ArrayList<>();
     for (pairs.flip(); pairs.remaining() >= PAIR; ) {

@@ -75,7 +75,7 @@ final class ProcessBridges implements Bridges {
   }
 
   @Override
-  public List<MemberRow> guests(Site site) {
+  public List<MemberRow> standaloneContainers(Site site) {
     return List.of();
   }
 

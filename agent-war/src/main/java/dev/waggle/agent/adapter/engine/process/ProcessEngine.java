@@ -226,7 +226,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
       if (directory(ref).hasJoinedNetworks()) {
         ProcessNetworks.unlink(ref.task(), links);
       }
-      OutputTimes.withoutNotes(directory(ref)::delete);
+      OutputTimes.withoutMarks(directory(ref)::delete);
     }
     running.remove(ref.task());
   }
@@ -237,7 +237,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   @Override
-  public SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node) {
+  public SortedMap<NodeId, Set<TaskId>> tasksOfOtherNodes(NodeId node) {
     SortedMap<NodeId, Set<TaskId>> found = byNode();
     found.remove(node);
     return found;
@@ -368,7 +368,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     return leader
         .get()
         .or(() -> directory.supervisor().filter(ProcStat::isAlive))
-        .filter(member -> Proc.HOST.tellsChildren(agent))
+        .filter(member -> Proc.HOST.listsChildren(agent))
         .map(member -> TaskFamily.of(Proc.HOST, member, mark, agent))
         .<Supplier<Collection<Long>>>map(family -> () -> family.running(leader.get()))
         .orElse(() -> Signals.processesOf(leader.get(), mark));

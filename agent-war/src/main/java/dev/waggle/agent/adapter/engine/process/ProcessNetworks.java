@@ -19,7 +19,7 @@ final class ProcessNetworks {
   static final String LINKS = "wp-";
 
   /** Characters of the task id in a device name. Of 15, two remain for the link's number. */
-  private static final int OF_ID = 10;
+  private static final int ID_CHARS = 10;
 
   private ProcessNetworks() {}
 
@@ -38,7 +38,7 @@ final class ProcessNetworks {
   }
 
   private static String linksOf(TaskId task) {
-    return LINKS + task.value().substring(task.value().length() - OF_ID);
+    return LINKS + task.value().substring(task.value().length() - ID_CHARS);
   }
 
   /** Returns the task's overlay attachments: those with an address from the managers. */

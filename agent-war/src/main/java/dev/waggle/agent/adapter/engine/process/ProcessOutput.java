@@ -26,7 +26,7 @@ final class ProcessOutput implements TaskOutput {
   private static final Duration POLL = Duration.ofSeconds(1);
 
   /** A task may fill its files faster than they are counted. */
-  private static final int MOST_RECOUNTS = 3;
+  private static final int MAX_RECOUNTS = 3;
 
   private final TaskDirectory directory;
   private final LogSelection selection;
@@ -136,7 +136,7 @@ final class ProcessOutput implements TaskOutput {
       close();
       rewind();
       earliest(new HashSet<>()); // opens the files, so that a rotation cannot drop their lines
-      if (!counted.equals(olderFiles()) && ++recounts <= MOST_RECOUNTS) {
+      if (!counted.equals(olderFiles()) && ++recounts <= MAX_RECOUNTS) {
         close();
         begin();
       }

@@ -114,13 +114,13 @@ final class ProcessRules {
     note(names, "health checks", c.healthcheck().filter(ProcessRules::checks).isPresent());
     note(names, "secrets", !c.secretsOrEmpty().isEmpty());
     note(names, "configs", !c.configsOrEmpty().isEmpty());
-    note(names, "privileges", c.privileges().filter(ProcessRules::asks).isPresent());
+    note(names, "privileges", c.privileges().filter(ProcessRules::isSet).isPresent());
     note(names, "capabilities", any(c.capabilityAdd()) || any(c.capabilityDrop()));
     note(names, "sysctls", !c.sysctls().orElse(Map.of()).isEmpty());
     note(names, "ulimits", any(c.ulimits()));
     note(names, "groups", any(c.groups()));
     note(names, "hosts", any(c.hosts()));
-    note(names, "DNS settings", c.dnsConfig().filter(ProcessRules::asks).isPresent());
+    note(names, "DNS settings", c.dnsConfig().filter(ProcessRules::isSet).isPresent());
     note(names, "read-only root", c.readOnly().orElse(false));
     note(names, "terminal", c.tty().orElse(false));
     note(names, "open standard input", c.openStdin().orElse(false));
@@ -149,7 +149,7 @@ final class ProcessRules {
     return !test.isEmpty() && !test.get(0).equals("NONE");
   }
 
-  private static boolean asks(Privileges p) {
+  private static boolean isSet(Privileges p) {
     return p.credentialSpec().isPresent()
         || p.selinuxContext().isPresent()
         || p.seccomp().isPresent()
@@ -157,7 +157,7 @@ final class ProcessRules {
         || p.noNewPrivileges().orElse(false);
   }
 
-  private static boolean asks(DnsConfig dns) {
+  private static boolean isSet(DnsConfig dns) {
     return any(dns.nameservers()) || any(dns.search()) || any(dns.options());
   }
 

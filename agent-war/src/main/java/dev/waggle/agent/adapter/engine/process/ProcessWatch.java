@@ -66,9 +66,9 @@ final class ProcessWatch implements Engine.Watch {
   }
 
   /** A failed check is retried at the next poll, and does not affect other tasks. */
-  private static boolean hasEnded(BooleanSupplier question) {
+  private static boolean hasEnded(BooleanSupplier check) {
     try {
-      return question.getAsBoolean();
+      return check.getAsBoolean();
     } catch (RuntimeException | Error e) {
       LOG.log(Level.DEBUG, "cannot inspect a task", e);
       return false;

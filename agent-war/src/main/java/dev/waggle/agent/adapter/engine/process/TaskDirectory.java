@@ -143,7 +143,7 @@ final class TaskDirectory {
   /** Returns the error of {@code attach.sh}, if the task could not join its networks. */
   Optional<String> networkError() {
     return read(path.resolve("started").resolve("error"))
-        .map(said -> "joining its networks: " + said.lines().findFirst().orElse("interrupted"));
+        .map(error -> "joining its networks: " + error.lines().findFirst().orElse("interrupted"));
   }
 
   boolean isOfBoot(String bootId) {
@@ -201,23 +201,23 @@ final class TaskDirectory {
    * Writes the value twice, each time with a checksum. One corrupt byte would otherwise make a
    * running task seem to belong to another node or an earlier boot.
    */
-  private void writeTwice(String name, String word) throws IOException {
-    write(name, summed(word).repeat(2));
+  private void writeTwice(String name, String value) throws IOException {
+    write(name, summed(value).repeat(2));
   }
 
   /** Returns a copy of the value whose checksum matches. Older versions wrote no checksum. */
   private Optional<String> readTwice(String name) {
     String text = read(path.resolve(name)).orElse("");
     return Stream.of(text.split("\\s"))
-        .filter(word -> text.contains(summed(word).strip()))
+        .filter(value -> text.contains(summed(value).strip()))
         .findFirst()
-        .or(() -> Optional.of(text).filter(word -> word.matches("\\S+")));
+        .or(() -> Optional.of(text).filter(value -> value.matches("\\S+")));
   }
 
-  private static String summed(String word) {
+  private static String summed(String value) {
     CRC32C sum = new CRC32C();
-    sum.update(word.getBytes(StandardCharsets.ISO_8859_1));
-    return "%s %08x\n".formatted(word, sum.getValue());
+    sum.update(value.getBytes(StandardCharsets.ISO_8859_1));
+    return "%s %08x\n".formatted(value, sum.getValue());
   }
 
   private void write(String name, String text) throws IOException {

@@ -152,7 +152,7 @@ class DockerEngineIT extends MountScenes {
         DockerEngine restarted =
             new DockerEngine(dockerd.orElseThrow().address(), dockerd.orElseThrow().directory())) {
       client.renameContainerCmd(view.id()).withName("renamed-" + task.id()).exec();
-      restarted.recall(TaskRef.of(task), view.id());
+      restarted.restoreContainerId(TaskRef.of(task), view.id());
       assertThat(restarted.inspect(TaskRef.of(task))).contains(view);
     }
   }

@@ -243,7 +243,7 @@ class DockerEngineTest {
 
   @Test
   void the_successor_of_a_pruned_container_is_found_though_its_create_got_no_answer() {
-    engine.recall(ref, "pruned");
+    engine.restoreContainerId(ref, "pruned");
     String second =
         """
         {"Id":"c2","State":{"Status":"created"},"Config":{"Labels":{"%s":"%s"}}}\
@@ -316,7 +316,7 @@ class DockerEngineTest {
     assertThat(engine.inspect(ref)).isEmpty();
     assertThat(engine.tasksOf(NODE)).isEmpty();
     assertThat(engine.runningOf(NODE)).isEmpty();
-    assertThat(engine.tasksBeside(new NodeId("f".repeat(25)))).isEmpty();
+    assertThat(engine.tasksOfOtherNodes(new NodeId("f".repeat(25)))).isEmpty();
     engine.remove(ref, StopRule.DEFAULT);
     assertThat(answering.asked).allMatch(request -> request.startsWith("GET"));
     lists(labelled("copy", "eager_lamarr"), labelled("c1", name));
@@ -333,9 +333,9 @@ class DockerEngineTest {
   void a_container_that_was_renamed_by_hand_is_found_by_the_id_that_was_kept() {
     lists(labelled("copy", "eager_lamarr"), labelled("c1", "mine"));
     shows("c1", "running");
-    engine.recall(ref, "c1");
+    engine.restoreContainerId(ref, "c1");
     assertThat(engine.inspect(ref)).contains(ContainerView.running("c1", 7));
-    engine.recall(ref, "c2");
+    engine.restoreContainerId(ref, "c2");
     assertThat(engine.tasksOf(NODE)).as("found before").containsExactly(task.id());
   }
 
@@ -364,8 +364,8 @@ class DockerEngineTest {
 
   @Test
   void the_labels_of_images_are_cached_up_to_a_limit() {
-    for (int n = 0; n <= ContainerOwners.MOST_IMAGES + 1; n++) {
-      String image = "sha256:" + n % (ContainerOwners.MOST_IMAGES + 1);
+    for (int n = 0; n <= ContainerOwners.MAX_IMAGES + 1; n++) {
+      String image = "sha256:" + n % (ContainerOwners.MAX_IMAGES + 1);
       lists(labelled("c1", name).replaceFirst("\\{", "{\"ImageID\":\"" + image + "\","));
       answering.answers(
           "GET /images/" + image + "/json",

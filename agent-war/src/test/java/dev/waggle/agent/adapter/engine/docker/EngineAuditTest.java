@@ -113,11 +113,11 @@ class EngineAuditTest {
     keep(site);
     for (int pass = 0; pass < 2; pass++) {
       answering.asked.clear();
-      bridges.together(
+      bridges.withCachedLists(
           () -> {
             Bridges.Kept kept = keep(site);
             bridges.dnsClients(kept);
-            bridges.guests(site);
+            bridges.standaloneContainers(site);
             assertThat(bridges.audit(site, kept).strangeMacs()).containsValue(RANDOM_MAC);
           });
       assertThat(answering.asked).containsOnlyOnce("GET /networks", "GET /containers/json");
@@ -250,7 +250,7 @@ class EngineAuditTest {
   }
 
   @Test
-  void a_bridge_from_before_engine_28_stays_for_a_stopped_guest() {
+  void a_bridge_from_before_engine_28_stays_for_a_stopped_standalone_container() {
     NetworkRow open = APP.withAttachable(true);
     hasBridges(false, open);
     answers("GET /containers/json", "[{'Id':'g','NetworkSettings':{'Networks':{'app':{}}}}]");

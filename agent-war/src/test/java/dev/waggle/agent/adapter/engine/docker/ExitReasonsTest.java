@@ -47,7 +47,7 @@ class ExitReasonsTest {
         new DockerEngine(
             EngineClients.of(URI.create("unix:///nowhere"), nowhere).answeredBy(answering),
             new MemoryFiles(List.of(), true))) {
-      engine.recall(ref, "c1");
+      engine.restoreContainerId(ref, "c1");
       var end =
           (TaskAction.Advance)
               TaskStepper.next(task, EngineView.UNKNOWN.showing(engine.inspect(ref)));

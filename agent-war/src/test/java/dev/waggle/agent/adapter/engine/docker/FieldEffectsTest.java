@@ -8,7 +8,7 @@ import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.command.CreateContainerCmdImpl;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.content.DrivenSecrets;
+import dev.waggle.agent.core.content.DriverSecrets;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;
 import dev.waggle.json.EngineJson;
@@ -78,8 +78,8 @@ class FieldEffectsTest {
         supply(
             SpecNormalizer.secret(sentOrLeast(SecretSpec.class, root, json)),
             SpecNormalizer.config(sentOrLeast(ConfigSpec.class, root, json)));
-    for (Secret driven : DrivenSecrets.of(task, supply)) {
-      supply = DrivenSecrets.filled(supply, driven, SecretValue.of(Payload.of(new byte[2])));
+    for (Secret driven : DriverSecrets.of(task, supply)) {
+      supply = DriverSecrets.filled(supply, driven, SecretValue.of(Payload.of(new byte[2])));
     }
     ContainerSpecTranslator translator =
         new ContainerSpecTranslator(TaskContent.expanded(task, supply));

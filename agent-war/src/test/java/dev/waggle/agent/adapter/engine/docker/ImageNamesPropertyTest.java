@@ -85,9 +85,9 @@ class ImageNamesPropertyTest {
     return several(4, "", () -> one(letters.split("")));
   }
 
-  private String several(int most, String separator, Supplier<String> part) {
+  private String several(int max, String separator, Supplier<String> part) {
     return Stream.generate(part)
-        .limit(1 + random.nextInt(most))
+        .limit(1 + random.nextInt(max))
         .collect(Collectors.joining(separator));
   }
 

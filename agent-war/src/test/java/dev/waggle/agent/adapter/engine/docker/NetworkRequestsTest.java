@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.agent.core.lease.Tenancy;
+import dev.waggle.agent.core.lease.AddressUse;
 import dev.waggle.agent.core.localnet.LocalSites;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Site;
@@ -116,10 +116,11 @@ class NetworkRequestsTest {
         "GET /containers/json",
         "[{'Id':'c2','Names':['/db'],'State':'created','NetworkSettings':{'Networks':{'app':"
             + "{'IPAddress':'10.9.1.9','IPAMConfig':{'IPv4Address':'10.9.1.9'}}}}}]");
-    assertThat(engine.networked(MESH).tenants().on(List.of(APP)).values())
-        .flatMap(Tenancy::tenants)
+    assertThat(engine.networked(MESH).standaloneAddresses().on(List.of(APP)).values())
+        .flatMap(AddressUse::containers)
         .containsExactly(
-            new Tenancy.Tenant(Optional.of("10.9.1.9"), Optional.empty(), Tenancy.State.CREATED));
+            new AddressUse.StandaloneEndpoint(
+                Optional.of("10.9.1.9"), Optional.empty(), AddressUse.State.CREATED));
   }
 
   @Test
@@ -243,17 +244,19 @@ class NetworkRequestsTest {
   }
 
   @Test
-  void a_guest_with_a_random_mac_address_is_told_with_it_and_a_renamed_task_is_no_guest() {
-    String guest =
+  void
+      a_standalone_container_with_a_random_mac_address_is_told_with_it_and_a_renamed_task_is_no_standalone_container() {
+    String standalone =
         "{'Id':'g','NetworkSettings':{'Networks':{'app':{'NetworkID':'e4097','IPAddress':'10.9.1.9','MacAddress':'7a:01:02:03:04:05'}}}}";
-    answers("GET /containers/json", "[" + guest + "]");
-    answers("GET /containers/g/json", guest);
+    answers("GET /containers/json", "[" + standalone + "]");
+    answers("GET /containers/g/json", standalone);
     Bridges bridges = engine.networked(MESH).bridges();
     Site open = site(APP.withAttachable(true));
-    assertThat(bridges.guests(open).get(0).addresses().get(0).mac()).contains("7a:01:02:03:04:05");
+    assertThat(bridges.standaloneContainers(open).get(0).addresses().get(0).mac())
+        .contains("7a:01:02:03:04:05");
 
     List<MemberRow> tasks = List.of(LocalSites.member(9, MemberRow.Duty.SERVING));
-    assertThat(bridges.guests(site(open.table().withMembers(tasks)))).isEmpty();
+    assertThat(bridges.standaloneContainers(site(open.table().withMembers(tasks)))).isEmpty();
   }
 
   @Test

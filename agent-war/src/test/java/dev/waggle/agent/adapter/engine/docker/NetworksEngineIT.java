@@ -23,8 +23,8 @@ import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.protocol.AssignedTask;
@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 /** Networks of the swarm on a real engine. */
 class NetworksEngineIT {
   private static final NetworkRow OPEN = sliced("10.9.1.248/29");
-  private static final String GUEST =
+  private static final String STANDALONE =
       "run -d --name guest --network app %s " + LocalDockerd.IMAGE + " sleep 600";
   private static Optional<LocalDockerd> dockerd = Optional.empty();
 
@@ -187,7 +187,7 @@ class NetworksEngineIT {
     old.put("Name", "app");
     EngineSocket.of(dockerd.orElseThrow().address())
         .post("/networks/create", new ObjectMapper().writeValueAsString(old));
-    docker(GUEST.formatted("--ip 10.9.1.4"));
+    docker(STANDALONE.formatted("--ip 10.9.1.4"));
     Bridges.Kept inUse = bridges.keep(site);
     assertThat(inUse.unready()).isEmpty();
     assertThat(inUse.troubles()).hasSize(upgraded ? 1 : 0);
@@ -209,26 +209,26 @@ class NetworksEngineIT {
   }
 
   @Test
-  void guests_get_addresses_of_the_slice_only_and_are_told() throws IOException {
+  void standalone_containers_get_addresses_of_the_slice_only_and_are_told() throws IOException {
     bridges.keep(site(APP.withAttachable(true)));
-    assertThat(docker(GUEST.formatted("--rm"))).contains("no available IPv4 addresses");
+    assertThat(docker(STANDALONE.formatted("--rm"))).contains("no available IPv4 addresses");
     bridges.keep(site(OPEN));
     run(task(5, to(APP, 5)));
-    String id = docker(GUEST.formatted("-h box --network-alias db"));
+    String id = docker(STANDALONE.formatted("-h box --network-alias db"));
 
-    List<MemberRow> guests = bridges.guests(site(OPEN));
-    assertThat(guests).extracting(MemberRow::id).containsExactly(id);
-    assertThat(guests.get(0).names()).containsExactly("guest", "box", id.substring(0, 12));
+    List<MemberRow> standalone = bridges.standaloneContainers(site(OPEN));
+    assertThat(standalone).extracting(MemberRow::id).containsExactly(id);
+    assertThat(standalone.get(0).names()).containsExactly("guest", "box", id.substring(0, 12));
     String mac = docker("exec guest cat /sys/class/net/eth0/address");
     Optional<String> random = Optional.of(mac).filter(own -> !own.equals("02:42:0a:09:01:f8"));
-    assertThat(guests.get(0).addresses())
+    assertThat(standalone.get(0).addresses())
         .containsExactly(new MemberRow.Address(APP.id(), "10.9.1.248", random, List.of("db")));
   }
 
   @Test
-  void another_mtu_waits_for_a_stopped_guest() throws IOException {
+  void another_mtu_waits_for_a_stopped_standalone_container() throws IOException {
     bridges.keep(site(OPEN));
-    docker(GUEST.formatted("") + "; docker stop -t 0 guest");
+    docker(STANDALONE.formatted("") + "; docker stop -t 0 guest");
     assertThat(bridges.keep(site(OPEN.withMtu(1300))).unready()).isEmpty();
     assertThat(docker("start guest")).isEqualTo("guest");
 
@@ -238,22 +238,22 @@ class NetworksEngineIT {
   }
 
   @Test
-  void the_watch_tells_of_networks_and_guests_but_not_of_tasks() throws IOException {
+  void the_watch_tells_of_networks_and_standalone_containers_but_not_of_tasks() throws IOException {
     AtomicInteger told = new AtomicInteger();
     bridges.watch(told::incrementAndGet);
     bridges.keep(site(OPEN));
     await().until(() -> told.get() == 1);
     run(task(5, to(APP, 5)));
-    docker(GUEST.formatted(""));
+    docker(STANDALONE.formatted(""));
     await().during(Duration.ofMillis(300)).until(() -> told.get() == 3); // connect, start
   }
 
   @Test
-  void a_guest_is_found_when_the_watch_has_told_of_it() throws IOException {
+  void a_standalone_container_is_found_when_the_watch_has_told_of_it() throws IOException {
     AtomicInteger found = new AtomicInteger();
-    bridges.watch(() -> found.set(bridges.guests(site(OPEN)).size()));
+    bridges.watch(() -> found.set(bridges.standaloneContainers(site(OPEN)).size()));
     bridges.keep(site(OPEN));
-    docker(GUEST.formatted(""));
+    docker(STANDALONE.formatted(""));
     await().until(() -> found.get() == 1);
   }
 
@@ -313,15 +313,15 @@ class NetworksEngineIT {
     Network lan = toLocal("lan", "bridge", ",'ConfigFrom':{'Network':'plan'}").network();
     Site without = new Site(TestTasks.SWARM, TestTasks.NODE, NetworkTable.EMPTY);
     Site with = without.with(NetworkTable.EMPTY.withLocalNetworks(List.of(lan)));
-    String standIn = StandInNames.marked("lan", lan.key());
+    String standIn = EngineNetworkNames.marked("lan", lan.key());
     docker("network create --config-only --subnet 10.9.8.0/24 plan");
     try {
       engine.provide(lan);
       bridges.keep(with);
       docker(
           "run -d --name guest --network %s %s sleep 600".formatted(standIn, LocalDockerd.IMAGE));
-      assertThat(bridges.guests(with))
-          .map(guest -> guest.addressOn(lan.id()))
+      assertThat(bridges.standaloneContainers(with))
+          .map(standaloneRow -> standaloneRow.addressOn(lan.id()))
           .containsExactly(Optional.of("10.9.8.2"));
 
       docker("kill guest");

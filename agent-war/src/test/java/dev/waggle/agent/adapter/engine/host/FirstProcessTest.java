@@ -20,6 +20,6 @@ class FirstProcessTest {
     String status =
         "Name:\tsh\nNSpid:\t%s\nSigBlk:\t%s\nSigIgn:\t0000000000004000\nSigCgt:\t%s\nCapInh:\t0\n"
             .formatted(numbers.replace(' ', '\t'), blocked, caught);
-    assertThat(FirstProcess.isDeaf(status)).isEqualTo(deaf);
+    assertThat(FirstProcess.ignoresSigterm(status)).isEqualTo(deaf);
   }
 }

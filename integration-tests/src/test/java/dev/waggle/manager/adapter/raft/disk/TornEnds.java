@@ -12,8 +12,8 @@ import java.util.Random;
 
 /** Simulates a torn write after the last fsynced record of a Raft log. */
 public final class TornEnds {
-  private static final int MOST_ZEROS = 9_000;
-  private static final int MOST_PAYLOAD = 6_000;
+  private static final int MAX_ZEROS = 9_000;
+  private static final int MAX_PAYLOAD = 6_000;
 
   private TornEnds() {}
 
@@ -35,7 +35,7 @@ public final class TornEnds {
     String what = "whole";
     int chance = random.nextInt(3);
     if (chance == 1) {
-      torn = new byte[1 + random.nextInt(MOST_ZEROS)];
+      torn = new byte[1 + random.nextInt(MAX_ZEROS)];
       what = torn.length + " zeros";
     } else if (chance == 2) {
       byte[] next = next(last.get(), random);
@@ -48,7 +48,7 @@ public final class TornEnds {
 
   /** The key does not matter: nobody decrypts a record that is not whole. */
   private static byte[] next(RecordHead last, Random random) {
-    byte[] payload = new byte[1 + random.nextInt(MOST_PAYLOAD)];
+    byte[] payload = new byte[1 + random.nextInt(MAX_PAYLOAD)];
     random.nextBytes(payload);
     return EntryRecord.encode(
         last.index() + 1,

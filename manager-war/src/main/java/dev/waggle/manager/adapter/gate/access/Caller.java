@@ -232,7 +232,7 @@ public sealed interface Caller {
   }
 
   /** Whether the caller gets the tighter limits for unauthenticated connections. */
-  default boolean isStranger() {
+  default boolean isUnauthenticated() {
     return this instanceof Anonymous
         || this instanceof Visitor
         || this instanceof Barred
@@ -262,7 +262,7 @@ public sealed interface Caller {
   }
 
   /** Returns the caller with its current role: a former manager counts as a worker. */
-  default Caller amongst(Managers managers) {
+  default Caller withCurrentRole(Managers managers) {
     return this instanceof Node node && node.isManager() && !managers.includes(node.id())
         ? new Node(node.id(), Role.WORKER, node.cluster())
         : this;

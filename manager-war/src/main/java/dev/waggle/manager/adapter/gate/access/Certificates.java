@@ -11,13 +11,13 @@ import java.util.function.BooleanSupplier;
 @FunctionalInterface
 public interface Certificates {
   /** The validity of a certificate. */
-  enum Worth {
+  enum CertificateStatus {
     /** Valid: the node has all rights of its role. */
     VALID,
     /** Expired, but the node may renew it. */
-    ENDED,
+    RENEWABLE,
     /** Expired and not renewable. The node may only ask for the swarm's epoch. */
-    FORGOTTEN
+    NOT_RENEWABLE
   }
 
   /** Whether the state lists a certificate's node and key, regardless of its dates. */
@@ -29,7 +29,7 @@ public interface Certificates {
     NO_NODE
   }
 
-  Worth of(X509Certificate shown);
+  CertificateStatus of(X509Certificate shown);
 
   /** Looks the certificate up, on each request. Without a state, all count as listed. */
   default Listing listing(X509Certificate shown) {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 public final class ClientGuard {
   private static final long POLL_MILLIS = 100;
 
-  private static final Caller UNINFORMED =
+  private static final Caller NO_LEADER =
       new Caller.Barred(
           503,
           "this manager has no contact to a leader and cannot tell whether the client's certificate was revoked: use another manager, or run \"docker info\" on its machine");
@@ -22,8 +22,8 @@ public final class ClientGuard {
 
   /** Returns the caller, or a {@code Barred} one if it is a client that must be refused now. */
   public static Caller checked(Caller caller, Clients clients) {
-    if (caller instanceof Caller.Client && !clients.isInformed()) {
-      return UNINFORMED;
+    if (caller instanceof Caller.Client && !clients.isUpToDate()) {
+      return NO_LEADER;
     }
     return barred(caller, clients).orElse(caller);
   }
@@ -42,7 +42,7 @@ public final class ClientGuard {
     Runnable poll =
         () -> {
           if (channel.isOpen() && checked(client, clients) instanceof Caller.Barred) {
-            cut(channel);
+            reset(channel);
           }
         };
     Future<?> polls =
@@ -53,7 +53,7 @@ public final class ClientGuard {
   }
 
   /** Closes an open connection at once, and discards pending writes. */
-  public static void cut(Channel channel) {
+  public static void reset(Channel channel) {
     // Send a TCP reset: after a normal close, truncated exec output would look complete.
     channel.config().setOption(ChannelOption.SO_LINGER, 0);
     // Bypass TLS, whose close_notify would wait for a client that does not read.

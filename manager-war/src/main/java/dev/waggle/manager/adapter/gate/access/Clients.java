@@ -19,7 +19,7 @@ public interface Clients {
         }
 
         @Override
-        public boolean isInformed() {
+        public boolean isUpToDate() {
           return true;
         }
       };
@@ -36,5 +36,5 @@ public interface Clients {
   Optional<String> refusal(String name, String key);
 
   /** Whether this manager's state is recent enough to know of revoked certificates. */
-  boolean isInformed();
+  boolean isUpToDate();
 }

@@ -18,13 +18,15 @@ public final class OriginGuard {
 
   /** Returns the caller, or a {@code Barred} one if the origin may not send the request. */
   public static Caller checked(Caller caller, HttpRequest request, Trust trust) {
-    String said = caller.isManager() ? request.headers().get(Headers.FORWARDED_FOR) : null;
-    if (said == null || Caller.namesSocketOfManager(said)) {
+    String forwardedFor = caller.isManager() ? request.headers().get(Headers.FORWARDED_FOR) : null;
+    if (forwardedFor == null || Caller.namesSocketOfManager(forwardedFor)) {
       return caller;
     }
     // An origin that this version cannot read has no rights.
     Caller origin =
-        Caller.parse(said).orElseGet(() -> new Caller.Anonymous("")).amongst(trust.managers());
+        Caller.parse(forwardedFor)
+            .orElseGet(() -> new Caller.Anonymous(""))
+            .withCurrentRole(trust.managers());
     Caller known =
         origin instanceof Caller.Person person
             ? PersonGuard.forwarded(person, trust)
@@ -39,7 +41,7 @@ public final class OriginGuard {
     if (!caller.isManager()) {
       return Optional.empty();
     }
-    Caller now = checked(caller.amongst(trust.managers()), request, trust);
+    Caller now = checked(caller.withCurrentRole(trust.managers()), request, trust);
     if (now instanceof Caller.Node
         && !now.isManager()
         && request.headers().contains(Headers.FORWARDED_FOR)) {

@@ -19,12 +19,12 @@ public interface People {
         }
 
         @Override
-        public boolean holds(Caller.Person person) {
+        public boolean isValid(Caller.Person person) {
           return false;
         }
 
         @Override
-        public boolean onlyViews(String key) {
+        public boolean isViewOnly(String key) {
           return false;
         }
 
@@ -36,10 +36,10 @@ public interface People {
   Optional<Caller.Person> identify(String cookie, String key);
 
   /** Whether the session is still valid, and has at least the role that the person is given. */
-  boolean holds(Caller.Person person);
+  boolean isValid(Caller.Person person);
 
   /** Whether the key is view-only: its port was free, so another program may have read it. */
-  boolean onlyViews(String key);
+  boolean isViewOnly(String key);
 
   /** Notes that a request to the console got 401 or 403. */
   void refused(String what);

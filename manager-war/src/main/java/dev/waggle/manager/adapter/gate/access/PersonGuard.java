@@ -15,7 +15,7 @@ import java.util.Optional;
 /** The check of a console session, for each request. Runs on the event loops. */
 public final class PersonGuard {
   /** A browser holds one cookie for each manager that it has used on a host. */
-  private static final int MOST_COOKIES = 32;
+  private static final int MAX_COOKIES = 32;
 
   private static final Route.Refused NO_SESSION =
       new Route.Refused(401, SessionCommands.NO_SESSION.message());
@@ -34,9 +34,9 @@ public final class PersonGuard {
   private PersonGuard() {}
 
   /** Whether the request's key is view-only. Call it before {@link #caller} removes the key. */
-  public static boolean onlyViews(HttpRequest request, Trust trust) {
+  public static boolean isViewOnly(HttpRequest request, Trust trust) {
     String key = request.headers().get(Headers.KEY);
-    return key != null && trust.people().onlyViews(key);
+    return key != null && trust.people().isViewOnly(key);
   }
 
   /**
@@ -48,7 +48,7 @@ public final class PersonGuard {
   public static Caller caller(HttpRequest request, String address, Trust trust, boolean starting) {
     HttpHeaders headers = request.headers();
     Optional<Caller.Person> person = identify(headers, trust.people());
-    boolean onlyViews = onlyViews(request, trust);
+    boolean viewOnly = isViewOnly(request, trust);
     headers.remove(HttpHeaderNames.COOKIE);
     for (String name : List.copyOf(headers.names())) {
       if (name.toLowerCase(Locale.ROOT).startsWith("x-waggle-")
@@ -65,11 +65,11 @@ public final class PersonGuard {
     if (person.isEmpty()) {
       return new Caller.Visitor(address, starting ? STARTING : NO_SESSION);
     }
-    if (onlyViews) {
+    if (viewOnly) {
       return asViewer(person.get(), request, PORT_WAS_FREE);
     }
     // Without a leader the session may have been revoked. A viewer can still see the outage.
-    return trust.clients().isInformed() ? person.get() : asViewer(person.get(), request, CUT_OFF);
+    return trust.clients().isUpToDate() ? person.get() : asViewer(person.get(), request, CUT_OFF);
   }
 
   /** Tries every Waggle cookie, because each manager behind a proxy uses its own cookie name. */
@@ -84,7 +84,7 @@ public final class PersonGuard {
             cookie ->
                 cookie.name().startsWith(People.COOKIE)
                     || cookie.name().startsWith(People.SECURE_COOKIE))
-        .limit(MOST_COOKIES)
+        .limit(MAX_COOKIES)
         .flatMap(cookie -> people.identify(cookie.value(), key).stream())
         .findFirst();
   }
@@ -100,11 +100,11 @@ public final class PersonGuard {
 
   /** Checks the session of a forwarded request. Returns {@code Barred} if it is not valid. */
   static Caller forwarded(Caller.Person person, Trust trust) {
-    if (person.local() ? person.role() == ConsoleRole.VIEWER : trust.people().holds(person)) {
+    if (person.local() ? person.role() == ConsoleRole.VIEWER : trust.people().isValid(person)) {
       return person;
     }
     // A former leader that has just restarted must not tell the page that its session is over.
-    Route.Refused unknown = trust.clients().isInformed() ? NO_SESSION : STARTING;
+    Route.Refused unknown = trust.clients().isUpToDate() ? NO_SESSION : STARTING;
     return new Caller.Barred(unknown.status(), unknown.message());
   }
 }

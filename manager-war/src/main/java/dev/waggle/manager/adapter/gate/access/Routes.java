@@ -28,7 +28,7 @@ public final class Routes {
     PEERS,
     NODES,
     /** Nodes, including those with an expired certificate that may still be renewed. */
-    AWAITED_NODES,
+    RENEWABLE_NODES,
     /** Nodes, including removed ones and those whose certificate cannot be renewed. */
     FORMER_NODES,
     ANYONE;
@@ -51,7 +51,7 @@ public final class Routes {
       if (caller instanceof Caller.Expired expired) {
         return this == FORMER_NODES
             || this == ANYONE
-            || this == AWAITED_NODES && expired.renewable();
+            || this == RENEWABLE_NODES && expired.renewable();
       }
       return this == ANYONE;
     }
@@ -159,7 +159,7 @@ public final class Routes {
           new Row("*", "networks/**", Open.MANAGERS, Served.WITH_ENGINE),
           new Row("GET", Paths.ROOT, Open.ANYONE, Served.HERE),
           new Row("POST", Paths.JOIN, Open.ANYONE, Served.AT_LEADER_ONCE),
-          new Row("*", Paths.RENEW, Open.AWAITED_NODES, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.RENEW, Open.RENEWABLE_NODES, Served.AT_LEADER_ONCE),
           new Row("*", Paths.AGENT + "/**", Open.NODES, Served.HERE_OR_RELAYED),
           // A manager that was down for long must learn that the swarm was recreated without it.
           new Row("GET", Paths.EPOCH, Open.FORMER_NODES, Served.HERE),
@@ -353,13 +353,13 @@ public final class Routes {
     if (caller instanceof Caller.Unlisted unlisted && !unlisted.absent()) {
       // A ping must not get 503: the node would conclude that its new certificate's dates are
       // wrong.
-      boolean triesElsewhere = row.open() == Open.NODES || row.open() == Open.AWAITED_NODES;
+      boolean triesElsewhere = row.open() == Open.NODES || row.open() == Open.RENEWABLE_NODES;
       return new Route.Refused(triesElsewhere ? 503 : 403, KeyGuard.OTHER_KEY);
     }
     return new Route.Refused(
         403,
         !caller.nodeId().isEmpty()
-            ? LocalSwarm.WORKER_CANNOT_TELL
+            ? LocalSwarm.IS_WORKER
             : "this needs a client certificate of the swarm");
   }
 }

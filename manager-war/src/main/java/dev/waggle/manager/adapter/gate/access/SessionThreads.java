@@ -27,7 +27,7 @@ public final class SessionThreads {
 
   private static final int BELOW_ADMINISTRATOR = Hosting.shared() ? 10 : 20;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final SharedPool threads = SharedPool.ofPeople(IN_ALL, BELOW_ADMINISTRATOR, PER_SESSION);
   private final Map<ConsoleSessionId, WorkLimiter> sessions = new HashMap<>();
@@ -52,7 +52,7 @@ public final class SessionThreads {
         ? Optional.of(
             sessions.computeIfAbsent(
                 person.session(),
-                first -> new WorkLimiter(RUNNING, PER_SESSION - RUNNING, PATIENCE)))
+                first -> new WorkLimiter(RUNNING, PER_SESSION - RUNNING, TIMEOUT)))
         : Optional.empty();
   }
 

@@ -30,22 +30,25 @@ public final class TlsPeers {
     return peer(engine)
         .map(
             node ->
-                worth(engine, certificates) == Certificates.Worth.VALID
+                status(engine, certificates) == Certificates.CertificateStatus.VALID
                     ? node
                     : new Caller.Expired(
                         node.id(),
                         node.cluster(),
                         // The node's key may be replaced while the connection is open.
-                        () -> worth(engine, certificates) != Certificates.Worth.FORGOTTEN));
+                        () ->
+                            status(engine, certificates)
+                                != Certificates.CertificateStatus.NOT_RENEWABLE));
   }
 
-  private static Certificates.Worth worth(SSLEngine engine, Certificates certificates) {
+  private static Certificates.CertificateStatus status(
+      SSLEngine engine, Certificates certificates) {
     try {
       return engine.getSession().getPeerCertificates()[0] instanceof X509Certificate shown
           ? certificates.of(shown)
-          : Certificates.Worth.FORGOTTEN;
+          : Certificates.CertificateStatus.NOT_RENEWABLE;
     } catch (SSLPeerUnverifiedException e) {
-      return Certificates.Worth.FORGOTTEN;
+      return Certificates.CertificateStatus.NOT_RENEWABLE;
     }
   }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AssignmentEvent {
   /** Shorter JSON is not compressed: it fits into a few packets anyway. */
-  static final int LEAST_PACKED = 4 << 10;
+  static final int MIN_PACKED = 4 << 10;
 
   private static final byte[] BEGIN = "data: ".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] END = "\n\n".getBytes(StandardCharsets.US_ASCII);
@@ -108,11 +108,11 @@ final class AssignmentEvent {
   }
 
   private static byte[] packed(byte[] json) {
-    if (json.length < LEAST_PACKED) {
+    if (json.length < MIN_PACKED) {
       return json;
     }
     ManagerMessage.Packed smaller = Packing.pack(json);
-    return smaller.deflated().size() > Packing.MOST_BYTES ? json : json(smaller);
+    return smaller.deflated().size() > Packing.MAX_BYTES ? json : json(smaller);
   }
 
   private static byte[] json(ManagerMessage message) {

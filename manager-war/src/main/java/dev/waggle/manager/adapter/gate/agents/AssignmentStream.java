@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class AssignmentStream implements AgentDispatch.Stream, Responder {
-  static final int MOST_WAITING = 1_024;
+  static final int MAX_WAITING = 1_024;
 
   private static final Logger LOG = System.getLogger(AssignmentStream.class.getName());
 
@@ -48,7 +48,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** If the leader is silent this long, the gate stops its keep-alives and agents fail over. */
-  private static final long MOST_QUIET_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final long MAX_QUIET_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   /** Timers are rounded up to multiples of this, so that many streams share one wake-up. */
   private static final long GRID_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -59,7 +59,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private final Packing.Form form;
   private final BiFunction<ManagerMessage, TableBase, AssignmentEvent> events;
   private final Consumer<AssignmentStream> request;
-  private final Queue<AssignmentEvent> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
+  private final Queue<AssignmentEvent> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
   private volatile boolean over;
   private volatile int keepAliveSeconds = 1;
 
@@ -73,7 +73,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private boolean stopped;
 
   /**
-   * @param request registers the stream with the leader, which then calls {@link #known}
+   * @param request registers the stream with the leader, which then calls {@link #onSessionChecked}
    */
   AssignmentStream(
       ClientConnection client,
@@ -92,8 +92,8 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   }
 
   /** Starts the response, or refuses a session that is not current. Precedes all messages. */
-  void known(boolean isCurrent) {
-    onLoop(isCurrent ? this::begin : () -> client.finishWith(HeartbeatHandler.OVER));
+  void onSessionChecked(boolean isCurrent) {
+    onLoop(isCurrent ? this::begin : () -> client.finishWith(HeartbeatHandler.SESSION_OVER));
   }
 
   private void begin() {
@@ -105,7 +105,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
     client.answer(head);
     client.flush();
     wroteNanos = System.nanoTime();
-    showLife();
+    keepAlive();
   }
 
   @Override
@@ -123,7 +123,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   }
 
   @Override
-  public void speaksEvery(int seconds) {
+  public void setKeepAliveInterval(int seconds) {
     keepAliveSeconds = seconds;
   }
 
@@ -215,20 +215,20 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
    * Sends a keep-alive if one is overdue. Agents must not mistake a long round or a slow encoding
    * for a dead stream: reopening all their sessions would cost the leader far more.
    */
-  private void showLife() {
+  private void keepAlive() {
     long now = System.nanoTime();
     long quiet = TimeUnit.SECONDS.toNanos(keepAliveSeconds) + SLACK_NANOS;
     long due = wroteNanos + quiet - now;
     if (due <= 0) {
       due = quiet;
       boolean betweenEvents = !writing && !part.isReadable() && !parts.hasNext();
-      if (betweenEvents && now - wroteNanos < MOST_QUIET_NANOS) {
+      if (betweenEvents && now - wroteNanos < MAX_QUIET_NANOS) {
         client.write(Unpooled.wrappedBuffer(COMMENT));
         client.flush();
       }
     }
     due += Math.floorMod(-(now + due), GRID_NANOS);
-    timer = client.loop().schedule(() -> run(this::showLife), due, TimeUnit.NANOSECONDS);
+    timer = client.loop().schedule(() -> run(this::keepAlive), due, TimeUnit.NANOSECONDS);
   }
 
   private void onLoop(Runnable action) {

@@ -56,7 +56,7 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
                 client,
                 form,
                 this::event,
-                stream -> source.stream(node.get(), session, stream, stream::known)));
+                stream -> source.stream(node.get(), session, stream, stream::onSessionChecked)));
   }
 
   private synchronized AssignmentEvent event(ManagerMessage message, TableBase base) {

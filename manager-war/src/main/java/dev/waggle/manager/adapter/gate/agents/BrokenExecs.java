@@ -10,12 +10,12 @@ import java.util.Set;
  */
 final class BrokenExecs {
   /** A client asks for the exit code at once or never, so the oldest ids may be dropped. */
-  private static final int MOST = 1_000;
+  private static final int MAX_IDS = 1_000;
 
   private final Set<String> ids = new LinkedHashSet<>();
 
   synchronized void add(String exec) {
-    if (ids.add(exec) && ids.size() > MOST) {
+    if (ids.add(exec) && ids.size() > MAX_IDS) {
       ids.remove(ids.iterator().next());
     }
   }

@@ -29,7 +29,7 @@ final class ContainerDial {
   private static final int QUEUE_MILLIS = 30_000;
 
   /** Generous, because the engine's description of an exec includes the command line. */
-  private static final int MOST_EXEC_BYTES = 4 << 20;
+  private static final int MAX_EXEC_BYTES = 4 << 20;
 
   private final NodeCalls calls;
   private final RemoteContainer target;
@@ -83,10 +83,10 @@ final class ContainerDial {
   }
 
   private void open(NodeCall call) {
-    call.moveTo(client.eventLoop(), this::speak, this::hungUp);
+    call.moveTo(client.eventLoop(), this::setUpPipeline, this::hungUp);
   }
 
-  private void speak(Channel call) {
+  private void setUpPipeline(Channel call) {
     BackHandler back = new BackHandler(target);
     Promise<BackHandler> answered = client.eventLoop().newPromise();
     answered.addListener(
@@ -103,7 +103,7 @@ final class ContainerDial {
     ContainerOperation operation = target.operation();
     call.pipeline()
         .addLast(
-            new LengthFieldBasedFrameDecoder(ExecFrame.HEADER_BYTES + ExecFrame.MOST_BYTES, 1, 2),
+            new LengthFieldBasedFrameDecoder(ExecFrame.HEADER_BYTES + ExecFrame.MAX_BYTES, 1, 2),
             stream,
             new HttpResponseDecoder(Dialer.answerLimits()) {
               @Override
@@ -113,7 +113,7 @@ final class ContainerDial {
             });
     if (operation == ContainerOperation.EXEC_CREATE
         || operation == ContainerOperation.EXEC_INSPECT) {
-      call.pipeline().addLast(new HttpObjectAggregator(MOST_EXEC_BYTES), new ExecId.Writer(target));
+      call.pipeline().addLast(new HttpObjectAggregator(MAX_EXEC_BYTES), new ExecId.Writer(target));
     }
     call.pipeline().addLast(back);
     call.read();

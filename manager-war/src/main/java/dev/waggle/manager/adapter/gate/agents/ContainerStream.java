@@ -41,14 +41,14 @@ import java.util.stream.Collectors;
  */
 final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
   /** Multiplies the timeout once the stream is open, so that a shell survives a short stall. */
-  private static final int PATIENCE_WHEN_OPEN = 2;
+  private static final int OPEN_TIMEOUT_FACTOR = 2;
 
   /** How long a process may take to read the input of a client that has disconnected. */
   private static final int DELIVERY_SECONDS = 600;
 
   private final RemoteContainer target;
   private final Channel client;
-  private final Duration patience;
+  private final Duration timeout;
   private final BrokenExecs brokenExecs;
   private final BackHandler back;
   private final Promise<BackHandler> ready;
@@ -66,7 +66,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
       RemoteContainer target, Channel client, BackHandler back, Promise<BackHandler> ready) {
     this.target = target;
     this.client = client;
-    this.patience = target.reach().timeout();
+    this.timeout = target.reach().timeout();
     this.brokenExecs = target.reach().brokenExecs();
     this.back = back;
     this.ready = ready;
@@ -91,26 +91,26 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     ctx.writeAndFlush(
         Unpooled.wrappedBuffer(
             new byte[] {ExecFrame.PURPOSE},
-            ExecFrame.OPEN.around(EngineJson.log().toJsonBytes(open))));
+            ExecFrame.OPEN.encode(EngineJson.log().toJsonBytes(open))));
   }
 
   /** Checks the timeouts each second. The node's silence counts only while the gate reads. */
   private void tick(ChannelHandlerContext ctx) {
-    long most = patience.toSeconds() * (ready.isDone() ? PATIENCE_WHEN_OPEN : 1);
+    long max = timeout.toSeconds() * (ready.isDone() ? OPEN_TIMEOUT_FACTOR : 1);
     if (hasLeft(client) && (!inputUnderWay || ++secondsWithoutClient > DELIVERY_SECONDS)) {
       if (inputUnderWay) {
         noteLoss();
       }
       client.close();
       ctx.channel().close();
-    } else if (awaitsFrame && ++silentSeconds > most) {
+    } else if (awaitsFrame && ++silentSeconds > max) {
       String advice =
           ready.isDone()
               ? "the request may still be carried out"
               : "check that the node and its engine are running";
-      fail(ctx, 503, "has not answered for " + most + " s: " + advice);
+      fail(ctx, 503, "has not answered for " + max + " s: " + advice);
     } else if (ctx.channel().isWritable()) {
-      ctx.writeAndFlush(Unpooled.wrappedBuffer(ExecFrame.ALIVE.alone()));
+      ctx.writeAndFlush(Unpooled.wrappedBuffer(ExecFrame.ALIVE.encodeEmpty()));
     }
   }
 
@@ -150,9 +150,9 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
       ExecFrame.of(frame.getByte(frame.readerIndex()))
           .ifPresentOrElse(
               kind -> take(ctx, kind, frame.skipBytes(ExecFrame.HEADER_BYTES)),
-              () -> outOfStep(ctx));
+              () -> protocolError(ctx));
     } catch (MalformedJsonException e) {
-      outOfStep(ctx);
+      protocolError(ctx);
     } finally {
       frame.release();
     }
@@ -177,7 +177,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     } else if (kind == ExecFrame.DELIVERED && open) {
       inputUnderWay = false;
     } else if (kind != ExecFrame.ALIVE || !open) {
-      outOfStep(ctx);
+      protocolError(ctx);
     }
   }
 
@@ -195,11 +195,11 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     inputUnderWay |= msg instanceof ByteBuf && bytes.isReadable();
     ByteBuf frames = ctx.alloc().buffer(bytes.readableBytes() + 2 * ExecFrame.HEADER_BYTES);
     while (bytes.isReadable()) {
-      int length = Math.min(bytes.readableBytes(), ExecFrame.MOST_BYTES);
+      int length = Math.min(bytes.readableBytes(), ExecFrame.MAX_BYTES);
       frames.writeBytes(ExecFrame.DATA.header(length)).writeBytes(bytes, length);
     }
     if (msg instanceof LastHttpContent) {
-      frames.writeBytes(ExecFrame.END.alone());
+      frames.writeBytes(ExecFrame.END.encodeEmpty());
     }
     bytes.release();
     ctx.write(frames, promise);
@@ -207,11 +207,11 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
 
   private void writeHead(ChannelHandlerContext ctx, HttpRequest request, ChannelPromise promise) {
     byte[] json = EngineJson.log().toJsonBytes(head(request));
-    if (json.length > ExecFrame.MOST_BYTES) {
+    if (json.length > ExecFrame.MAX_BYTES) {
       promise.setSuccess();
       fail(ctx, 414, "accepts at most 64 KB of query and headers");
     } else {
-      ctx.write(Unpooled.wrappedBuffer(ExecFrame.HEAD.around(json)), promise);
+      ctx.write(Unpooled.wrappedBuffer(ExecFrame.HEAD.encode(json)), promise);
     }
   }
 
@@ -263,7 +263,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     over = true;
   }
 
-  private void outOfStep(ChannelHandlerContext ctx) {
+  private void protocolError(ChannelHandlerContext ctx) {
     fail(ctx, 502, "sent a malformed frame");
   }
 

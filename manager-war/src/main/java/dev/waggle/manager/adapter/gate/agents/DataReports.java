@@ -27,53 +27,56 @@ final class DataReports {
   static Optional<DataReport> read(byte[] json, DataQuery query) {
     try {
       return Optional.of(EngineJson.log().fromJson(json, DataReport.class))
-          .filter(said -> !said.storage().isEmpty())
-          .filter(said -> each(said.paths(), HostPath::path).equals(query.paths()))
-          .map(said -> plain(said, query));
+          .filter(reported -> !reported.storage().isEmpty())
+          .filter(reported -> each(reported.paths(), HostPath::path).equals(query.paths()))
+          .map(reported -> sanitized(reported, query));
     } catch (RuntimeException malformed) {
       return Optional.empty();
     }
   }
 
-  private static DataReport plain(DataReport said, DataQuery query) {
-    Map<String, List<String>> images = new TreeMap<>(said.imageVolumes());
+  private static DataReport sanitized(DataReport reported, DataQuery query) {
+    Map<String, List<String>> images = new TreeMap<>(reported.imageVolumes());
     images.keySet().retainAll(Set.copyOf(query.images()));
     images.replaceAll((image, targets) -> each(targets, DataReports::text));
     return new DataReport(
-        text(said.storage()),
-        each(said.volumes(), it -> new VolumeCopy(text(it.name()), it.empty(), it.anonymous())),
-        each(said.paths(), DataReports::plain),
-        each(said.containers(), DataReports::plain),
+        text(reported.storage()),
+        each(reported.volumes(), it -> new VolumeCopy(text(it.name()), it.empty(), it.anonymous())),
+        each(reported.paths(), DataReports::sanitized),
+        each(reported.containers(), DataReports::sanitized),
         images,
-        each(said.remoteVolumes(), DataReports::text));
+        each(reported.remoteVolumes(), DataReports::text));
   }
 
-  private static HostPath plain(HostPath said) {
+  private static HostPath sanitized(HostPath reported) {
     return new HostPath(
-        said.path(),
-        Objects.requireNonNull(said.content()),
-        text(said.anchor()),
-        text(said.identity()),
-        said.network());
+        reported.path(),
+        Objects.requireNonNull(reported.content()),
+        text(reported.anchor()),
+        text(reported.identity()),
+        reported.network());
   }
 
-  private static DataUser plain(DataUser said) {
+  private static DataUser sanitized(DataUser reported) {
     return new DataUser(
-        text(said.name()),
-        said.running(),
-        text(said.task()),
-        text(said.project()),
-        text(said.service()),
-        each(said.mounts(), DataReports::plain));
+        text(reported.name()),
+        reported.running(),
+        text(reported.task()),
+        text(reported.project()),
+        text(reported.service()),
+        each(reported.mounts(), DataReports::sanitized));
   }
 
-  private static UsedMount plain(UsedMount said) {
+  private static UsedMount sanitized(UsedMount reported) {
     return new UsedMount(
-        text(said.source()), text(said.target()), said.writable(), said.anonymous());
+        text(reported.source()),
+        text(reported.target()),
+        reported.writable(),
+        reported.anonymous());
   }
 
-  private static String text(String said) {
-    return Printable.line(Printable.cut(said, MAX_TEXT));
+  private static String text(String reported) {
+    return Printable.line(Printable.cut(reported, MAX_TEXT));
   }
 
   private static <T, R> List<R> each(List<T> all, Function<T, R> change) {

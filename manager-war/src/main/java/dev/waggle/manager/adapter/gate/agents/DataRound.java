@@ -97,7 +97,7 @@ final class DataRound {
     return call.isPresent();
   }
 
-  private final class Answer implements Calls.Hearer {
+  private final class Answer implements Calls.Listener {
     private final NodeId node;
     private final ByteBuffer header = ByteBuffer.allocate(DataFrame.HEADER_BYTES);
     private final ByteArrayOutputStream json = new ByteArrayOutputStream();
@@ -107,7 +107,7 @@ final class DataRound {
     }
 
     @Override
-    public void heard(byte[] bytes) {
+    public void onData(byte[] bytes) {
       int ofHeader = Math.min(header.remaining(), bytes.length);
       header.put(bytes, 0, ofHeader);
       json.write(bytes, ofHeader, bytes.length - ofHeader);
@@ -139,7 +139,7 @@ final class DataRound {
 
     /** Retries once: a node closes its idle connection when it gets a new certificate. */
     @Override
-    public void ended() {
+    public void onClosed() {
       open.remove(node);
       if (calledAgain.add(node)) {
         uncalled.add(node);

@@ -8,7 +8,7 @@ import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HeartbeatCodec;
@@ -23,8 +23,9 @@ import java.util.concurrent.CompletableFuture;
  * no node, or name no session, are left to the server.
  */
 public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler {
-  private static final DockerAnswer TAKEN = new DockerAnswer(204, "");
-  static final DockerAnswer OVER = DockerAnswer.error(404, "the session is over: open a new one");
+  private static final DockerAnswer ACCEPTED = new DockerAnswer(204, "");
+  static final DockerAnswer SESSION_OVER =
+      DockerAnswer.error(404, "the session is over: open a new one");
 
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
@@ -33,11 +34,14 @@ public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler 
       return NextHop.unchanged();
     }
     CompletableFuture<NextHop> answer = new CompletableFuture<>();
-    heartbeats.take(
+    heartbeats.receive(
         node.get(),
         new SessionId(request.name()),
         parse(request.body()),
-        heard -> answer.complete(new NextHop.Answered(heard == Heard.GOES_ON ? TAKEN : OVER)));
+        result ->
+            answer.complete(
+                new NextHop.Answered(
+                    result == HeartbeatResult.ACCEPTED ? ACCEPTED : SESSION_OVER)));
     return answer;
   }
 
@@ -54,8 +58,8 @@ public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler 
   }
 
   private static Heartbeat parse(byte[] body) {
-    if (body.length > Heartbeat.MOST_BYTES) {
-      throw new Refusal(413, "heartbeat too large: at most " + Heartbeat.MOST_BYTES + " bytes");
+    if (body.length > Heartbeat.MAX_BYTES) {
+      throw new Refusal(413, "heartbeat too large: at most " + Heartbeat.MAX_BYTES + " bytes");
     }
     try {
       return HeartbeatCodec.parse(body);

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.SessionId;
@@ -14,7 +14,7 @@ public interface HeartbeatReceiver {
    * Receives a heartbeat of the authenticated node. Calls {@code answer} once, on any thread, or
    * never if this manager shuts down.
    */
-  void take(NodeId node, SessionId session, Heartbeat beat, Consumer<Heard> answer);
+  void receive(NodeId node, SessionId session, Heartbeat beat, Consumer<HeartbeatResult> answer);
 
   /**
    * Receives a heartbeat that needs no answer.
@@ -22,8 +22,8 @@ public interface HeartbeatReceiver {
    * @param hasNews whether it is worth waking the leader
    * @return false if this manager does not lead
    */
-  default boolean note(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
-    take(node, session, beat, heard -> {});
+  default boolean receiveOneWay(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
+    receive(node, session, beat, result -> {});
     return true;
   }
 }

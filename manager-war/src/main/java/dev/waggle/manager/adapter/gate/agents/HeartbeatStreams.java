@@ -87,10 +87,10 @@ public final class HeartbeatStreams implements Handler {
         while (bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == '\n') {
           bytes.skipBytes(1);
         }
-        if (line.length > Heartbeat.MOST_BYTES || !isTaken(line)) {
+        if (line.length > Heartbeat.MAX_BYTES || !isTaken(line)) {
           reset();
         }
-      } else if (bytes.readableBytes() > Heartbeat.MOST_BYTES) {
+      } else if (bytes.readableBytes() > Heartbeat.MAX_BYTES) {
         reset();
       }
       return null;
@@ -101,7 +101,7 @@ public final class HeartbeatStreams implements Handler {
         return false;
       }
       HeartbeatCodec.Read read = codec.read(line);
-      return heartbeats.note(node, session, read.beat(), read.hasNews());
+      return heartbeats.receiveOneWay(node, session, read.beat(), read.hasNews());
     }
 
     /** Resets the stream. The agent falls back to a request, whose response names the error. */
@@ -113,7 +113,7 @@ public final class HeartbeatStreams implements Handler {
     /** Sends a TCP reset. The agent never reads, so a normal close would lose a heartbeat. */
     private void reset() {
       if (channel.isOpen()) {
-        ClientGuard.cut(channel);
+        ClientGuard.reset(channel);
       }
     }
   }

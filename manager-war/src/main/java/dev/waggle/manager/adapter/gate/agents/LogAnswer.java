@@ -70,7 +70,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
             idsOnly,
             calls.from(client.loop(), origin),
             this,
-            this::soon,
+            this::scheduleTurn,
             Instant.now());
   }
 
@@ -102,7 +102,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
     }
   }
 
-  private void soon() {
+  private void scheduleTurn() {
     if (!due) {
       due = true;
       client.loop().execute(this::turn);
@@ -143,7 +143,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
               written -> {
                 if (written.isSuccess()) {
                   writing = false;
-                  soon();
+                  scheduleTurn();
                 } else {
                   client.close();
                 }

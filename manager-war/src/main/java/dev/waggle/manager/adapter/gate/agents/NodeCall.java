@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** A call: an agent's reverse connection, upgraded from HTTP. Idle until this manager writes. */
 final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call {
   private final Channel channel;
-  private volatile @Nullable Consumer<byte[]> heard;
+  private volatile @Nullable Consumer<byte[]> onBytes;
   private volatile boolean hungUp;
 
   /** Whether a read is pending. Confined to the caller's thread. */
@@ -44,16 +44,16 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
     return call;
   }
 
-  void begin(Executor loop, Calls.Hearer hearer) {
-    heard =
+  void begin(Executor loop, Calls.Listener listener) {
+    onBytes =
         bytes ->
-            tell(
+            notifyOn(
                 loop,
                 () -> {
                   reading = false;
-                  hearer.heard(bytes);
+                  listener.onData(bytes);
                 });
-    whenClosed(() -> tell(loop, hearer::ended));
+    whenClosed(() -> notifyOn(loop, listener::onClosed));
   }
 
   /**
@@ -72,15 +72,15 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
         };
     channel
         .deregister()
-        .addListener(left -> loop.register(channel).addListener(done -> tell(loop, arrived)));
+        .addListener(left -> loop.register(channel).addListener(done -> notifyOn(loop, arrived)));
   }
 
-  private void tell(Executor loop, Runnable news) {
+  private void notifyOn(Executor loop, Runnable callback) {
     try {
       loop.execute(
           () -> {
             if (!hungUp) {
-              news.run();
+              callback.run();
             }
           });
     } catch (RejectedExecutionException e) {
@@ -113,7 +113,7 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object msg) {
-    Consumer<byte[]> to = heard;
+    Consumer<byte[]> to = onBytes;
     if (to != null && msg instanceof ByteBuf bytes) {
       to.accept(ByteBufUtil.getBytes(bytes));
     } else {

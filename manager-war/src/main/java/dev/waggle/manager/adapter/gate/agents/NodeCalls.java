@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * one idle call per node, and counts the calls in use. Thread-safe.
  */
 public final class NodeCalls {
-  static final int MOST_PER_NODE = 128;
+  static final int MAX_PER_NODE = 128;
   private static final Duration REDIAL = Duration.ofSeconds(4);
   private static final Duration DATA_TIMEOUT = Duration.ofSeconds(5);
   private static final Caller THIS_MANAGER = new Caller.Local(0, 0);
@@ -34,12 +34,12 @@ public final class NodeCalls {
   private volatile Supplier<Optional<ClusterState>> state = Optional::empty;
 
   /**
-   * @param most the limit of concurrent calls, and of clients that read logs
+   * @param max the limit of concurrent calls, and of clients that read logs
    */
-  public NodeCalls(int most) {
+  public NodeCalls(int max) {
     // One page of logs needs a call to each node of its service.
-    this.allInUse = new SharedPool(most, Math.max(1, most / 2));
-    this.readers = new SharedPool(most);
+    this.allInUse = new SharedPool(max, Math.max(1, max / 2));
+    this.readers = new SharedPool(max);
   }
 
   public void follow(Supplier<Optional<ClusterState>> known) {
@@ -90,11 +90,11 @@ public final class NodeCalls {
   Calls from(Executor loop, Caller by) {
     return new Calls() {
       @Override
-      public Optional<Calls.Call> call(NodeId node, Calls.Hearer hearer) {
+      public Optional<Calls.Call> call(NodeId node, Calls.Listener listener) {
         return take(node, by)
             .map(
                 call -> {
-                  call.begin(loop, hearer);
+                  call.begin(loop, listener);
                   return call;
                 });
       }
@@ -123,7 +123,7 @@ public final class NodeCalls {
     NodeCall call = hasNoRoom(node, by) ? null : waiting.remove(node);
     if (call != null) {
       allInUse.enter(by);
-      inUse.computeIfAbsent(node, first -> new SharedPool(MOST_PER_NODE)).enter(by);
+      inUse.computeIfAbsent(node, first -> new SharedPool(MAX_PER_NODE)).enter(by);
       takenNanos.put(node, System.nanoTime());
       call.whenClosed(() -> release(node, by));
     }

@@ -30,7 +30,7 @@ public final class ClusterVolumes {
   private static final String SINCE = "1.42";
 
   /** How long to wait for the leader. Enough for a follower to replicate a new volume. */
-  private static final Duration PATIENCE = Duration.ofMillis(250);
+  private static final Duration TIMEOUT = Duration.ofMillis(250);
 
   private ClusterVolumes() {}
 
@@ -52,7 +52,7 @@ public final class ClusterVolumes {
   }
 
   public static CompletableFuture<NextHop> list(ApiRequest request) {
-    if (!seesThem(request)) {
+    if (!supportsClusterVolumes(request)) {
       return NextHop.unchanged();
     }
     return read(request.upstreams(), Paths.VOLUMES + query(request))
@@ -96,7 +96,7 @@ public final class ClusterVolumes {
   /** Asks the engine first, so that local volumes work without a leader or with an older one. */
   private static CompletableFuture<NextHop> unlessOnHost(
       ApiRequest request, Function<DockerAnswer, NextHop> then) {
-    if (!seesThem(request) || request.name().isEmpty()) {
+    if (!supportsClusterVolumes(request) || request.name().isEmpty()) {
       return NextHop.unchanged();
     }
     return request
@@ -121,7 +121,7 @@ public final class ClusterVolumes {
     CompletableFuture<DockerAnswer> answer = upstreams.read(target);
     return answer.applyToEither(
         upstreams
-            .pause(PATIENCE)
+            .pause(TIMEOUT)
             .thenCompose(over -> answer.isDone() ? answer : unlessThereIsNone(upstreams, answer)),
         Function.identity());
   }
@@ -137,7 +137,7 @@ public final class ClusterVolumes {
                     : answer);
   }
 
-  private static boolean seesThem(ApiRequest request) {
+  private static boolean supportsClusterVolumes(ApiRequest request) {
     return !request.isBelow(SINCE) && request.upstreams().isManager();
   }
 

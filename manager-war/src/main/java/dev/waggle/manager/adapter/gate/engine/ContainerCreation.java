@@ -39,7 +39,7 @@ public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) impleme
 
   private CompletableFuture<NextHop> create(
       ApiRequest request, Map<String, @Nullable Object> fields, Map<String, Object> donors) {
-    if (request.lacks(SEVERAL_NETWORKS) && ContainerEndpoints.areNew(fields)) {
+    if (request.lacks(SEVERAL_NETWORKS) && ContainerEndpoints.needTranslation(fields)) {
       ContainerEndpoints endpoints = new ContainerEndpoints(fields, request.upstreams());
       byte[] first = endpoints.withFirstOnly();
       return changed(request, first, donors)

@@ -30,7 +30,7 @@ final class ContainerEndpoints {
   private final Map<String, @Nullable Object> firstSettings;
 
   /**
-   * @param container a create request for which {@link #areNew} is true
+   * @param container a create request for which {@link #needTranslation} is true
    */
   ContainerEndpoints(Map<String, @Nullable Object> container, Upstreams upstreams) {
     this.container = container;
@@ -42,7 +42,7 @@ final class ContainerEndpoints {
   }
 
   /** Whether the request has several networks or an endpoint MAC, which need API 1.44. */
-  static boolean areNew(Map<String, @Nullable Object> container) {
+  static boolean needTranslation(Map<String, @Nullable Object> container) {
     Map<String, @Nullable Object> all = endpoints(container);
     return all.size() > 1 || all.values().stream().anyMatch(ContainerEndpoints::hasMac);
   }

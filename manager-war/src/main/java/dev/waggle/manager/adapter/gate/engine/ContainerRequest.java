@@ -50,7 +50,8 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     List<Bind> mounts = mountsOf(host);
     object(container.get("Volumes")).keySet().forEach(target -> mounts.add(new Bind("", target)));
     // Some tools recreate a container from the inspect output of the old one.
-    askAgain(links(text(container, "Labels", SharedSocket.LABEL), socket, mounts), socket, mounts);
+    addSocketMounts(
+        links(text(container, "Labels", SharedSocket.LABEL), socket, mounts), socket, mounts);
     donors.values().forEach(donor -> inherit(donor, socket, mounts));
 
     // After a reboot the engine starts such a container before the node has a new socket.
@@ -95,7 +96,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
       mounts.add(new Bind("", bind.target(), bind.shared()));
     }
     String label = text(donor, "Config", "Labels", SharedSocket.LABEL);
-    askAgain(links(label.isEmpty() ? USUAL_LINK : label, socket, inherited), socket, mounts);
+    addSocketMounts(links(label.isEmpty() ? USUAL_LINK : label, socket, inherited), socket, mounts);
   }
 
   /** Trusts the label only if the socket's directory is mounted: an image can set labels. */
@@ -107,7 +108,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     return hasSocket && !label.isEmpty() ? List.of(label.split(",")) : List.of();
   }
 
-  private static void askAgain(List<String> links, SharedSocket socket, List<Bind> mounts) {
+  private static void addSocketMounts(List<String> links, SharedSocket socket, List<Bind> mounts) {
     for (String link : links) {
       if (mounts.stream().noneMatch(mount -> mount.isAt(link))) {
         mounts.add(new Bind(socket.file().toString(), link));

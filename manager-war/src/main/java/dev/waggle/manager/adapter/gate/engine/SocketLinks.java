@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates a container with symlinks to the node's socket, before the client gets its id. */
 record SocketLinks(Upstreams upstreams, SharedSocket socket) {
   /** The most {@code VolumesFrom} entries to inspect. The rest go to the engine unchanged. */
-  private static final int MOST_DONORS = 32;
+  private static final int MAX_DONORS = 32;
 
   /** An id or a name, as the engine allows them, and perhaps a mode. */
   private static final Pattern DONOR = Pattern.compile("/?([a-zA-Z0-9][\\w.-]*)(:.*)?");
@@ -30,7 +30,7 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
   CompletableFuture<Map<String, Object>> donors(Map<String, @Nullable Object> request) {
     CompletableFuture<Map<String, Object>> shown = completedFuture(new LinkedHashMap<>());
     List<?> names = JsonTree.list(JsonTree.at(request, "HostConfig", "VolumesFrom"));
-    for (Object name : names.subList(0, Math.min(names.size(), MOST_DONORS))) {
+    for (Object name : names.subList(0, Math.min(names.size(), MAX_DONORS))) {
       Matcher donor = DONOR.matcher(String.valueOf(name));
       if (donor.matches()) {
         shown = shown.thenCompose(others -> add(donor, others));

@@ -83,7 +83,7 @@ public final class VolumePrune {
       throw new Refusal(400, "invalid filter 'until'");
     }
     Predicate<Map<String, String>> filter =
-        taking(filters)
+        matching(filters)
             .and(labels -> !labels.containsKey("com.docker.compose.volume"))
             .and(sparingEach(filters));
     return upstreams
@@ -91,7 +91,7 @@ public final class VolumePrune {
         .thenApply(
             unused ->
                 volumes(unused.required()).stream()
-                    .filter(volume -> goes(volume, filter))
+                    .filter(volume -> isPrunable(volume, filter))
                     .map(volume -> JsonTree.text(volume, "Name"))
                     .toList())
         .thenCompose(this::removeEach)
@@ -103,12 +103,12 @@ public final class VolumePrune {
   /** Spares a volume that has any of the labels; a network needs all. No label spares all. */
   private static Predicate<Map<String, String>> sparingEach(Map<String, List<String>> filters) {
     return filters.getOrDefault(PruneFilter.SPARED, List.of()).stream()
-        .map(label -> taking(Map.of(PruneFilter.SPARED, List.of(label))))
+        .map(label -> matching(Map.of(PruneFilter.SPARED, List.of(label))))
         .reduce(Predicate::and)
         .orElse(labels -> !filters.containsKey(PruneFilter.SPARED));
   }
 
-  private static Predicate<Map<String, String>> taking(Map<String, List<String>> filters) {
+  private static Predicate<Map<String, String>> matching(Map<String, List<String>> filters) {
     PruneFilter filter =
         PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
     return labels -> filter.takes(Instant.EPOCH, labels);
@@ -118,7 +118,7 @@ public final class VolumePrune {
     return JsonTree.list(JsonTree.parse(list).get("Volumes"));
   }
 
-  private static boolean goes(Object volume, Predicate<Map<String, String>> filter) {
+  private static boolean isPrunable(Object volume, Predicate<Map<String, String>> filter) {
     Map<String, String> labels = new LinkedHashMap<>();
     JsonTree.object(JsonTree.at(volume, "Labels"))
         .forEach((key, value) -> labels.put(key, String.valueOf(value)));

@@ -46,7 +46,7 @@ final class EngineEvents implements BackHandler.Receiver {
   private final Reader reader;
 
   /** Completes when the last line is delivered, which may wait for a network lookup. */
-  private CompletableFuture<?> handedOn = completedFuture(true);
+  private CompletableFuture<?> delivered = completedFuture(true);
 
   private @Nullable ChannelFuture lastWrite;
   private ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -108,7 +108,7 @@ final class EngineEvents implements BackHandler.Receiver {
       hangUp();
       afterLines(reader::engineEnded);
     }
-    return handedOn.isDone() && !handedOn.isCompletedExceptionally()
+    return delivered.isDone() && !delivered.isCompletedExceptionally()
         ? lastWrite
         : writeOfLastLine();
   }
@@ -128,8 +128,8 @@ final class EngineEvents implements BackHandler.Receiver {
   }
 
   private void afterLines(Runnable action) {
-    handedOn =
-        handedOn.whenComplete(
+    delivered =
+        delivered.whenComplete(
             (done, bug) -> {
               if (bug != null) {
                 out.client().close();
@@ -139,9 +139,9 @@ final class EngineEvents implements BackHandler.Receiver {
             });
   }
 
-  private void handOn(String event) {
-    handedOn =
-        handedOn
+  private void deliver(String event) {
+    delivered =
+        delivered
             .thenCompose(before -> networks.shown(event))
             .thenAccept(
                 shown ->
@@ -160,7 +160,7 @@ final class EngineEvents implements BackHandler.Receiver {
         line = new ByteArrayOutputStream();
         // An engine may be in a swarm of its own, whose objects this socket does not show.
         if (!text.contains("},\"scope\":\"swarm\"")) {
-          handOn(text);
+          deliver(text);
         }
       }
     }

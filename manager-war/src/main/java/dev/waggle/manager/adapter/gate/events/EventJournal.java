@@ -21,9 +21,9 @@ public final class EventJournal {
   /**
    * An event in the ring.
    *
-   * @param news false if the log only replayed it, after a restart or on a new manager
+   * @param live false if the log only replayed it, after a restart or on a new manager
    */
-  record Noted(SwarmEvent event, boolean news) {}
+  record Noted(SwarmEvent event, boolean live) {}
 
   private final InstantSource clock;
   private final Noted[] ring = new Noted[KEPT];
@@ -75,11 +75,11 @@ public final class EventJournal {
   }
 
   private void note(List<SwarmEvent> events, ClusterState state, boolean caughtUp) {
-    boolean news = caughtUp || followed.isPresent();
-    followed = news ? Optional.of(state) : Optional.empty();
+    boolean live = caughtUp || followed.isPresent();
+    followed = live ? Optional.of(state) : Optional.empty();
     through = state.appliedIndex();
     for (SwarmEvent event : events) {
-      ring[(int) (end++ % KEPT)] = new Noted(event, news);
+      ring[(int) (end++ % KEPT)] = new Noted(event, live);
     }
     if (!events.isEmpty()) {
       readers.forEach(Runnable::run);

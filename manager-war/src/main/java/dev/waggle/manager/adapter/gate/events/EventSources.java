@@ -6,12 +6,12 @@ import dev.waggle.manager.core.reading.history.HistoryTail;
 /**
  * The sources of Docker's event stream and of the history stream.
  *
- * @param places limits the clients that follow the history
+ * @param permits limits the clients that follow the history
  */
-public record EventSources(EventJournal journal, HistoryTail history, SharedPool places) {
-  static final int PLACES = 100;
+public record EventSources(EventJournal journal, HistoryTail history, SharedPool permits) {
+  static final int MAX_FOLLOWERS = 100;
 
   public EventSources(EventJournal journal, HistoryTail history) {
-    this(journal, history, new SharedPool(PLACES));
+    this(journal, history, new SharedPool(MAX_FOLLOWERS));
   }
 }

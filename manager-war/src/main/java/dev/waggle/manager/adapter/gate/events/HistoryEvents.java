@@ -27,7 +27,7 @@ public final class HistoryEvents implements Responder {
 
   private final EventOutlet out;
   private HistoryTail.Wanted wanted;
-  private boolean placed;
+  private boolean hasPermit;
   private boolean reading;
   private boolean stopped;
 
@@ -43,29 +43,30 @@ public final class HistoryEvents implements Responder {
         wanted(name -> Optional.of(out.request().value(name)).filter(text -> !text.isEmpty()));
   }
 
-  private static HistoryTail.Wanted wanted(Function<String, Optional<String>> said) {
+  private static HistoryTail.Wanted wanted(Function<String, Optional<String>> parameter) {
     for (String name : List.of("until", "swarm", "limit")) {
-      if (said.apply(name).isPresent()) {
+      if (parameter.apply(name).isPresent()) {
         throw invalid(name, "not supported for a stream, use /waggle/v1/history");
       }
     }
-    Optional<String> since = said.apply("since");
+    Optional<String> since = parameter.apply("since");
     if (since.isPresent() && !since.get().matches("\\d{1,18}")) {
       throw invalid("since", since.get() + " is not an index of the Raft log");
     }
     return new HistoryTail.Wanted(
-        said.apply("cursor")
+        parameter
+            .apply("cursor")
             .map(text -> HistoryCursor.parse(text).orElseThrow(() -> invalid("cursor", text))),
         since.stream().mapToLong(Long::parseLong).findFirst(),
         new HistoryQuery(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            said.apply("type"),
-            said.apply("id"),
-            said.apply("name"),
-            said.apply("service"),
-            said.apply("node"),
+            parameter.apply("type"),
+            parameter.apply("id"),
+            parameter.apply("name"),
+            parameter.apply("service"),
+            parameter.apply("node"),
             Optional.empty(),
             HistoryQuery.DEFAULT_LIMIT),
         false);
@@ -77,8 +78,8 @@ public final class HistoryEvents implements Responder {
 
   @Override
   public void start() {
-    placed = sources.places().enter(out.request().origin());
-    if (placed) {
+    hasPermit = sources.permits().enter(out.request().origin());
+    if (hasPermit) {
       read();
     } else {
       out.fail(
@@ -102,7 +103,7 @@ public final class HistoryEvents implements Responder {
   private void take(HistoryTail.Found found) {
     reading = false;
     if (stopped) {
-      leavePlace();
+      releasePermit();
     } else if (found instanceof HistoryTail.Rows rows) {
       write(rows);
     } else if (found instanceof HistoryTail.Gone gone) {
@@ -133,14 +134,14 @@ public final class HistoryEvents implements Responder {
   @Override
   public void stop() {
     stopped = true;
-    leavePlace();
+    releasePermit();
   }
 
   /** Releases the permit, but not during a read: reconnecting clients would pile up reads. */
-  private void leavePlace() {
-    if (placed && !reading) {
-      placed = false;
-      sources.places().leave(out.request().origin());
+  private void releasePermit() {
+    if (hasPermit && !reading) {
+      hasPermit = false;
+      sources.permits().leave(out.request().origin());
     }
   }
 }

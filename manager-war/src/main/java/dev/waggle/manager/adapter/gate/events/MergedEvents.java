@@ -27,10 +27,10 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
   /** Less than the journal keeps, so that a replay is not overtaken at once. */
   private static final int REPLAYED = 1_024;
 
-  private static final Duration ENGINE_ANSWERS = Duration.ofSeconds(30);
+  private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(30);
 
   /** An engine does not mark the end of its replay. Only the order depends on this guess. */
-  private static final Duration ENGINE_REPLAYS = Duration.ofMillis(250);
+  private static final Duration ENGINE_REPLAY_WAIT = Duration.ofMillis(250);
 
   private final EventOutlet out;
   private final EventJournal journal;
@@ -77,7 +77,7 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
   public void start() {
     journal.watch(wake);
     if (out.request().upstreams().hasEngine() && query.concernsEngine()) {
-      after(ENGINE_ANSWERS, () -> engine.failed(new IOException("it does not answer")));
+      after(ENGINE_TIMEOUT, () -> engine.failed(new IOException("it does not answer")));
       engine.open();
     } else {
       query.until().ifPresent(until -> after(Duration.between(journal.now(), until), this::finish));
@@ -90,7 +90,7 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
   public void engineAnswers() {
     stopTimer();
     if (!onlyPast) {
-      after(query.replays() ? ENGINE_REPLAYS : Duration.ZERO, this::flow);
+      after(query.replays() ? ENGINE_REPLAY_WAIT : Duration.ZERO, this::flow);
     }
     out.begin(format.contentType());
   }
@@ -173,7 +173,7 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
   /** Live events skip the time filter: the leader's clock may differ from the client's. */
   private boolean isWanted(EventJournal.Noted atNext) {
     SwarmEvent event = atNext.event();
-    boolean live = next >= firstLive && atNext.news() && !onlyPast;
+    boolean live = next >= firstLive && atNext.live() && !onlyPast;
     return (live || query.covers(event.time())) && query.matches(event);
   }
 

@@ -36,16 +36,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class ViewStreams implements Handler, AutoCloseable {
   public static final Duration PERIOD = Duration.ofMillis(500);
 
-  static final int PLACES = 100;
+  static final int MAX_STREAMS = 100;
   static final String EVENT_STREAM = "text/event-stream";
 
   private static final Logger LOG = System.getLogger(ViewStreams.class.getName());
 
   private final Set<ViewStream> streams = ConcurrentHashMap.newKeySet();
-  private final SharedPool places = new SharedPool(PLACES);
+  private final SharedPool permits = new SharedPool(MAX_STREAMS);
   private final EventExecutor thread =
       new DefaultEventExecutor(new DefaultThreadFactory("gate-views", true));
-  private final AtomicBoolean greeting = new AtomicBoolean();
+  private final AtomicBoolean serveNewQueued = new AtomicBoolean();
   private volatile Duration period = PERIOD;
   private volatile ViewSource source =
       () -> {
@@ -82,26 +82,26 @@ public final class ViewStreams implements Handler, AutoCloseable {
 
   /** Adds the stream. Returns false if too many are open. */
   boolean add(ViewStream stream) {
-    if (!places.enter(stream.origin())) {
+    if (!permits.enter(stream.origin())) {
       return false;
     }
     used = true;
     streams.add(stream);
     // One task serves all new streams, so that reconnecting clients do not pile up tasks.
-    if (greeting.compareAndSet(false, true)) {
-      thread.execute(this::greet);
+    if (serveNewQueued.compareAndSet(false, true)) {
+      thread.execute(this::serveNew);
     }
     return true;
   }
 
   void remove(ViewStream stream) {
     if (streams.remove(stream)) {
-      places.leave(stream.origin());
+      permits.leave(stream.origin());
     }
   }
 
-  private void greet() {
-    greeting.set(false);
+  private void serveNew() {
+    serveNewQueued.set(false);
     serve(streams.stream().filter(ViewStream::isNew).toList());
     schedule();
   }

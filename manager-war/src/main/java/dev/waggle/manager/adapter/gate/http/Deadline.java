@@ -10,7 +10,7 @@ public final class Deadline {
   private Deadline() {}
 
   /** Cancels the timer if the connection closes earlier, so that its memory is freed. */
-  public static void closes(Channel channel, Duration after) {
+  public static void closeAfter(Channel channel, Duration after) {
     Future<?> timer =
         channel
             .eventLoop()

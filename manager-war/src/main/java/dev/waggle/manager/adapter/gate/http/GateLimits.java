@@ -10,8 +10,8 @@ import java.time.Duration;
  *
  * @param connections open connections per listener, not counting managers and unauthenticated ones
  * @param connectionsPerNode open connections of one node on the cluster port
- * @param strangers open unauthenticated connections
- * @param strangersPerAddress open unauthenticated connections from one address
+ * @param unauthenticated open unauthenticated connections
+ * @param unauthenticatedPerAddress open unauthenticated connections from one address
  * @param head the timeout for a request's head, a TLS handshake, and an unauthenticated body
  * @param body bytes of one request body that goes to the server or the leader
  * @param bodyTime the timeout from such a request's head to its body's last byte
@@ -20,20 +20,20 @@ import java.time.Duration;
  *     this size, of which one sender may use half
  * @param leaderWait how long after the loss of a leader requests wait for the next
  * @param linger how long the rest of a refused request is read and discarded
- * @param strangerLife how long an unauthenticated connection may stay open
+ * @param unauthenticatedTimeout how long an unauthenticated connection may stay open
  */
 public record GateLimits(
     int connections,
     int connectionsPerNode,
-    int strangers,
-    int strangersPerAddress,
+    int unauthenticated,
+    int unauthenticatedPerAddress,
     Duration head,
     long body,
     Duration bodyTime,
     long bodiesInFlight,
     Duration leaderWait,
     Duration linger,
-    Duration strangerLife) {
+    Duration unauthenticatedTimeout) {
 
   /**
    * A member's bodies up to this size, such as heartbeats and most reports, do not count against a
@@ -42,10 +42,10 @@ public record GateLimits(
   public static final long SMALL_BODY = 16 * 1024;
 
   /** Bytes of one unauthenticated body: enough for a join request with a node description. */
-  public static final long STRANGERS_BODY = 64 * 1024;
+  public static final long UNAUTHENTICATED_BODY = 64 * 1024;
 
   /** Bytes of all unauthenticated bodies that await an answer. */
-  public static final long STRANGERS_BODIES = 1 << 20;
+  public static final long UNAUTHENTICATED_BODIES = 1 << 20;
 
   /** Bytes of one body of a viewer or an operator, who name a few fields and never a spec. */
   public static final long VIEWERS_BODY = 256 * 1024;

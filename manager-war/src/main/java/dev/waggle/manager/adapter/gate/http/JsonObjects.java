@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class JsonObjects {
   /** A larger object is passed on in parts, like the text between objects. */
-  public static final int MOST_BYTES = 1 << 20;
+  public static final int MAX_BYTES = 1 << 20;
 
   /** Some bytes of the text, which may be a whole object. */
   public record Part(byte[] bytes, boolean isObject) {}
@@ -46,12 +46,12 @@ public final class JsonObjects {
         int end = wasInObject ? i + 1 : i;
         held.write(bytes, from, end - from);
         from = end;
-        release(parts, wasInObject && !tooLarge && held.size() <= MOST_BYTES);
+        release(parts, wasInObject && !tooLarge && held.size() <= MAX_BYTES);
         tooLarge = false;
       }
     }
     held.write(bytes, from, bytes.length - from);
-    tooLarge |= held.size() > MOST_BYTES;
+    tooLarge |= held.size() > MAX_BYTES;
     if (openInObject == 0 || tooLarge || last) {
       release(parts, false);
     }

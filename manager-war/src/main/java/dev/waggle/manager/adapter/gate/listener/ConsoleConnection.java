@@ -36,14 +36,14 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
 
   private static final int LOGGED_PATH = 100;
   private static final String POLICY = "Content-Security-Policy";
-  private static final Caller NO_PLACE =
+  private static final Caller TOO_MANY =
       new Caller.Barred(503, "too many connections to the console: close some of its tabs");
 
   private final Channel channel;
   private final String peer;
   private final GateContext gate;
-  private final Strangers strangers;
-  private final SharedPool places;
+  private final UnauthenticatedLimit unauthenticated;
+  private final SharedPool permits;
 
   /** The user who last authenticated on this connection. */
   private Caller.@Nullable Person person;
@@ -51,23 +51,30 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   /** Whether the last request reads with that session, and so may be a stream. */
   private boolean reading;
 
-  private boolean onlyViews;
+  private boolean viewOnly;
   private int pollsWithoutSession;
   private String lastRequest = "";
 
   ConsoleConnection(
-      Channel channel, String peer, GateContext gate, Strangers strangers, SharedPool places) {
+      Channel channel,
+      String peer,
+      GateContext gate,
+      UnauthenticatedLimit unauthenticated,
+      SharedPool permits) {
     this.channel = channel;
     this.peer = peer;
     this.gate = gate;
-    this.strangers = strangers;
-    this.places = places;
+    this.unauthenticated = unauthenticated;
+    this.permits = permits;
   }
 
   /** Starts serving HTTP. The connection is closed unless it authenticates in time. */
   void serve() {
-    long life = gate.limits().strangerLife().toMillis();
-    untilClosed(channel.eventLoop().schedule(this::closeIfStranger, life, TimeUnit.MILLISECONDS));
+    long timeoutMillis = gate.limits().unauthenticatedTimeout().toMillis();
+    untilClosed(
+        channel
+            .eventLoop()
+            .schedule(this::closeIfUnauthenticated, timeoutMillis, TimeUnit.MILLISECONDS));
     FrontHandler.install(channel, gate, peer, this::sender, this);
   }
 
@@ -75,7 +82,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
-  private void closeIfStranger() {
+  private void closeIfUnauthenticated() {
     if (person == null) {
       channel.close();
     }
@@ -83,14 +90,14 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
 
   private Caller sender(HttpRequest request) {
     boolean starting = gate.backends().leaderChanges().isStartingWithin(gate.limits().startWait());
-    onlyViews = PersonGuard.onlyViews(request, gate.trust());
+    viewOnly = PersonGuard.isViewOnly(request, gate.trust());
     Caller caller = PersonGuard.caller(request, peer, gate.trust(), starting);
     lastRequest = request.method().name() + " " + request.uri();
     lastRequest = lastRequest.substring(0, Math.min(lastRequest.length(), LOGGED_PATH));
     reading = false;
     if (caller instanceof Caller.Person shown) {
       if (person == null && !admit(shown)) {
-        return NO_PLACE;
+        return TOO_MANY;
       }
       person = shown;
       reading = request.method().equals(HttpMethod.GET);
@@ -100,11 +107,11 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   }
 
   private boolean admit(Caller.Person shown) {
-    if (!places.enter(shown)) {
+    if (!permits.enter(shown)) {
       return false;
     }
-    channel.closeFuture().addListener(closed -> places.leave(shown));
-    strangers.leave(channel);
+    channel.closeFuture().addListener(closed -> permits.leave(shown));
+    unauthenticated.leave(channel);
     KeepAlive.enable(channel);
     // Poll, because no event signals that a session has expired.
     untilClosed(
@@ -121,12 +128,12 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   }
 
   private boolean hasLostSession() {
-    return person != null && !gate.trust().people().holds(person);
+    return person != null && !gate.trust().people().isValid(person);
   }
 
   private void cut() {
     if (channel.isOpen()) {
-      ClientGuard.cut(channel);
+      ClientGuard.reset(channel);
     }
   }
 
@@ -141,7 +148,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     }
     if (part instanceof HttpResponse answer) {
       protect(answer.headers());
-      if (onlyViews) {
+      if (viewOnly) {
         answer.headers().set(Headers.VIEW_ONLY, true);
       }
       noteRefusal(answer.status().code());

@@ -36,8 +36,8 @@ public final class ConsoleListener {
       GateContext context,
       EventLoopGroup accepting,
       EventLoopGroup io) {
-    Front front = new Front(context.withOwnStrangers(), tls);
-    TcpPort port = new TcpPort(front.strangers, front::serve);
+    Front front = new Front(context.withOwnUnauthenticatedBudget(), tls);
+    TcpPort port = new TcpPort(front.unauthenticated, front::serve);
     port.bind(listen, OPTION, accepting, io);
     if (tls.isEmpty()) {
       // Browsers try ::1 first for *.localhost, so no other program may listen there.
@@ -68,21 +68,22 @@ public final class ConsoleListener {
   private static final class Front {
     private final GateContext context;
     private final Optional<Supplier<SSLContext>> tls;
-    private final Strangers strangers;
-    private final SharedPool places;
+    private final UnauthenticatedLimit unauthenticated;
+    private final SharedPool permits;
 
     Front(GateContext context, Optional<Supplier<SSLContext>> tls) {
       this.context = context;
       this.tls = tls;
       GateLimits limits = context.limits();
-      this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
-      int most = limits.connections() / 4;
-      this.places = SharedPool.ofPeople(most, most - most / 4, limits.connectionsPerNode());
+      this.unauthenticated =
+          new UnauthenticatedLimit(limits.unauthenticated(), limits.unauthenticatedPerAddress());
+      int max = limits.connections() / 4;
+      this.permits = SharedPool.ofPeople(max, max - max / 4, limits.connectionsPerNode());
     }
 
     void serve(Channel channel, String peer) {
       tls.ifPresent(current -> channel.pipeline().addLast(handshake(current.get())));
-      new ConsoleConnection(channel, peer, context, strangers, places).serve();
+      new ConsoleConnection(channel, peer, context, unauthenticated, permits).serve();
     }
 
     private SslHandler handshake(SSLContext current) {

@@ -28,10 +28,10 @@ final class FrontInitializer {
   private final GateContext context;
   private final ConnectionLimit known;
   private final ConnectionLimit clients;
-  private final Strangers strangers;
+  private final UnauthenticatedLimit unauthenticated;
 
   /** Runs TLS handshakes off the event loops during a burst. Its thread ends when idle. */
-  private final Executor crowd;
+  private final Executor handshakes;
 
   private FrontInitializer(GateContext context, boolean local) {
     this.context = context;
@@ -41,14 +41,15 @@ final class FrontInitializer {
             limits.connections(), local ? limits.connections() : limits.connectionsPerNode());
     // A separate limit, so that remote clients cannot use up the agents' connections.
     this.clients = new ConnectionLimit(limits.connections() / 4, limits.connectionsPerNode());
-    this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
-    this.crowd =
+    this.unauthenticated =
+        new UnauthenticatedLimit(limits.unauthenticated(), limits.unauthenticatedPerAddress());
+    this.handshakes =
         new ThreadPoolExecutor(
             0,
             1,
             1,
             TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(limits.strangers()),
+            new LinkedBlockingQueue<>(limits.unauthenticated()),
             work -> Threads.daemon("gate-handshakes", work),
             new ThreadPoolExecutor.CallerRunsPolicy());
   }
@@ -59,7 +60,7 @@ final class FrontInitializer {
 
   static TcpPort clusterPort(GateContext context) {
     FrontInitializer front = new FrontInitializer(context, false);
-    return new TcpPort(front.strangers, front::greet);
+    return new TcpPort(front.unauthenticated, front::startHandshake);
   }
 
   void serveLocal(EpollDomainSocketChannel channel) throws IOException {
@@ -67,48 +68,50 @@ final class FrontInitializer {
     letIn(channel, new Caller.Local(process.uid(), process.pid()), "");
   }
 
-  private void greet(Channel channel, String peer) {
+  private void startHandshake(Channel channel, String peer) {
     Optional<SSLEngine> tls = ClusterListener.engine(context.trust(), channel);
     if (tls.isEmpty()) {
       channel.close();
       return;
     }
     SslHandler ssl =
-        strangers.isInCrowd(peer) ? new SslHandler(tls.get(), crowd) : new SslHandler(tls.get());
+        unauthenticated.isInBurst(peer)
+            ? new SslHandler(tls.get(), handshakes)
+            : new SslHandler(tls.get());
     ssl.setHandshakeTimeout(context.limits().head().toMillis(), TimeUnit.MILLISECONDS);
     channel
         .pipeline()
         .addLast(
             ssl,
-            new Greeting(
+            new HandshakeHandler(
                 context.trust().certificates(),
-                caller -> greeted(channel, caller.orElse(new Caller.Anonymous(peer)), peer)));
+                caller -> onHandshake(channel, caller.orElse(new Caller.Anonymous(peer)), peer)));
   }
 
-  private void greeted(Channel channel, Caller shown, String peer) {
+  private void onHandshake(Channel channel, Caller shown, String peer) {
     Certificates certificates = context.trust().certificates();
     Caller caller =
         KeyGuard.checked(
             channel, ClientGuard.checked(shown, context.trust().clients()), certificates);
-    if (caller.isStranger()) {
-      Deadline.closes(channel, context.limits().strangerLife());
+    if (caller.isUnauthenticated()) {
+      Deadline.closeAfter(channel, context.limits().unauthenticatedTimeout());
       FrontHandler.install(channel, context, caller, peer);
     } else {
-      strangers.leave(channel);
+      unauthenticated.leave(channel);
       if (caller instanceof Caller.Node) {
         KeyGuard.watch(
             channel,
             caller,
             certificates,
-            () -> Deadline.closes(channel, context.limits().linger()));
+            () -> Deadline.closeAfter(channel, context.limits().linger()));
       }
       letIn(channel, caller, peer);
     }
   }
 
   private void letIn(Channel channel, Caller caller, String peer) {
-    if (caller.amongst(context.trust().managers()).isManager()) {
-      strangers.favour(peer);
+    if (caller.withCurrentRole(context.trust().managers()).isManager()) {
+      unauthenticated.favour(peer);
       // No limit: a manager forwards for others, whom its own listeners have counted.
       FrontHandler.install(channel, context, caller, peer);
       return;
@@ -123,8 +126,8 @@ final class FrontInitializer {
   }
 
   private void letInCounted(
-      Channel channel, Caller caller, String peer, ConnectionLimit places, String client) {
-    if (places.admit(channel, client)) {
+      Channel channel, Caller caller, String peer, ConnectionLimit limit, String client) {
+    if (limit.admit(channel, client)) {
       FrontHandler.install(channel, context, caller, peer);
     } else {
       channel.close();

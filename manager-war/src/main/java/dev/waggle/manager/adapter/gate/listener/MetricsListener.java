@@ -22,8 +22,8 @@ import java.time.Duration;
 public final class MetricsListener {
   private static final int CONNECTIONS = 64;
   private static final int PER_ADDRESS = 16;
-  private static final int MOST_HEAD = 8_192;
-  private static final Duration LIFE = Duration.ofSeconds(30);
+  private static final int MAX_HEAD = 8_192;
+  private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(30);
 
   private final TcpPort port;
 
@@ -44,7 +44,8 @@ public final class MetricsListener {
     MonitoringPages pages = new MonitoringPages(server::replica, System::nanoTime);
     TcpPort port =
         new TcpPort(
-            new Strangers(CONNECTIONS, PER_ADDRESS), (channel, peer) -> serve(channel, pages));
+            new UnauthenticatedLimit(CONNECTIONS, PER_ADDRESS),
+            (channel, peer) -> serve(channel, pages));
     port.bind(listen, "--metrics", accepting, loop);
     return new MetricsListener(port);
   }
@@ -63,10 +64,10 @@ public final class MetricsListener {
   }
 
   private static void serve(Channel channel, MonitoringPages pages) {
-    Deadline.closes(channel, LIFE);
+    Deadline.closeAfter(channel, CONNECTION_TIMEOUT);
     channel
         .pipeline()
-        .addLast(new HttpServerCodec(MOST_HEAD, MOST_HEAD, MOST_HEAD), new OneRequest(pages));
+        .addLast(new HttpServerCodec(MAX_HEAD, MAX_HEAD, MAX_HEAD), new OneRequest(pages));
     channel.config().setAutoRead(true);
   }
 

@@ -45,21 +45,22 @@ public final class SocketListener {
   private final ServerBootstrap bootstrap;
   private final FrontInitializer front;
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-  private final Optional<Path> asOpenAs;
+  private final Optional<Path> permissionsFrom;
   private Optional<Channel> listening = Optional.empty();
   private Optional<Object> file = Optional.empty();
   private boolean closed;
 
   /**
-   * @param asOpenAs a socket whose group and mode this one copies, so nobody gains new rights
+   * @param permissionsFrom a socket whose group and mode this one copies, so nobody gains new
+   *     rights
    */
   public SocketListener(
       Path socket,
-      Optional<Path> asOpenAs,
+      Optional<Path> permissionsFrom,
       GateContext context,
       EventLoopGroup accepting,
       EventLoopGroup io) {
-    this.asOpenAs = asOpenAs;
+    this.permissionsFrom = permissionsFrom;
     this.socket = socket.toAbsolutePath();
     int bytes = this.socket.toString().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > PATH_BYTES) {
@@ -104,7 +105,7 @@ public final class SocketListener {
       clear(bound);
       bindPrivately(bound);
       Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-------"));
-      asOpenAs.ifPresent(other -> letGroupIn(bound, other));
+      permissionsFrom.ifPresent(other -> copyPermissions(bound, other));
       if (group.isPresent()) {
         Files.setAttribute(bound, "posix:group", group.get());
         Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-rw----"));
@@ -140,12 +141,12 @@ public final class SocketListener {
   }
 
   /** Copies the engine socket's permissions again: the engine may start after the node. */
-  public void follow() {
-    asOpenAs.ifPresent(other -> letGroupIn(socket, other));
+  public void refreshPermissions() {
+    permissionsFrom.ifPresent(other -> copyPermissions(socket, other));
   }
 
   /** Copies group and mode. If the node may not change the group, only the owner has access. */
-  private static void letGroupIn(Path bound, Path other) {
+  private static void copyPermissions(Path bound, Path other) {
     try {
       Object group = Files.getAttribute(other, "unix:gid");
       Set<PosixFilePermission> open = PosixFilePermissions.fromString("rw-rw-rw-");
@@ -180,7 +181,7 @@ public final class SocketListener {
   public synchronized void close() {
     closed = true;
     try {
-      boolean removes = file.isPresent() && asOpenAs.isEmpty();
+      boolean removes = file.isPresent() && permissionsFrom.isEmpty();
       if (removes && Files.exists(socket) && key(socket).equals(file.get())) {
         Files.delete(socket);
       }

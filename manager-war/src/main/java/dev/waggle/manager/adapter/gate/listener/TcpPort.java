@@ -35,17 +35,17 @@ final class TcpPort {
 
   private final List<Channel> listening = new CopyOnWriteArrayList<>();
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-  private final Strangers strangers;
+  private final UnauthenticatedLimit unauthenticated;
   private final BiConsumer<Channel, String> serve;
 
   /**
    * A port that is not bound yet.
    *
-   * @param serve sets up each connection that {@code strangers} admits; it also gets the client's
-   *     address
+   * @param serve sets up each connection that {@code unauthenticated} admits; it also gets the
+   *     client's address
    */
-  TcpPort(Strangers strangers, BiConsumer<Channel, String> serve) {
-    this.strangers = strangers;
+  TcpPort(UnauthenticatedLimit unauthenticated, BiConsumer<Channel, String> serve) {
+    this.unauthenticated = unauthenticated;
     this.serve = serve;
   }
 
@@ -91,11 +91,11 @@ final class TcpPort {
     open.add(channel);
     // Require an address: later code takes a peer without one for the API socket.
     if (!(channel.remoteAddress() instanceof InetSocketAddress from)
-        || !strangers.enter(channel, NetUtil.toAddressString(from.getAddress()))) {
+        || !unauthenticated.enter(channel, NetUtil.toAddressString(from.getAddress()))) {
       channel.close();
       return;
     }
-    channel.closeFuture().addListener(closed -> strangers.leave(channel));
+    channel.closeFuture().addListener(closed -> unauthenticated.leave(channel));
     serve.accept(channel, NetUtil.toAddressString(from.getAddress()));
   }
 
@@ -120,7 +120,7 @@ final class TcpPort {
 
   /** Returns the errno. The error's text is localized and cannot be matched. */
   private static int number(@Nullable Throwable cause) {
-    return cause instanceof NativeIoException told ? -told.expectedErr() : 0;
+    return cause instanceof NativeIoException nativeError ? -nativeError.expectedErr() : 0;
   }
 
   private static String why(InetSocketAddress listen, String option, Throwable cause) {

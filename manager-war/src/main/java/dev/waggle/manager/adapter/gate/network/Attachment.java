@@ -35,10 +35,10 @@ final class Attachment {
   private static final Duration STEP = Duration.ofMillis(200);
 
   /** How long the agent may take to make a stand-in; Docker waits as long for an attachment. */
-  private static final Duration KNOWN = Duration.ofSeconds(20);
+  private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(20);
 
   /** How long to wait for an unknown network: a worker cannot tell a new one from a typo. */
-  private static final Duration UNKNOWN = Duration.ofSeconds(3);
+  private static final Duration UNKNOWN_NETWORK_WAIT = Duration.ofSeconds(3);
 
   private final Upstreams upstreams;
   private final Map<String, Place> places = new HashMap<>();
@@ -141,7 +141,7 @@ final class Attachment {
   /**
    * Completes when the engine's containers can resolve the swarm's names, or that takes too long.
    */
-  CompletableFuture<?> names() {
+  CompletableFuture<?> awaitDns() {
     return upstreams.agent(AgentSocket.NAMES, Map.of());
   }
 
@@ -149,17 +149,18 @@ final class Attachment {
    * Releases the tickets when the request completes. If the engine did not answer, they are left to
    * expire, because it may still create the container.
    */
-  CompletableFuture<NextHop> ending(CompletableFuture<NextHop> request) {
+  CompletableFuture<NextHop> releaseTicketsAfter(CompletableFuture<NextHop> request) {
     return request
         .exceptionally(NextHop::failed)
         .thenCompose(
             hop -> {
               boolean open = hop instanceof NextHop.Answered own && own.answer().status() == 502;
-              CompletableFuture<?> told = completedFuture(hop);
+              CompletableFuture<?> released = completedFuture(hop);
               for (Attached ticket : open ? List.<Attached>of() : tickets) {
-                told = told.thenCompose(before -> upstreams.agent(AgentSocket.DONE, ticket));
+                released =
+                    released.thenCompose(before -> upstreams.agent(AgentSocket.DONE, ticket));
               }
-              return told.thenApply(done -> hop);
+              return released.thenApply(done -> hop);
             });
   }
 
@@ -184,7 +185,7 @@ final class Attachment {
               if (answer.status() != 404 && answer.status() != 502) {
                 throw new Refusal(answer);
               }
-              if (waited.compareTo(KNOWN) >= 0) {
+              if (waited.compareTo(SETUP_TIMEOUT) >= 0) {
                 throw notSetUp(network);
               }
               return upstreams
@@ -192,7 +193,7 @@ final class Attachment {
                   .thenCompose(over -> standInOf(network))
                   .thenCompose(
                       standIn ->
-                          standIn.isPresent() && waited.compareTo(UNKNOWN) >= 0
+                          standIn.isPresent() && waited.compareTo(UNKNOWN_NETWORK_WAIT) >= 0
                               ? completedFuture(new Place(standIn.get(), ip))
                               : ticket(found, ip, step, waited.plus(STEP)));
             });
@@ -203,13 +204,13 @@ final class Attachment {
     return new NetworkSearch(upstreams, "")
         .find(reference)
         .thenCompose(
-            meant -> {
-              if (meant instanceof NetworkSearch.OfSwarm found) {
+            match -> {
+              if (match instanceof NetworkSearch.OfSwarm found) {
                 check(reference, found.network());
                 return completedFuture(Optional.of(found));
               }
-              if (meant instanceof NetworkSearch.Unknown unknown) {
-                if (!upstreams.isManager() && waited.compareTo(UNKNOWN) < 0) {
+              if (match instanceof NetworkSearch.Unknown unknown) {
+                if (!upstreams.isManager() && waited.compareTo(UNKNOWN_NETWORK_WAIT) < 0) {
                   return upstreams
                       .pause(STEP)
                       .thenCompose(over -> find(reference, waited.plus(STEP)));
@@ -228,7 +229,7 @@ final class Attachment {
     if (standIn.isPresent()) {
       return completedFuture(standIn);
     }
-    if (waited.compareTo(KNOWN) >= 0) {
+    if (waited.compareTo(SETUP_TIMEOUT) >= 0) {
       throw notSetUp(network);
     }
     return upstreams

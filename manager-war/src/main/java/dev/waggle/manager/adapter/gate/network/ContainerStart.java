@@ -9,7 +9,7 @@ import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.network.Attachment.Place;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
-import dev.waggle.model.net.StandInNames;
+import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Starting;
 import dev.waggle.protocol.network.Attach.Step;
@@ -52,7 +52,7 @@ public final class ContainerStart implements Handler {
       ApiRequest request, InspectedContainer container) {
     Attachment attachment = new Attachment(request.upstreams());
     NetworkSearch search = NetworkSearch.of(request);
-    return attachment.ending(
+    return attachment.releaseTicketsAfter(
         search
             .onEngine()
             .thenCombine(
@@ -71,7 +71,9 @@ public final class ContainerStart implements Handler {
     Upstreams upstreams = request.upstreams();
     Optional<Starting> late = container.lackingNameserver();
     CompletableFuture<?> ready =
-        late.isPresent() ? upstreams.agent(AgentSocket.STARTING, late.get()) : attachment.names();
+        late.isPresent()
+            ? upstreams.agent(AgentSocket.STARTING, late.get())
+            : attachment.awaitDns();
     return ready
         .thenCompose(any -> upstreams.engine(HttpMethod.POST, request.target(), request.body()))
         .whenComplete(
@@ -115,7 +117,7 @@ public final class ContainerStart implements Handler {
                       .map(standIn -> standIn.swarmId().equals(network.id()))
                       .orElse(
                           !onEngine.isEmpty()
-                              && StandInNames.all(network.name(), network.id(), false)
+                              && EngineNetworkNames.all(network.name(), network.id(), false)
                                   .contains(name)))
           .findFirst()
           .ifPresent(network -> overlays.put(name, new NetworkSearch.OfSwarm(network, listed)));

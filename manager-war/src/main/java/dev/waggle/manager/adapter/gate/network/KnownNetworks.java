@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KnownNetworks {
   /** Ids are cached because events and stopped containers refer to removed networks. */
-  private static final int MOST_IDS = 4_096;
+  private static final int MAX_IDS = 4_096;
 
   private static final int ENGINE_ID = 64;
 
@@ -87,15 +87,16 @@ public final class KnownNetworks {
         : Optional.empty();
   }
 
-  private synchronized void remember(String swarm, String engineId, Optional<SwarmNetwork> meant) {
+  private synchronized void remember(
+      String swarm, String engineId, Optional<SwarmNetwork> swarmNetwork) {
     if (!swarm.equals(idsOfSwarm)) {
       idsOfSwarm = swarm;
       byEngineId.clear();
     }
     if (!engineId.isEmpty() && engineId.length() <= ENGINE_ID) {
-      byEngineId.put(engineId, meant);
+      byEngineId.put(engineId, swarmNetwork);
     }
-    if (byEngineId.size() > MOST_IDS) {
+    if (byEngineId.size() > MAX_IDS) {
       byEngineId.remove(byEngineId.keySet().iterator().next());
     }
   }
@@ -139,7 +140,7 @@ public final class KnownNetworks {
           .filter(network -> network.id().equals(id))
           .findFirst()
           .or(() -> onEngine.stream().filter(network -> network.name().equals(name)).findFirst())
-          .map(network -> completedFuture(meant(network)))
+          .map(network -> completedFuture(swarmNetwork(network)))
           .orElseGet(
               () ->
                   all(upstreams)
@@ -147,12 +148,12 @@ public final class KnownNetworks {
                           known ->
                               SwarmNetwork.named(name, known).or(() -> SwarmNetwork.marked(name))))
           .thenApply(
-              meant -> {
+              swarmNetwork -> {
                 // An engine that answers lists at least its default networks.
                 if (!onEngine.isEmpty()) {
-                  remember(swarm.orElse(""), id, meant);
+                  remember(swarm.orElse(""), id, swarmNetwork);
                 }
-                return meant;
+                return swarmNetwork;
               });
     }
 
@@ -164,14 +165,14 @@ public final class KnownNetworks {
                 .exceptionally(unreadable -> List.of())
                 .thenApply(
                     all -> {
-                      all.forEach(it -> remember(swarm.orElse(""), it.id(), meant(it)));
+                      all.forEach(it -> remember(swarm.orElse(""), it.id(), swarmNetwork(it)));
                       return all;
                     });
       }
       return listed;
     }
 
-    private Optional<SwarmNetwork> meant(ListedNetwork network) {
+    private Optional<SwarmNetwork> swarmNetwork(ListedNetwork network) {
       return Optional.of(network).filter(it -> it.standsInFor(swarm)).map(SwarmNetwork::of);
     }
   }

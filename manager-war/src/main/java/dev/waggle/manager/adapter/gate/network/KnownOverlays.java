@@ -40,8 +40,10 @@ record KnownOverlays(List<NetworkInspect> all) {
 
   /** Finds a network by name, else by a unique id prefix. */
   Optional<NetworkInspect> find(String reference) {
-    List<NetworkInspect> begun = all.stream().filter(n -> n.id().startsWith(reference)).toList();
-    return named(reference).or(() -> begun.stream().findFirst().filter(any -> begun.size() == 1));
+    List<NetworkInspect> prefixMatches =
+        all.stream().filter(n -> n.id().startsWith(reference)).toList();
+    return named(reference)
+        .or(() -> prefixMatches.stream().findFirst().filter(any -> prefixMatches.size() == 1));
   }
 
   private static NetworkInspect shown(Network local) {

@@ -6,9 +6,9 @@ import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.api.NetworkIpam;
 import dev.waggle.model.api.NetworkIpamConfig;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.OverlayPools;
-import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.spec.network.ConfigFrom;
 import dev.waggle.node.PoolsLabel;
 import java.time.Instant;
@@ -76,11 +76,11 @@ record ListedNetwork(Object json) {
 
   /** The id of the swarm's network; empty unless this is a stand-in. */
   String swarmId() {
-    return mark().map(StandInNames.Mark::id).orElse(label(OverlayLabels.NETWORK));
+    return mark().map(EngineNetworkNames.Mark::id).orElse(label(OverlayLabels.NETWORK));
   }
 
   String swarmName() {
-    return mark().map(StandInNames.Mark::name).orElse(label(OverlayLabels.NAME));
+    return mark().map(EngineNetworkNames.Mark::name).orElse(label(OverlayLabels.NAME));
   }
 
   String swarmDriver() {
@@ -147,8 +147,8 @@ record ListedNetwork(Object json) {
     return !label(OverlayLabels.SWARM).isEmpty();
   }
 
-  private Optional<StandInNames.Mark> mark() {
-    return StandInNames.mark(name()).filter(mark -> !configFrom().isEmpty());
+  private Optional<EngineNetworkNames.Mark> mark() {
+    return EngineNetworkNames.mark(name()).filter(mark -> !configFrom().isEmpty());
   }
 
   private String configFrom() {

@@ -13,7 +13,7 @@ record LocalDriverNetworks(Upstreams upstreams) {
   private static final Duration STEP = Duration.ofMillis(200);
 
   /** How long a new network may take to reach the agent's table. */
-  private static final Duration ON_ITS_WAY = Duration.ofSeconds(5);
+  private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(5);
 
   /** Asks even if the engine has the network, so that the agent keeps it for the container. */
   CompletableFuture<ListedNetwork> provide(NetworkInspect network) {
@@ -40,7 +40,7 @@ record LocalDriverNetworks(Upstreams upstreams) {
   }
 
   private CompletableFuture<ListedNetwork> again(NetworkInspect network, Duration waited) {
-    if (waited.compareTo(ON_ITS_WAY) >= 0) {
+    if (waited.compareTo(PROPAGATION_TIMEOUT) >= 0) {
       throw new Refusal(
           503,
           "Could not attach to network "

@@ -24,7 +24,7 @@ public final class NetworkConnect implements Handler {
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     Attachment attachment = new Attachment(request.upstreams());
     String container = JsonTree.text(JsonTree.parse(request.body()), "Container");
-    return attachment.ending(
+    return attachment.releaseTicketsAfter(
         attachment
             .find(request.name())
             .thenCompose(
@@ -67,7 +67,7 @@ public final class NetworkConnect implements Handler {
         .thenCompose(
             hop ->
                 runs && attachment.hasTickets()
-                    ? attachment.names().thenApply(ready -> hop)
+                    ? attachment.awaitDns().thenApply(ready -> hop)
                     : completedFuture(hop));
   }
 

@@ -17,7 +17,7 @@ public final class NetworkDisconnect implements Handler {
     NetworkSearch search = NetworkSearch.of(request);
     return search
         .find(request.name())
-        .thenApply(meant -> search.atStandIn(standIn(meant), "/disconnect", request.body()))
+        .thenApply(match -> search.atStandIn(standIn(match), "/disconnect", request.body()))
         .thenCompose(
             hop ->
                 hop instanceof NextHop.Rewritten sent
@@ -41,13 +41,14 @@ public final class NetworkDisconnect implements Handler {
     return request
         .upstreams()
         .engine(HttpMethod.POST, target, request.body())
-        .thenCompose(answer -> attachment.names().thenApply(ready -> new NextHop.Answered(answer)));
+        .thenCompose(
+            answer -> attachment.awaitDns().thenApply(ready -> new NextHop.Answered(answer)));
   }
 
-  private static Optional<ListedNetwork> standIn(NetworkSearch.Meant meant) {
-    if (meant instanceof NetworkSearch.Unknown unknown) {
+  private static Optional<ListedNetwork> standIn(NetworkSearch.NetworkMatch match) {
+    if (match instanceof NetworkSearch.Unknown unknown) {
       return unknown.leftover();
     }
-    return meant instanceof NetworkSearch.OfSwarm found ? found.standIn() : Optional.empty();
+    return match instanceof NetworkSearch.OfSwarm found ? found.standIn() : Optional.empty();
   }
 }

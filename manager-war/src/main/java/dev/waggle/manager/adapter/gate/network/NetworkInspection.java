@@ -26,15 +26,15 @@ public final class NetworkInspection implements Handler {
     return search
         .find(request.name(), swarmOnly, request.value("verbose"))
         .thenCompose(
-            meant -> {
-              if (meant instanceof NetworkSearch.OfSwarm found && (swarmOnly || scope.isEmpty())) {
+            match -> {
+              if (match instanceof NetworkSearch.OfSwarm found && (swarmOnly || scope.isEmpty())) {
                 return completed(request, found.network())
                     .thenCompose(network -> withContainers(search, network, found.standIn()));
               }
               if (swarmOnly) {
                 throw NetworkSearch.notFound(request.name());
               }
-              return completedFuture(search.leaveToEngine(meant, request.name()));
+              return completedFuture(search.leaveToEngine(match, request.name()));
             });
   }
 

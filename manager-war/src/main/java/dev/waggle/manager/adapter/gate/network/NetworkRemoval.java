@@ -13,9 +13,9 @@ public final class NetworkRemoval implements Handler {
     return search
         .find(request.name())
         .thenApply(
-            meant ->
-                meant instanceof NetworkSearch.OfSwarm found
+            match ->
+                match instanceof NetworkSearch.OfSwarm found
                     ? new NextHop.ToLeader(search.path(found.network().id()))
-                    : search.leaveToEngine(meant, request.name()));
+                    : search.leaveToEngine(match, request.name()));
   }
 }

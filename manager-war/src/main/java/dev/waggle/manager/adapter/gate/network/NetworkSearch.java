@@ -29,24 +29,24 @@ record NetworkSearch(Upstreams upstreams, String version) {
   static final int SHORT_ID = 12;
 
   /** The result of a search. */
-  sealed interface Meant {}
+  sealed interface NetworkMatch {}
 
   /** A network of the host, or several: the engine decides. */
-  record OfHost() implements Meant {}
+  record OfHost() implements NetworkMatch {}
 
   /**
    * A network of the swarm.
    *
    * @param standIn the engine's network that implements it; empty while there is none
    */
-  record OfSwarm(NetworkInspect network, Optional<ListedNetwork> standIn) implements Meant {}
+  record OfSwarm(NetworkInspect network, Optional<ListedNetwork> standIn) implements NetworkMatch {}
 
   /**
    * A network that this node does not know.
    *
    * @param leftover a stand-in that the engine would match, such as that of a removed network
    */
-  record Unknown(Optional<ListedNetwork> leftover) implements Meant {}
+  record Unknown(Optional<ListedNetwork> leftover) implements NetworkMatch {}
 
   static NetworkSearch of(ApiRequest request) {
     return new NetworkSearch(request.upstreams(), request.version());
@@ -58,9 +58,9 @@ record NetworkSearch(Upstreams upstreams, String version) {
   }
 
   /** Passes the request to the engine, unless the engine would match a stand-in. */
-  NextHop leaveToEngine(Meant meant, String reference) {
-    if (meant instanceof OfHost
-        || meant instanceof Unknown unknown
+  NextHop leaveToEngine(NetworkMatch match, String reference) {
+    if (match instanceof OfHost
+        || match instanceof Unknown unknown
             && unknown.leftover().isEmpty()
             && upstreams.hasEngine()) {
       return new NextHop.Unchanged();
@@ -84,7 +84,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
     return upstreams.engine(HttpMethod.GET, "/networks").thenApply(ListedNetwork::listed);
   }
 
-  CompletableFuture<Meant> find(String reference) {
+  CompletableFuture<NetworkMatch> find(String reference) {
     return find(reference, false, "");
   }
 
@@ -93,7 +93,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
    *
    * @param verbose the client's parameter of that name
    */
-  CompletableFuture<Meant> find(String reference, boolean swarmOnly, String verbose) {
+  CompletableFuture<NetworkMatch> find(String reference, boolean swarmOnly, String verbose) {
     return onEngine()
         .thenCompose(
             all -> {
@@ -102,15 +102,18 @@ record NetworkSearch(Upstreams upstreams, String version) {
                   .anyMatch(n -> n.id().equals(reference) || n.name().equals(reference))) {
                 return completedFuture(new OfHost());
               }
-              long begun = own.stream().filter(n -> n.id().startsWith(reference)).count();
+              long prefixMatches = own.stream().filter(n -> n.id().startsWith(reference)).count();
               return inSwarm(reference, standIns(all), verbose)
-                  .thenApply(meant -> certain(beside(meant, reference, begun), reference));
+                  .thenApply(
+                      match ->
+                          refuseUnknownIfStarting(
+                              choose(match, reference, prefixMatches), reference));
             });
   }
 
   /** A manager that has not caught up must not say of a network that it does not exist. */
-  private Meant certain(Meant meant, String reference) {
-    if (meant instanceof Unknown && upstreams.isStarting()) {
+  private NetworkMatch refuseUnknownIfStarting(NetworkMatch match, String reference) {
+    if (match instanceof Unknown && upstreams.isStarting()) {
       throw new Refusal(
           503,
           "cannot look up network "
@@ -118,12 +121,12 @@ record NetworkSearch(Upstreams upstreams, String version) {
               + ": this manager has not reached a leader since its start. Try again, or see \"docker"
               + " info\"");
     }
-    return meant;
+    return match;
   }
 
-  /** Chooses between the swarm's result and {@code begun} id prefix matches on the host. */
-  private static Meant beside(Meant inSwarm, String reference, long begun) {
-    if (begun == 0) {
+  /** Chooses between the swarm's result and {@code prefixMatches} id prefix matches on the host. */
+  private static NetworkMatch choose(NetworkMatch inSwarm, String reference, long prefixMatches) {
+    if (prefixMatches == 0) {
       return inSwarm;
     }
     if (!(inSwarm instanceof OfSwarm found)) {
@@ -132,7 +135,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
     if (found.network().name().equals(reference)) {
       return found;
     }
-    throw ambiguous(reference, begun + 1);
+    throw ambiguous(reference, prefixMatches + 1);
   }
 
   List<ListedNetwork> hostsOwn(List<ListedNetwork> all) {
@@ -143,13 +146,13 @@ record NetworkSearch(Upstreams upstreams, String version) {
     return all.stream().filter(network -> network.standsInFor(upstreams.swarm())).toList();
   }
 
-  private CompletableFuture<Meant> inSwarm(
+  private CompletableFuture<NetworkMatch> inSwarm(
       String reference, List<ListedNetwork> standIns, String verbose) {
     return read(reference, verbose)
         .thenCompose(
             answer -> {
               if (answer.status() == 200 || answer.status() == 400) {
-                return completedFuture(meant(answer, reference, standIns));
+                return completedFuture(match(answer, reference, standIns));
               }
               if (answer.status() != 404) {
                 return withoutManager(answer, reference, standIns);
@@ -158,11 +161,11 @@ record NetworkSearch(Upstreams upstreams, String version) {
               return standIn(reference, standIns)
                   .map(known -> read(known.swarmId(), verbose))
                   .orElseGet(() -> completedFuture(answer))
-                  .thenApply(second -> meant(second, reference, standIns));
+                  .thenApply(second -> match(second, reference, standIns));
             });
   }
 
-  private CompletableFuture<Meant> withoutManager(
+  private CompletableFuture<NetworkMatch> withoutManager(
       DockerAnswer failure, String reference, List<ListedNetwork> standIns) {
     return KnownOverlays.of(upstreams)
         .thenApply(
@@ -175,8 +178,9 @@ record NetworkSearch(Upstreams upstreams, String version) {
                                 .filter(
                                     n -> !standIn.isOverlay() || !n.id().equals(standIn.swarmId())))
                     .orElseGet(() -> known.find(reference))
-                    .<Meant>map(network -> new OfSwarm(network, standIn(network.id(), standIns)))
-                    .orElseGet(() -> meant(failure, reference, standIns)));
+                    .<NetworkMatch>map(
+                        network -> new OfSwarm(network, standIn(network.id(), standIns)))
+                    .orElseGet(() -> match(failure, reference, standIns)));
   }
 
   /** Asks the swarm for one network. */
@@ -188,7 +192,8 @@ record NetworkSearch(Upstreams upstreams, String version) {
         : completedFuture(new DockerAnswer(404, ""));
   }
 
-  private static Meant meant(DockerAnswer answer, String reference, List<ListedNetwork> standIns) {
+  private static NetworkMatch match(
+      DockerAnswer answer, String reference, List<ListedNetwork> standIns) {
     if (answer.status() == 200) {
       NetworkInspect network = EngineJson.api().fromJson(answer.body(), NetworkInspect.class);
       return new OfSwarm(network, standIn(network.id(), standIns));
@@ -210,17 +215,17 @@ record NetworkSearch(Upstreams upstreams, String version) {
         standIns.stream()
             .filter(n -> n.swarmName().equals(reference) || n.name().equals(reference))
             .max(Comparator.comparing(ListedNetwork::created));
-    List<ListedNetwork> begun =
+    List<ListedNetwork> prefixMatches =
         standIns.stream()
             .filter(
                 n ->
                     n.swarmId().startsWith(reference)
                         || reference.length() >= SHORT_ID && n.id().startsWith(reference))
             .toList();
-    if (named.isEmpty() && begun.size() > 1) {
-      throw ambiguous(reference, begun.size());
+    if (named.isEmpty() && prefixMatches.size() > 1) {
+      throw ambiguous(reference, prefixMatches.size());
     }
-    return named.or(() -> begun.stream().findFirst());
+    return named.or(() -> prefixMatches.stream().findFirst());
   }
 
   private static Refusal ambiguous(String reference, long matches) {

@@ -51,7 +51,7 @@ public record StandaloneContainers(Handler creation) implements Handler {
                   before -> attachment.admit(reference, endpoints.get(reference), Step.CREATE))
               .thenAccept(place -> place.ifPresent(found -> places.put(reference, found)));
     }
-    return attachment.ending(
+    return attachment.releaseTicketsAfter(
         last.thenCompose(done -> areBridges(named, places, request))
             .thenCompose(
                 onlyBridges -> {

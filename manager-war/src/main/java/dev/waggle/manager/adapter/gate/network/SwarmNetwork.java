@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.gate.network;
 
 import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
-import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.object.Network;
 import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
@@ -37,7 +37,7 @@ public record SwarmNetwork(
         row.name(),
         Optional.of(OverlayLabels.DRIVER),
         Optional.of(row.gateway()),
-        StandInNames.all(row.name(), row.id().value(), row.ingress()));
+        EngineNetworkNames.all(row.name(), row.id().value(), row.ingress()));
   }
 
   static SwarmNetwork of(Network network) {
@@ -47,12 +47,12 @@ public record SwarmNetwork(
         network.name(),
         overlay.map(it -> OverlayLabels.DRIVER),
         overlay.map(it -> Ipv4.text(it.gateway())),
-        StandInNames.all(network.name(), network.id().value(), network.spec().isIngress()));
+        EngineNetworkNames.all(network.name(), network.id().value(), network.spec().isIngress()));
   }
 
   /** Returns the network that a stand-in's name encodes, if any. */
   static Optional<SwarmNetwork> marked(String onEngine) {
-    return StandInNames.mark(onEngine)
+    return EngineNetworkNames.mark(onEngine)
         .map(
             mark ->
                 new SwarmNetwork(

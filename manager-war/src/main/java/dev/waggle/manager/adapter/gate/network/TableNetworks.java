@@ -77,7 +77,7 @@ record TableNetworks(NetworkTable table) {
             .toList();
     Map<String, Object> services = verbose ? services(row, members) : Map.of();
     return row.description()
-        .map(told -> described(shown, row, told))
+        .map(description -> described(shown, row, description))
         .orElse(shown)
         .withPeers(Optional.of(peers(row, members)).filter(all -> !all.isEmpty()))
         .withExtra(
@@ -87,16 +87,16 @@ record TableNetworks(NetworkTable table) {
   }
 
   private static NetworkInspect described(
-      NetworkInspect shown, NetworkRow row, NetworkRow.Description told) {
+      NetworkInspect shown, NetworkRow row, NetworkRow.Description description) {
     NetworkIpamConfig pool =
         new NetworkIpamConfig(
             Optional.of(row.subnet()),
-            told.range(),
+            description.range(),
             Optional.of(row.gateway()),
             Optional.empty(),
             Extra.NONE);
     return shown
-        .withCreated(told.created())
+        .withCreated(description.created())
         .withEnableIpv6(row.ipv6().isPresent())
         .withIpam(
             new NetworkIpam(
@@ -104,8 +104,8 @@ record TableNetworks(NetworkTable table) {
                 Optional.empty(),
                 Optional.of(row.pools().map(ListedNetwork::shown).orElse(List.of(pool))),
                 Extra.NONE))
-        .withOptions(Optional.of(told.options()))
-        .withLabels(Optional.of(told.labels()));
+        .withOptions(Optional.of(description.options()))
+        .withLabels(Optional.of(description.labels()));
   }
 
   private List<NetworkPeer> peers(NetworkRow row, List<MemberRow> members) {
@@ -153,7 +153,7 @@ record TableNetworks(NetworkTable table) {
       }
     }
     Optional.ofNullable(tasks.get(Optional.<ServiceId>empty()))
-        .ifPresent(guests -> services.put("", NetworkService.standalone(guests).json()));
+        .ifPresent(standalone -> services.put("", NetworkService.standalone(standalone).json()));
     return services;
   }
 }

@@ -26,13 +26,13 @@ final class BodyAdmission {
   BodyAdmission(HttpRequest request, Caller caller, GateContext context) {
     this.request = request;
     Caller origin = caller.onBehalfOf(request.headers().get(Headers.FORWARDED_FOR));
-    Terms terms = terms(caller.isStranger(), origin, context.bodies());
+    Terms terms = terms(caller.isUnauthenticated(), origin, context.bodies());
     this.budget = terms.budget();
     this.sender = terms.sender();
     this.limit = Math.min(terms.limit(), context.limits().body());
     this.declared = HttpUtil.getContentLength(request, -1L);
     this.countsArrived =
-        caller.isStranger()
+        caller.isUnauthenticated()
             || declared < 0
             || !sender.isEmpty() && declared > GateLimits.SMALL_BODY;
   }
@@ -43,9 +43,9 @@ final class BodyAdmission {
    */
   private record Terms(BodyBudget budget, String sender, long limit) {}
 
-  private static Terms terms(boolean stranger, Caller origin, BodyBudgets budgets) {
-    if (stranger) {
-      return new Terms(budgets.strangers(), "", GateLimits.STRANGERS_BODY);
+  private static Terms terms(boolean unauthenticated, Caller origin, BodyBudgets budgets) {
+    if (unauthenticated) {
+      return new Terms(budgets.unauthenticated(), "", GateLimits.UNAUTHENTICATED_BODY);
     }
     if (origin instanceof Caller.Person person) {
       return person.has(ConsoleRole.ADMINISTRATOR)

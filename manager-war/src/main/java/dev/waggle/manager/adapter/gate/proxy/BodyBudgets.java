@@ -13,7 +13,7 @@ record BodyBudgets(
     BodyBudget workers,
     BodyBudget administrators,
     BodyBudget viewers,
-    BodyBudget strangers) {
+    BodyBudget unauthenticated) {
 
   static BodyBudgets of(GateLimits limits) {
     long inFlight = limits.bodiesInFlight();
@@ -22,11 +22,15 @@ record BodyBudgets(
         new BodyBudget(inFlight, inFlight / 2),
         new BodyBudget(inFlight, Math.max(limits.body(), inFlight / 2)),
         new BodyBudget(GateLimits.VIEWERS_BODIES, GateLimits.VIEWERS_BODIES / 4),
-        new BodyBudget(GateLimits.STRANGERS_BODIES));
+        new BodyBudget(GateLimits.UNAUTHENTICATED_BODIES));
   }
 
-  BodyBudgets withOwnStrangers() {
+  BodyBudgets withOwnUnauthenticatedBudget() {
     return new BodyBudgets(
-        trusted, workers, administrators, viewers, new BodyBudget(GateLimits.STRANGERS_BODIES));
+        trusted,
+        workers,
+        administrators,
+        viewers,
+        new BodyBudget(GateLimits.UNAUTHENTICATED_BODIES));
   }
 }

@@ -93,7 +93,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     if (isRead() && outgoing.isKept()) {
       tries = Tries.ofReadAtLeader();
     } else if (repeatable && !forwardedHere && !isRead()) {
-      tries = Tries.ofKnownWrite();
+      tries = Tries.ofDeduplicatedWrite();
       outgoing.keep();
     }
     search = new LeaderSearch(backends, leaderWait, front.loop(), this, forwardedHere);
@@ -189,7 +189,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
         backends
             .engineVersions()
             .builder()
-            .ifPresent(word -> outgoing.headers().set(Headers.BUILDER, word));
+            .ifPresent(builder -> outgoing.headers().set(Headers.BUILDER, builder));
       }
     }
     if (!front.peer().isEmpty() && !outgoing.headers().contains(Headers.PEER)) {
@@ -253,7 +253,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
       return false;
     }
     if (among.undecided()) {
-      takeBack();
+      prepareRetry();
       return true;
     }
     if (tries.isUncertain() || missedBody) {
@@ -273,7 +273,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     if (answer.isStarted()) {
       front.close();
     } else if (target != null && tries.brokeOff()) {
-      takeBack();
+      prepareRetry();
       if (search != null) {
         search.brokeOff();
       } else {
@@ -286,7 +286,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   }
 
   /** Prepares the request for a retry on another connection. */
-  private void takeBack() {
+  private void prepareRetry() {
     drop();
     body.rewind();
   }

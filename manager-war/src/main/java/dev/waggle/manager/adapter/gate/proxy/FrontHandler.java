@@ -84,7 +84,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   /** Resets a stream once its manager or its original caller has lost the right to read it. */
   private void cutIfExpired() {
     if (current != null && channel().isOpen() && current.routing().isExpiredRead()) {
-      ClientGuard.cut(channel());
+      ClientGuard.reset(channel());
     }
   }
 
@@ -230,7 +230,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     }
     Caller known =
         KeyGuard.stamped(
-            channel(), listed.amongst(trust.managers()), request, trust.certificates());
+            channel(), listed.withCurrentRole(trust.managers()), request, trust.certificates());
     return OriginGuard.checked(ClientGuard.checked(known, trust.clients()), request, trust);
   }
 
@@ -313,7 +313,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
         && channel().pipeline().get(SslHandler.class) == null) {
       ctx().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> duplex.shutdownOutput());
     }
-    Deadline.closes(channel(), gate.limits().linger());
+    Deadline.closeAfter(channel(), gate.limits().linger());
     ctx().read();
   }
 

@@ -19,7 +19,8 @@ public record GateContext(
   }
 
   /** Returns a copy with its own budget for unauthenticated bodies, which cannot block joins. */
-  public GateContext withOwnStrangers() {
-    return new GateContext(limits, trust, backends, handlers, bodies.withOwnStrangers(), requests);
+  public GateContext withOwnUnauthenticatedBudget() {
+    return new GateContext(
+        limits, trust, backends, handlers, bodies.withOwnUnauthenticatedBudget(), requests);
   }
 }

@@ -12,7 +12,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
  */
 final class HeaderLimit extends DefaultHttpHeaders {
   /** The application server accepts 100 header lines, and the gate adds some. */
-  static final int MOST = 80;
+  static final int MAX_LINES = 80;
 
   static final HttpHeadersFactory FACTORY =
       new HttpHeadersFactory() {
@@ -36,8 +36,8 @@ final class HeaderLimit extends DefaultHttpHeaders {
   /** The decoder adds every line through this overload. */
   @Override
   public HttpHeaders add(CharSequence name, Object value) {
-    if (size() >= MOST) {
-      throw new TooLongHttpHeaderException("more than " + MOST + " header lines");
+    if (size() >= MAX_LINES) {
+      throw new TooLongHttpHeaderException("more than " + MAX_LINES + " header lines");
     }
     return super.add(name, value);
   }

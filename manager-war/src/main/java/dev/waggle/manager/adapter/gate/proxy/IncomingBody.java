@@ -31,7 +31,7 @@ final class IncomingBody {
   private final Exchange exchange;
   private final FrontHandler front;
   private final HttpRequest request;
-  private final Duration patience;
+  private final Duration readTimeout;
   private final BodyAdmission admission;
   private final OutgoingBody outgoing = new OutgoingBody();
   private @Nullable Runnable whenWhole;
@@ -49,7 +49,7 @@ final class IncomingBody {
     this.front = asked.front();
     this.request = asked.request();
     GateLimits limits = asked.context().limits();
-    this.patience = asked.caller().isStranger() ? limits.head() : limits.bodyTime();
+    this.readTimeout = asked.caller().isUnauthenticated() ? limits.head() : limits.bodyTime();
     this.admission = new BodyAdmission(request, asked.caller(), asked.context());
   }
 
@@ -93,7 +93,7 @@ final class IncomingBody {
     }
     whenWhole = action;
     outgoing.gather(front.channel().alloc());
-    timeout = front.loop().schedule(this::giveUp, patience.toMillis(), TimeUnit.MILLISECONDS);
+    timeout = front.loop().schedule(this::giveUp, readTimeout.toMillis(), TimeUnit.MILLISECONDS);
     if (paused) {
       flushAndRead();
     }

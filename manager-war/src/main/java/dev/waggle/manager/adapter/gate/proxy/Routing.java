@@ -211,7 +211,7 @@ final class Routing implements HandlerChain.Client {
     // Check again: the caller's rights may have expired while the body was arriving.
     Trust trust = asked.context().trust();
     Optional<Route.Refused> expired = OriginGuard.expired(asked.caller(), request, trust);
-    if (asked.caller() instanceof Caller.Person person && !trust.people().holds(person)) {
+    if (asked.caller() instanceof Caller.Person person && !trust.people().isValid(person)) {
       exchange.refuse(401, SessionCommands.NO_SESSION.message());
     } else if (expired.isPresent()) {
       Route.Refused why = expired.get();

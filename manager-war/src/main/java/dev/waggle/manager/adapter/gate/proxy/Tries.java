@@ -9,7 +9,7 @@ import java.util.UUID;
  * with an id by which the leader deduplicates it. Confined to the exchange's event loop.
  */
 final class Tries {
-  private static final int AGAIN = 3;
+  private static final int MAX_RETRIES = 3;
 
   private int left;
   private Optional<ForwardedRequest> forwarded;
@@ -30,11 +30,12 @@ final class Tries {
 
   /** Allows several retries: a leader that is stopping may drop more than one connection. */
   static Tries ofReadAtLeader() {
-    return new Tries(AGAIN, Optional.empty());
+    return new Tries(MAX_RETRIES, Optional.empty());
   }
 
-  static Tries ofKnownWrite() {
-    return new Tries(AGAIN, Optional.of(new ForwardedRequest(UUID.randomUUID().toString(), false)));
+  static Tries ofDeduplicatedWrite() {
+    return new Tries(
+        MAX_RETRIES, Optional.of(new ForwardedRequest(UUID.randomUUID().toString(), false)));
   }
 
   /** Returns the id by which the leader deduplicates the request. */

@@ -29,7 +29,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   /** Over TCP, input after the close draws a reset, which drops output that is not sent yet. */
   private static final Duration REMOTE_LINGER = Duration.ofMinutes(10);
 
-  private final Channel there;
+  private final Channel peer;
   private final boolean toClient;
   private @Nullable Tunnel opposite;
   private @Nullable ChannelFuture lastWrite;
@@ -37,8 +37,8 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   private boolean finished;
   private boolean refused;
 
-  private Tunnel(Channel there, boolean toClient) {
-    this.there = there;
+  private Tunnel(Channel peer, boolean toClient) {
+    this.peer = peer;
     this.toClient = toClient;
   }
 
@@ -56,9 +56,9 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     if (refused) {
       ReferenceCountUtil.release(msg);
     } else if (msg instanceof ByteBuf bytes) {
-      lastWrite = there.write(bytes);
+      lastWrite = peer.write(bytes);
     } else if (msg instanceof HttpContent part) {
-      lastWrite = there.write(part.content());
+      lastWrite = peer.write(part.content());
     } else {
       ReferenceCountUtil.release(msg);
     }
@@ -66,7 +66,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
-    there.flush();
+    peer.flush();
     if (ended) {
       return;
     }
@@ -78,7 +78,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     written.addListener(
         done -> {
           if (!done.isSuccess()) {
-            refusedThere(ctx);
+            onWriteFailed(ctx);
           }
           if (!ended) {
             ctx.read();
@@ -87,7 +87,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   }
 
   /** Discards input after a failed write. Closes only if the opposite direction has finished. */
-  private void refusedThere(ChannelHandlerContext ctx) {
+  private void onWriteFailed(ChannelHandlerContext ctx) {
     refused = true;
     if (opposite != null && !opposite.finished) {
       return;
@@ -102,7 +102,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   // Closing with unread input would reset the client before it has read the output.
   private void closeLater(Channel client) {
     Tunnel input = toClient ? opposite : this;
-    Deadline.closes(
+    Deadline.closeAfter(
         client, hasTls(client) && input != null && !input.ended ? REMOTE_LINGER : LINGER);
   }
 
@@ -124,18 +124,17 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
       return;
     }
     ended = true;
-    there
-        .writeAndFlush(Unpooled.EMPTY_BUFFER)
+    peer.writeAndFlush(Unpooled.EMPTY_BUFFER)
         .addListener(
             done -> {
               finished = true;
-              HalfClose inBand = there.pipeline().get(HalfClose.class);
+              HalfClose inBand = peer.pipeline().get(HalfClose.class);
               if (opposite == null || opposite.finished) {
                 ctx.close();
-                there.close();
+                peer.close();
               } else if (inBand != null) {
-                inBand.endOutput(there);
-              } else if (there instanceof DuplexChannel duplex) {
+                inBand.endOutput(peer);
+              } else if (peer instanceof DuplexChannel duplex) {
                 endOutput(duplex);
               }
             });
@@ -145,13 +144,13 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   public void channelInactive(ChannelHandlerContext ctx) {
     ended = true;
     finished = true;
-    ChannelFuture flushed = there.writeAndFlush(Unpooled.EMPTY_BUFFER);
-    if (toClient && there instanceof DuplexChannel client) {
+    ChannelFuture flushed = peer.writeAndFlush(Unpooled.EMPTY_BUFFER);
+    if (toClient && peer instanceof DuplexChannel client) {
       refuseOpposite();
       flushed.addListener(done -> endOutput(client));
-      flushed.addListener(done -> closeLater(there));
+      flushed.addListener(done -> closeLater(peer));
     } else if (hasTls(ctx.channel())) {
-      there.close(); // drop the pending input of a client that may be revoked
+      peer.close(); // drop the pending input of a client that may be revoked
     } else {
       flushed.addListener(ChannelFutureListener.CLOSE);
     }
@@ -172,7 +171,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   private void refuseOpposite() {
     if (opposite != null) {
       opposite.refused = true;
-      there.read();
+      peer.read();
     }
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * of the gate.
  */
 public final class ConnectionPool {
-  private static final int MOST = 4;
+  private static final int MAX_IDLE = 4;
 
   /** The idle timeout: the leader rechecks every connection once a second, even an idle one. */
   private static final long AT_LEADER_SECONDS = 60;
@@ -43,7 +43,7 @@ public final class ConnectionPool {
   /** Pools or closes a connection that its client no longer uses. */
   public void add(BackHandler back) {
     Deque<Idle> mine = of(back.target());
-    if (mine == null || !back.isIdle() || mine.size() >= MOST) {
+    if (mine == null || !back.isIdle() || mine.size() >= MAX_IDLE) {
       back.close();
     } else {
       mine.push(new Idle(back, back.target() instanceof Target.Leader ? expiry(back, mine) : null));

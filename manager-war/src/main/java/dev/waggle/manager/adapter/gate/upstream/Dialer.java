@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens backend connections, on the event loop of the client connection that needs them. */
 public final class Dialer {
-  private static final int NEAR_CONNECT_MILLIS = 5_000;
+  private static final int LOCAL_CONNECT_MILLIS = 5_000;
   private static final int LEADER_CONNECT_MILLIS = 1_500;
   private static final int LEADER_HANDSHAKE_MILLIS = 2_000;
   private static final AttributeKey<@Nullable SSLContext> DIALED_WITH =
@@ -51,7 +51,7 @@ public final class Dialer {
     if (target instanceof Target.Leader leader) {
       dialLeader(leader, loop, ready);
     } else {
-      dialNear(target, loop, ready);
+      dialLocal(target, loop, ready);
     }
     return ready;
   }
@@ -62,7 +62,7 @@ public final class Dialer {
     return used != null && !clientTls.get().equals(Optional.of(used));
   }
 
-  private void dialNear(Target target, EventLoop loop, Promise<BackHandler> ready) {
+  private void dialLocal(Target target, EventLoop loop, Promise<BackHandler> ready) {
     boolean engine = target instanceof Target.Engine;
     SocketAddress address =
         target instanceof Target.Engine e
@@ -70,7 +70,7 @@ public final class Dialer {
             : new InetSocketAddress(server.host(), ((Target.Server) target).port());
     BackHandler back = new BackHandler(target);
     Bootstrap bootstrap =
-        bootstrap(loop, back, null, NEAR_CONNECT_MILLIS)
+        bootstrap(loop, back, null, LOCAL_CONNECT_MILLIS)
             .channel(engine ? EpollDomainSocketChannel.class : EpollSocketChannel.class);
     bootstrap
         .connect(address)
@@ -126,11 +126,11 @@ public final class Dialer {
           }
           connecting.channel().read();
           ssl.handshakeFuture()
-              .addListener(done -> greeted(done, ssl.engine(), leader, back, ready));
+              .addListener(done -> onHandshake(done, ssl.engine(), leader, back, ready));
         });
   }
 
-  private static void greeted(
+  private static void onHandshake(
       Future<? super Channel> handshake,
       SSLEngine engine,
       Target.Leader leader,

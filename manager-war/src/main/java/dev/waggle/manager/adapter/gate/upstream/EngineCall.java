@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /** A small request of the gate itself to the host's engine, on its own connection. */
 record EngineCall(EventLoop loop, Path engine) {
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   /**
    * Sends the request, and calls exactly one of the callbacks on the event loop.
@@ -49,7 +49,7 @@ record EngineCall(EventLoop loop, Path engine) {
                     .addLast(
                         new ReadTimeoutHandler(limitSeconds),
                         new HttpClientCodec(),
-                        new HttpObjectAggregator(MOST_BYTES),
+                        new HttpObjectAggregator(MAX_BYTES),
                         new Answer(request, answered, failed));
               }
             })
@@ -66,7 +66,7 @@ record EngineCall(EventLoop loop, Path engine) {
     private final FullHttpRequest request;
     private final Consumer<FullHttpResponse> answered;
     private final Consumer<String> failed;
-    private boolean told;
+    private boolean notified;
 
     Answer(FullHttpRequest request, Consumer<FullHttpResponse> answered, Consumer<String> failed) {
       this.request = request;
@@ -81,8 +81,8 @@ record EngineCall(EventLoop loop, Path engine) {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse response) {
-      if (!told) {
-        told = true;
+      if (!notified) {
+        notified = true;
         answered.accept(response);
       }
       ctx.close();
@@ -90,8 +90,8 @@ record EngineCall(EventLoop loop, Path engine) {
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-      if (!told) {
-        told = true;
+      if (!notified) {
+        notified = true;
         failed.accept("the engine broke off before it answered");
       }
     }

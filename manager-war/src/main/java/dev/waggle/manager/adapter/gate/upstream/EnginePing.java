@@ -78,19 +78,19 @@ public final class EnginePing implements EngineVersions {
                     .send(
                         new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.HEAD, "/_ping"),
                         ANSWER_SECONDS,
-                        response -> heard(socket, response.headers()),
+                        response -> onPing(socket, response.headers()),
                         silent -> missed()),
             () -> {
               seen = EngineDialect.UNKNOWN;
               builder = Optional.empty();
-              asked();
+              scheduleNext();
             });
   }
 
-  private void heard(Path socket, HttpHeaders headers) {
+  private void onPing(Path socket, HttpHeaders headers) {
     Optional<ApiVersion> highest = ApiVersion.parse(headers.get("Api-Version", ""));
     if (highest.isEmpty()) {
-      asked();
+      scheduleNext();
       return;
     }
     builder = Optional.ofNullable(headers.get("Builder-Version"));
@@ -99,7 +99,7 @@ public final class EnginePing implements EngineVersions {
       knowsLowest = false;
     }
     if (knowsLowest || highest.get().isBelow(DROPS_OLD_VERSIONS)) {
-      asked();
+      scheduleNext();
     } else {
       askLowest(socket, highest.get());
     }
@@ -117,11 +117,11 @@ public final class EnginePing implements EngineVersions {
                       JsonTree.text(
                           JsonTree.parse(ByteBufUtil.getBytes(response.content())),
                           "MinAPIVersion"));
-              lowest.ifPresent(told -> seen = new EngineDialect(told, highest));
+              lowest.ifPresent(reported -> seen = new EngineDialect(reported, highest));
               knowsLowest = lowest.isPresent();
-              asked();
+              scheduleNext();
             },
-            silent -> asked());
+            silent -> scheduleNext());
   }
 
   /** Keeps the last known versions, and retries soon. The engine may return reconfigured. */
@@ -130,7 +130,7 @@ public final class EnginePing implements EngineVersions {
     askAfter(Math.min(RETRY_MILLIS, period.toMillis()));
   }
 
-  private void asked() {
+  private void scheduleNext() {
     askAfter(period.toMillis());
   }
 

@@ -26,7 +26,7 @@ public final class LeaderSearch {
   private static final long LAST_DIAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** How long to wait for a deposed leader to answer a request that it has received. */
-  private static final long LAST_WORDS_MILLIS = 500;
+  private static final long DEPOSED_GRACE_MILLIS = 500;
 
   /** The request's callbacks. */
   public interface Asker {
@@ -43,7 +43,7 @@ public final class LeaderSearch {
   private final LeaderChanges changes;
   private final Dialer dialer;
   private final EventLoop loop;
-  private final Duration patience;
+  private final Duration timeout;
   private final Asker asker;
   private final int ownPort;
   private final boolean hereOnly;
@@ -66,12 +66,12 @@ public final class LeaderSearch {
    *     node to lead and goes nowhere else
    */
   public LeaderSearch(
-      Backends backends, Duration patience, EventLoop loop, Asker asker, boolean hereOnly) {
+      Backends backends, Duration timeout, EventLoop loop, Asker asker, boolean hereOnly) {
     this.leaders = backends.leaders();
     this.changes = backends.leaderChanges();
     this.dialer = backends.dialer();
     this.ownPort = backends.serverPort().get();
-    this.patience = patience;
+    this.timeout = timeout;
     this.loop = loop;
     this.asker = asker;
     this.hereOnly = hereOnly;
@@ -81,7 +81,7 @@ public final class LeaderSearch {
   /** Starts the search. It fails at once if the swarm has had no leader for a long time. */
   public void begin() {
     changes.add(listener);
-    until = System.nanoTime() + patience.toNanos();
+    until = System.nanoTime() + timeout.toNanos();
     startClock(-changes.leaderless().toNanos());
     check();
     pastFirstAttempt = true;
@@ -96,7 +96,7 @@ public final class LeaderSearch {
   public void brokeOff() {
     // A dead pooled connection counts as a failed dial: the timeout does not restart.
     if (probe == null) {
-      until = System.nanoTime() + patience.toNanos();
+      until = System.nanoTime() + timeout.toNanos();
     }
     checkAgain(0);
   }
@@ -162,7 +162,7 @@ public final class LeaderSearch {
               asker.abandon(new IllegalStateException("another manager leads"));
             }
           },
-          probe == null ? LAST_WORDS_MILLIS : 0,
+          probe == null ? DEPOSED_GRACE_MILLIS : 0,
           TimeUnit.MILLISECONDS);
     }
   }

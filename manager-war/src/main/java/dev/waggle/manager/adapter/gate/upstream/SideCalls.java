@@ -42,7 +42,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final Duration ENGINE_WRITE = Duration.ofMinutes(10);
   private static final Duration AGENT = Duration.ofSeconds(45);
-  private static final int MOST_BYTES = 16 << 20;
+  private static final int MAX_BYTES = 16 << 20;
 
   @Override
   public Optional<String> swarm() {
@@ -223,8 +223,8 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
         body.writeBytes(ByteBufUtil.getBytes(content.content()));
         content.release();
       }
-      if (body.size() > MOST_BYTES) {
-        fail("its answer is over " + MOST_BYTES + " bytes");
+      if (body.size() > MAX_BYTES) {
+        fail("its answer is over " + MAX_BYTES + " bytes");
       } else if (part instanceof LastHttpContent) {
         whole.complete(new DockerAnswer(status, body.toString(StandardCharsets.UTF_8)));
       }

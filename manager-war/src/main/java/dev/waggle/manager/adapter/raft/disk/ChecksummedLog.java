@@ -291,7 +291,8 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     if (index > commit) {
       commit = index;
       attempt(
-          "write the commit index", () -> files.note(LogLoader.COMMIT, LogLoader.commit(index)));
+          "write the commit index",
+          () -> files.overwriteUnsynced(LogLoader.COMMIT, LogLoader.commit(index)));
     }
   }
 

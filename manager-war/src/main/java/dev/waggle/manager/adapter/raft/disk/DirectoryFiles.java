@@ -260,7 +260,7 @@ public final class DirectoryFiles implements LogFiles {
   }
 
   @Override
-  public void note(String name, ByteBuffer content) throws IOException {
+  public void overwriteUnsynced(String name, ByteBuffer content) throws IOException {
     FileWrites.write(channel(name), content, 0);
   }
 

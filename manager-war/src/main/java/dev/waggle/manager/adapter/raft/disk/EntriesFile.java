@@ -63,13 +63,14 @@ record EntriesFile(
       commit = Math.max(commit, head.commit());
       at += record.get().size();
     }
-    OptionalInt zeros = broken && Zeros.fill(file, at) ? OptionalInt.of(at) : OptionalInt.empty();
+    OptionalInt zeros =
+        broken && Zeros.isAllZeros(file, at) ? OptionalInt.of(at) : OptionalInt.empty();
     return new EntriesFile(number, base, baseTerm, entries, commit, broken, lost, zeros);
   }
 
   private static Optional<LostRecord> lost(
       byte[] file, int at, RecordFormat format, long index, long commit, RaftRules rules) {
-    if (format.isLaterWriteBehind(file, at, index)) {
+    if (format.hasLaterWrite(file, at, index)) {
       throw FileFrame.damaged(NAME, "entry " + index + " is damaged, later ones are intact");
     }
     if (index <= commit) {

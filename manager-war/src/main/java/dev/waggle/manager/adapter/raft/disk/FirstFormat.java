@@ -54,7 +54,7 @@ final class FirstFormat implements RecordFormat {
 
   /** Any later intact record counts, because this format does not mark write boundaries. */
   @Override
-  public boolean isLaterWriteBehind(byte[] file, int at, long index) {
+  public boolean hasLaterWrite(byte[] file, int at, long index) {
     ByteBuffer in = ByteBuffer.wrap(file);
     for (int next = at + 1; next + HEADER + CLEAR <= file.length; next++) {
       long found = in.getLong(next + HEADER + 2);

@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The file operations that the log needs. Each is durable when it returns, except {@link #note}.
- * Tests implement it to simulate full or crashing disks. Only {@link #stage} and the reserve's
- * methods are thread-safe; the log calls the others under its lock.
+ * The file operations that the log needs. Each is durable when it returns, except {@link
+ * #overwriteUnsynced}. Tests implement it to simulate full or crashing disks. Only {@link #stage}
+ * and the reserve's methods are thread-safe; the log calls the others under its lock.
  */
 public interface LogFiles extends Closeable {
   /** The whole file, or empty if there is none. */
@@ -46,7 +46,7 @@ public interface LogFiles extends Closeable {
   void keepPrevious(String name) throws IOException;
 
   /** Overwrites a fixed-size file in place, without an fsync. A power cut may lose the write. */
-  void note(String name, ByteBuffer content) throws IOException;
+  void overwriteUnsynced(String name, ByteBuffer content) throws IOException;
 
   /** Sets space aside for a full disk, if there is room. Blocks, and throws nothing. */
   default void refillReserve() {}

@@ -69,7 +69,7 @@ final class LogLoader {
       throw missing(ENTRIES);
     }
     files.replace(META, LogMeta.FRESH.encode());
-    files.note(COMMIT, commit(0));
+    files.overwriteUnsynced(COMMIT, commit(0));
     files.replace(ENTRIES, EntriesFile.encode(0, 0, List.of(), 0, cipher));
     return LogContent.EMPTY;
   }

@@ -14,8 +14,8 @@ interface RecordFormat {
         }
 
         @Override
-        public boolean isLaterWriteBehind(byte[] file, int at, long index) {
-          return RecordHead.isLaterWriteBehind(file, at, index);
+        public boolean hasLaterWrite(byte[] file, int at, long index) {
+          return RecordHead.hasLaterWrite(file, at, index);
         }
 
         @Override
@@ -52,7 +52,7 @@ interface RecordFormat {
   Optional<EntryRecord> read(byte[] file, int at);
 
   /** Whether something was written after the write that an unreadable entry belongs to. */
-  boolean isLaterWriteBehind(byte[] file, int at, long index);
+  boolean hasLaterWrite(byte[] file, int at, long index);
 
   /** Whether the file's end or zeros cut the unreadable record short: it was never complete. */
   boolean isCutShort(byte[] file, int at);

@@ -65,7 +65,7 @@ record RecordHead(
   }
 
   /** Whether any header after the offset belongs to a later write than this entry's. */
-  static boolean isLaterWriteBehind(byte[] file, int offset, long index) {
+  static boolean hasLaterWrite(byte[] file, int offset, long index) {
     ByteBuffer in = ByteBuffer.wrap(file);
     for (int at = offset + 1; at + SIZE <= file.length; at++) {
       long write = in.getLong(at + WRITE_AT);

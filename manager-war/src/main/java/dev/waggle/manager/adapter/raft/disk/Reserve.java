@@ -136,7 +136,7 @@ final class Reserve {
   private void recycle(Path retired, String name) {
     try {
       Files.deleteIfExists(dir.resolve(name + DirectoryFiles.PREVIOUS)); // may be the same file
-      if (size(retired) > size(of(name)) && !hasOtherName(retired)) {
+      if (size(retired) > size(of(name)) && !isHardLinked(retired)) {
         try (FileChannel file = FileChannel.open(retired, WRITE)) {
           FileWrites.zero(file, 0, file.size()); // erases data encrypted with rotated keys
         }
@@ -151,14 +151,14 @@ final class Reserve {
   /** Deletes a reserve that is hard-linked to the log, as a crash in a rename can leave it. */
   void dropShared() throws IOException {
     for (String name : List.of(LogLoader.META, LogLoader.ENTRIES)) {
-      if (Files.exists(of(name)) && hasOtherName(of(name))) {
+      if (Files.exists(of(name)) && isHardLinked(of(name))) {
         Files.delete(of(name));
       }
     }
   }
 
   /** Whether the file has another hard link, such as a backup's, and must not be overwritten. */
-  private static boolean hasOtherName(Path file) throws IOException {
+  private static boolean isHardLinked(Path file) throws IOException {
     return !Integer.valueOf(1).equals(Files.getAttribute(file, "unix:nlink"));
   }
 

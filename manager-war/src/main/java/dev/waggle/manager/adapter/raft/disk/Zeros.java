@@ -37,7 +37,7 @@ final class Zeros {
   }
 
   /** Whether the file has only zeros from that offset on. */
-  static boolean fill(byte[] file, int from) {
+  static boolean isAllZeros(byte[] file, int from) {
     for (int at = from; at < file.length; at++) {
       if (file[at] != 0) {
         return false;

@@ -20,7 +20,7 @@ import org.jgroups.raft.util.Utils;
  */
 public class GuardedRaft extends RAFT {
   /** A snapshot is due after so much payload. */
-  private static final long MOST_LOG_BYTES = 16 << 20;
+  private static final long MAX_LOG_BYTES = 16 << 20;
 
   final Replica replica;
   final FailStop failStop = new FailStop();
@@ -43,7 +43,7 @@ public class GuardedRaft extends RAFT {
     down_prot = outgoing;
     log_impl = bridge;
     state_machine = machine;
-    max_log_size = MOST_LOG_BYTES;
+    max_log_size = MAX_LOG_BYTES;
     _max_log_cache_size = 0; // the log is in memory
   }
 
@@ -169,7 +169,7 @@ public class GuardedRaft extends RAFT {
         () -> {
           if (replica.beginSnapshot()) {
             // Cap the uncommitted bytes, or each commit would trigger another snapshot.
-            curr_log_size = Math.min(bridge.bytesBehind(replica.applied()), SendWindow.MOST_BYTES);
+            curr_log_size = Math.min(bridge.bytesAfter(replica.applied()), SendWindow.MAX_BYTES);
           }
         });
   }
@@ -200,7 +200,7 @@ public class GuardedRaft extends RAFT {
   protected void resend(Address member, long from, long to) {
     long last = from;
     long bytes = disk.entry(from).length();
-    while (last < to && bytes + disk.entry(last + 1).length() <= SendWindow.MOST_BYTES) {
+    while (last < to && bytes + disk.entry(last + 1).length() <= SendWindow.MAX_BYTES) {
       bytes += disk.entry(++last).length();
     }
     super.resend(member, from, last);

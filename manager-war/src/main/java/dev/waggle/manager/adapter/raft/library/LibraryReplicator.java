@@ -75,7 +75,7 @@ public final class LibraryReplicator implements Replicator {
     long bytes = 0;
     for (int i = 0; i < own.size(); i++) {
       bytes += own.get(i).length();
-      if (i + 1 == own.size() || bytes + own.get(i + 1).length() > SendWindow.MOST_BYTES) {
+      if (i + 1 == own.size() || bytes + own.get(i + 1).length() > SendWindow.MAX_BYTES) {
         raft.appendOwn(own.subList(first, i + 1));
         first = i + 1;
         bytes = 0;
@@ -87,7 +87,7 @@ public final class LibraryReplicator implements Replicator {
   @Override
   public void answered(long now, String from, AppendAnswer answer) {
     Outgoing.Peer peer = outgoing.peer(from);
-    peer.window().heard();
+    peer.window().onAnswer();
     long held = held(from);
     long index = Math.min(answer.index(), log.lastAppended());
     if (!answer.accepted()) {

@@ -86,10 +86,10 @@ final class LogBridge implements Log {
   /** Returns the payload size of the entries after the last snapshot. */
   @Override
   public long sizeInBytes() {
-    return bytesBehind(log.snapshotIndex());
+    return bytesAfter(log.snapshotIndex());
   }
 
-  long bytesBehind(long index) {
+  long bytesAfter(long index) {
     long bytes = 0;
     for (long i = index + 1; i <= log.lastAppended(); i++) {
       bytes += log.entry(i).length();

@@ -43,7 +43,7 @@ public final class RunningRaft extends GuardedRaft {
   }
 
   private static final System.Logger LOG = System.getLogger(RunningRaft.class.getName());
-  private static final int MOST_WAITING = 10_000;
+  private static final int MAX_WAITING = 10_000;
   private static final long TICK = 40;
   private static final Duration LONG_STALL = Duration.ofMillis(100);
 
@@ -80,7 +80,7 @@ public final class RunningRaft extends GuardedRaft {
   @Override
   public void start() {
     tickedAt = now() - TICK;
-    processing_queue_max_size = MOST_WAITING;
+    processing_queue_max_size = MAX_WAITING;
     try {
       init();
       runner.daemon(true).threadName("raft-" + raft_id).joinTimeout(0);

@@ -10,9 +10,9 @@ import java.util.ArrayDeque;
  */
 final class SendWindow {
   /** The most payload in flight to one member. More has caused an OutOfMemoryError. */
-  static final long MOST_BYTES = 4 << 20;
+  static final long MAX_BYTES = 4 << 20;
 
-  private static final int MOST_MESSAGES = 64;
+  private static final int MAX_MESSAGES = 64;
   private static final long SNAPSHOT_PAUSE = 5_000;
 
   private record Sent(long last, long bytes) {}
@@ -24,7 +24,7 @@ final class SendWindow {
   private boolean probing = true;
 
   /** Whether the member has responded since the last retransmission. */
-  private boolean answers = true;
+  private boolean responsive = true;
 
   /** When the oldest append in flight was sent, or the one before it acknowledged. */
   private long progressAt;
@@ -45,8 +45,8 @@ final class SendWindow {
     long end = isEmpty() ? held : unacknowledged.getLast().last();
     return !probing
         && batch.prevIndex() == end
-        && unacknowledged.size() < MOST_MESSAGES
-        && bytes < MOST_BYTES;
+        && unacknowledged.size() < MAX_MESSAGES
+        && bytes < MAX_BYTES;
   }
 
   void sent(long now, RaftMessage.Append append) {
@@ -58,8 +58,8 @@ final class SendWindow {
     bytes += payload;
   }
 
-  void heard() {
-    answers = true;
+  void onAnswer() {
+    responsive = true;
   }
 
   /** Records an acknowledgement, which must be higher than the member's previous one. */
@@ -83,19 +83,19 @@ final class SendWindow {
    * gets heartbeats only: anything else would pile up on a link that is cut.
    */
   void expire(long now, long limit) {
-    if (answers && !isEmpty() && now - progressAt > limit) {
-      answers = false;
+    if (responsive && !isEmpty() && now - progressAt > limit) {
+      responsive = false;
       clear();
     }
   }
 
   /** A snapshot is not sent to the same member again within five seconds, or while it is silent. */
   boolean takesSnapshot(long now) {
-    if (!answers || now - snapshotAt < SNAPSHOT_PAUSE) {
+    if (!responsive || now - snapshotAt < SNAPSHOT_PAUSE) {
       return false;
     }
     snapshotAt = now;
-    answers = false;
+    responsive = false;
     return true;
   }
 }

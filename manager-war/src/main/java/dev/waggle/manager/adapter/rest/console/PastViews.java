@@ -73,11 +73,11 @@ final class PastViews {
         PastViews::busy);
   }
 
-  private Instant moment(List<String> said) {
-    if (said.size() != 1 || said.get(0).isEmpty()) {
+  private Instant moment(List<String> values) {
+    if (values.size() != 1 || values.get(0).isEmpty()) {
       throw refused("give the parameter at once: a time in RFC 3339, or seconds since 1970");
     }
-    Instant at = HistoryResource.time("at", said.get(0));
+    Instant at = HistoryResource.time("at", values.get(0));
     if (at.isAfter(clock.instant().plus(AHEAD))) {
       throw refused(at + " is in the future: use an earlier time");
     }

@@ -29,7 +29,7 @@ public final class JsonCache {
 
   static final long EMPTIED_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  private final long mostBytes;
+  private final long maxBytes;
   private final LongSupplier nanoTime;
   private volatile SoftReference<@Nullable Entries> entries = new SoftReference<>(null);
 
@@ -38,8 +38,8 @@ public final class JsonCache {
     this(Hosting.heap() / 64, System::nanoTime);
   }
 
-  JsonCache(long mostBytes, LongSupplier nanoTime) {
-    this.mostBytes = mostBytes;
+  JsonCache(long maxBytes, LongSupplier nanoTime) {
+    this.maxBytes = maxBytes;
     this.nanoTime = nanoTime;
   }
 
@@ -48,7 +48,7 @@ public final class JsonCache {
     Entries known = entries.get();
     if (known == null
         || (known.full && nanoTime.getAsLong() - known.sinceNanos >= EMPTIED_AFTER_NANOS)) {
-      known = new Entries(mostBytes, nanoTime.getAsLong());
+      known = new Entries(maxBytes, nanoTime.getAsLong());
       entries = new SoftReference<>(known);
     }
     return known;
@@ -76,8 +76,8 @@ public final class JsonCache {
     private final long sinceNanos;
     private volatile boolean full;
 
-    private Entries(long mostBytes, long sinceNanos) {
-      this.free = new AtomicLong(mostBytes);
+    private Entries(long maxBytes, long sinceNanos) {
+      this.free = new AtomicLong(maxBytes);
       this.sinceNanos = sinceNanos;
     }
 

@@ -4,7 +4,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
-import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.manager.core.state.lookup.TaskNames;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.api.NetworkPeer;
@@ -59,7 +59,7 @@ record NetworkDetails(ClusterState state, NetworkId network) {
   private Map<String, Object> status(Overlay overlay) {
     Set<Long> used = overlay.pools().reserved();
     state.holdings().held(Holding.addresses(network)).forEach(used::add);
-    state.holdings().held(Holding.guests(network)).forEach(used::add);
+    state.holdings().held(Holding.standalone(network)).forEach(used::add);
     Map<String, Object> subnets = new TreeMap<>();
     for (OverlayPools.Pool pool : overlay.pools().ipv4()) {
       long free = pool.range().size() - used.stream().filter(pool.range()::contains).count();
@@ -87,8 +87,8 @@ record NetworkDetails(ClusterState state, NetworkId network) {
 
   private boolean isOn(Node node) {
     return state.tasksOn(node.id()).stream().anyMatch(task -> address(task).isPresent())
-        || NetworkGuests.of(node).stream()
-            .flatMap(guest -> guest.addresses().stream())
+        || StandaloneAttachments.of(node).stream()
+            .flatMap(container -> container.addresses().stream())
             .anyMatch(at -> at.network().equals(network));
   }
 

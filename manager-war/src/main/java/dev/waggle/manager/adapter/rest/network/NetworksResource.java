@@ -16,9 +16,9 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.lookup.NetworkGuests;
 import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
 import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.api.NetworkInspect;
@@ -128,7 +128,7 @@ public class NetworksResource {
   @Path("{id}")
   public Response remove(@PathParam("id") String id) {
     if (Ids.isWellFormed(id)) {
-      awaitNoGuests(proposals::stale, new NetworkId(id));
+      awaitNoStandaloneContainers(proposals::stale, new NetworkId(id));
     }
     proposals.submit(NetworkCommands.remove(id));
     return Response.noContent().build();
@@ -138,8 +138,10 @@ public class NetworksResource {
    * Waits up to 3 s. {@code docker compose down} removes a network right after its containers,
    * before their node has reported that they are gone.
    */
-  static void awaitNoGuests(Supplier<ClusterState> state, NetworkId network) {
-    for (int polls = 0; polls < 60 && !NetworkGuests.on(state.get(), network).isEmpty(); polls++) {
+  static void awaitNoStandaloneContainers(Supplier<ClusterState> state, NetworkId network) {
+    for (int polls = 0;
+        polls < 60 && !StandaloneAttachments.on(state.get(), network).isEmpty();
+        polls++) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }
   }

@@ -24,10 +24,10 @@ import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.protocol.AddressChange;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.Followed;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.Paths;
 import dev.waggle.protocol.ProbeAnswer;
 import dev.waggle.protocol.RaftSeat;
@@ -203,7 +203,7 @@ final class WaggleOperations {
             Paths.EPOCH,
             "showEpoch",
             "Shows this manager's epoch, which --force-new-cluster changes.")
-        .answers(ManagerLife.class);
+        .answers(EpochStatus.class);
     api.get(Paths.FOLLOWED, "showFollowed", "Shows which managers this node follows.")
         .answers(Followed.class);
     api.post(Paths.FOLLOWED, "followRestored", "Tells this node the address of a restored manager.")

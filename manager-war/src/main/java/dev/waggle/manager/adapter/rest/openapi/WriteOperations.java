@@ -38,7 +38,7 @@ final class WriteOperations {
             Paths.APPLY,
             "applyRequests",
             "Carries out up to %d writes in one transaction: all, or none. A later request may name what an earlier one creates. A refusal has the status of the first refused request, and its number."
-                .formatted(Requests.MOST))
+                .formatted(Requests.MAX_REQUESTS))
         .takes(JSON, REQUESTS)
         .mayAnswer(409, "An object of Versions has changed. Nothing was done.")
         .answers(Requests.Answers.class);

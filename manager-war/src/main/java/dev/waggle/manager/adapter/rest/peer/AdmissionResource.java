@@ -6,10 +6,10 @@ import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.AddressChange;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.Headers;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.Paths;
 import dev.waggle.protocol.RaftSeat;
 import dev.waggle.protocol.RenewGrant;
@@ -59,15 +59,15 @@ public class AdmissionResource {
       @HeaderParam(Headers.CERTIFICATE) @DefaultValue("") String presented,
       byte[] body) {
     NodeId node = CallerNode.of(caller);
-    RenewRequest said = RequestBody.decode(body, RenewRequest.class);
+    RenewRequest request = RequestBody.decode(body, RenewRequest.class);
     // An older manager forwards no certificate, so fall back to the one in the request.
     Optional<String> held =
         presented.isEmpty()
-            ? said.held()
+            ? request.held()
             : Optional.of(
                 "-----BEGIN CERTIFICATE-----\n" + presented + "\n-----END CERTIFICATE-----\n");
     return admission.renew(
-        node, new RenewRequest(said.certificateRequest(), said.raftAddr(), held));
+        node, new RenewRequest(request.certificateRequest(), request.raftAddr(), held));
   }
 
   @POST
@@ -99,7 +99,7 @@ public class AdmissionResource {
 
   @GET
   @Path(Paths.EPOCH)
-  public ManagerLife life(@Context SecurityContext caller) {
-    return admission.life(CallerNode.ifAny(caller));
+  public EpochStatus epochStatus(@Context SecurityContext caller) {
+    return admission.epochStatus(CallerNode.ifAny(caller));
   }
 }

@@ -33,9 +33,9 @@ public class ProbeResource {
       @QueryParam("address") @DefaultValue("") String address,
       @QueryParam("also") List<String> also) {
     CallerNode.manager(caller);
-    if (also.size() >= ProbeAnswer.MOST_MACHINES) {
+    if (also.size() >= ProbeAnswer.MAX_MACHINES) {
       throw new RejectedException(
-          Rejection.invalidArgument("too many machines: at most " + ProbeAnswer.MOST_MACHINES));
+          Rejection.invalidArgument("too many machines: at most " + ProbeAnswer.MAX_MACHINES));
     }
     List<Boolean> answers = probe.answer(Stream.concat(Stream.of(address), also.stream()).toList());
     return new ProbeAnswer(answers.get(0), answers.subList(1, answers.size()));

@@ -123,7 +123,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
             bind ->
                 notes.add(
                     bind.place()
-                        .saying(
+                        .withMessage(
                             Note.Level.INFO,
                             "stays a bind, because tasks may have written it: add ro to send this file as a config")));
     Rehearsals.notice(stack.state()).map(Note::warning).ifPresent(notes::add);
@@ -154,7 +154,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
             ServiceWarnings.of(spec, spec).stream(),
             stack.state().serviceNamed(spec.nameOrEmpty()).stream()
                 .flatMap(runs -> ServiceWarnings.ofVolumes(runs.spec(), spec).stream()))
-        .map(text -> place.saying(Note.Level.WARNING, text))
+        .map(text -> place.withMessage(Note.Level.WARNING, text))
         .toList();
   }
 

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Collects the warnings about the fields of one request that have no effect. */
 final class Ignored {
-  private static final int MOST_WARNINGS = 10;
+  private static final int MAX_WARNINGS = 10;
   private static final int LONGEST_NAME = 120;
 
   private final List<String> warnings = new ArrayList<>();
@@ -41,8 +41,8 @@ final class Ignored {
   }
 
   void add(String warning) {
-    if (warnings.size() <= MOST_WARNINGS && !warnings.contains(warning)) {
-      warnings.add(warnings.size() < MOST_WARNINGS ? warning : "There are more warnings.");
+    if (warnings.size() <= MAX_WARNINGS && !warnings.contains(warning)) {
+      warnings.add(warnings.size() < MAX_WARNINGS ? warning : "There are more warnings.");
     }
   }
 

@@ -162,7 +162,7 @@ public final class ServiceWarnings {
     oneOf(seccomp, prefix + "Seccomp.Mode", "default", "unconfined", "custom");
     ignored.when(
         seccomp.equals(Optional.of("custom"))
-            != isSaid(privileges.seccomp().flatMap(SeccompOptions::profile), any -> true),
+            != isSet(privileges.seccomp().flatMap(SeccompOptions::profile), any -> true),
         prefix + "Seccomp",
         "the mode custom and a profile need each other");
     oneOf(
@@ -174,11 +174,11 @@ public final class ServiceWarnings {
 
   private void port(PortConfig port) {
     ignored.when(
-        isSaid(port.protocol(), word -> PortProtocol.fromApi(word).isEmpty()),
+        isSet(port.protocol(), word -> PortProtocol.fromApi(word).isEmpty()),
         PORTS + "Protocol",
         "use one of tcp, udp, sctp");
     ignored.when(
-        isSaid(port.publishMode(), word -> PublishMode.fromApi(word).isEmpty()),
+        isSet(port.publishMode(), word -> PublishMode.fromApi(word).isEmpty()),
         PORTS + "PublishMode",
         "use one of ingress, host");
     ignored.when(
@@ -190,13 +190,13 @@ public final class ServiceWarnings {
 
   private void oneOf(Optional<String> word, String path, String... known) {
     ignored.when(
-        isSaid(word, said -> !List.of(known).contains(said)),
+        isSet(word, value -> !List.of(known).contains(value)),
         path,
         "use one of " + String.join(", ", known));
   }
 
-  private static boolean isSaid(Optional<String> word, Predicate<String> and) {
-    return word.filter(said -> !said.isEmpty()).filter(and).isPresent();
+  private static boolean isSet(Optional<String> word, Predicate<String> and) {
+    return word.filter(value -> !value.isEmpty()).filter(and).isPresent();
   }
 
   private static boolean is(Mount mount, MountType type) {

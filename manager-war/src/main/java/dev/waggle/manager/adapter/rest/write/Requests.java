@@ -22,10 +22,10 @@ import java.util.stream.IntStream;
 /** The body of {@code plan} and {@code apply}: several writes that are one command. */
 public final class Requests {
   /** Requests per batch. All run on the control thread, and results are kept for retries. */
-  public static final int MOST = 100;
+  public static final int MAX_REQUESTS = 100;
 
   /** The most objects in one log entry: 2 MB, at 200 bytes or more each. */
-  private static final int MOST_VERSIONS = 10_000;
+  private static final int MAX_VERSIONS = 10_000;
 
   private static final int LONGEST_PATH = 512;
 
@@ -65,12 +65,12 @@ public final class Requests {
       boolean administrator) {
     Fields fields = Fields.of(body, "Requests", "Versions");
     List<Fields.Members> requests = fields.objects("Requests");
-    if (requests.isEmpty() || requests.size() > MOST) {
-      throw Fields.invalid("Requests", "must list 1 to " + MOST + " requests");
+    if (requests.isEmpty() || requests.size() > MAX_REQUESTS) {
+      throw Fields.invalid("Requests", "must list 1 to " + MAX_REQUESTS + " requests");
     }
     List<Fields.Members> versions = fields.objects("Versions");
-    if (versions.size() > MOST_VERSIONS) {
-      throw Fields.invalid("Versions", "must not list more than " + MOST_VERSIONS + " objects");
+    if (versions.size() > MAX_VERSIONS) {
+      throw Fields.invalid("Versions", "must not list more than " + MAX_VERSIONS + " objects");
     }
     List<Write> writes = new ArrayList<>();
     for (Fields.Members request : requests) {
@@ -143,7 +143,7 @@ public final class Requests {
   public Command<AllOrNone.Results> command() {
     AllOrNone all = AllOrNone.of(writes.stream().map(Write::command).toList());
     return Command.of(
-        result -> all.again(result).orElseThrow(),
+        result -> all.replayResult(result).orElseThrow(),
         (draft, context) ->
             versions.stream()
                 .flatMap(seen -> seen.refusal(draft).stream())

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 public interface AgentDispatch {
   /** Returns the leader's address if another manager leads. */
-  Optional<ManagerAddress> elsewhere();
+  Optional<ManagerAddress> remoteLeader();
 
   /** Opens a session. {@code address} is the agent's source address, without port. */
   void open(Hello hello, String address, Consumer<Verdict<ManagerMessage>> answer);
@@ -44,7 +44,7 @@ public interface AgentDispatch {
     }
 
     /** Sets the interval of the leader's keep-alives, which is initially one second. */
-    default void speaksEvery(int seconds) {}
+    default void setKeepAliveInterval(int seconds) {}
 
     void close();
   }

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 public final class AssignmentFeed {
   private final NodeId node;
   private final long term;
-  private final Set<NodeId> toldGone = new TreeSet<>();
-  private ClusterState told;
+  private final Set<NodeId> sentRemovals = new TreeSet<>();
+  private ClusterState lastSent;
   private long sequence;
 
   /**
@@ -25,12 +25,12 @@ public final class AssignmentFeed {
   public AssignmentFeed(NodeId node, long term) {
     this.node = node;
     this.term = term;
-    this.told = ClusterState.empty();
+    this.lastSent = ClusterState.empty();
   }
 
   /** Returns the complete set. The state must include the entry that opened the session. */
   public ManagerMessage.Complete first(ClusterState state) {
-    told = state;
+    lastSent = state;
     return new ManagerMessage.Complete(AssignmentPlanner.complete(state, node, term, ++sequence));
   }
 
@@ -43,14 +43,14 @@ public final class AssignmentFeed {
     if (!state.nodes().contains(node)) {
       return Optional.of(AssignmentPlanner.removed(state, term));
     }
-    if (!epoch(state).equals(epoch(told))) {
+    if (!epoch(state).equals(epoch(lastSent))) {
       return Optional.of(first(state));
     }
     Optional<ManagerMessage> message =
-        AssignmentPlanner.between(told, state, node, term, sequence + 1)
+        AssignmentPlanner.between(lastSent, state, node, term, sequence + 1)
             .map(ManagerMessage.Incremental::new);
     message.ifPresent(sent -> sequence++);
-    told = state;
+    lastSent = state;
     return message;
   }
 
@@ -68,7 +68,7 @@ public final class AssignmentFeed {
         beside.stream()
             .filter(other -> !other.equals(node))
             .filter(other -> NodeRegistration.wasRemoved(state, other))
-            .filter(toldGone::add)
+            .filter(sentRemovals::add)
             .toList();
     return gone.isEmpty()
         ? Optional.empty()

@@ -22,9 +22,9 @@ import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.AgentMessage.Statuses;
-import dev.waggle.protocol.Brief;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeFaults;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.protocol.network.TableDigest;
 import java.time.Duration;
@@ -51,7 +51,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private final NodeReports reports = new NodeReports();
   private final UsageBook usage = new UsageBook();
   private final WriteBudget budget = new WriteBudget();
-  private final HalfAlive halfAlive = new HalfAlive(sessions, liveness);
+  private final DegradedNodes degraded = new DegradedNodes(sessions, liveness);
   private final RejoinBarrier barrier = new RejoinBarrier();
   private final Map<NodeId, TableDigest> heldTables = new HashMap<>();
   private final ShownCache shown = new ShownCache();
@@ -75,8 +75,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /** The result of a heartbeat. */
-  public enum Heard {
-    GOES_ON,
+  public enum HeartbeatResult {
+    ACCEPTED,
     /** The session is not current in this term. The agent must open a new one. */
     NO_SESSION,
     /** The agent made no progress on its stream for three heartbeats, and must reconnect. */
@@ -93,23 +93,24 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    */
   public Command<ManagerMessage> open(Hello said, String address) {
     return (draft, context) -> {
-      Hello hello = Brief.hello(said); // inside the command, an exception fails only this request
-      if (followsEarlierLife(hello, draft.state())) {
-        return notYet(hello, draft.state(), context);
+      Hello hello =
+          ReportLimits.hello(said); // inside the command, an exception fails only this request
+      if (followsEarlierEpoch(hello, draft.state())) {
+        return announceLaterEpoch(hello, draft.state(), context);
       }
       if (RejoinBarrier.leavesToRival(draft.state(), hello)) {
         return Verdict.refused(RejoinBarrier.RIVAL);
       }
       Optional<Node> node = draft.state().nodes().get(hello.nodeId());
       if (node.isEmpty()) {
-        return stranger(draft.state(), hello.nodeId());
+        return unknownNode(draft.state(), hello.nodeId());
       }
       Optional<Rejection> refusal = refusal(hello, context);
       if (refusal.isPresent()) {
         return Verdict.refused(refusal.get());
       }
       if (!barrier.admits(draft.state(), node.get())) {
-        liveness.heard(hello.nodeId(), context.clusterMillis());
+        liveness.onHeartbeat(hello.nodeId(), context.clusterMillis());
         return Verdict.refused(RejoinBarrier.WAIT);
       }
       NodeRegistration.register(draft, node.get(), hello, address, context);
@@ -117,12 +118,12 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       reports.forget(hello.nodeId());
       heldTables.remove(hello.nodeId());
       hello.table().ifPresent(held -> heldTables.put(hello.nodeId(), held));
-      halfAlive.opened(draft.state(), node.get(), context.clusterMillis());
+      degraded.opened(draft.state(), node.get(), context.clusterMillis());
       if (Impairments.isSealed(node.get())) {
         draft.markDirty(hello.nodeId()); // so that Impairments unseals it in this round
       }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
-      liveness.heard(hello.nodeId(), context.clusterMillis());
+      liveness.onHeartbeat(hello.nodeId(), context.clusterMillis());
       return Verdict.accepted(
           new ManagerMessage.SessionStarted(
               AgentMessage.FORMAT,
@@ -134,7 +135,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     };
   }
 
-  private static boolean followsEarlierLife(Hello hello, ClusterState state) {
+  private static boolean followsEarlierEpoch(Hello hello, ClusterState state) {
     return state
         .cluster()
         .filter(swarm -> hello.life().orElse(Long.MAX_VALUE) < swarm.bookkeeping().epoch())
@@ -142,16 +143,17 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /** Opens no session, since the node's old epoch may still run, but counts the node as alive. */
-  private Verdict<ManagerMessage> notYet(Hello hello, ClusterState state, DecisionContext context) {
+  private Verdict<ManagerMessage> announceLaterEpoch(
+      Hello hello, ClusterState state, DecisionContext context) {
     if (state.nodes().contains(hello.nodeId())) {
-      liveness.heard(hello.nodeId(), context.clusterMillis());
+      liveness.onHeartbeat(hello.nodeId(), context.clusterMillis());
     }
     return Verdict.accepted(
         new ManagerMessage.LaterLife(
             state.cluster().map(swarm -> swarm.bookkeeping().epoch()).orElse(0L)));
   }
 
-  private Verdict<ManagerMessage> stranger(ClusterState state, NodeId node) {
+  private Verdict<ManagerMessage> unknownNode(ClusterState state, NodeId node) {
     return NodeRegistration.wasRemoved(state, node)
         ? Verdict.accepted(AssignmentPlanner.removed(state, term))
         : Verdict.refused(new Rejection.ByStore(StoreCode.NOT_FOUND, "node not found"));
@@ -216,18 +218,19 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    *
    * @param sent sequence of the last assignment message sent in the session
    */
-  public Heard heartbeat(NodeId node, SessionId session, Heartbeat beat, long sent, long atMillis) {
+  public HeartbeatResult heartbeat(
+      NodeId node, SessionId session, Heartbeat beat, long sent, long atMillis) {
     if (!sessions.isCurrent(node, session)) {
-      return Heard.NO_SESSION;
+      return HeartbeatResult.NO_SESSION;
     }
-    liveness.heard(node, atMillis);
+    liveness.onHeartbeat(node, atMillis);
     beat.network()
         .ifPresentOrElse(report -> reports.take(node, report), () -> reports.takeNone(node));
-    halfAlive.heard(node, beat.faults().orElse(NodeFaults.NONE), atMillis);
+    degraded.onHeartbeat(node, beat.faults().orElse(NodeFaults.NONE), atMillis);
     boolean wasReady = takesTasks(node);
     boolean goesOn = sessions.beat(node, beat, sent, atMillis);
     readinessChanged |= takesTasks(node) != wasReady;
-    return goesOn ? Heard.GOES_ON : Heard.TOO_FAR_BEHIND;
+    return goesOn ? HeartbeatResult.ACCEPTED : HeartbeatResult.TOO_FAR_BEHIND;
   }
 
   /** Removes the table digest from the node's hello. It is valid only for the first table. */
@@ -245,8 +248,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    * to the point of being late. So the node is probed at once, but its agent, which may run even if
    * Raft does not, has time to find this leader.
    */
-  public void heardByLog(NodeId manager, long atMillis) {
-    liveness.heardByLog(manager, Math.max(atMillis, termSinceMillis - liveness.timeouts().late()));
+  public void onRaftContact(NodeId manager, long atMillis) {
+    liveness.onRaftContact(
+        manager, Math.max(atMillis, termSinceMillis - liveness.timeouts().late()));
   }
 
   public void probeResult(ProbeResult result) {
@@ -290,7 +294,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   Impairments impairments() {
-    return halfAlive.impairments();
+    return degraded.impairments();
   }
 
   /** Returns the recently freed network resources, and whether the nodes have seen that. */
@@ -327,7 +331,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     heldTables.clear();
     shown.clear();
     liveness.clear();
-    halfAlive.newTerm(state, clusterMillis);
+    degraded.newTerm(state, clusterMillis);
     termSinceMillis = clusterMillis;
     settling = true;
     nowMillis = clusterMillis;
@@ -342,8 +346,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     }
     nowMillis = clusterMillis;
     if (liveness.tick(state, me, clusterMillis)) {
-      sessions.forgive(clusterMillis);
-      impairments().forgive(clusterMillis);
+      sessions.resetTimeouts(clusterMillis);
+      impairments().resetTimeouts(clusterMillis);
     }
     sessions.expire(clusterMillis - sessionMillis());
     sessions.forgetRemoved(state);
@@ -359,12 +363,12 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       settling = false;
       readinessChanged = true;
     }
-    halfAlive.tick(state, settling, isCalm, clusterMillis);
+    degraded.tick(state, settling, isCalm, clusterMillis);
   }
 
   /** Returns a counter that is constant while all nodes have sessions and report no change. */
   long revision() {
-    return revision + sessions.revision() + liveness.judgements();
+    return revision + sessions.revision() + liveness.checks();
   }
 
   /**
@@ -373,14 +377,14 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    * busy.
    */
   private long sessionMillis() {
-    return liveness.isLarge() ? liveness.timeouts().lateInCrowd() : liveness.timeouts().late();
+    return liveness.isLarge() ? liveness.timeouts().lateInLargeSwarm() : liveness.timeouts().late();
   }
 
   @Override
   public boolean wantsRound() {
     return readinessChanged
         || reports.wantsRound()
-        || halfAlive.wantsRound()
+        || degraded.wantsRound()
         || !liveness.gone().isEmpty()
         || !liveness.starting().isEmpty()
         || !liveness.learned().isEmpty();
@@ -421,7 +425,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
         draft,
         context,
         id -> budget.spend(draft.state(), id, WriteBudget.Cost.CHANGE, context.clusterMillis()));
-    halfAlive.write(draft, context);
+    degraded.write(draft, context);
   }
 
   private static void learned(Draft draft, Node node, DecisionContext context) {
@@ -435,7 +439,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   /** Returns the live statuses that differ from the stored ones; see {@link ShownNodes}. */
   public SortedMap<NodeId, ShownStatus> shown(ClusterState state) {
     return shown.of(
-        new ShownNodes(sessions, liveness, reports, halfAlive, termSinceMillis, nowMillis),
+        new ShownNodes(sessions, liveness, reports, degraded, termSinceMillis, nowMillis),
         state,
         revision());
   }

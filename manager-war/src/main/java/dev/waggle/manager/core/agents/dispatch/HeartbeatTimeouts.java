@@ -58,7 +58,7 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
    * The session timeout in a large swarm: 10 s. An agent notices lost heartbeats only when its
    * session ends, so that must happen well before its node could be Down.
    */
-  long lateInCrowd() {
+  long lateInLargeSwarm() {
     return Math.max(late(), Math.min(2 * periodMillis, hungMillis() / 2));
   }
 
@@ -87,7 +87,7 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
   }
 
   /** The timeout when probes are inconclusive and heartbeats alone decide: 15 s. */
-  long blind() {
+  long withoutProbes() {
     return 3 * periodMillis;
   }
 }

@@ -76,7 +76,7 @@ public final class ImageCleanup {
             .map(this::key)
             .collect(Collectors.toSet());
     return question.images().stream()
-        .limit(ImageQuestion.MOST_IMAGES)
+        .limit(ImageQuestion.MAX_IMAGES)
         .filter(
             image ->
                 image.keys().stream()

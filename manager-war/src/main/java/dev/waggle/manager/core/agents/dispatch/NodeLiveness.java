@@ -39,14 +39,14 @@ import java.util.TreeSet;
  * </ul>
  *
  * <p>The leader itself may be at fault. After a local pause all timers restart. If more than half
- * of the nodes fall silent at once, another manager must confirm. See also {@link LateCrowd}.
+ * of the nodes fall silent at once, another manager must confirm. See also {@link MassTimeout}.
  */
 final class NodeLiveness {
   // How often to probe a node that has never answered, to learn whether probes reach it.
   private static final long LEARNING_EVERY = 15_000;
   // Under load there are thousands of ticks per second, far more than timeouts need.
-  private static final long JUDGED_EVERY = 50;
-  private static final int JUDGED_PER_MILLI = 4;
+  private static final long CHECK_INTERVAL = 50;
+  private static final int CHECKED_PER_MILLI = 4;
   private static final long WHILE_LATE_EVERY = 250;
 
   private final SortedMap<NodeId, Watch> watches = new TreeMap<>();
@@ -59,12 +59,12 @@ final class NodeLiveness {
   private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
   private OptionalLong expectedMillis = OptionalLong.empty();
   private Set<NodeId> unanswering = Set.of();
-  private long excusedUntilMillis = Long.MIN_VALUE;
-  private boolean doubted;
-  private boolean heardOfProbe;
-  private OptionalLong judgedMillis = OptionalLong.empty();
+  private long awaitsCaUntilMillis = Long.MIN_VALUE;
+  private boolean cutOff;
+  private boolean hasProbeResult;
+  private OptionalLong checkedMillis = OptionalLong.empty();
   private long dueMillis = Long.MAX_VALUE;
-  private long judgements;
+  private long checks;
 
   /** The node table of the last check, if all was healthy and nothing has happened since. */
   private Optional<Table<NodeId, Node>> calm = Optional.empty();
@@ -81,13 +81,13 @@ final class NodeLiveness {
     learned.clear();
     starting.clear();
     expectedMillis = OptionalLong.empty();
-    doubted = false;
+    cutOff = false;
     unanswering = Set.of();
-    judgedMillis = OptionalLong.empty();
+    checkedMillis = OptionalLong.empty();
   }
 
   /** Records a heartbeat or a new session. */
-  void heard(NodeId node, long nowMillis) {
+  void onHeartbeat(NodeId node, long nowMillis) {
     int known = watches.size();
     watches.computeIfAbsent(node, id -> new Watch(nowMillis)).beat(nowMillis);
     if (watches.size() > known) {
@@ -97,40 +97,40 @@ final class NodeLiveness {
     starting.remove(node);
   }
 
-  void heardByLog(NodeId node, long atMillis) {
+  void onRaftContact(NodeId node, long atMillis) {
     Optional.ofNullable(watches.get(node)).ifPresent(watch -> watch.raft(atMillis));
   }
 
   void probeResult(ProbeResult result) {
-    heardOfProbe = true;
+    hasProbeResult = true;
     if (result.leaderExpired()) {
       // Once the CA is back, all nodes queue for it before they can open a session.
-      excusedUntilMillis =
-          Math.max(excusedUntilMillis, result.sentAtMillis() + timeouts.stoppedMillis());
+      awaitsCaUntilMillis =
+          Math.max(awaitsCaUntilMillis, result.sentAtMillis() + timeouts.stoppedMillis());
     }
     calm = Optional.empty();
     Optional.ofNullable(watches.get(result.node()))
-        .ifPresent(watch -> watch.result(result, me.filter(result.judge()::equals).isPresent()));
+        .ifPresent(watch -> watch.result(result, me.filter(result.prober()::equals).isPresent()));
   }
 
   /** Whether nodes may be silent only because an external CA has let certificates expire. */
   boolean awaitsCa(long nowMillis) {
-    return nowMillis < excusedUntilMillis;
+    return nowMillis < awaitsCaUntilMillis;
   }
 
   /** Checks the timeouts. Returns whether this process was paused since the last check. */
   boolean tick(ClusterState state, NodeId leader, long nowMillis) {
-    if (!heardOfProbe
-        && judgedMillis.isPresent()
-        && nowMillis - judgedMillis.getAsLong() < JUDGED_EVERY) {
+    if (!hasProbeResult
+        && checkedMillis.isPresent()
+        && nowMillis - checkedMillis.getAsLong() < CHECK_INTERVAL) {
       return false;
     }
     if (!pace.allows(nowMillis)) {
       return false;
     }
-    heardOfProbe = false;
-    long sinceJudged = nowMillis - judgedMillis.orElse(nowMillis);
-    judgedMillis = OptionalLong.of(nowMillis);
+    hasProbeResult = false;
+    long sinceChecked = nowMillis - checkedMillis.orElse(nowMillis);
+    checkedMillis = OptionalLong.of(nowMillis);
     me = Optional.of(leader);
     timeouts = HeartbeatTimeouts.of(state);
     boolean late =
@@ -138,26 +138,26 @@ final class NodeLiveness {
             && nowMillis - expectedMillis.getAsLong() > HeartbeatTimeouts.OWN_PAUSE;
     expectedMillis = OptionalLong.of(nowMillis + timeouts.beat());
     if (late) {
-      watches.values().forEach(watch -> watch.forgive(nowMillis));
+      watches.values().forEach(watch -> watch.resetTimeout(nowMillis));
     }
     if (!staysCalm(state, nowMillis)) {
-      judgements++;
+      checks++;
       watchAll(state, nowMillis);
       if (isLarge()) {
-        LateCrowd.excuse(
-            lateWithoutReason(state, nowMillis), watches.size(), sinceJudged, timeouts);
+        MassTimeout.extendTimeouts(
+            lateWithoutReason(state, nowMillis), watches.size(), sinceChecked, timeouts);
       }
-      judge(state, nowMillis);
+      checkAll(state, nowMillis);
     }
     long lateMillis = firstLateMillis(nowMillis);
     boolean isWell = nowMillis < lateMillis && unanswering.isEmpty() && learned.isEmpty();
     calm = Optional.of(state.nodes()).filter(any -> isWell);
-    long rest = Math.min(watches.size() / JUDGED_PER_MILLI, timeouts.beat() / 2);
+    long rest = Math.min(watches.size() / CHECKED_PER_MILLI, timeouts.beat() / 2);
     pace.rest(watches.size(), rest, nowMillis);
     dueMillis =
         Math.max(
             isWell ? lateMillis : nowMillis + WHILE_LATE_EVERY,
-            nowMillis + Math.max(JUDGED_EVERY, rest));
+            nowMillis + Math.max(CHECK_INTERVAL, rest));
     return late;
   }
 
@@ -184,8 +184,8 @@ final class NodeLiveness {
   }
 
   /** Returns the number of full checks so far. */
-  long judgements() {
-    return judgements;
+  long checks() {
+    return checks;
   }
 
   private void watchAll(ClusterState state, long nowMillis) {
@@ -217,7 +217,7 @@ final class NodeLiveness {
     return late;
   }
 
-  private void judge(ClusterState state, long nowMillis) {
+  private void checkAll(ClusterState state, long nowMillis) {
     ProbeQuorum quorum = ProbeQuorum.of(state, me.orElseThrow());
     boolean suspicious = suspectsItself(quorum, nowMillis);
     Set<NodeId> found = new HashSet<>();
@@ -225,7 +225,7 @@ final class NodeLiveness {
     for (Node node : state.nodes()) {
       Watch watch = watches.get(node.id());
       if (watch != null) {
-        ask(node, watch, nowMillis);
+        probeIfDue(node, watch, nowMillis);
         if (isOff(node, watch)) {
           found.add(node.id());
         }
@@ -252,15 +252,15 @@ final class NodeLiveness {
   }
 
   private static boolean isOff(Node node, Watch watch) {
-    return watch.isSilent() && probesTell(node, watch);
+    return watch.isSilent() && probesWork(node, watch);
   }
 
-  private static boolean probesTell(Node node, Watch watch) {
+  private static boolean probesWork(Node node, Watch watch) {
     return watch.hasAnswered()
         || node.bookkeeping().probe().filter(ProbeTarget::answers).isPresent();
   }
 
-  private void ask(Node node, Watch watch, long nowMillis) {
+  private void probeIfDue(Node node, Watch watch, long nowMillis) {
     Optional<ProbeTarget> target = node.bookkeeping().probe();
     boolean late = nowMillis - watch.beatMillis() >= timeouts.late();
     boolean unknown = target.filter(t -> !t.answers()).isPresent();
@@ -274,9 +274,9 @@ final class NodeLiveness {
     long every = late ? timeouts.beat() : LEARNING_EVERY;
     // While many nodes are late, skip those that just answered, to relieve the leader.
     boolean hasJustAnswered =
-        watch.excusedMillis() > 0
+        watch.extensionMillis() > 0
             && node.role() == Role.WORKER
-            && nowMillis - watch.signToMeMillis() < timeouts.late();
+            && nowMillis - watch.lastSeenByLeaderMillis() < timeouts.late();
     if (target.isPresent()
         && (late || learning)
         && !hasJustAnswered
@@ -286,7 +286,8 @@ final class NodeLiveness {
       boolean alone =
           isLarge()
               && !watch.missedAnyProbe()
-              && nowMillis - watch.beatMillis() - watch.excusedMillis() < timeouts.hungMillis() / 2;
+              && nowMillis - watch.beatMillis() - watch.extensionMillis()
+                  < timeouts.hungMillis() / 2;
       requests.add(new ProbeRequest(node.id(), target.get().address(), nowMillis, alone));
     }
   }
@@ -302,24 +303,24 @@ final class NodeLiveness {
           ? Optional.of("the node has not rejoined within " + seconds(waited) + " of the restore")
           : Optional.empty();
     }
-    long silence = nowMillis - watch.signMillis();
+    long silence = nowMillis - watch.lastSeenMillis();
 
     // Probes that were not sent, or whose results are late, say nothing against the machine.
     if (isOff(node, watch)
-        ? silence >= timeouts.blind()
-        : !probesTell(node, watch)
+        ? silence >= timeouts.withoutProbes()
+        : !probesWork(node, watch)
             && !awaitsCa(nowMillis)
-            && silence >= patience(watch, timeouts.blind())) {
+            && silence >= timeout(watch, timeouts.withoutProbes())) {
       return Optional.of("heartbeat failure: no heartbeat for " + seconds(silence));
     }
-    long unheard = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
-    if (!awaitsCa(nowMillis) && unheard >= patience(watch, timeouts.hungMillis())) {
+    long sinceHeartbeat = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
+    if (!awaitsCa(nowMillis) && sinceHeartbeat >= timeout(watch, timeouts.hungMillis())) {
       OptionalLong stopped = stoppedMillis(node);
       long away = nowMillis - stopped.orElse(nowMillis);
       if (stopped.isEmpty()) {
         return Optional.of(
             "heartbeat failure: the machine is reachable, but Waggle on it has been silent for "
-                + seconds(unheard));
+                + seconds(sinceHeartbeat));
       }
       if (away >= timeouts.stoppedMillis()) {
         String what = NodeStanding.isStarting(node) ? "began starting " : "was stopped ";
@@ -327,7 +328,7 @@ final class NodeLiveness {
       }
     }
     boolean agreed =
-        probesTell(node, watch)
+        probesWork(node, watch)
             && silence >= timeouts.silent()
             && quorum.agrees(watch)
             && (!suspicious || quorum.isSecondedBy(watch));
@@ -337,8 +338,8 @@ final class NodeLiveness {
   }
 
   /** Returns the limit, raised to the agents' reconnect time, plus the node's extension. */
-  private long patience(Watch watch, long limitMillis) {
-    return Math.max(limitMillis, settlingMillis()) + watch.excusedMillis();
+  private long timeout(Watch watch, long limitMillis) {
+    return Math.max(limitMillis, settlingMillis()) + watch.extensionMillis();
   }
 
   long settlingMillis() {
@@ -370,22 +371,22 @@ final class NodeLiveness {
         watches.entrySet().stream()
             .filter(entry -> !entry.getKey().equals(quorum.me()))
             .map(SortedMap.Entry::getValue)
-            .filter(watch -> nowMillis - watch.signToMeMillis() >= timeouts.late())
+            .filter(watch -> nowMillis - watch.lastSeenByLeaderMillis() >= timeouts.late())
             .toList();
     long others = watches.keySet().stream().filter(id -> !id.equals(quorum.me())).count();
     boolean suspicious = silent.size() >= 2 && silent.size() * 2L > others;
     long reachedByOthers =
         silent.stream()
-            .filter(watch -> watch.isInVain(quorum.me()))
-            .filter(watch -> nowMillis - watch.signMillis() < timeouts.late())
+            .filter(watch -> watch.isUnreachableFrom(quorum.me()))
+            .filter(watch -> nowMillis - watch.lastSeenMillis() < timeouts.late())
             .count();
-    doubted = suspicious && reachedByOthers * 2 > others;
+    cutOff = suspicious && reachedByOthers * 2 > others;
     return suspicious && !quorum.isAlone();
   }
 
   /** Whether other managers reach the nodes that this one does not. */
   boolean isCutOff() {
-    return doubted;
+    return cutOff;
   }
 
   /** Returns the nodes that are not Down yet, but have stopped answering probes. */
@@ -424,7 +425,7 @@ final class NodeLiveness {
   /** Whether its machine was probed and has never answered: a firewall is in the way. */
   boolean ignoresProbes(Node node) {
     Watch watch = watches.get(node.id());
-    return watch != null && watch.missedProbes() && !probesTell(node, watch);
+    return watch != null && watch.missedProbes() && !probesWork(node, watch);
   }
 
   /** Returns the time of the node's last heartbeat; empty if it is Down. */

@@ -33,7 +33,7 @@ final class NodeRegistration {
         node.withDescription(hello.description())
             .withStatus(new NodeStatus(NodeState.READY, Optional.empty(), Optional.of(address)))
             .withBookkeeping(bookkeeping(node.bookkeeping(), hello));
-    if (HalfAlive.lacksEngine(node)) {
+    if (DegradedNodes.lacksEngine(node)) {
       registered =
           registered
               .withStatus(node.status().withAddr(address))

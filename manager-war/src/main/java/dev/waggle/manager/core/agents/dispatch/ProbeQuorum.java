@@ -29,11 +29,11 @@ record ProbeQuorum(NodeId me, int managers) {
   /** Returns whether enough managers' probes have failed since the node's last sign of life. */
   boolean agrees(Watch watch) {
     int needed = managers <= NO_MAJORITY_POSSIBLE ? 1 : managers / 2 + 1;
-    return watch.isInVain(me) && watch.judges() >= needed;
+    return watch.isUnreachableFrom(me) && watch.failedProbers() >= needed;
   }
 
   /** Returns whether a probe from another manager than the leader has failed. */
   boolean isSecondedBy(Watch watch) {
-    return watch.judges() > (watch.wasAskedInVainBy(me) ? 1 : 0);
+    return watch.failedProbers() > (watch.missedProbeFrom(me) ? 1 : 0);
   }
 }

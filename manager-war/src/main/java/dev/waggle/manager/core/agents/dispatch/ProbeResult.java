@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The result of one manager's TCP probe of a node.
  *
- * @param judge the manager that probed
+ * @param prober the manager that probed
  * @param answered true if the connection was accepted or refused; false on a timeout or no route
  * @param sentAtMillis copied from the {@link ProbeRequest}
  * @param lockedInBoot the node's boot id, if it reported that it is locked
@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record ProbeResult(
     NodeId node,
-    NodeId judge,
+    NodeId prober,
     boolean answered,
     long sentAtMillis,
     Optional<String> lockedInBoot,
@@ -24,23 +24,24 @@ public record ProbeResult(
     boolean leaderExpired) {
 
   /** Creates the result of a plain connect, without a greeting. */
-  public ProbeResult(NodeId node, NodeId judge, boolean answered, long sentAtMillis) {
-    this(node, judge, answered, sentAtMillis, Optional.empty(), Optional.empty(), false);
+  public ProbeResult(NodeId node, NodeId prober, boolean answered, long sentAtMillis) {
+    this(node, prober, answered, sentAtMillis, Optional.empty(), Optional.empty(), false);
   }
 
   /** Adds the node's report that it is locked. */
   public ProbeResult locked(String bootId) {
     return new ProbeResult(
-        node, judge, answered, sentAtMillis, Optional.of(bootId), startingInBoot, leaderExpired);
+        node, prober, answered, sentAtMillis, Optional.of(bootId), startingInBoot, leaderExpired);
   }
 
   /** Adds the node's report that it is starting. */
   public ProbeResult starting(String bootId) {
     return new ProbeResult(
-        node, judge, answered, sentAtMillis, lockedInBoot, Optional.of(bootId), leaderExpired);
+        node, prober, answered, sentAtMillis, lockedInBoot, Optional.of(bootId), leaderExpired);
   }
 
   public ProbeResult ofExpiredLeader() {
-    return new ProbeResult(node, judge, answered, sentAtMillis, lockedInBoot, startingInBoot, true);
+    return new ProbeResult(
+        node, prober, answered, sentAtMillis, lockedInBoot, startingInBoot, true);
   }
 }

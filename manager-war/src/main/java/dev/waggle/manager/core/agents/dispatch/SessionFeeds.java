@@ -55,7 +55,7 @@ public final class SessionFeeds {
   private final SortedMap<NodeId, Open> open = new TreeMap<>();
   private final SortedSet<NodeId> concerned = new TreeSet<>();
   private boolean nodesMayDiffer;
-  private boolean gathers;
+  private boolean batching;
   private long term;
   private boolean wantsSweep;
   private long sweptRevision;
@@ -145,7 +145,7 @@ public final class SessionFeeds {
   }
 
   /** Records the node's applied network table, and other nodes' containers on its engine. */
-  public void heard(NodeId node, Heartbeat beat) {
+  public void onHeartbeat(NodeId node, Heartbeat beat) {
     Open found = open.get(node);
     if (found != null) {
       long applied = beat.network().map(NetworkReport::applied).orElse(0L);
@@ -158,8 +158,8 @@ public final class SessionFeeds {
   }
 
   /** Returns the seconds between keep-alives: at most two fifths of the agent's timeout. */
-  private static int idleEvery(Duration patience) {
-    return patience.toSeconds() >= 8 ? 3 : patience.toSeconds() >= 5 ? 2 : 1;
+  private static int idleEvery(Duration timeout) {
+    return timeout.toSeconds() >= 8 ? 3 : timeout.toSeconds() >= 5 ? 2 : 1;
   }
 
   /** Answers each question once on a stream; returns whether this one was new. */
@@ -186,16 +186,16 @@ public final class SessionFeeds {
     boolean hasSessionNews = sweptRevision != dispatcher.revision();
     wantsSweep |= hasSessionNews || nodesMayDiffer || tables.nextMillis() < Long.MAX_VALUE;
     boolean isSweepDue = wantsSweep && sweeps.allows(nowMillis);
-    gathers = moreFollows && open.size() > Pace.FEW_NODES && nowMillis < tables.latestStepMillis();
+    batching = moreFollows && open.size() > Pace.FEW_NODES && nowMillis < tables.latestStepMillis();
     if (isSweepDue && hasSessionNews) {
       sweptRevision = dispatcher.revision();
       endStreamsWithoutSession();
     }
-    if (!gathers) {
+    if (!batching) {
       assignments(state);
     }
     if (isSweepDue) {
-      if (!gathers) {
+      if (!batching) {
         sweep(state, nowMillis);
       }
 
@@ -207,7 +207,7 @@ public final class SessionFeeds {
     for (NodeId node : concerned) {
       Optional.ofNullable(open.get(node))
           .filter(stream -> dispatcher.isCurrent(node, stream.session))
-          .ifPresent(stream -> news(node, stream, state));
+          .ifPresent(stream -> sendChanges(node, stream, state));
     }
     concerned.clear();
   }
@@ -227,7 +227,7 @@ public final class SessionFeeds {
 
   private void networks(ClusterState state, long nowMillis) {
     for (TableFeeds.Delivery news :
-        tables.news(state, AssignmentPlanner.fence(state, term), nowMillis)) {
+        tables.deliveries(state, AssignmentPlanner.fence(state, term), nowMillis)) {
       for (NodeId node : news.nodes()) {
         Open stream = open.get(node);
         if (stream != null) {
@@ -249,7 +249,7 @@ public final class SessionFeeds {
     over.forEach(this::close);
   }
 
-  private void news(NodeId node, Open stream, ClusterState state) {
+  private void sendChanges(NodeId node, Open stream, ClusterState state) {
     stream.feed.next(state).ifPresent(message -> deliver(node, stream, message));
     Optional<Role> role = state.nodes().get(node).map(Node::role);
     if (role.isPresent() && !role.equals(stream.role)) {
@@ -315,7 +315,7 @@ public final class SessionFeeds {
         .forEach(
             (node, stream) -> {
               int every = secondsWithoutEntry > IDLE_AFTER_SECONDS ? stream.idleEvery : 1;
-              stream.stream.speaksEvery(every);
+              stream.stream.setKeepAliveInterval(every);
               if (secondsWithoutEntry % every == 0 && dispatcher.isCurrent(node, stream.session)) {
                 deliver(node, stream, KEEP_ALIVE);
               }
@@ -324,9 +324,9 @@ public final class SessionFeeds {
 
   /** When to {@link #send} at the latest; {@link Long#MAX_VALUE} if nothing was put off. */
   public long nextMillis() {
-    long owed = sweeps.nextMillis();
-    long news = gathers ? tables.latestStepMillis() : tables.nextMillis();
-    return owed < Long.MAX_VALUE ? owed : news;
+    long nextSweep = sweeps.nextMillis();
+    long news = batching ? tables.latestStepMillis() : tables.nextMillis();
+    return nextSweep < Long.MAX_VALUE ? nextSweep : news;
   }
 
   private void deliver(NodeId node, Open stream, ManagerMessage message) {
@@ -350,7 +350,7 @@ public final class SessionFeeds {
     open.keySet().forEach(tables::closed);
     open.clear();
     sweeps.clear();
-    gathers = false;
+    batching = false;
     concerned.clear();
   }
 }

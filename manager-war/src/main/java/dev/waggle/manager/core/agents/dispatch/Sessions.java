@@ -3,7 +3,7 @@ package dev.waggle.manager.core.agents.dispatch;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.protocol.network.NetworkReport;
 import java.util.Iterator;
@@ -40,7 +40,7 @@ final class Sessions {
   private record Session(
       SessionId id,
       String processId,
-      long heardMillis,
+      long heartbeatMillis,
       long sequence,
       int behind,
       long behindMillis,
@@ -48,7 +48,7 @@ final class Sessions {
       Optional<String> remark,
       List<NodeId> beside,
       Optional<NetworkReport> network) {
-    Session heard(long nowMillis) {
+    Session withHeartbeat(long nowMillis) {
       return new Session(
           id,
           processId,
@@ -62,16 +62,16 @@ final class Sessions {
           network);
     }
 
-    Session heard(long nowMillis, int behind, Optional<String> notReady, Heartbeat beat) {
+    Session withHeartbeat(long nowMillis, int behind, Optional<String> notReady, Heartbeat beat) {
       return new Session(
           id,
           processId,
-          Math.max(heardMillis, nowMillis),
+          Math.max(heartbeatMillis, nowMillis),
           beat.sequence(),
           behind,
           behind == this.behind ? behindMillis : nowMillis,
           notReady,
-          beat.remark().map(Brief::text),
+          beat.remark().map(ReportLimits::text),
           beat.beside(),
           beat.network());
     }
@@ -108,7 +108,7 @@ final class Sessions {
   boolean isHeldByAnother(NodeId node, String processId, long sinceMillis) {
     return held(node)
         .filter(session -> !session.processId().equals(processId))
-        .filter(session -> session.heardMillis() > sinceMillis)
+        .filter(session -> session.heartbeatMillis() > sinceMillis)
         .isPresent();
   }
 
@@ -166,15 +166,15 @@ final class Sessions {
         beat.network().isEmpty() || nowMillis - session.behindMillis() >= ONE_BEAT_MILLIS;
     int behind = isBehind ? session.behind() + (counts ? 1 : 0) : 0;
     Optional<String> reason =
-        beat.refused().map(Sessions::ahead).or(() -> beat.notReady().map(Brief::text));
+        beat.refused().map(Sessions::ahead).or(() -> beat.notReady().map(ReportLimits::text));
     byNode.remove(node);
     if (behind >= (beat.sequence() == 0 ? BEATS_BEFORE_THE_FIRST : BEATS_BEHIND)) {
       revision++;
       return false;
     }
-    Session heard = session.heard(nowMillis, behind, reason, beat);
-    byNode.put(node, heard);
-    if (!heard.saysSameAs(session)) {
+    Session updated = session.withHeartbeat(nowMillis, behind, reason, beat);
+    byNode.put(node, updated);
+    if (!updated.saysSameAs(session)) {
       revision++;
     }
     return true;
@@ -204,15 +204,15 @@ final class Sessions {
   /** Ends the sessions without a heartbeat since {@code sinceMillis}. */
   void expire(long sinceMillis) {
     Iterator<Session> oldest = byNode.values().iterator();
-    while (oldest.hasNext() && oldest.next().heardMillis() <= sinceMillis) {
+    while (oldest.hasNext() && oldest.next().heartbeatMillis() <= sinceMillis) {
       oldest.remove();
       revision++;
     }
   }
 
   /** Restarts all session timeouts, after this process was paused. */
-  void forgive(long nowMillis) {
-    byNode.replaceAll((node, session) -> session.heard(nowMillis));
+  void resetTimeouts(long nowMillis) {
+    byNode.replaceAll((node, session) -> session.withHeartbeat(nowMillis));
   }
 
   boolean has(NodeId node) {
@@ -238,7 +238,7 @@ final class Sessions {
   long nextExpiry(long lateMillis) {
     return byNode.isEmpty()
         ? Long.MAX_VALUE
-        : byNode.values().iterator().next().heardMillis() + lateMillis;
+        : byNode.values().iterator().next().heartbeatMillis() + lateMillis;
   }
 
   Map<NodeId, SessionId> open() {

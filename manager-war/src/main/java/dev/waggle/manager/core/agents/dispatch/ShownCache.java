@@ -39,7 +39,7 @@ final class ShownCache {
             state.nodes(),
             state.holdings().everywhere(),
             state.holdings().hasTasks(),
-            Map.copyOf(source.halfAlive().impairments().missed()));
+            Map.copyOf(source.degraded().impairments().missed()));
     if (!read.equals(inputs) || now - shownMillis >= LONGEST_MILLIS) {
       shown = source.of(state);
       shownMillis = now;

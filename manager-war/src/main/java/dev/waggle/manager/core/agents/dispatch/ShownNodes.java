@@ -22,7 +22,7 @@ record ShownNodes(
     Sessions sessions,
     NodeLiveness liveness,
     NodeReports reports,
-    HalfAlive halfAlive,
+    DegradedNodes degraded,
     long termSinceMillis,
     long nowMillis) {
 
@@ -43,14 +43,14 @@ record ShownNodes(
     state.nodes().stream()
         .filter(node -> liveness.isLocked(node, nowMillis))
         .forEach(node -> shown.put(node.id(), LOCKED));
-    for (NodeId id : halfAlive.impairments().missed().keySet()) {
+    for (NodeId id : degraded.impairments().missed().keySet()) {
       Optional<NodeStatus> stored = state.nodes().get(id).map(Node::status);
       if (stored.filter(status -> status.state() != NodeState.DOWN).isPresent()) {
         ShownStatus before =
             shown.getOrDefault(
                 id, new ShownStatus(stored.get().state(), stored.get().message().orElse("")));
         String first = before.message().isEmpty() ? "" : before.message() + "; ";
-        shown.put(id, new ShownStatus(before.state(), first + halfAlive.remark(id).orElse("")));
+        shown.put(id, new ShownStatus(before.state(), first + degraded.remark(id).orElse("")));
       }
     }
     return shown;
@@ -88,7 +88,7 @@ record ShownNodes(
     return liveness.ignoresProbes(node)
         ? Optional.of(
             "the machine has never answered a TCP probe, so its tasks are only rescheduled "
-                + liveness.timeouts().blind() / 1_000
+                + liveness.timeouts().withoutProbes() / 1_000
                 + " s after the node stops: make its firewall reject connections from managers"
                 + " with a TCP reset instead of dropping them")
         : Optional.empty();

@@ -10,7 +10,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskStatus;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.List;
 import java.util.Optional;
@@ -39,18 +39,19 @@ final class StatusIngest {
       if (task.isEmpty()) {
         continue;
       }
-      TaskStatus told = Brief.status(update.status(), publishedPorts(draft.state(), task.get()));
-      if (isNews(task.get(), told)) {
-        if (told.state().isAfter(task.get().state())) {
+      TaskStatus reported =
+          ReportLimits.status(update.status(), publishedPorts(draft.state(), task.get()));
+      if (isNews(task.get(), reported)) {
+        if (reported.state().isAfter(task.get().state())) {
           budget.earn(node);
         } else if (!budget.spend(
             draft.state(), node, WriteBudget.Cost.CHANGE, context.clusterMillis())) {
           postponed.run();
           continue;
         }
-        draft.put(Stamps.observed(task.get(), told, context));
+        draft.put(Stamps.observed(task.get(), reported, context));
         news++;
-      } else if (isAwaitedEnd(task.get(), told)) {
+      } else if (isAwaitedEnd(task.get(), reported)) {
         draft.put(RestartRule.ended(task.get(), context.clusterMillis()));
         news++;
       }
@@ -83,22 +84,22 @@ final class StatusIngest {
         .orElse(0);
   }
 
-  private static boolean isNews(Task task, TaskStatus told) {
-    return !told.state().isBefore(task.state()) && !isKnown(told, task.status());
+  private static boolean isNews(Task task, TaskStatus reported) {
+    return !reported.state().isBefore(task.state()) && !isKnown(reported, task.status());
   }
 
   /** An evicted task is already stored as rejected, but its replacement awaits the real exit. */
-  private static boolean isAwaitedEnd(Task task, TaskStatus told) {
-    return told.state().isTerminal() && RestartRule.isEndAwaited(task);
+  private static boolean isAwaitedEnd(Task task, TaskStatus reported) {
+    return reported.state().isTerminal() && RestartRule.isEndAwaited(task);
   }
 
   /**
    * Ignores an error that the leader added, such as an overdue shutdown. The agent resends all
    * statuses in each session, and that must not erase it.
    */
-  private static boolean isKnown(TaskStatus told, TaskStatus known) {
+  private static boolean isKnown(TaskStatus reported, TaskStatus known) {
     TaskStatus annotated =
-        told.err().isPresent() ? told : known.err().map(told::withErr).orElse(told);
+        reported.err().isPresent() ? reported : known.err().map(reported::withErr).orElse(reported);
     return annotated.equals(known);
   }
 }

@@ -23,7 +23,7 @@ public final class UnreadBeats {
     Unread before = byNode.remove(node);
     // A usage sample is sent only once, so carry it over from the replaced heartbeat.
     Heartbeat newest =
-        before == null ? beat : beat.reporting(beat.usage().or(before.beat()::usage));
+        before == null ? beat : beat.withUsage(beat.usage().or(before.beat()::usage));
     byNode.put(node, new Unread(node, session, newest, processMillis));
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Sends one session all its orders for cluster volumes, whenever they change. */
 final class VolumeFeed {
-  private Optional<ManagerMessage.Volumes> told = Optional.empty();
+  private Optional<ManagerMessage.Volumes> lastSent = Optional.empty();
 
   /** The nodes whose orders the entry may have changed. */
   static Stream<NodeId> concerned(Applied entry) {
@@ -38,7 +38,7 @@ final class VolumeFeed {
 
   Optional<ManagerMessage.Volumes> next(ClusterState state, Node node, long term) {
     // A node with a CSI plugin also gets an empty list, so that it unmounts leftovers.
-    boolean listens = told.isPresent() || node.description().csiInfo().isPresent();
+    boolean listens = lastSent.isPresent() || node.description().csiInfo().isPresent();
     List<VolumeOrder> orders =
         state.volumes().isEmpty() ? List.of() : VolumeOrders.of(state, node.id());
     if (!listens && orders.isEmpty() || !node.supports(Feature.CLUSTER_VOLUMES)) {
@@ -54,7 +54,8 @@ final class VolumeFeed {
                     .flatMap(secret -> secret.spec().data())
                     .ifPresent(data -> secrets.put(name, data)));
     Fence fence = AssignmentPlanner.fence(state, term);
-    if (told.filter(
+    if (lastSent
+        .filter(
             last ->
                 last.orders().equals(orders)
                     && last.secrets().equals(secrets)
@@ -62,7 +63,7 @@ final class VolumeFeed {
         .isPresent()) {
       return Optional.empty();
     }
-    told = Optional.of(new ManagerMessage.Volumes(fence, orders, secrets));
-    return told;
+    lastSent = Optional.of(new ManagerMessage.Volumes(fence, orders, secrets));
+    return lastSent;
   }
 }

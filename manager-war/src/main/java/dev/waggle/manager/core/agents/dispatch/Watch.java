@@ -12,20 +12,20 @@ final class Watch {
   private static final int PROBES = 2;
   private static final int PROBES_AFTER_PAUSE = 3;
 
-  private final Map<NodeId, Integer> vain = new TreeMap<>();
+  private final Map<NodeId, Integer> failedProbes = new TreeMap<>();
   private long beatMillis;
   private long raftMillis = NEVER;
   private long answerMillis = NEVER;
   private long answerToMeMillis = NEVER;
-  private long vainMillis = NEVER;
-  private final Word locked = new Word();
-  private final Word starting = new Word();
-  private boolean heard;
+  private long failedProbeMillis = NEVER;
+  private final LastGreeting locked = new LastGreeting();
+  private final LastGreeting starting = new LastGreeting();
+  private boolean hadHeartbeat;
   private OptionalLong probedMillis = OptionalLong.empty();
-  private boolean answersNew;
+  private boolean answered;
   private int probesNeeded = PROBES;
   private int unanswered;
-  private long excusedMillis;
+  private long extensionMillis;
 
   /** Starts as if a heartbeat had arrived at {@code sinceMillis}. */
   Watch(long sinceMillis) {
@@ -34,20 +34,20 @@ final class Watch {
 
   void beat(long nowMillis) {
     beatMillis = Math.max(beatMillis, nowMillis);
-    heard = true;
-    excusedMillis = 0;
+    hadHeartbeat = true;
+    extensionMillis = 0;
     probesNeeded = PROBES;
-    vain.clear();
+    failedProbes.clear();
   }
 
   /** Records Raft contact, which may date from before this leader's election. */
   void raft(long atMillis) {
-    if (!heard) {
+    if (!hadHeartbeat) {
       beatMillis = Math.min(beatMillis, atMillis);
     }
     raftMillis = Math.max(raftMillis, atMillis);
     if (raftMillis > answerMillis) {
-      vain.clear();
+      failedProbes.clear();
     }
   }
 
@@ -56,37 +56,38 @@ final class Watch {
   }
 
   void result(ProbeResult result, boolean mine) {
-    result.lockedInBoot().ifPresent(boot -> locked.said(boot, result.sentAtMillis()));
-    result.startingInBoot().ifPresent(boot -> starting.said(boot, result.sentAtMillis()));
+    result.lockedInBoot().ifPresent(boot -> locked.update(boot, result.sentAtMillis()));
+    result.startingInBoot().ifPresent(boot -> starting.update(boot, result.sentAtMillis()));
     if (mine && !result.answered()) {
       unanswered = Math.min(PROBES, unanswered + 1);
     }
     if (result.answered()) {
-      answersNew |= result.lockedInBoot().isEmpty(); // "locked" is not from the probe port
+      answered |= result.lockedInBoot().isEmpty(); // "locked" is not from the probe port
       answerMillis = Math.max(answerMillis, result.sentAtMillis());
       answerToMeMillis =
           mine ? Math.max(answerToMeMillis, result.sentAtMillis()) : answerToMeMillis;
-      vain.remove(result.judge());
+      failedProbes.remove(result.prober());
     } else if (result.sentAtMillis() > Math.max(beatMillis, raftMillis)) {
-      vain.merge(result.judge(), 1, Integer::sum);
-      vainMillis = mine ? Math.max(vainMillis, result.sentAtMillis()) : vainMillis;
+      failedProbes.merge(result.prober(), 1, Integer::sum);
+      failedProbeMillis =
+          mine ? Math.max(failedProbeMillis, result.sentAtMillis()) : failedProbeMillis;
     }
   }
 
   /** Restarts the timeout after a pause of the leader, and requires more failed probes. */
-  void forgive(long nowMillis) {
+  void resetTimeout(long nowMillis) {
     probesNeeded = PROBES_AFTER_PAUSE;
     beatMillis = Math.max(beatMillis, nowMillis);
-    vain.clear();
+    failedProbes.clear();
   }
 
   /** Extends the timeout, until the next heartbeat. */
-  void excuse(long millis, long mostMillis) {
-    excusedMillis = Math.min(excusedMillis + millis, mostMillis);
+  void extendTimeout(long millis, long maxMillis) {
+    extensionMillis = Math.min(extensionMillis + millis, maxMillis);
   }
 
-  long excusedMillis() {
-    return excusedMillis;
+  long extensionMillis() {
+    return extensionMillis;
   }
 
   /** Returns when the node last reported that it is locked. */
@@ -104,32 +105,32 @@ final class Watch {
   }
 
   /** Returns the machine's last sign of life at any manager. */
-  long signMillis() {
+  long lastSeenMillis() {
     return Math.max(beatMillis, Math.max(raftMillis, answerMillis));
   }
 
   /** Returns the machine's last sign of life at the leader. */
-  long signToMeMillis() {
+  long lastSeenByLeaderMillis() {
     return Math.max(beatMillis, Math.max(raftMillis, answerToMeMillis));
   }
 
   /** Returns whether enough of that manager's probes failed since the last sign of life. */
-  boolean isInVain(NodeId judge) {
-    return vain.getOrDefault(judge, 0) >= probesNeeded;
+  boolean isUnreachableFrom(NodeId prober) {
+    return failedProbes.getOrDefault(prober, 0) >= probesNeeded;
   }
 
   /** Returns whether a probe of the leader failed after the last sign of life at any manager. */
   boolean isSilent() {
-    return vainMillis > signMillis();
+    return failedProbeMillis > lastSeenMillis();
   }
 
-  boolean wasAskedInVainBy(NodeId judge) {
-    return vain.containsKey(judge);
+  boolean missedProbeFrom(NodeId prober) {
+    return failedProbes.containsKey(prober);
   }
 
   /** Returns the number of managers whose latest probe has failed. */
-  int judges() {
-    return vain.size();
+  int failedProbers() {
+    return failedProbes.size();
   }
 
   boolean isProbeDue(long nowMillis, long everyMillis) {
@@ -146,15 +147,15 @@ final class Watch {
   }
 
   boolean hasAnswered() {
-    return answersNew;
+    return answered;
   }
 
   /** A node's greeting to a probe. It is ignored after a reboot, which has ended all tasks. */
-  private static final class Word {
+  private static final class LastGreeting {
     private long millis = NEVER;
     private String bootId = "";
 
-    void said(String inBoot, long atMillis) {
+    void update(String inBoot, long atMillis) {
       millis = Math.max(millis, atMillis);
       bootId = inBoot;
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** The idle connections that agents keep open so this manager can call them. Never blocks. */
 public interface Calls {
   /** Takes the node's waiting connection; empty if there is none now, or too many are in use. */
-  Optional<Call> call(NodeId node, Hearer hearer);
+  Optional<Call> call(NodeId node, Listener listener);
 
   /** Returns whether the node's connection was just taken, so its agent is opening the next. */
   boolean isRedialing(NodeId node);
@@ -26,9 +26,9 @@ public interface Calls {
   }
 
   /** Receives a call's data on the thread that made the call, but never reentrantly. */
-  interface Hearer {
-    void heard(byte[] bytes);
+  interface Listener {
+    void onData(byte[] bytes);
 
-    void ended();
+    void onClosed();
   }
 }

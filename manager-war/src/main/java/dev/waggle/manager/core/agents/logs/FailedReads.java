@@ -12,8 +12,8 @@ import java.util.Set;
  * some log drivers can never be read.
  */
 final class FailedReads {
-  private static final long LEAST_PAUSE_MILLIS = 1_000;
-  private static final long MOST_PAUSE_MILLIS = 60_000;
+  private static final long MIN_PAUSE_MILLIS = 1_000;
+  private static final long MAX_PAUSE_MILLIS = 60_000;
 
   private final Map<TaskId, Long> failingSince = new HashMap<>();
   private final Map<TaskId, Long> dueAt = new LinkedHashMap<>();
@@ -21,8 +21,8 @@ final class FailedReads {
   /** Notes a failure; false if the task has had one since its last line. */
   boolean add(TaskId task, long nowMillis) {
     Long since = failingSince.putIfAbsent(task, nowMillis);
-    long pause = since == null ? 0 : Math.min(nowMillis - since, MOST_PAUSE_MILLIS);
-    dueAt.put(task, nowMillis + Math.max(LEAST_PAUSE_MILLIS, pause));
+    long pause = since == null ? 0 : Math.min(nowMillis - since, MAX_PAUSE_MILLIS);
+    dueAt.put(task, nowMillis + Math.max(MIN_PAUSE_MILLIS, pause));
     return since == null;
   }
 

@@ -49,7 +49,7 @@ public final class LogMerge {
   private final LogForm form;
   private final Calls calls;
   private final Output out;
-  private final Runnable news;
+  private final Runnable wakeUp;
   private final long beganNanos;
 
   /** Served round-robin. A node that is in the middle of a line stays first. */
@@ -70,15 +70,15 @@ public final class LogMerge {
   private int padding;
 
   /**
-   * @param news schedules a {@link #turn}
+   * @param wakeUp schedules a {@link #turn}
    */
   public LogMerge(
-      LogOrder order, boolean idsOnly, Calls calls, Output out, Runnable news, Instant began) {
+      LogOrder order, boolean idsOnly, Calls calls, Output out, Runnable wakeUp, Instant began) {
     this.order = order;
     this.form = new LogForm(order, idsOnly);
     this.calls = calls;
     this.out = out;
-    this.news = news;
+    this.wakeUp = wakeUp;
     this.beganNanos = Duration.between(Instant.EPOCH, began).toNanos();
   }
 
@@ -99,14 +99,14 @@ public final class LogMerge {
       check(state);
     }
     serveAll(state);
-    while (nodes.isEmpty() && !heads.isEmpty() && writeOwn()) {
+    while (nodes.isEmpty() && !heads.isEmpty() && writePaddingAndWarnings()) {
       Head oldest = heads.remove();
       out.write(form.line(oldest.node().id().value(), oldest.line()));
       nodes.add(oldest.node());
       serveAll(state);
     }
-    if (!writeOwn()) {
-      nodes.forEach(NodeLogs::excuse);
+    if (!writePaddingAndWarnings()) {
+      nodes.forEach(NodeLogs::resetTimeout);
       return false;
     }
     return hasNoMoreLines() && !(order.selection().follow() && order.existsIn(state));
@@ -117,11 +117,11 @@ public final class LogMerge {
   }
 
   private void serveAll(ClusterState state) {
-    for (int left = nodes.size(); left > 0 && writeOwn(); left--) {
+    for (int left = nodes.size(); left > 0 && writePaddingAndWarnings(); left--) {
       NodeLogs node = nodes.getFirst();
       Optional<LogPiece> held = serve(node, state);
-      if (held.isEmpty() && node.owed() > 0) {
-        nodes.stream().skip(1).forEach(NodeLogs::excuse);
+      if (held.isEmpty() && node.missingBytes() > 0) {
+        nodes.stream().skip(1).forEach(NodeLogs::resetTimeout);
         break;
       }
       nodes.removeFirst();
@@ -189,7 +189,7 @@ public final class LogMerge {
         return node;
       }
     }
-    nodes.addLast(new NodeLogs(id, !order.selection().follow(), news));
+    nodes.addLast(new NodeLogs(id, !order.selection().follow(), wakeUp));
     return nodes.getLast();
   }
 
@@ -201,7 +201,7 @@ public final class LogMerge {
       node.call(calls, nowMillis, beganNanos);
     }
     node.askAgain(state.tasks()::contains, nowMillis);
-    while (writeOwn() && !node.tasks().isEmpty()) {
+    while (writePaddingAndWarnings() && !node.tasks().isEmpty()) {
       Optional<LogPiece> piece = node.next(nowMillis);
       if (piece.isEmpty()) {
         (down
@@ -214,8 +214,8 @@ public final class LogMerge {
         return piece;
       }
       pass(node, piece.get());
-      if (piece.get().kind() == LogPiece.Kind.MORE && node.owed() == 0) {
-        news.run(); // serve the nodes that have waited for this long line first
+      if (piece.get().kind() == LogPiece.Kind.MORE && node.missingBytes() == 0) {
+        wakeUp.run(); // serve the nodes that have waited for this long line first
         break;
       }
     }
@@ -240,7 +240,7 @@ public final class LogMerge {
   }
 
   private void miss(NodeLogs node, ClusterState state, String why) {
-    padding = order.terminal() ? Math.min(1, node.owed()) : node.owed();
+    padding = order.terminal() ? Math.min(1, node.missingBytes()) : node.missingBytes();
     node.giveUp(nowMillis);
     node.tasks().removeIf(task -> !state.tasks().contains(task));
     Optional<Node> known = state.nodes().get(node.id());
@@ -268,7 +268,7 @@ public final class LogMerge {
    *
    * @return whether that is done and the output has room for more
    */
-  private boolean writeOwn() {
+  private boolean writePaddingAndWarnings() {
     while (out.hasRoom()) {
       if (padding > 0) {
         int now = Math.min(padding, LogPiece.TEXT_BYTES);

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The logs that one reader still wants from one node, and the call that delivers them. */
-final class NodeLogs implements Calls.Hearer {
+final class NodeLogs implements Calls.Listener {
   /** The read timeout; agents send every second. Only time spent waiting for the node counts. */
   static final long SILENCE_MILLIS = 5_000;
 
@@ -23,7 +23,7 @@ final class NodeLogs implements Calls.Hearer {
 
   private final NodeId id;
   private final boolean sorted;
-  private final Runnable news;
+  private final Runnable wakeUp;
 
   /** The remaining selection of each unfinished task, from which a new call can resume. */
   private final Map<TaskId, LogSelection> wanted = new LinkedHashMap<>();
@@ -35,15 +35,15 @@ final class NodeLogs implements Calls.Hearer {
   private OptionalLong waitsSince = OptionalLong.empty();
   private long nextCallMillis = Long.MIN_VALUE;
   private String broken = "";
-  private int owed;
+  private int missingBytes;
 
   /**
    * @param sorted whether the node sorts the lines; if so, add all tasks before the call
    */
-  NodeLogs(NodeId id, boolean sorted, Runnable news) {
+  NodeLogs(NodeId id, boolean sorted, Runnable wakeUp) {
     this.id = id;
     this.sorted = sorted;
-    this.news = news;
+    this.wakeUp = wakeUp;
   }
 
   NodeId id() {
@@ -135,17 +135,17 @@ final class NodeLogs implements Calls.Hearer {
     LogPiece.Kind kind = piece.kind();
     boolean fits =
         switch (kind) {
-          case ALIVE -> owed == 0 && piece.rest() == 0;
-          case END -> owed == 0 && piece.rest() == 0 && wanted.containsKey(piece.task());
+          case ALIVE -> missingBytes == 0 && piece.rest() == 0;
+          case END -> missingBytes == 0 && piece.rest() == 0 && wanted.containsKey(piece.task());
           case STDOUT, STDERR ->
-              owed == 0 && piece.text().hasRemaining() && wanted.containsKey(piece.task());
-          case MORE -> owed > 0 && owed == piece.text().remaining() + piece.rest();
+              missingBytes == 0 && piece.text().hasRemaining() && wanted.containsKey(piece.task());
+          case MORE -> missingBytes > 0 && missingBytes == piece.text().remaining() + piece.rest();
         };
     if (!fits) {
       throw new IllegalArgumentException("unexpected log frame");
     }
-    owed = piece.rest();
-    if (kind != LogPiece.Kind.END && kind != LogPiece.Kind.ALIVE && owed == 0) {
+    missingBytes = piece.rest();
+    if (kind != LogPiece.Kind.END && kind != LogPiece.Kind.ALIVE && missingBytes == 0) {
       wanted.computeIfPresent(
           piece.task(), (task, selection) -> selection.allSince(piece.nanos() + 1));
       failed.forget(piece.task());
@@ -164,12 +164,12 @@ final class NodeLogs implements Calls.Hearer {
   }
 
   /** Returns the number of bytes still missing from the current line. */
-  int owed() {
-    return owed;
+  int missingBytes() {
+    return missingBytes;
   }
 
   /** Resets the timeout while the node is not being read, since that is not its fault. */
-  void excuse() {
+  void resetTimeout() {
     waitsSince = OptionalLong.empty();
   }
 
@@ -200,7 +200,7 @@ final class NodeLogs implements Calls.Hearer {
     hangUp();
     unread = ByteBuffer.allocate(0);
     broken = "";
-    owed = 0;
+    missingBytes = 0;
   }
 
   void hangUp() {
@@ -209,14 +209,14 @@ final class NodeLogs implements Calls.Hearer {
   }
 
   @Override
-  public void heard(byte[] bytes) {
+  public void onData(byte[] bytes) {
     unread = ByteBuffer.allocate(unread.remaining() + bytes.length).put(unread).put(bytes).flip();
-    news.run();
+    wakeUp.run();
   }
 
   @Override
-  public void ended() {
+  public void onClosed() {
     broken = "closed the connection";
-    news.run();
+    wakeUp.run();
   }
 }

@@ -7,7 +7,7 @@ import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.node.NodeNetwork;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkForm;
 import dev.waggle.protocol.network.NetworkReport;
@@ -25,39 +25,40 @@ import java.util.Set;
  */
 record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
   static final int USUAL_MTU = 1_500;
-  private static final int LEAST_MTU = 576;
-  private static final int MOST_NETWORKS = 1_000;
+  private static final int MIN_MTU = 576;
+  private static final int MAX_NETWORKS = 1_000;
 
   /** An MTU above jumbo frames is loopback's, which would not suit nodes that join later. */
-  private static final int MOST_MTU = 9_216;
+  private static final int MAX_MTU = 9_216;
 
   /** A wider route is a default route, such as a VPN's 0.0.0.0/1, and not a host network. */
   private static final int SHORTEST_PREFIX = 8;
 
   static CheckedReport of(NetworkReport whole) {
-    NetworkReport said = Brief.network(whole);
-    boolean local = said.form().equals(Optional.of(NetworkForm.LOCAL));
-    String address = said.address().equals("::1") ? "127.0.0.1" : Ipv6.canonical(said.address());
+    NetworkReport reported = ReportLimits.network(whole);
+    boolean local = reported.form().equals(Optional.of(NetworkForm.LOCAL));
+    String address =
+        reported.address().equals("::1") ? "127.0.0.1" : Ipv6.canonical(reported.address());
     boolean hasAddress = Ipv4.parse(address).isPresent() || isOfAMachine(address);
-    boolean carries = local || (said.form().isPresent() && hasAddress);
+    boolean carries = local || (reported.form().isPresent() && hasAddress);
     NodeNetwork.Reported kept =
         new NodeNetwork.Reported(
             carries,
-            said.form().isPresent() && !carries
+            reported.form().isPresent() && !carries
                 ? Optional.of(
                     "overlay networks need a routable address: join with --data-path-addr")
-                : said.lack(),
+                : reported.lack(),
             local,
             hasAddress ? address : local ? "127.0.0.1" : "",
-            said.mtu() < LEAST_MTU || said.mtu() > MOST_MTU ? USUAL_MTU : said.mtu(),
-            subnets(said.used()),
-            said.tunnelKey().filter(PlainWords.TUNNEL_KEY),
-            said.guests().stream()
-                .filter(guest -> PlainWords.CONTAINER.test(guest.id()))
+            reported.mtu() < MIN_MTU || reported.mtu() > MAX_MTU ? USUAL_MTU : reported.mtu(),
+            subnets(reported.used()),
+            reported.tunnelKey().filter(SafePatterns.TUNNEL_KEY),
+            reported.guests().stream()
+                .filter(container -> SafePatterns.CONTAINER.test(container.id()))
                 .sorted(Comparator.comparing(MemberRow::id))
-                .map(CheckedReport::guest)
+                .map(CheckedReport::standalone)
                 .toList(),
-            said.otherAddresses().stream()
+            reported.otherAddresses().stream()
                 .filter(CheckedReport::isOfAMachine)
                 // Omit IPv6 addresses in an IPv4 swarm: it may have older nodes, which reject them.
                 .filter(other -> Ipv6.is(address) || !Ipv6.is(other))
@@ -65,15 +66,19 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
                 .distinct()
                 .sorted()
                 .toList(),
-            said.stopping().stream().filter(Ids::isWellFormed).map(TaskId::new).sorted().toList(),
-            said.leases().map(CheckedReport::claims),
-            subnets(said.shared()));
+            reported.stopping().stream()
+                .filter(Ids::isWellFormed)
+                .map(TaskId::new)
+                .sorted()
+                .toList(),
+            reported.leases().map(CheckedReport::claims),
+            subnets(reported.shared()));
 
-    return new CheckedReport(kept, said.troubles());
+    return new CheckedReport(kept, reported.troubles());
   }
 
-  private static List<String> subnets(List<String> said) {
-    return said.stream()
+  private static List<String> subnets(List<String> reported) {
+    return reported.stream()
         .flatMap(text -> Subnet.parse(text).stream())
         .filter(subnet -> subnet.length() >= SHORTEST_PREFIX)
         .distinct()
@@ -82,10 +87,10 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
         .toList();
   }
 
-  private static LeaseClaims claims(LeaseClaims said) {
+  private static LeaseClaims claims(LeaseClaims reported) {
     List<LeaseClaims.Kept> kept = new ArrayList<>();
-    int room = LeaseClaims.MOST;
-    for (LeaseClaims.Kept one : said.kept()) {
+    int room = LeaseClaims.MAX_ADDRESSES;
+    for (LeaseClaims.Kept one : reported.kept()) {
       List<String> ips = one.ips().stream().filter(CheckedReport::isIp).limit(room).toList();
       room -= ips.size();
       if (!ips.isEmpty()) {
@@ -95,12 +100,12 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
     Set<String> ids = new HashSet<>();
     return new LeaseClaims(
         kept,
-        said.requests().stream()
-            .filter(one -> PlainWords.REQUEST.test(one.id()) && ids.add(one.id()))
+        reported.requests().stream()
+            .filter(one -> SafePatterns.REQUEST.test(one.id()) && ids.add(one.id()))
             .filter(one -> one.ip().map(CheckedReport::isIp).orElse(true))
-            .limit(LeaseClaims.MOST_REQUESTS)
+            .limit(LeaseClaims.MAX_REQUESTS)
             .toList(),
-        said.returned().stream().distinct().limit(MOST_NETWORKS).toList());
+        reported.returned().stream().distinct().limit(MAX_NETWORKS).toList());
   }
 
   /** Excludes loopback and multicast, since every node accepts VXLAN from these addresses. */
@@ -119,20 +124,20 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
     return Ipv4.parse(text).stream().anyMatch(number -> Ipv4.text(number).equals(text));
   }
 
-  private static NodeNetwork.Guest guest(MemberRow said) {
-    return new NodeNetwork.Guest(
-        said.id(),
-        said.addresses().stream()
+  private static NodeNetwork.StandaloneContainer standalone(MemberRow reported) {
+    return new NodeNetwork.StandaloneContainer(
+        reported.id(),
+        reported.addresses().stream()
             .filter(at -> Ipv4.parse(at.ip()).isPresent())
             .map(
                 at ->
-                    new NodeNetwork.GuestAddress(
+                    new NodeNetwork.StandaloneAddress(
                         at.network(),
                         at.ip(),
-                        at.mac().filter(PlainWords.MAC),
-                        PlainWords.only(PlainWords.NAME, at.aliases())))
+                        at.mac().filter(SafePatterns.MAC),
+                        SafePatterns.only(SafePatterns.NAME, at.aliases())))
             .toList(),
-        PlainWords.only(PlainWords.NAME, said.names()),
-        PlainWords.only(PlainWords.NAMESERVER, said.nameservers()));
+        SafePatterns.only(SafePatterns.NAME, reported.names()),
+        SafePatterns.only(SafePatterns.NAMESERVER, reported.nameservers()));
   }
 }

@@ -29,9 +29,10 @@ import java.util.stream.Stream;
  * otherwise                            stays with the holder
  * </pre>
  *
- * @param heard whether a node has reported to this leader, so that its source address is current
+ * @param hasReported whether a node has reported to this leader, so that its source address is
+ *     current
  */
-record Claims(ClusterState state, Predicate<NodeId> heard) {
+record Claims(ClusterState state, Predicate<NodeId> hasReported) {
 
   /**
    * The outcome of a report.
@@ -60,7 +61,7 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
         continue;
       }
       // A leader of an older version may have stored the address for both.
-      boolean decidable = isNew || heard.test(holder.id());
+      boolean decidable = isNew || hasReported.test(holder.id());
       if (decidable && outranks(wanted, holder)
           || isNew && NodeStanding.hasLeft(state, holder.id())) {
         displaced.add(without(holder, taken(address.get(), wanted)));
@@ -174,7 +175,11 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
 
   private static String name(Node node) {
     return node.id()
-        + node.description().hostname().filter(PlainWords.NAME).map(" (%s)"::formatted).orElse("");
+        + node.description()
+            .hostname()
+            .filter(SafePatterns.NAME)
+            .map(" (%s)"::formatted)
+            .orElse("");
   }
 
   /** Clears the node's network data. With number 0, no version gives it a row in the table. */

@@ -43,25 +43,25 @@ import java.util.TreeSet;
  */
 public final class Impairments {
   private static final long LAG_MILLIS = 15_000;
-  private static final long JUDGED_EVERY = 200;
+  private static final long CHECK_INTERVAL = 200;
   private static final long MISSED_EVERY = 1_000;
 
   /** The search for missed changes visits every task, so in a large state it is rarer. */
   private static final long TASKS_PER_MILLI = 2;
 
   /** The longer timeout applies if more than one node in this many lags. */
-  private static final int CROWD_SHARE = 10;
+  private static final int MASS_LAG_SHARE = 10;
 
-  private static final long CROWD_MILLIS = 300_000;
+  private static final long MASS_LAG_MILLIS = 300_000;
 
   private final Releases releases = new Releases();
   private final Presence presence;
   private final Map<NodeId, Standing> standings = new HashMap<>();
   private final SortedSet<NodeId> due = new TreeSet<>();
   private final SortedMap<NodeId, Missed> missed = new TreeMap<>();
-  private long judgedMillis;
+  private long checkedMillis;
   private long missedMillis;
-  private boolean isCrowdBehind;
+  private boolean areManyBehind;
 
   /** What the leader knows of the nodes' sessions. */
   public interface Presence {
@@ -86,7 +86,7 @@ public final class Impairments {
     private long progressMillis;
 
     /** When the node was sent its first table of this term, or else opened its session. */
-    private OptionalLong owesSinceMillis = OptionalLong.empty();
+    private OptionalLong pendingSinceMillis = OptionalLong.empty();
 
     private boolean wasSentTable;
 
@@ -103,7 +103,8 @@ public final class Impairments {
 
     /** A node that has not connected yet does not lag: {@link Presence} limits that wait. */
     boolean lags(long nowMillis) {
-      return nowMillis - Math.max(progressMillis, owesSinceMillis.orElse(nowMillis)) >= LAG_MILLIS;
+      return nowMillis - Math.max(progressMillis, pendingSinceMillis.orElse(nowMillis))
+          >= LAG_MILLIS;
     }
   }
 
@@ -127,14 +128,14 @@ public final class Impairments {
     standings.clear();
     due.clear();
     missed.clear();
-    isCrowdBehind = false;
+    areManyBehind = false;
     long assumed = releases.assumedIndex(state);
     state.nodes().keys().forEach(id -> standings.put(id, new Standing(assumed, nowMillis)));
     releases.confirmedUpTo(assumed);
   }
 
   /** Restarts all lag timeouts, after this process was paused. */
-  public void forgive(long nowMillis) {
+  public void resetTimeouts(long nowMillis) {
     standings.values().forEach(standing -> standing.progressMillis = nowMillis);
   }
 
@@ -143,7 +144,7 @@ public final class Impairments {
     Standing standing = standing(state, node.id(), nowMillis);
     standing.isNew = true;
     standing.follows = false;
-    standing.owesSinceMillis = OptionalLong.of(standing.owesSinceMillis.orElse(nowMillis));
+    standing.pendingSinceMillis = OptionalLong.of(standing.pendingSinceMillis.orElse(nowMillis));
     if (!isCounted(state, node, nowMillis)) {
       standing.knownIndex = state.appliedIndex();
       standing.progressMillis = nowMillis;
@@ -156,7 +157,7 @@ public final class Impairments {
     Standing standing = standings.get(node);
     if (standing != null && !standing.wasSentTable) {
       standing.wasSentTable = true;
-      standing.owesSinceMillis = OptionalLong.of(nowMillis);
+      standing.pendingSinceMillis = OptionalLong.of(nowMillis);
     }
   }
 
@@ -187,10 +188,10 @@ public final class Impairments {
   }
 
   public void tick(ClusterState state, long nowMillis) {
-    if (nowMillis - judgedMillis >= JUDGED_EVERY) {
-      judgedMillis = nowMillis;
+    if (nowMillis - checkedMillis >= CHECK_INTERVAL) {
+      checkedMillis = nowMillis;
       standings.keySet().removeIf(id -> !state.nodes().contains(id));
-      isCrowdBehind = isLarge(state) && isCrowdBehind(state, nowMillis);
+      areManyBehind = isLarge(state) && areManyBehind(state, nowMillis);
       state.nodes().stream()
           .filter(
               node -> !wanted(state, node, nowMillis, Optional.empty()).equals(Impairment.of(node)))
@@ -210,7 +211,7 @@ public final class Impairments {
     return state.nodes().size() > Pace.FEW_NODES;
   }
 
-  private boolean isCrowdBehind(ClusterState state, long nowMillis) {
+  private boolean areManyBehind(ClusterState state, long nowMillis) {
     long behind =
         state.nodes().stream()
             .filter(node -> isUp(node) && hasNetworks(node))
@@ -218,7 +219,7 @@ public final class Impairments {
                 node ->
                     behindSince(node, standing(state, node.id(), nowMillis), nowMillis).isPresent())
             .count();
-    return behind * CROWD_SHARE > state.nodes().size();
+    return behind * MASS_LAG_SHARE > state.nodes().size();
   }
 
   /** Returns since when the node is behind; empty if it is current or still connecting. */
@@ -272,13 +273,13 @@ public final class Impairments {
             .map(faults -> stored.withBlind(faults.engineAway()).withBroken(known(state, faults)))
             .orElse(stored);
     OptionalLong behind = behindSince(node, standing, nowMillis);
-    boolean isExcused =
-        isCrowdBehind
+    boolean hasExtension =
+        areManyBehind
             && isUp(node)
             && !isSealed(node)
             && !releases.hasAnyAfter(standing.knownIndex)
-            && nowMillis - standing.progressMillis < CROWD_MILLIS;
-    if (behind.isPresent() && !isExcused) {
+            && nowMillis - standing.progressMillis < MASS_LAG_MILLIS;
+    if (behind.isPresent() && !hasExtension) {
       standing.follows = false;
       long since = behind.getAsLong();
       return isSealed(node)

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Hundreds of nodes can fall behind together, so results are cached per network, for one state.
  */
 final class LastTables {
-  private static final int MOST_NAMES = 3;
+  private static final int MAX_NAMES = 3;
 
   private final ClusterState state;
   private final Releases releases;
@@ -57,7 +57,7 @@ final class LastTables {
         (space, runs) -> numbers.merge(space, runs, NumberRuns::union);
     for (NetworkId network : networks(node)) {
       add.accept(Holding.addresses(network), held(Holding.addresses(network)));
-      add.accept(Holding.addresses(network), held(Holding.guests(network)));
+      add.accept(Holding.addresses(network), held(Holding.standalone(network)));
     }
     add.accept(Holding.VNIS, held(Holding.VNIS));
     // Include all networks: the node's last task on a network may have ended since.
@@ -133,8 +133,8 @@ final class LastTables {
         ? Optional.empty()
         : Optional.of(
             "its tasks may not reach "
-                + names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
-                + (names.size() > MOST_NAMES ? " and others" : "")
+                + names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMES ? " and others" : "")
                 + ", because network "
                 + network.name()
                 + " has changed without it");

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Builds the network table's rows for addresses leased to standalone containers. */
 final class LeaseRows {
   /** Limited because a node inspects these addresses' containers several times a second. */
-  private static final int MOST_WANTED_OF_A_NODE = 32;
+  private static final int MAX_WANTED_OF_A_NODE = 32;
 
   private LeaseRows() {}
 
@@ -71,8 +71,8 @@ final class LeaseRows {
   private static Stream<String> idle(ClusterState state, Node node, NetworkId network) {
     return of(node)
         .flatMap(lease -> lease.addressOn(network).stream())
-        .filter(ip -> !state.holdings().isHeld(Holding.guests(network), Ipv4.number(ip)))
-        .limit(MOST_WANTED_OF_A_NODE);
+        .filter(ip -> !state.holdings().isHeld(Holding.standalone(network), Ipv4.number(ip)))
+        .limit(MAX_WANTED_OF_A_NODE);
   }
 
   /** The allocator runs in the round that stores a request, so one without a lease is refused. */

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.agents.nettable;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Holdings;
-import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.manager.core.state.lookup.TaskNames;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.object.Node;
@@ -87,8 +87,8 @@ final class MemberRows {
             .map(text -> expanded(text, scope(name, task, spec, node)))
             .orElse("");
     String container = task.status().containerStatus().map(ContainerStatus::containerId).orElse("");
-    return PlainWords.only(
-        PlainWords.NAME,
+    return SafePatterns.only(
+        SafePatterns.NAME,
         List.of(name, hostname, container.substring(0, Math.min(SHORT_ID, container.length()))));
   }
 
@@ -118,8 +118,8 @@ final class MemberRows {
   }
 
   private static List<String> nameservers(RetainedSpec spec) {
-    return PlainWords.only(
-        PlainWords.NAMESERVER,
+    return SafePatterns.only(
+        SafePatterns.NAMESERVER,
         spec.taskTemplate()
             .containerOrEmpty()
             .dnsConfig()
@@ -160,7 +160,7 @@ final class MemberRows {
    * that share an engine report the same containers, and users can pick any address. An address
    * goes to the machine that has leased it, or else to the first that reports it.
    */
-  static Map<String, MemberRow> guests(ClusterState state) {
+  static Map<String, MemberRow> standalone(ClusterState state) {
     Map<String, MemberRow> rows = new HashMap<>();
     Set<MemberRow.Address> taken = new HashSet<>();
     Map<MemberRow.Address, String> leased = new HashMap<>();
@@ -171,28 +171,28 @@ final class MemberRows {
       }
     }
     for (Node node : state.nodes()) {
-      for (NodeNetwork.Guest guest : NetworkGuests.of(node)) {
+      for (NodeNetwork.StandaloneContainer container : StandaloneAttachments.of(node)) {
         List<MemberRow.Address> addresses =
-            guest.addresses().stream()
+            container.addresses().stream()
                 .filter(
                     at ->
                         (machine(node)
                                     .equals(leased.get(MemberRow.Address.of(at.network(), at.ip())))
-                                || isOpenToGuests(state.holdings(), at))
+                                || isOpenToStandalone(state.holdings(), at))
                             && taken.add(MemberRow.Address.of(at.network(), at.ip())))
                 .map(at -> new MemberRow.Address(at.network(), at.ip(), at.mac(), at.aliases()))
                 .toList();
         if (!addresses.isEmpty()) {
           rows.putIfAbsent(
-              guest.id(),
+              container.id(),
               new MemberRow(
-                  guest.id(),
+                  container.id(),
                   Optional.empty(),
                   node.id(),
                   MemberRow.Duty.SERVING,
                   addresses,
-                  guest.names(),
-                  guest.nameservers(),
+                  container.names(),
+                  container.nameservers(),
                   List.of()));
         }
       }
@@ -204,7 +204,7 @@ final class MemberRows {
     return node.bookkeeping().network().map(part -> part.reported().address()).orElse("");
   }
 
-  private static boolean isOpenToGuests(Holdings holdings, NodeNetwork.GuestAddress at) {
+  private static boolean isOpenToStandalone(Holdings holdings, NodeNetwork.StandaloneAddress at) {
     long address = Ipv4.number(at.ip());
     return !holdings.isHeld(Holding.addresses(at.network()), address)
         && holdings

@@ -30,7 +30,7 @@ public final class NodeReports {
   private static final int BEATS_TO_REPORT = 10;
 
   private final Map<NodeId, Integer> bareBeats = new HashMap<>();
-  private final Map<NodeId, Heard> byNode = new HashMap<>();
+  private final Map<NodeId, Received> byNode = new HashMap<>();
   private final Set<NodeId> unwritten = new HashSet<>();
 
   /** Nodes whose budget had no room for their report; their next heartbeat tries again. */
@@ -44,7 +44,7 @@ public final class NodeReports {
 
   private record Remarked(NetworkRemarks from, List<String> texts) {}
 
-  private record Heard(NetworkReport said, CheckedReport checked) {}
+  private record Received(NetworkReport said, CheckedReport checked) {}
 
   public void clear() {
     byNode.clear();
@@ -65,7 +65,7 @@ public final class NodeReports {
   }
 
   public void take(NodeId node, NetworkReport arrived) {
-    Heard known = byNode.get(node);
+    Received known = byNode.get(node);
     NetworkReport said =
         known != null && serial(known.said()) > serial(arrived)
             ? arrived.withLeases(known.said().leases())
@@ -74,7 +74,7 @@ public final class NodeReports {
         known != null && known.said().withApplied(said.applied()).equals(said)
             ? known.checked()
             : CheckedReport.of(said);
-    byNode.put(node, new Heard(said, checked));
+    byNode.put(node, new Received(said, checked));
     if (postponed.remove(node) || known == null || !known.checked().kept().equals(checked.kept())) {
       unwritten.add(node);
     }
@@ -175,12 +175,12 @@ public final class NodeReports {
   }
 
   private Optional<CheckedReport> checked(NodeId node) {
-    return Optional.ofNullable(byNode.get(node)).map(Heard::checked);
+    return Optional.ofNullable(byNode.get(node)).map(Received::checked);
   }
 
   /** The index of the table that is in effect on the node; empty if it has not reported. */
   Optional<Long> applied(NodeId node) {
-    return Optional.ofNullable(byNode.get(node)).map(heard -> heard.said().applied());
+    return Optional.ofNullable(byNode.get(node)).map(received -> received.said().applied());
   }
 
   /** Returns the network warnings for the node's status. */

@@ -45,10 +45,10 @@ final class ObjectRows {
   private static final int IPV6_BYTES = 20;
 
   /** The kernel refuses less for IPv4. */
-  private static final int LEAST_MTU = 68;
+  private static final int MIN_MTU = 68;
 
   /** The minimum for IPv6, and therefore for common VPNs. */
-  private static final int LEAST_WORKER_MTU = 1_280;
+  private static final int MIN_WORKER_MTU = 1_280;
 
   private ObjectRows() {}
 
@@ -61,7 +61,10 @@ final class ObjectRows {
             part ->
                 new NodeRow(
                     node.id(),
-                    node.description().hostname().filter(PlainWords.NAME).orElse(node.id().value()),
+                    node.description()
+                        .hostname()
+                        .filter(SafePatterns.NAME)
+                        .orElse(node.id().value()),
                     part.number(),
                     part.reported().address(),
                     state.holdings().ingressShare(part).map(share -> Ipv4.text(share.first())),
@@ -69,7 +72,7 @@ final class ObjectRows {
                     node.bookkeeping()
                         .probe()
                         .map(Node.ProbeTarget::address)
-                        .filter(PlainWords.HOST_AND_PORT),
+                        .filter(SafePatterns.HOST_AND_PORT),
                     answers && node.status().state() != NodeState.DOWN,
                     part.reported().otherAddresses(),
                     Impairments.isDoubted(node),
@@ -102,12 +105,11 @@ final class ObjectRows {
     return node.bookkeeping()
         .network()
         .map(NodeNetwork::reported)
-        .filter(
-            said -> said.mtu() < LEAST_WORKER_MTU && !said.local() && node.role() != Role.MANAGER)
+        .filter(said -> said.mtu() < MIN_WORKER_MTU && !said.local() && node.role() != Role.MANAGER)
         .map(
             said ->
                 "this node's MTU of %d is too small for the swarm's networks: raise it to %d, or create its networks with --opt %s=%d"
-                    .formatted(said.mtu(), LEAST_WORKER_MTU, Overlay.MTU, said.mtu()));
+                    .formatted(said.mtu(), MIN_WORKER_MTU, Overlay.MTU, said.mtu()));
   }
 
   /** A removed network keeps its row while a task has an address on it. */
@@ -147,7 +149,7 @@ final class ObjectRows {
             .orElse(path.mtu());
     int headers =
         (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES) + (path.ipv6() ? IPV6_BYTES : 0);
-    int mtu = Math.max(spec.asksForIpv6() ? Ipv6Pool.LEAST_MTU : LEAST_MTU, link - headers);
+    int mtu = Math.max(spec.asksForIpv6() ? Ipv6Pool.MIN_MTU : MIN_MTU, link - headers);
     boolean hasSuccessor =
         !state.networks().contains(overlay.id()) && state.holdings().ingress().isPresent();
     return new NetworkRow(
@@ -184,7 +186,7 @@ final class ObjectRows {
     return state
         .networks()
         .get(id)
-        .filter(network -> network.spec().isAttachable() && !Overlay.isAskedBy(network));
+        .filter(network -> network.spec().isAttachable() && !Overlay.usesOverlayDriver(network));
   }
 
   /** Empty for a service that is on no overlay network. */
@@ -192,13 +194,13 @@ final class ObjectRows {
     ServiceSpec spec = service.spec();
     List<ServiceRow.Presence> networks =
         NetworkTargets.attachments(state, spec.networksInForce(), spec.endpointSpec()).stream()
-            .filter(on -> Overlay.isAskedBy(on.network()))
+            .filter(on -> Overlay.usesOverlayDriver(on.network()))
             .map(
                 on ->
                     new ServiceRow.Presence(
                         on.network().id(),
                         service.endpoint().vipOn(on.network().id()).map(Ipv4::withoutLength),
-                        PlainWords.only(PlainWords.NAME, on.aliases().orElse(List.of()))))
+                        SafePatterns.only(SafePatterns.NAME, on.aliases().orElse(List.of()))))
             .toList();
     Map<String, String> labels = spec.labelsOrEmpty();
     return networks.isEmpty()
@@ -225,7 +227,7 @@ final class ObjectRows {
             Stream.of(service.spec()), service.previousSpec().filter(old -> updating).stream())
         .flatMap(spec -> spec.networksInForce().stream())
         .flatMap(config -> NetworkTargets.find(state, config).stream())
-        .filter(network -> !Overlay.isAskedBy(network))
+        .filter(network -> !Overlay.usesOverlayDriver(network))
         .flatMap(network -> network.spec().driverConfiguration().flatMap(Driver::name).stream())
         .anyMatch(driver -> !driver.equals("bridge"));
   }

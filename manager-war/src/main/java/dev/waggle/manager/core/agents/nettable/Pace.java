@@ -10,12 +10,12 @@ public final class Pace {
   public static final int FEW_NODES = 64;
 
   private long notBeforeMillis = Long.MIN_VALUE;
-  private boolean owed;
+  private boolean deferred;
 
   /** Returns whether the work may run now. If not, it is deferred to {@link #nextMillis}. */
   public boolean allows(long nowMillis) {
-    owed = nowMillis < notBeforeMillis;
-    return !owed;
+    deferred = nowMillis < notBeforeMillis;
+    return !deferred;
   }
 
   /** Records that the work has run. In a large swarm it is then blocked for {@code millis}. */
@@ -25,11 +25,11 @@ public final class Pace {
 
   /** When work that was put off is due; {@link Long#MAX_VALUE} if there is none. */
   public long nextMillis() {
-    return owed ? notBeforeMillis : Long.MAX_VALUE;
+    return deferred ? notBeforeMillis : Long.MAX_VALUE;
   }
 
   public void clear() {
     notBeforeMillis = Long.MIN_VALUE;
-    owed = false;
+    deferred = false;
   }
 }

@@ -70,12 +70,12 @@ final class RowSet<T> {
     return before;
   }
 
-  boolean hasNews() {
+  boolean hasChanges() {
     return !former.isEmpty();
   }
 
   /** Marks all changes as sent to every node. */
-  void told() {
+  void markSent() {
     former = new HashMap<>();
   }
 
@@ -120,14 +120,14 @@ final class RowSet<T> {
    * @param had the networks in the last table sent to the node
    * @param removed gets the ids of the rows that it must drop
    */
-  List<T> news(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
+  List<T> changes(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
     SortedSet<String> ids = new TreeSet<>(former.keySet());
     Stream.concat(had.stream(), has.stream())
         .filter(network -> had.contains(network) != has.contains(network))
         .forEach(network -> ids.addAll(byNetwork.getOrDefault(network, Set.of())));
     List<T> put = new ArrayList<>();
     for (String id : ids) {
-      Optional<T> was = lastTold(id, had);
+      Optional<T> was = lastSent(id, had);
       Optional<T> is = get(id).filter(row -> isOn(row, has));
       if (!is.equals(was)) {
         is.ifPresentOrElse(put::add, () -> removed.add(id));
@@ -137,7 +137,7 @@ final class RowSet<T> {
   }
 
   /** Returns the row as it was last sent to a node with these networks. */
-  Optional<T> lastTold(String id, Set<NetworkId> had) {
+  Optional<T> lastSent(String id, Set<NetworkId> had) {
     return former.getOrDefault(id, get(id)).filter(row -> isOn(row, had));
   }
 

@@ -62,12 +62,12 @@ final class SwarmTable {
   private final Set<NodeId> dueNodes = new HashSet<>();
   private Table<NetworkId, Overlay> everywhere = Table.empty();
   private Optional<NetworkId> ingress = Optional.empty();
-  private Set<String> guests = Set.of();
+  private Set<String> standalone = Set.of();
   private Set<NodeId> silent = Set.of();
   private List<NodeId> nodeIds = List.of();
   private Iterator<Task> unread;
   private boolean isNew = true;
-  private boolean guestsDue;
+  private boolean standaloneDue;
   private ObjectRows.DataPath path = new ObjectRows.DataPath(0, false);
   private long index;
 
@@ -94,7 +94,7 @@ final class SwarmTable {
     follow(state, nowSilent);
     isNew = false;
     kinds.forEach(RowSet::hash);
-    told();
+    markSent();
     if (unread.hasNext()) {
       return false;
     }
@@ -105,12 +105,12 @@ final class SwarmTable {
   void applied(ClusterEvent event, ClusterState state) {
     event.before().ifPresent(this::touched);
     event.after().ifPresent(this::touched);
-    if (!guestsDue && !Holding.isUntouched(event.before(), event.after())) {
+    if (!standaloneDue && !Holding.isUntouched(event.before(), event.after())) {
       // A standalone container may have been waiting for this address.
-      guestsDue =
+      standaloneDue =
           event.before().stream()
               .flatMap(former -> Holding.of(former).stream())
-              .anyMatch(held -> state.holdings().isHeldByGuest(held));
+              .anyMatch(held -> state.holdings().isHeldByStandalone(held));
     }
   }
 
@@ -149,8 +149,8 @@ final class SwarmTable {
     if (hasNodes) {
       followNodes(state);
     }
-    if (hasNodes || guestsDue) {
-      followGuests(state);
+    if (hasNodes || standaloneDue) {
+      followStandalone(state);
     }
     dueNetworks.forEach(id -> networks.set(id.value(), ObjectRows.network(state, id, path)));
     dueNetworks.forEach(id -> localNetworks.set(id.value(), ObjectRows.localNetwork(state, id)));
@@ -161,7 +161,7 @@ final class SwarmTable {
     Stream.of(dueNodes, dueNetworks, dueServices).forEach(Set::clear);
     dueTasks = new HashSet<>(); // clear() would keep the capacity, and slow every step
 
-    return hasNodes || kinds.stream().anyMatch(RowSet::hasNews);
+    return hasNodes || kinds.stream().anyMatch(RowSet::hasChanges);
   }
 
   private void followSharedNetworks(ClusterState state) {
@@ -200,12 +200,12 @@ final class SwarmTable {
         .forEach(row -> dueNetworks.add(row.id()));
   }
 
-  private void followGuests(ClusterState state) {
-    Map<String, MemberRow> now = MemberRows.guests(state);
-    Stream.concat(guests.stream(), now.keySet().stream())
+  private void followStandalone(ClusterState state) {
+    Map<String, MemberRow> now = MemberRows.standalone(state);
+    Stream.concat(standalone.stream(), now.keySet().stream())
         .forEach(id -> member(id, Optional.ofNullable(now.get(id))));
-    guests = now.keySet();
-    guestsDue = false;
+    standalone = now.keySet();
+    standaloneDue = false;
   }
 
   private void followService(ClusterState state, ServiceId id) {
@@ -285,14 +285,14 @@ final class SwarmTable {
     return TableDigest.of(sums);
   }
 
-  /** See {@link RowSet#news}. */
-  NetworkTable news(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
+  /** See {@link RowSet#changes}. */
+  NetworkTable changes(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
     return new NetworkTable(
-        nodes.news(had, has, removed),
-        networks.news(had, has, removed),
-        services.news(had, has, removed),
-        members.news(had, has, removed),
-        localNetworks.news(had, has, removed));
+        nodes.changes(had, has, removed),
+        networks.changes(had, has, removed),
+        services.changes(had, has, removed),
+        members.changes(had, has, removed),
+        localNetworks.changes(had, has, removed));
   }
 
   /** Returns the base for delta-encoding a message to nodes that last had these networks. */
@@ -300,13 +300,13 @@ final class SwarmTable {
     Map<String, MemberRow> replaced = new HashMap<>();
     if (!message.whole()) {
       for (MemberRow row : message.put().members()) {
-        members.lastTold(row.id(), had).ifPresent(was -> replaced.put(row.id(), was));
+        members.lastSent(row.id(), had).ifPresent(was -> replaced.put(row.id(), was));
       }
     }
     return new TableBase(nodeIds, replaced);
   }
 
-  void told() {
-    kinds.forEach(RowSet::told);
+  void markSent() {
+    kinds.forEach(RowSet::markSent);
   }
 }

@@ -39,7 +39,7 @@ final class TableFeed {
    * @param now the node's networks
    * @param leaving its own leaving members, by their ids
    */
-  Optional<Networks> next(TableNews news, Set<NetworkId> now, Map<String, Leaving> leaving) {
+  Optional<Networks> next(TableMessages news, Set<NetworkId> now, Map<String, Leaving> leaving) {
     Optional<Networks> message =
         networks.isEmpty() ? Optional.of(news.whole(now, held)) : news.change(networks.get(), now);
     networks = Optional.of(now);

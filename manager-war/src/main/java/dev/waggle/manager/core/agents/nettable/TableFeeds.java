@@ -128,20 +128,20 @@ public final class TableFeeds {
   }
 
   /** Returns the messages to send now, in order. */
-  public List<Delivery> news(ClusterState state, Fence fence, long nowMillis) {
+  public List<Delivery> deliveries(ClusterState state, Fence fence, long nowMillis) {
     if (!pace.allows(nowMillis)) {
       return List.of();
     }
     steppedMillis = nowMillis;
-    List<Delivery> news = step(state, fence, nowMillis);
-    long messages = news.stream().mapToLong(one -> one.nodes().size()).sum();
-    long rows = news.stream().mapToLong(one -> (long) one.rows() * one.nodes().size()).sum();
+    List<Delivery> deliveries = step(state, fence, nowMillis);
+    long messages = deliveries.stream().mapToLong(one -> one.nodes().size()).sum();
+    long rows = deliveries.stream().mapToLong(one -> (long) one.rows() * one.nodes().size()).sum();
     boolean drains = table.filter(all -> !all.leaving().isEmpty()).isPresent();
     long rest =
         messages / MESSAGES_PER_MILLI
             + rows / (drains ? ROWS_PER_MILLI_IN_A_DRAIN : ROWS_PER_MILLI);
     pace.rest(feeds.size(), Math.min(rest, LONGEST_REST_MILLIS), nowMillis);
-    return news;
+    return deliveries;
   }
 
   /** When a step that was put off is due; {@link Long#MAX_VALUE} if none was. */
@@ -175,18 +175,18 @@ public final class TableFeeds {
         node -> feeds.put(node, new TableFeed(unfed.getOrDefault(node, Optional.empty()))));
     fresh.forEach(unfed::remove);
     fresh.forEach(node -> impairments.sentWhole(node, nowMillis));
-    List<Delivery> news = new ArrayList<>();
+    List<Delivery> deliveries = new ArrayList<>();
     SwarmTable rows = table.orElseThrow();
     if (rows.follow(state, audience.silent()) || !fresh.isEmpty()) {
-      tell(state, rows, fence, news);
-      rows.told();
+      addChanges(state, rows, fence, deliveries);
+      rows.markSent();
     }
     feeds.forEach((node, feed) -> confirm(node, feed, fence, nowMillis));
     impairments.confirmedAll(state, nowMillis);
     if (!rows.leaving().isEmpty() && audience.isSettled(state)) {
-      droppedUpTo(state).ifPresent(dropped -> tellDrained(state, rows, dropped, fence, news));
+      droppedUpTo(state).ifPresent(dropped -> addDrained(state, rows, dropped, fence, deliveries));
     }
-    return news;
+    return deliveries;
   }
 
   /** Returns whether the table is complete. */
@@ -207,8 +207,9 @@ public final class TableFeeds {
     }
   }
 
-  private void tell(ClusterState state, SwarmTable rows, Fence fence, List<Delivery> news) {
-    TableNews messages = new TableNews(rows, fence, feeds.size() > Pace.FEW_NODES);
+  private void addChanges(
+      ClusterState state, SwarmTable rows, Fence fence, List<Delivery> deliveries) {
+    TableMessages messages = new TableMessages(rows, fence, feeds.size() > Pace.FEW_NODES);
     IdentityHashMap<Networks, Delivery> shared = new IdentityHashMap<>();
     feeds.forEach(
         (node, feed) -> {
@@ -219,24 +220,24 @@ public final class TableFeeds {
                 .map(
                     message ->
                         shared.computeIfAbsent(
-                            message, first -> begun(first, rows.base(first, had), news)))
+                            message, first -> begun(first, rows.base(first, had), deliveries)))
                 .ifPresent(delivery -> delivery.nodes().add(node));
           }
         });
   }
 
-  private static Delivery begun(Networks message, TableBase base, List<Delivery> news) {
+  private static Delivery begun(Networks message, TableBase base, List<Delivery> deliveries) {
     Delivery delivery = new Delivery(new ArrayList<>(), message, base);
-    news.add(delivery);
+    deliveries.add(delivery);
     return delivery;
   }
 
-  private void tellDrained(
+  private void addDrained(
       ClusterState state,
       SwarmTable rows,
       Map<NetworkId, Long> dropped,
       Fence fence,
-      List<Delivery> news) {
+      List<Delivery> deliveries) {
     Predicate<Leaving> isDrained =
         member ->
             member.row().addresses().stream()
@@ -249,7 +250,8 @@ public final class TableFeeds {
                     .filter(feed -> state.nodes().contains(node))
                     .flatMap(feed -> feed.drained(own.values(), isDrained, fence))
                     .ifPresent(
-                        message -> news.add(new Delivery(List.of(node), message, TableBase.NONE))));
+                        message ->
+                            deliveries.add(new Delivery(List.of(node), message, TableBase.NONE))));
   }
 
   /** Waits until a node's first report is stored, so that its table includes the node itself. */

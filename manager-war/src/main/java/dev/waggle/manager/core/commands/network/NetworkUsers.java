@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.commands.network;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.lookup.NetworkGuests;
 import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
+import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -27,7 +27,7 @@ public final class NetworkUsers {
   public NetworkUsers(ClusterState state) {
     state.services().stream().forEach(this::add);
     state.tasks().stream().forEach(task -> add(state, task));
-    state.nodes().stream().forEach(this::addGuests);
+    state.nodes().stream().forEach(this::addStandaloneContainers);
     publisher = state.services().stream().filter(NetworkUsers::publishes).findFirst();
   }
 
@@ -50,10 +50,10 @@ public final class NetworkUsers {
         .forEach(on -> users.putIfAbsent(on.network().key(), "task " + task.id()));
   }
 
-  private void addGuests(Node node) {
-    for (NodeNetwork.Guest guest : NetworkGuests.of(node)) {
-      String user = "container " + guest.id().substring(0, 12) + " on node " + node.hostname();
-      guest.addresses().forEach(at -> users.putIfAbsent(at.network().value(), user));
+  private void addStandaloneContainers(Node node) {
+    for (NodeNetwork.StandaloneContainer container : StandaloneAttachments.of(node)) {
+      String user = "container " + container.id().substring(0, 12) + " on node " + node.hostname();
+      container.addresses().forEach(at -> users.putIfAbsent(at.network().value(), user));
     }
   }
 

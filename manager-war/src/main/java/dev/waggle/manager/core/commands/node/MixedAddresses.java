@@ -8,7 +8,7 @@ import dev.waggle.model.net.IpVersion;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.spec.Role;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -99,6 +99,6 @@ public final class MixedAddresses {
   }
 
   private static String host(String address) {
-    return Brief.text(HostAndPort.parseWithDefault(address).host());
+    return ReportLimits.text(HostAndPort.parseWithDefault(address).host());
   }
 }

@@ -22,7 +22,7 @@ public final class OutdatedUsers {
   /** Time for a deployment to reach all its services. */
   private static final Duration USUAL = Duration.ofMinutes(5);
 
-  private static final int MOST_WARNINGS = 5;
+  private static final int MAX_WARNINGS = 5;
   private static final Pattern PLAIN = Pattern.compile("[\\w./=,-]+");
 
   private OutdatedUsers() {}
@@ -31,7 +31,7 @@ public final class OutdatedUsers {
   public static List<String> warnings(ClusterState state, Instant now) {
     return Stream.concat(
             of(SecretCommands.SECRET, state, now), of(ConfigCommands.CONFIG, state, now))
-        .limit(MOST_WARNINGS)
+        .limit(MAX_WARNINGS)
         .toList();
   }
 

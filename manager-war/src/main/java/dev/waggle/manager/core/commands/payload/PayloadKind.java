@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param word "secret" or "config", for messages
  * @param replacement the feature that replacing a payload requires
  * @param id parses an id
- * @param meant resolves a client's reference
+ * @param resolve resolves a client's reference
  * @param named finds the payload with a name, ignoring case
  * @param superseded lists the payloads whose name a newer one has taken over
  * @param users lists the services whose spec uses a payload
@@ -43,7 +43,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     String word,
     Feature replacement,
     Function<String, I> id,
-    BiFunction<ClusterState, String, Verdict<T>> meant,
+    BiFunction<ClusterState, String, Verdict<T>> resolve,
     BiFunction<ClusterState, String, Optional<T>> named,
     Function<ClusterState, List<T>> superseded,
     BiFunction<ClusterState, I, List<Service>> users) {
@@ -131,7 +131,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     return Command.of(
         id,
         (draft, context) ->
-            meant
+            resolve
                 .apply(draft.state(), reference)
                 .then(
                     stored ->
@@ -185,7 +185,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     return Command.of(
         id,
         (draft, context) ->
-            meant.apply(draft.state(), reference).then(stored -> remove(draft, stored)));
+            resolve.apply(draft.state(), reference).then(stored -> remove(draft, stored)));
   }
 
   private Verdict<I> remove(Draft draft, T stored) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Checks shared by secrets and configs, with Docker's error messages. */
 final class PayloadRules {
   /** Size limit for all secrets and configs together: every manager keeps them in memory. */
-  static final long MOST_BYTES = 32L * 1024 * 1024;
+  static final long MAX_BYTES = 32L * 1024 * 1024;
 
   private PayloadRules() {}
 
@@ -25,13 +25,11 @@ final class PayloadRules {
 
   /** Returns a rejection if {@code more} additional bytes would exceed the limit. */
   static Optional<Rejection> full(ClusterState state, long more) {
-    return state.payloadBytes() + more > MOST_BYTES
+    return state.payloadBytes() + more > MAX_BYTES
         ? Optional.of(
             new Rejection.ByStore(
                 StoreCode.RESOURCE_EXHAUSTED,
-                "all secrets and configs together must not take more than "
-                    + MOST_BYTES
-                    + " bytes"))
+                "all secrets and configs together must not take more than " + MAX_BYTES + " bytes"))
         : Optional.empty();
   }
 

@@ -54,7 +54,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
     return Command.of(
         Replaced::parse,
         (draft, context) ->
-            kind.meant()
+            kind.resolve()
                 .apply(draft.state(), reference)
                 .then(stored -> unchanged(draft, stored, version))
                 .then(

@@ -56,8 +56,8 @@ public record ServiceAdjustment(
       return Optional.of("nothing to change: set Replicas, Image, Force or Rollback");
     }
     return replicas
-        .filter(count -> count < 0 || count > SpecValidator.MOST_REPLICAS)
-        .map(count -> "invalid Replicas: must be between 0 and " + SpecValidator.MOST_REPLICAS)
+        .filter(count -> count < 0 || count > SpecValidator.MAX_REPLICAS)
+        .map(count -> "invalid Replicas: must be between 0 and " + SpecValidator.MAX_REPLICAS)
         .or(
             () ->
                 image
@@ -103,7 +103,7 @@ public record ServiceAdjustment(
         .map(
             policy ->
                 Rejection.badParameter(
-                    "invalid Replicas: " + policy.whyItHas(service.name(), present)));
+                    "invalid Replicas: " + policy.explainReplicas(service.name(), present)));
   }
 
   private Optional<Rejection> otherRepository(Service service) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** The user name, role and session lifetime that a login link grants. */
 public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
-  private static final Duration USUAL = Duration.ofHours(24);
+  private static final Duration DEFAULT_LIFETIME = Duration.ofHours(24);
   private static final Duration LONGEST = Duration.ofDays(30);
   private static final Duration LONGEST_LOCAL = Duration.ofHours(1);
 
@@ -22,7 +22,7 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
     String name = request.name().orElse("admin");
     Optional<ConsoleRole> role =
         ConsoleRole.fromApi(request.role().orElse(ConsoleRole.ADMINISTRATOR.apiName()));
-    Duration lifetime = request.lifetime().orElse(USUAL);
+    Duration lifetime = request.lifetime().orElse(DEFAULT_LIFETIME);
     if (!name.matches(ConsoleSession.NAME)) {
       return wrong(
           "invalid Name: up to 63 letters, digits and _.-, beginning with a letter or a digit");
@@ -33,7 +33,7 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
     if (lifetime.toSeconds() < 1 || lifetime.compareTo(LONGEST) > 0) {
       return wrong("invalid Lifetime: must be between 1 second and 30 days");
     }
-    if (role.get() == ConsoleRole.ADMINISTRATOR && lifetime.compareTo(USUAL) > 0) {
+    if (role.get() == ConsoleRole.ADMINISTRATOR && lifetime.compareTo(DEFAULT_LIFETIME) > 0) {
       return wrong(
           "invalid Lifetime: an administrator's session lasts 24 hours at most; choose a shorter time or another role");
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class Makers {
   /** The maximum length of a chain of makers. */
-  static final int MOST = 16;
+  static final int MAX = 16;
 
   /** The width of the history's actor column. */
   private static final int LONGEST_ACTOR = 200;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Commands on the console's login links and sessions. Each is one log entry. */
 public final class SessionCommands {
   /** The maximum number of links and sessions in a swarm. */
-  public static final int MOST = 200;
+  public static final int MAX = 200;
 
   public static final Rejection NO_SESSION =
       new Rejection.ByEngine(
@@ -36,7 +36,7 @@ public final class SessionCommands {
       new Rejection.ByEngine(
           Rejection.EngineKind.CONFLICT,
           "this session is the last of a chain of "
-              + Makers.MOST
+              + Makers.MAX
               + " invitations: run \"waggle console\" on a manager for the link");
 
   private static final Verdict<Boolean> DONE = Verdict.accepted(true);
@@ -81,8 +81,8 @@ public final class SessionCommands {
       }
 
       @Override
-      public Optional<R> again(String result) {
-        return command.again(result);
+      public Optional<R> replayResult(String result) {
+        return command.replayResult(result);
       }
     };
   }
@@ -106,7 +106,7 @@ public final class SessionCommands {
       if (asking.isEmpty()) {
         return Verdict.refused(NO_SESSION);
       }
-      if (Makers.of(asking.get()).size() >= Makers.MOST) {
+      if (Makers.of(asking.get()).size() >= Makers.MAX) {
         return Verdict.refused(TOO_DEEP);
       }
       if (terms.role() != ConsoleRole.VIEWER) {
@@ -122,7 +122,7 @@ public final class SessionCommands {
         .filter(one -> !isValid(one, context))
         .toList()
         .forEach(draft::remove);
-    if (draft.state().consoleSessions().size() >= MOST) {
+    if (draft.state().consoleSessions().size() >= MAX) {
       return Verdict.refused(full());
     }
     String by = named(link.asker().actor(), link.asker().session(), draft);
@@ -131,12 +131,12 @@ public final class SessionCommands {
     return DONE;
   }
 
-  /** The refusal of a link beyond {@link #MOST}. */
+  /** The refusal of a link beyond {@link #MAX}. */
   public static Rejection full() {
     return new Rejection.ByEngine(
         Rejection.EngineKind.CONFLICT,
         "there are "
-            + MOST
+            + MAX
             + " console links and sessions already: end some in the console's settings, or with \"waggle console end\"");
   }
 

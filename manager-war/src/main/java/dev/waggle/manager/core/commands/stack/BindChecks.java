@@ -34,11 +34,11 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
     if (bind.relative().isPresent()) {
       if (keepsData
           && (pinned || seen.shared())
-          && notes.remove(bind.place().saying(Note.Level.WARNING, WrittenBind.NOT_COPIED))
+          && notes.remove(bind.place().withMessage(Note.Level.WARNING, WrittenBind.NOT_COPIED))
           && seen.isNowhere()) {
         notes.add(
             bind.place()
-                .saying(
+                .withMessage(
                     Note.Level.WARNING,
                     "no node has it, and nothing is copied, so it starts empty: if it needs files, copy them to one node first"));
       }
@@ -59,7 +59,7 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
     if (seen.isNowhere() && !creates(mount)) {
       notes.add(
           bind.place()
-              .saying(
+              .withMessage(
                   keepsData ? Note.Level.WARNING : Note.Level.INFO,
                   "no node has it, so nodes will reject the tasks: create it, or use the long form with bind.create_host_path: true"));
     }

@@ -111,7 +111,7 @@ final class BindSources {
           kept = Specs.withMount(kept, mount.withSource(Optional.of(source)));
           notes.add(
               bind.place()
-                  .saying(
+                  .withMessage(
                       Note.Level.INFO,
                       Printable.line(
                           "stays at %s, where its data is. To use %s, write that absolute path"

@@ -80,7 +80,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
    * Refuses or warns if an unresponsive node may have anonymous volumes: a task cannot wait for
    * volumes whose names are unknown.
    */
-  void checkSilence(ServiceSpec spec, List<Note> notes) {
+  void checkSilentNodes(ServiceSpec spec, List<Note> notes) {
     List<String> silent =
         DataSearch.nodesOf(stack.state()).stream()
             .filter(node -> survey.inventory().silent().containsKey(node.id()))

@@ -143,11 +143,11 @@ final class DataLabels {
         here.filter(
                 other ->
                     !other.isJob()
-                        && Specs.runAlike(other, spec)
+                        && Specs.haveSameRepository(other, spec)
                         && DataClaims.mounted(other, 1).contains(data))
             .toList();
     return DataGroup.areKeptApart(stack.state(), members)
-        || (pins.isNamesake(spec, data)
+        || (pins.isUnrelatedPath(spec, data)
             && pins.claims().groupOf(Optional.empty(), List.of(data)).services().stream()
                 .anyMatch(other -> !stack.owns(other.spec().labelsOrEmpty())));
   }

@@ -117,7 +117,8 @@ final class DataLines {
             .filter(
                 user ->
                     (VolumePins.follows(user)
-                            && (user.policies().pinned() || !pins.isNamesake(user.spec(), data)))
+                            && (user.policies().pinned()
+                                || !pins.isUnrelatedPath(user.spec(), data)))
                         || data.target().isEmpty())
             .map(user -> after.shortName(user.name()))
             .toList();

@@ -57,6 +57,6 @@ record DataNotes(Stack after, Wanted wanted, List<Note> all) {
             .places()
             .getOrDefault(
                 service.name(), new Note(Note.Level.INFO, "", 0, "service " + service.name(), ""))
-            .saying(Note.Level.INFO, Printable.line(text)));
+            .withMessage(Note.Level.INFO, Printable.line(text)));
   }
 }

@@ -90,7 +90,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
   private void store(VolumePins pins, Service service, Location location) {
     // A task cannot wait for anonymous volumes: only their pins tie it to them.
     if (location instanceof Location.Undecided open
-        && (!open.mayPass() || !pins.withoutNode(kept(service, 1)).isEmpty())) {
+        && (!open.isTransient() || !pins.withoutNode(kept(service, 1)).isEmpty())) {
       refuse(
           service,
           open.why()
@@ -119,7 +119,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
               other ->
                   !other.isJob()
                       && DataClaims.mounted(other, 1).contains(data)
-                      && Specs.runAlike(other, service.spec()))
+                      && Specs.haveSameRepository(other, service.spec()))
           .filter(
               other -> wanted.services().stream().noneMatch(own -> own.name().equals(other.name())))
           .findFirst()

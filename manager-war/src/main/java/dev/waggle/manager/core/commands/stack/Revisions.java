@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 
 /** Stores the revision of a deploy or rollback, and drops the oldest beyond the limits. */
 record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack before) {
-  static final int MOST_PER_STACK = 10;
-  static final long MOST_BYTES = 16L << 20;
+  static final int MAX_PER_STACK = 10;
+  static final long MAX_BYTES = 16L << 20;
 
   /** Stores a revision if anything changed. Returns the newest revision's number. */
   long store(Wanted wanted, StackWriter.Written written, String check, String message) {
     StackRevision newest = before.newest().orElse(null);
     boolean changed = !written.changes().isEmpty();
-    if (newest != null && !changed && says(newest, wanted, written)) {
+    if (newest != null && !changed && matches(newest, wanted, written)) {
       return newest.number();
     }
     long number = before.number();
@@ -70,7 +70,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         && draft.state().serviceNamed(drift.name()).isPresent();
   }
 
-  private boolean says(StackRevision newest, Wanted wanted, StackWriter.Written written) {
+  private boolean matches(StackRevision newest, Wanted wanted, StackWriter.Written written) {
     return newest.summary().dialect() == wanted.dialect()
         && before.memory().rules() == wanted.memory().rules()
         && newest.leftOver().equals(written.leftOver())
@@ -82,7 +82,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     Rollout last = StackReport.worst(StackReport.status(before).services());
     if (last != Rollout.CONVERGED
         || before.services().stream()
-            .allMatch(service -> StackReport.rollout(before, service).isCalm())) {
+            .allMatch(service -> StackReport.rollout(before, service).isStable())) {
       draft.put(revision.withState(last));
     }
   }
@@ -118,11 +118,11 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
   private void trim() {
     List<StackRevision> own = draft.state().revisionsOf(before.name());
     dispensable(own.stream()).stream()
-        .limit(Math.max(0, own.size() - MOST_PER_STACK))
+        .limit(Math.max(0, own.size() - MAX_PER_STACK))
         .forEach(draft::remove);
-    if (draft.state().revisionBytes() > MOST_BYTES) {
+    if (draft.state().revisionBytes() > MAX_BYTES) {
       dispensable(draft.state().stackRevisions().stream()).stream()
-          .takeWhile(any -> draft.state().revisionBytes() > MOST_BYTES)
+          .takeWhile(any -> draft.state().revisionBytes() > MAX_BYTES)
           .forEach(draft::remove);
     }
   }

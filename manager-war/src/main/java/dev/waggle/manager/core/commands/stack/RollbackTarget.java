@@ -42,7 +42,7 @@ final class RollbackTarget {
                 () ->
                     stack
                         .newest()
-                        .filter(newest -> request.from().isEmpty() && wasLeft(stack, newest)))
+                        .filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
             .or(() -> before(stack.revisions()))
             .orElseThrow(
                 () ->
@@ -95,7 +95,7 @@ final class RollbackTarget {
   }
 
   /** Whether the stack drifted from its newest revision, so that a rollback returns to that. */
-  private static boolean wasLeft(Stack stack, StackRevision newest) {
+  private static boolean hasDrifted(Stack stack, StackRevision newest) {
     return newest.hasConverged()
         && Drift.of(stack, newest).stream()
             .anyMatch(

@@ -56,7 +56,7 @@ final class Specs {
   }
 
   /** Whether both have the same image, in whatever version. */
-  static boolean runAlike(ServiceSpec one, ServiceSpec other) {
+  static boolean haveSameRepository(ServiceSpec one, ServiceSpec other) {
     return ImageReference.repository(image(one)).equals(ImageReference.repository(image(other)));
   }
 

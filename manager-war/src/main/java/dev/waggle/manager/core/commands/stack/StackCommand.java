@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 /** A deploy or a rollback: all objects and the revision in one transaction, or nothing. */
 public final class StackCommand implements Command<StackCommand.Done> {
   /** A log entry holds 2 MB. The remainder is reserved for the deciders' changes. */
-  private static final long MOST_BYTES = 1_900_000;
+  private static final long MAX_BYTES = 1_900_000;
 
   /** These actions depend on rollout progress, so the plan's check hash leaves them out. */
   private static final Set<StackPlan.Action> BY_PROGRESS =
@@ -102,7 +102,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
   }
 
   @Override
-  public Optional<Done> again(String result) {
+  public Optional<Done> replayResult(String result) {
     return Optional.of(
         new Done(
             Long.parseLong(result.substring(0, result.indexOf(','))),
@@ -219,14 +219,14 @@ public final class StackCommand implements Command<StackCommand.Done> {
     }
     long bytes = parts.values().stream().mapToLong(Long::longValue).sum();
     return Optional.of(bytes)
-        .filter(any -> bytes > MOST_BYTES)
+        .filter(any -> bytes > MAX_BYTES)
         .map(
             any ->
                 Rejection.badParameter(
                     "the change takes %s, and a transaction holds %s. The largest parts, with what they replace: %s. Make large secrets and configs external, or split the stack"
                         .formatted(
                             Words.bytes(bytes),
-                            Words.bytes(MOST_BYTES),
+                            Words.bytes(MAX_BYTES),
                             parts.entrySet().stream()
                                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                                 .limit(3)

@@ -32,7 +32,7 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
     Map<String, String> adopted = new TreeMap<>(stack.memory().volumes());
     ComposeContainers compose = new ComposeContainers(stack, first);
     if (keepsData) {
-      specs.forEach(spec -> compose.checkSilence(spec, notes));
+      specs.forEach(spec -> compose.checkSilentNodes(spec, notes));
       specs.replaceAll(spec -> DataLabels.keepingAnonymous(stack, first, spec));
     }
     specs.replaceAll(spec -> compose.adopt(spec, adopted));

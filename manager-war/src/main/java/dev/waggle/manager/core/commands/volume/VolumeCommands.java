@@ -37,7 +37,7 @@ import java.util.function.Function;
 /** API commands on cluster volumes. No command waits for a plugin. */
 public final class VolumeCommands {
   /** Limits the number of volumes, because each round visits all of them. */
-  private static final int MOST = 1_000;
+  private static final int MAX = 1_000;
 
   private VolumeCommands() {}
 
@@ -97,11 +97,11 @@ public final class VolumeCommands {
           new Rejection.ByStore(
               Rejection.StoreCode.UNKNOWN, "name conflicts with an existing object"));
     }
-    if (state.volumes().size() >= MOST) {
+    if (state.volumes().size() >= MAX) {
       return Optional.of(
           new Rejection.ByStore(
               Rejection.StoreCode.RESOURCE_EXHAUSTED,
-              "a swarm can have " + MOST + " cluster volumes: remove one first"));
+              "a swarm can have " + MAX + " cluster volumes: remove one first"));
     }
     // The plugin would reuse the storage of a force-removed volume with this name. A mount by group
     // does not record the name, so match the group too.

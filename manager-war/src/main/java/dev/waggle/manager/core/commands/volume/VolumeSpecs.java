@@ -21,7 +21,7 @@ final class VolumeSpecs {
   /** The limit of the CSI specification. */
   private static final int NAME_BYTES = 128;
 
-  private static final int MOST_CHARACTERS = 16_000;
+  private static final int MAX_CHARACTERS = 16_000;
 
   private VolumeSpecs() {}
 
@@ -37,9 +37,9 @@ final class VolumeSpecs {
         "the name must be printable, and have at most " + NAME_BYTES + " bytes");
     require(!sent.driver().isEmpty() && Printable.is(sent.driver()), "driver must be specified");
     require(
-        sent.toString().length() <= MOST_CHARACTERS,
+        sent.toString().length() <= MAX_CHARACTERS,
         "a cluster volume's spec, labels and options must not exceed "
-            + MOST_CHARACTERS
+            + MAX_CHARACTERS
             + " characters");
     require(spec.accessMode().isPresent(), "AccessMode must not be nil");
     return new VolumeSpec(

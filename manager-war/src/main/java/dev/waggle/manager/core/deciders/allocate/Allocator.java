@@ -94,7 +94,7 @@ public final class Allocator implements Decider {
     if (Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)) {
       networks(draft, context, pools, !freed.isEmpty());
       leases.grant(draft, pools, !freed.isEmpty());
-      successors(draft, freed, tasks, pools);
+      allocateReplacements(draft, freed, tasks, pools);
       nodes(draft, pools, !freed.isEmpty());
     }
     Set<ServiceId> whole = due(draft, freed, !reasons.equals(unsettledNetworks));
@@ -126,7 +126,8 @@ public final class Allocator implements Decider {
   }
 
   /** Serves replacement tasks first, so that they get the addresses that restarts have freed. */
-  private void successors(Draft draft, Set<String> freed, TaskAllocation tasks, Pools pools) {
+  private void allocateReplacements(
+      Draft draft, Set<String> freed, TaskAllocation tasks, Pools pools) {
     ServiceAllocation services = new ServiceAllocation(draft, pools);
     new TreeSet<>(due(draft, freed, false))
         .stream()
@@ -251,19 +252,19 @@ public final class Allocator implements Decider {
         due.stream().flatMap(id -> draft.state().services().get(id).stream()).toList()) {
       for (Shortage shortage : services.settle(service)) {
         shortages.putIfAbsent(service.id(), shortage);
-        if (waits(service.id(), shortage)) {
+        if (recordShortage(service.id(), shortage)) {
           withTasks.add(service.id());
         }
       }
       tasks
           .missing(service.spec().networksInForce(), service.spec().endpointSpec())
-          .ifPresent(shortage -> waits(service.id(), shortage));
+          .ifPresent(shortage -> recordShortage(service.id(), shortage));
     }
 
     for (Task task : dueTasks(draft, withTasks)) {
       tasks
           .settle(task, task.serviceId().map(shortages::get))
-          .ifPresent(shortage -> task.serviceId().ifPresent(id -> waits(id, shortage)));
+          .ifPresent(shortage -> task.serviceId().ifPresent(id -> recordShortage(id, shortage)));
     }
   }
 
@@ -274,7 +275,7 @@ public final class Allocator implements Decider {
   }
 
   /** Records the service's shortage. Returns false if it was already recorded. */
-  private boolean waits(ServiceId service, Shortage shortage) {
+  private boolean recordShortage(ServiceId service, Shortage shortage) {
     return unsettledServices.computeIfAbsent(service, id -> new HashSet<>()).add(shortage.space());
   }
 

@@ -117,7 +117,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
   private static Set<Wanted> running(NodeNetwork part) {
     Set<Wanted> running = new HashSet<>();
     part.reported().guests().stream()
-        .flatMap(guest -> guest.addresses().stream())
+        .flatMap(container -> container.addresses().stream())
         .forEach(at -> running.add(Wanted.of(at.network(), at.ip())));
     return running;
   }
@@ -125,7 +125,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
   private boolean isOpen(Wanted address, boolean runsHere) {
     long number = Ipv4.number(address.ip().orElseThrow());
     return pools.isOpen(overlay(address).orElseThrow(), number)
-        && (runsHere || pools.isFree(Holding.guests(address.network()), number));
+        && (runsHere || pools.isFree(Holding.standalone(address.network()), number));
   }
 
   /** Returns the network, if it is attachable and its subnet contains the address. */

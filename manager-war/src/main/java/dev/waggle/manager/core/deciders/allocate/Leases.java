@@ -88,7 +88,7 @@ final class Leases {
             .filter(one -> one.ip().map(ip -> isIn(part.shareOf(one.network()), ip)).orElse(true))
             .map(Wanted::network)
             // Otherwise the next round would end the recall and start it again.
-            .filter(id -> NodeAllocation.isShort(draft.state().holdings(), part, id));
+            .filter(id -> NodeAllocation.isRecallNeeded(draft.state().holdings(), part, id));
     List<NetworkId> all = Stream.concat(part.recalled().stream(), needed).distinct().toList();
     return all.equals(part.recalled()) ? Optional.empty() : Optional.of(part.withRecalled(all));
   }

@@ -35,7 +35,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
    * or number is freed.
    */
   Optional<String> settle(Network network) {
-    if (!Overlay.isAskedBy(network)) {
+    if (!Overlay.usesOverlayDriver(network)) {
       if (network.driverState().isEmpty()) {
         draft.put(PredefinedNetworks.withoutAddresses(network));
       }
@@ -70,7 +70,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
             .tasksOn(id)
             .flatMap(task -> state.tasks().get(task).stream())
             .anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED))
-        || state.holdings().count(Holding.guests(id)) > 0
+        || state.holdings().count(Holding.standalone(id)) > 0
         || state.nodes().stream()
             .flatMap(node -> node.bookkeeping().network().stream())
             .flatMap(part -> part.leases().stream())
@@ -103,7 +103,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
 
   private Optional<String> allocate(Network network, Subnet subnet) {
     Optional<String> lack =
-        new OverlayPools(configs(network, subnet)).ipv6().flatMap(Ipv6Pool::lack);
+        new OverlayPools(configs(network, subnet)).ipv6().flatMap(Ipv6Pool::sizeError);
     if (lack.isPresent()) {
       return lack;
     }

@@ -38,7 +38,7 @@ record NodeAllocation(Draft draft, Pools pools) {
                     || holdings.tasksOn(new NetworkId(id)).findAny().isEmpty());
     boolean settled = shares.isEmpty();
     List<NetworkId> recalled =
-        part.recalled().stream().filter(id -> isShort(holdings, part, id)).toList();
+        part.recalled().stream().filter(id -> isRecallNeeded(holdings, part, id)).toList();
     settled &= recalled.isEmpty();
     Optional<Overlay> ingress =
         holdings.ingressOverlays().stream()
@@ -57,13 +57,13 @@ record NodeAllocation(Draft draft, Pools pools) {
       Optional<Subnet> share =
           part.shareOf(overlay.id())
               .filter(overlay.subnet()::overlaps)
-              .filter(held -> isItsOwn(Holding.share(overlay.id(), held)))
+              .filter(held -> hasOneHolder(Holding.share(overlay.id(), held)))
               .or(() -> take(overlay, part));
       share.ifPresent(given -> shares.put(overlay.id().value(), given.toString()));
       settled &= share.isPresent();
     }
     int number =
-        part.number() != 0 && isItsOwn(new Holding(Holding.NODE_NUMBERS, part.number()))
+        part.number() != 0 && hasOneHolder(new Holding(Holding.NODE_NUMBERS, part.number()))
             ? part.number()
             : pools.nodeNumbers().take().orElse(0L).intValue();
     draft.put(
@@ -79,7 +79,7 @@ record NodeAllocation(Draft draft, Pools pools) {
    * Whether the recall of a slice continues. It ends only after the node has seen the slice
    * removed, so that a stale report cannot free the node's next slice.
    */
-  static boolean isShort(Holdings holdings, NodeNetwork part, NetworkId id) {
+  static boolean isRecallNeeded(Holdings holdings, NodeNetwork part, NetworkId id) {
     return holdings
         .everywhere()
         .get(id)
@@ -99,7 +99,7 @@ record NodeAllocation(Draft draft, Pools pools) {
    * Whether the number has only one holder. A manager that joined with an older version lacks the
    * nodes' allocations, and may have allocated it twice.
    */
-  private boolean isItsOwn(Holding held) {
+  private boolean hasOneHolder(Holding held) {
     return !draft.state().holdings().isShared(held.space(), held.number());
   }
 

@@ -23,7 +23,7 @@ final class NumberPool {
   private final PrimitiveIterator.OfLong candidates;
   private final LongPredicate isFree;
   private final Quarantine quarantine;
-  private final Queue<Quarantined> passed =
+  private final Queue<Quarantined> quarantined =
       new PriorityQueue<>(
           Comparator.comparingLong(Quarantined::sinceMillis)
               .thenComparingLong(Quarantined::number));
@@ -45,7 +45,7 @@ final class NumberPool {
   }
 
   /** Sets the pool to fall back on when even the quarantined numbers are taken. */
-  NumberPool before(NumberPool other) {
+  NumberPool withFallback(NumberPool other) {
     reserve = Optional.of(other);
     return this;
   }
@@ -62,12 +62,12 @@ final class NumberPool {
         quarantine
             .since(new Holding(space, number))
             .ifPresentOrElse(
-                since -> passed.add(new Quarantined(since, number)),
+                since -> quarantined.add(new Quarantined(since, number)),
                 () -> next = OptionalLong.of(number));
       }
     }
-    while (next.isEmpty() && !passed.isEmpty()) {
-      next = LongStream.of(passed.remove().number()).filter(isFree).findFirst();
+    while (next.isEmpty() && !quarantined.isEmpty()) {
+      next = LongStream.of(quarantined.remove().number()).filter(isFree).findFirst();
     }
     if (next.isEmpty() && !awaits) {
       awaits = true;

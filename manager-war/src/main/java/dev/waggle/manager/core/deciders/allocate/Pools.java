@@ -89,8 +89,8 @@ final class Pools {
             .skip(1)
             .map(pool -> LongStream.rangeClosed(pool.range().first(), pool.range().last()))
             .reduce(LongStream.rangeClosed(upper, range.last()), LongStream::concat);
-    return new NumberPool(space, inTurn(space, range.first(), upper - 1), isFree, quarantine)
-        .before(new NumberPool(space, rest, isFree, quarantine));
+    return new NumberPool(space, roundRobin(space, range.first(), upper - 1), isFree, quarantine)
+        .withFallback(new NumberPool(space, rest, isFree, quarantine));
   }
 
   /**
@@ -147,7 +147,7 @@ final class Pools {
 
   private boolean isUnused(Overlay overlay, long address) {
     return isFree(Holding.MACHINES, address)
-        && isFree(Holding.guests(overlay.id()), address)
+        && isFree(Holding.standalone(overlay.id()), address)
         && isFree(Holding.addresses(overlay.id()), address);
   }
 
@@ -156,7 +156,7 @@ final class Pools {
   }
 
   private NumberPool serial(String space, long first, long last) {
-    return pool(space, () -> inTurn(space, first, last), number -> isFree(space, number));
+    return pool(space, () -> roundRobin(space, first, last), number -> isFree(space, number));
   }
 
   private NumberPool pool(String space, Supplier<LongStream> candidates, LongPredicate isFree) {
@@ -165,7 +165,7 @@ final class Pools {
   }
 
   /** Cycles through the range from the last number taken, or else from the highest held. */
-  private LongStream inTurn(String space, long first, long last) {
+  private LongStream roundRobin(String space, long first, long last) {
     long before =
         quarantine
             .lastTaken(space)

@@ -18,7 +18,7 @@ final class Quarantine {
   /** After this time, nodes and clients no longer cache a number's previous holder. */
   static final long QUARANTINE_MILLIS = 60_000;
 
-  private static final int MOST_CURSORS = 4_096;
+  private static final int MAX_CURSORS = 4_096;
 
   private final Map<Holding, Long> freedMillis = new LinkedHashMap<>();
   private final Map<String, Long> lastTaken = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ final class Quarantine {
   void took(String space, long number) {
     lastTaken.remove(space);
     lastTaken.put(space, number);
-    if (lastTaken.size() > MOST_CURSORS) {
+    if (lastTaken.size() > MAX_CURSORS) {
       lastTaken.remove(lastTaken.keySet().iterator().next());
     }
   }

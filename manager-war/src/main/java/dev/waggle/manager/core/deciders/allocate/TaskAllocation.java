@@ -21,7 +21,7 @@ import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,7 +82,9 @@ record TaskAllocation(
   private static Task released(Task task) {
     return with(
         task,
-        task.attachmentsOrEmpty().stream().filter(on -> !Overlay.isAskedBy(on.network())).toList());
+        task.attachmentsOrEmpty().stream()
+            .filter(on -> !Overlay.usesOverlayDriver(on.network()))
+            .toList());
   }
 
   private static Task with(Task task, List<NetworkAttachment> attachments) {
@@ -113,13 +115,13 @@ record TaskAllocation(
                         .findFirst()
                         .map(overlay -> Shortage.ofAddresses(overlay, pools.addresses(overlay))));
     if (shortage.isPresent()) {
-      draft.put(saying(released(task), Allocator.WAITING, shortage.map(Shortage::text)));
+      draft.put(withMessage(released(task), Allocator.WAITING, shortage.map(Shortage::text)));
     } else {
       Task attached =
           with(task, wanted.stream().map(on -> addressed(task, spec.serviceId(), on)).toList());
       draft.put(
           Allocator.holdsBack(task)
-              ? saying(attached, Allocator.ALLOCATED, Optional.empty())
+              ? withMessage(attached, Allocator.ALLOCATED, Optional.empty())
               : attached);
     }
     return shortage;
@@ -153,12 +155,12 @@ record TaskAllocation(
                             : OLDER_MANAGERS));
     Stream<Optional<String>> others =
         named.stream()
-            .filter(config -> !NetworkTargets.isOfHosts(config))
+            .filter(config -> !NetworkTargets.isBuiltIn(config))
             .map(
                 config ->
                     fault(
                         NetworkTargets.find(state, config),
-                        Brief.text(
+                        ReportLimits.text(
                             "network "
                                 + config.target().orElse("")
                                 + " not found: create it, then update the service")));
@@ -205,7 +207,7 @@ record TaskAllocation(
         .orElse(wanted);
   }
 
-  private Task saying(Task task, String message, Optional<String> err) {
+  private Task withMessage(Task task, String message, Optional<String> err) {
     TaskStatus status = task.status().withMessage(message).withErr(err);
     return status.equals(task.status())
         ? task

@@ -166,9 +166,9 @@ public final class VolumeChoice {
     if (!NodePlugins.reaches(plugin.get(), volume)) {
       return Optional.of("is outside the node's topology");
     }
-    long most = plugin.get().maxVolumesPerNode().orElse(0L);
-    return most > 0 && volume.on(node.id()).isEmpty() && othersHere(volume) >= most
-        ? Optional.of("would exceed the plugin's limit of " + most + " on a node")
+    long max = plugin.get().maxVolumesPerNode().orElse(0L);
+    return max > 0 && volume.on(node.id()).isEmpty() && othersHere(volume) >= max
+        ? Optional.of("would exceed the plugin's limit of " + max + " on a node")
         : Optional.empty();
   }
 

@@ -65,7 +65,9 @@ public final class VolumeKeeper implements Decider {
         continue;
       }
       Volume known =
-          isOfThisEpoch(draft.state(), volume) ? volume : doubted(draft.state(), volume, context);
+          isOfThisEpoch(draft.state(), volume)
+              ? volume
+              : reattached(draft.state(), volume, context);
       boolean all = draft.changes(known) || known.spec().is(Availability.DRAIN);
       List<Publication> next =
           known.publications().stream()
@@ -130,7 +132,7 @@ public final class VolumeKeeper implements Decider {
     if (!draft.state().nodes().contains(one.node())) {
       long at =
           one.freeAtMillis().orElse(context.clusterMillis() + one.stopMillis() + LEAVE_MILLIS);
-      return hasCome(at, context)
+      return isDue(at, context)
           ? one.in(Phase.DETACHING, context.freshId())
           : one.withFreeAtMillis(OptionalLong.of(at));
     }
@@ -153,7 +155,7 @@ public final class VolumeKeeper implements Decider {
     Predicate<Node> able = node -> NodePlugins.mayControl(node, volume) && answers.test(node.id());
     Optional<Node> present = kept.controller().flatMap(state.nodes()::get).filter(able);
     long at = kept.handoverAtMillis().orElse(context.clusterMillis() + HANDOVER_MILLIS);
-    if (kept.controller().isPresent() && present.isEmpty() && !hasCome(at, context)) {
+    if (kept.controller().isPresent() && present.isEmpty() && !isDue(at, context)) {
       return volume.withBookkeeping(kept.withHandoverAtMillis(OptionalLong.of(at)));
     }
     Optional<NodeId> next =
@@ -169,7 +171,7 @@ public final class VolumeKeeper implements Decider {
         kept.withController(next).withHandoverAtMillis(OptionalLong.empty()));
   }
 
-  private boolean hasCome(long millis, DecisionContext context) {
+  private boolean isDue(long millis, DecisionContext context) {
     if (millis > context.clusterMillis()) {
       dueMillis = Math.min(dueMillis, millis);
     }
@@ -180,7 +182,7 @@ public final class VolumeKeeper implements Decider {
    * Reattaches the volume in a new epoch: log entries may be lost, so it may have moved. If it has
    * a single writer, all other nodes must release it first.
    */
-  private static Volume doubted(ClusterState state, Volume volume, DecisionContext context) {
+  private static Volume reattached(ClusterState state, Volume volume, DecisionContext context) {
     boolean oneWriter = volume.spec().sharing() == Sharing.ONEWRITER;
     SortedMap<NodeId, Publication> all = new TreeMap<>();
     if (volume.info().isPresent() && (oneWriter || volume.spec().isSingleNode())) {

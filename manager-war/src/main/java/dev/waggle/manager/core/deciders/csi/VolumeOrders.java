@@ -65,7 +65,7 @@ public final class VolumeOrders {
             one ->
                 switch (one.phase()) {
                   case ATTACHING, REATTACHING ->
-                      rival(volume, one).isEmpty()
+                      conflict(volume, one).isEmpty()
                           ? Stream.of(new Work(Action.ATTACH, one))
                           : Stream.empty();
                   case DETACHING -> Stream.of(new Work(Action.DETACH, one));
@@ -89,7 +89,7 @@ public final class VolumeOrders {
   }
 
   /** Returns a conflicting publication that must end first. Occurs only after an epoch change. */
-  private static Optional<Publication> rival(Volume volume, Publication one) {
+  private static Optional<Publication> conflict(Volume volume, Publication one) {
     boolean single = volume.spec().isSingleNode();
     return !single && one.holder().isEmpty()
         ? Optional.empty()
@@ -105,7 +105,7 @@ public final class VolumeOrders {
         one.isPresent() ? one.get().failure() : volume.bookkeeping().failure();
     if (work.action() == Action.AWAIT) {
       failure =
-          one.flatMap(own -> rival(volume, own))
+          one.flatMap(own -> conflict(volume, own))
               .map(other -> "it " + VolumeTroubles.heldBy(state, volume, other))
               .or(() -> VolumeTroubles.ofController(state, volume))
               .or(() -> one.flatMap(Publication::failure));

@@ -24,14 +24,14 @@ public final class VolumeOutcomes {
 
   public static boolean hasNews(ClusterState state, NodeId node, List<VolumeOutcome> outcomes) {
     return outcomes.stream()
-        .limit(VolumeOutcome.MOST)
+        .limit(VolumeOutcome.MAX_PER_HEARTBEAT)
         .anyMatch(outcome -> answered(state, node, outcome).isPresent());
   }
 
   public static Command<NodeId> store(NodeId node, List<VolumeOutcome> outcomes) {
     return (draft, context) -> {
       outcomes.stream()
-          .limit(VolumeOutcome.MOST)
+          .limit(VolumeOutcome.MAX_PER_HEARTBEAT)
           .forEach(outcome -> take(draft, node, outcome, context));
       return Verdict.accepted(node);
     };

@@ -21,9 +21,9 @@ public sealed interface Location {
    * The nodes' answers are inconclusive.
    *
    * @param why the reason, with the command that resolves it
-   * @param mayPass whether the only cause is a node that has not answered
+   * @param isTransient whether the only cause is a node that has not answered
    */
-  record Undecided(String why, boolean mayPass) implements Location {}
+  record Undecided(String why, boolean isTransient) implements Location {}
 
   default Optional<String> obstacle() {
     return this instanceof Undecided open ? Optional.of(open.why()) : Optional.empty();

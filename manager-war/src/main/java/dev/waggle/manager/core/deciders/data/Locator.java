@@ -10,7 +10,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -183,11 +183,11 @@ public final class Locator {
     return sought.stream().filter(seen -> seen.isOn(node.id())).map(Sightings::data).toList();
   }
 
-  private static Location undecided(String why, List<Sightings> about, boolean mayPass) {
+  private static Location undecided(String why, List<Sightings> about, boolean isTransient) {
     return new Location.Undecided(
-        Brief.text(
+        ReportLimits.text(
             why + ": \"" + NodePins.command(about.stream().map(Sightings::data).toList()) + "\""),
-        mayPass);
+        isTransient);
   }
 
   public static String names(ClusterState state, Collection<NodeId> nodes) {

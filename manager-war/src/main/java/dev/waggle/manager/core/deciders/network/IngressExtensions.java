@@ -17,8 +17,8 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.IpamConfig;
 import dev.waggle.model.spec.network.IpamOptions;
 import dev.waggle.model.spec.network.NetworkSpec;
-import dev.waggle.protocol.Brief;
 import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.ReportLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class IngressExtensions {
           + Paths.ENLARGE_INGRESS;
 
   /** Each extension costs every node a bridge and its rules. */
-  static final int MOST = 16;
+  static final int MAX = 16;
 
   private static final Feature FEATURE = Feature.INGRESS_EXTENSIONS;
 
@@ -118,13 +118,13 @@ public final class IngressExtensions {
           Rejection.failedPrecondition(
               FEATURE.subject()
                   + " needs a version that supports it on every node: upgrade or remove "
-                  + Brief.text(String.join(", ", older))));
+                  + ReportLimits.text(String.join(", ", older))));
     }
-    return state.holdings().ingressNetworks().count() > MOST
+    return state.holdings().ingressNetworks().count() > MAX
         ? Optional.of(
             Rejection.failedPrecondition(
                 "ingress has at most "
-                    + MOST
+                    + MAX
                     + " extensions: close all published ports, and recreate it with a larger"
                     + " --subnet"))
         : Optional.empty();

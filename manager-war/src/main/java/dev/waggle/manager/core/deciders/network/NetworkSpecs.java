@@ -31,7 +31,7 @@ public final class NetworkSpecs {
   private static final Set<String> NETWORK_MODES = Set.of("container", "default", "none");
 
   /** Each task carries a copy of its networks' labels and options. */
-  private static final int MOST_TEXT = 4_096;
+  private static final int MAX_TEXT = 4_096;
 
   private NetworkSpecs() {}
 
@@ -100,28 +100,28 @@ public final class NetworkSpecs {
             .mapToLong(entry -> entry.getKey().length() + entry.getValue().length() + 1L)
             .sum();
     require(
-        text <= MOST_TEXT,
+        text <= MAX_TEXT,
         "labels, options and auxiliary addresses of a network must not take more than "
-            + MOST_TEXT
+            + MAX_TEXT
             + " characters");
     checkNumber(options, Overlay.MTU, 68, 65_000);
     checkNumber(options, Overlay.VNI, 1, (1 << 24) - 1);
   }
 
-  private static void checkNumber(Map<String, String> options, String name, int least, int most) {
+  private static void checkNumber(Map<String, String> options, String name, int min, int max) {
     String value = options.get(name);
     if (value != null) {
       int number = NUMBER.matcher(value).matches() ? Integer.parseInt(value) : -1;
       require(
-          least <= number && number <= most,
+          min <= number && number <= max,
           "invalid value \""
               + value
               + "\" for "
               + name
               + ": must be a single number from "
-              + least
+              + min
               + " to "
-              + most);
+              + max);
     }
   }
 

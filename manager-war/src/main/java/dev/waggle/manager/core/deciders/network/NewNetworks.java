@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Stores a new network, for a client or for the allocator that extends ingress. */
 public final class NewNetworks {
   /** Limits users' networks in one swarm: a gate holds their list in memory to merge it. */
-  public static final int MOST = 1_000;
+  public static final int MAX = 1_000;
 
   private NewNetworks() {}
 
@@ -88,13 +88,13 @@ public final class NewNetworks {
   }
 
   private static Optional<Rejection> full(List<Network> others) {
-    return others.stream().filter(other -> !PredefinedNetworks.isPredefined(other)).count() < MOST
+    return others.stream().filter(other -> !PredefinedNetworks.isPredefined(other)).count() < MAX
         ? Optional.empty()
         : Optional.of(
             new Rejection.ByStore(
                 Rejection.StoreCode.RESOURCE_EXHAUSTED,
                 "a swarm has at most "
-                    + MOST
+                    + MAX
                     + " networks: remove unused ones with docker network prune"));
   }
 }

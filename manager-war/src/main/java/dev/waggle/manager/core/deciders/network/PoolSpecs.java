@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Refuses subnets that no overlay network can have. */
 final class PoolSpecs {
   private static final int LONGEST_PREFIX = 29;
-  private static final int MOST = 16;
+  private static final int MAX = 16;
   private static final int SHORTEST_IPV6 = 32;
 
   /** An IPv6 prefix length with enough addresses for any usual automatic IPv4 subnet. */
@@ -32,8 +32,8 @@ final class PoolSpecs {
 
   static void check(OverlayPools pools) {
     require(
-        pools.configs().size() <= MOST,
-        "an overlay network has at most " + MOST + " subnets: specify fewer and larger ones");
+        pools.configs().size() <= MAX,
+        "an overlay network has at most " + MAX + " subnets: specify fewer and larger ones");
     pools.configs().stream().filter(pool -> !pool.isIpv6()).forEach(PoolSpecs::checkPool);
     require(pools.ipv6Configs().size() <= 1, "an overlay network can have only one IPv6 subnet");
     pools.ipv6Configs().forEach(pool -> checkIpv6(pool, pools));
@@ -68,7 +68,7 @@ final class PoolSpecs {
         all.span().isPresent() || range.length() <= ROOMY_IPV6,
         "%s is too small: specify a /%s or larger, or an IPv4 subnet of its size"
             .formatted(range.text(), ROOMY_IPV6));
-    Optional<String> lack = all.ipv6().flatMap(Ipv6Pool::lack);
+    Optional<String> lack = all.ipv6().flatMap(Ipv6Pool::sizeError);
     require(lack.isEmpty(), lack.orElse(""));
   }
 

@@ -48,8 +48,8 @@ public final class ConstraintEnforcer implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     Map<ServiceId, Boolean> known = new HashMap<>();
-    Predicate<ServiceId> asks =
-        service -> known.computeIfAbsent(service, id -> asksOfNodes(draft.state(), id));
+    Predicate<ServiceId> hasRequirements =
+        service -> known.computeIfAbsent(service, id -> hasNodeRequirements(draft.state(), id));
     List<NodeId> nodes =
         draft.changedNodes().stream()
             .filter(
@@ -58,7 +58,7 @@ public final class ConstraintEnforcer implements Decider {
                         .anyMatch(
                             task ->
                                 !assigned(task).isEmpty()
-                                    || task.serviceId().filter(asks).isPresent()))
+                                    || task.serviceId().filter(hasRequirements).isPresent()))
             .toList();
     for (NodeId id : nodes) {
       draft.state().nodes().get(id).ifPresent(node -> enforceRunOptions(draft, context, node));
@@ -68,25 +68,26 @@ public final class ConstraintEnforcer implements Decider {
       activeNode(draft.state(), id).ifPresent(node -> enforce(draft, context, node));
     }
     draft.dirtyServices().stream()
-        .filter(asks)
+        .filter(hasRequirements)
         .forEach(id -> enforceConstraints(draft, context, DirtyPlaces.tasks(draft, id)));
   }
 
   /** Whether a spec of the service could cause an eviction. Saves work after an election. */
-  private static boolean asksOfNodes(ClusterState state, ServiceId id) {
+  private static boolean hasNodeRequirements(ClusterState state, ServiceId id) {
     return state
             .services()
             .get(id)
-            .filter(service -> asksOfNodes(service.spec().taskTemplateOrEmpty()))
+            .filter(service -> hasNodeRequirements(service.spec().taskTemplateOrEmpty()))
             .isPresent()
         || state
             .specsOf(id)
             .anyMatch(
                 spec ->
-                    asksOfNodes(spec.taskTemplate()) || spec.policiesOrNone().run().isPresent());
+                    hasNodeRequirements(spec.taskTemplate())
+                        || spec.policiesOrNone().run().isPresent());
   }
 
-  private static boolean asksOfNodes(TaskSpec spec) {
+  private static boolean hasNodeRequirements(TaskSpec spec) {
     return !spec.placementOrDefault().constraintsOrEmpty().isEmpty()
         || !spec.reservations().equals(Resources.NONE);
   }
@@ -212,7 +213,8 @@ public final class ConstraintEnforcer implements Decider {
   private static boolean fits(ClusterState state, Node node, Task task, FreeResources free) {
     Resources total = node.description().resources();
     boolean reported = total.nanoCpus().isPresent() || total.memoryBytes().isPresent();
-    return !reported || (free.hasBasics(reservations(state, task)) && free.has(assigned(task)));
+    return !reported
+        || (free.hasCpuAndMemory(reservations(state, task)) && free.has(assigned(task)));
   }
 
   private static Resources reservations(ClusterState state, Task task) {

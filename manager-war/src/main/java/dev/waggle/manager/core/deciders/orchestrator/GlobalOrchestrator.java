@@ -101,26 +101,28 @@ public final class GlobalOrchestrator implements Decider {
       Place place,
       NodePlace there) {
     if (service.cron().isPresent()) {
-      there.bygone().forEach(task -> ReplicatedJobOrchestrator.callOffBygone(draft, context, task));
+      there
+          .ofEarlierRuns()
+          .forEach(task -> ReplicatedJobOrchestrator.cancelEarlierRunTask(draft, context, task));
     } else {
-      give(draft, context, there.bygone(), TaskState.REMOVE);
+      setDesired(draft, context, there.ofEarlierRuns(), TaskState.REMOVE);
     }
     if (there.attempts().stream().anyMatch(DesiredState::isReached)) {
-      give(draft, context, unfinished(there), TaskState.SHUTDOWN);
+      setDesired(draft, context, unfinished(there), TaskState.SHUTDOWN);
     }
     Eligibility here = place.node().map(eligible::at).orElse(Eligibility.GONE);
     if (here == Eligibility.MISFIT) {
       here = draft.changes(service) ? Eligibility.UNFIT : Eligibility.CLOSED;
     }
     switch (here) {
-      case GONE -> give(draft, context, there.all(), TaskState.REMOVE);
-      case UNFIT -> give(draft, context, unfinished(there), TaskState.SHUTDOWN);
-      case CLOSED, MISFIT -> give(draft, context, failed(there), TaskState.SHUTDOWN);
+      case GONE -> setDesired(draft, context, there.all(), TaskState.REMOVE);
+      case UNFIT -> setDesired(draft, context, unfinished(there), TaskState.SHUTDOWN);
+      case CLOSED, MISFIT -> setDesired(draft, context, failed(there), TaskState.SHUTDOWN);
       case OPEN -> keepUp(draft, context, service, place, there.asIn(draft.state()));
     }
   }
 
-  private static void give(
+  private static void setDesired(
       Draft draft, DecisionContext context, Collection<Task> tasks, TaskState desired) {
     tasks.forEach(task -> draft.put(Stamps.desired(task, desired, context)));
   }

@@ -38,7 +38,7 @@ record NodePlace(List<Task> all, List<Task> attempts) {
   }
 
   /** Tasks of earlier runs. */
-  List<Task> bygone() {
+  List<Task> ofEarlierRuns() {
     return all.stream().filter(task -> !attempts.contains(task)).toList();
   }
 
@@ -62,12 +62,12 @@ record NodePlace(List<Task> all, List<Task> attempts) {
   private boolean isHeld(
       ClusterState state, Service service, Task newest, RestartRule rule, long nowMillis) {
     return newest.desiredState() != TaskState.REMOVE
-        && !isOwedRollback(service, newest)
+        && !needsRollbackTask(service, newest)
         && !rule.mayRestart(state, newest, history(), nowMillis);
   }
 
   /** Whether a rollback must replace the ended task. It does so once, whatever the policy. */
-  static boolean isOwedRollback(Service service, Task newest) {
+  static boolean needsRollbackTask(Service service, Task newest) {
     boolean isRollingBack = service.isRollingBack();
     long begun =
         service
@@ -85,12 +85,12 @@ record NodePlace(List<Task> all, List<Task> attempts) {
   List<Task> history() {
     int from = 0;
     for (int i = 0; i < attempts.size(); i++) {
-      from = wasCalledOff(attempts.get(i)) ? i + 1 : from;
+      from = wasCancelled(attempts.get(i)) ? i + 1 : from;
     }
     return attempts.subList(from, attempts.size());
   }
 
-  private static boolean wasCalledOff(Task task) {
+  private static boolean wasCancelled(Task task) {
     boolean endedByItself =
         switch (task.state()) {
           case COMPLETE, FAILED, REJECTED -> true;

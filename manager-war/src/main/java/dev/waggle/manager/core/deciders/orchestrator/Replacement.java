@@ -28,7 +28,7 @@ final class Replacement {
    * The most new tasks for one service in one round. Later rounds create the rest, so that a large
    * service does not delay other work.
    */
-  static final int MOST_AT_ONCE = 2_000;
+  static final int MAX_AT_ONCE = 2_000;
 
   private final RestartRule rule;
   private final TaskFactory factory;
@@ -43,7 +43,7 @@ final class Replacement {
     return DesiredState.isWanted(task)
         && !DesiredState.isReached(task)
         && (task.state().isTerminal()
-            ? !rule.mustRest(task, nowMillis)
+            ? !rule.mustAwaitDelay(task, nowMillis)
             : NodeStanding.mustLeave(state, task) && !state.isMovingAway(task));
   }
 
@@ -100,7 +100,7 @@ final class Replacement {
     draft.put(Stamps.desired(old, TaskState.REMOVE, context));
     List<Task> slot = draft.state().tasksIn(service.id(), old.slot());
     if (!isOvertaken(old, slot)) {
-      Task next = newcomer(draft, context, service, Place.of(service, old), slot);
+      Task next = newTask(draft, context, service, Place.of(service, old), slot);
       draft.put(
           next.withBookkeeping(
               next.bookkeeping()
@@ -113,7 +113,7 @@ final class Replacement {
   void fill(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
     if (JobProgress.mayGetTask(service, place)) {
-      draft.put(newcomer(draft, context, service, place, earlier));
+      draft.put(newTask(draft, context, service, place, earlier));
     }
   }
 
@@ -123,9 +123,9 @@ final class Replacement {
    *
    * @param earlier the existing tasks of that slot or node
    */
-  Task newcomer(
+  Task newTask(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
-    StartCondition condition = rule.newcomerIn(draft.state(), earlier, context.clusterMillis());
+    StartCondition condition = rule.newTaskIn(draft.state(), earlier, context.clusterMillis());
     boolean waits = !condition.isMet(context.clusterMillis());
     TaskState desired = waits ? TaskState.READY : DesiredState.of(service);
     Task created = factory.create(draft, context, service, place, desired);

@@ -38,7 +38,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     draft.dirtyServices().stream()
         .flatMap(id -> draft.state().services().get(id).stream())
-        .forEach(service -> callOff(draft, context, service));
+        .forEach(service -> cancelObsolete(draft, context, service));
     due.replaceIn(draft, context);
     for (ServiceId id : draft.dirtyServices()) {
       Optional<Service> service = draft.state().services().get(id);
@@ -50,14 +50,14 @@ public final class ReplicatedJobOrchestrator implements Decider {
   }
 
   /** Stops the tasks of earlier runs, and retries in slots that have completed meanwhile. */
-  private static void callOff(Draft draft, DecisionContext context, Service service) {
+  private static void cancelObsolete(Draft draft, DecisionContext context, Service service) {
     if (!(service.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob)) {
       return;
     }
     Collection<Task> tasks = DirtyPlaces.tasks(draft, service.id());
     tasks.stream()
         .filter(task -> !DesiredState.isOfThisRun(service, task))
-        .forEach(task -> callOffBygone(draft, context, task));
+        .forEach(task -> cancelEarlierRunTask(draft, context, task));
     Set<Long> done =
         ofThisRun(service, tasks).stream()
             .filter(DesiredState::isReached)
@@ -73,7 +73,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
   }
 
   /** Removes an unfinished task of an earlier run. An ended one stays, but is not restarted. */
-  static void callOffBygone(Draft draft, DecisionContext context, Task task) {
+  static void cancelEarlierRunTask(Draft draft, DecisionContext context, Task task) {
     if (!task.state().isTerminal()) {
       draft.put(Stamps.desired(task, TaskState.REMOVE, context));
     } else if (DesiredState.isWanted(task) && !DesiredState.isReached(task)) {

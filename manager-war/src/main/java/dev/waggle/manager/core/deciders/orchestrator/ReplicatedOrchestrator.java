@@ -59,7 +59,7 @@ public final class ReplicatedOrchestrator implements Decider {
     ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());
     long missing = service.spec().replicas() - slots.count();
     Set<Long> refilled =
-        missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MOST_AT_ONCE)) : Set.of();
+        missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MAX_AT_ONCE)) : Set.of();
     refilled.stream()
         .limit(draft.isHurried() ? FEW_AT_ONCE : refilled.size())
         .forEach(
@@ -74,7 +74,7 @@ public final class ReplicatedOrchestrator implements Decider {
     }
     if (missing < 0) {
       surplus(draft.state(), slots, service)
-          .forEach(slot -> remove(draft, context, slots.standingFor(slot)));
+          .forEach(slot -> remove(draft, context, slots.currentTasks(slot)));
     }
   }
 

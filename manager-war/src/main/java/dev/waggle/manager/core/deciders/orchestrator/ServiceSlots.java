@@ -69,7 +69,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held)
   }
 
   /** Returns the current tasks of a present slot, without its task history. */
-  List<Task> standingFor(long slot) {
+  List<Task> currentTasks(long slot) {
     Task newest = held.get(slot);
     return newest == null
         ? tasksIn(slot).stream().filter(DesiredState::isWanted).toList()
@@ -84,7 +84,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held)
   private static boolean isHeld(
       ClusterState state, Service service, SlotView slot, RestartRule rule, long nowMillis) {
     return slot.newest().desiredState() != TaskState.REMOVE
-        && !NodePlace.isOwedRollback(service, slot.newest())
+        && !NodePlace.needsRollbackTask(service, slot.newest())
         && !rule.mayRestart(state, slot.newest(), slot.attempts(), nowMillis);
   }
 }

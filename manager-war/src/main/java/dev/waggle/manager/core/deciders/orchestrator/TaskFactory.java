@@ -73,11 +73,11 @@ public final class TaskFactory {
 
   /** Returns the service to create tasks from: with its previous spec while an update is held. */
   public static Service inForce(Service service) {
-    return service.previousSpecServes() ? lastLetGo(service) : service;
+    return service.previousSpecServes() ? lastReleased(service) : service;
   }
 
   /** The service with the last spec that was not held, if there was one. */
-  public static Service lastLetGo(Service service) {
+  public static Service lastReleased(Service service) {
     if (service.hold().filter(hold -> hold.previous() != Hold.Previous.NONE).isEmpty()) {
       return service;
     }

@@ -68,10 +68,10 @@ public final class UpdatableSlots {
    *
    * @param attempts the existing tasks of that slot or node; they are reloaded from the draft
    */
-  public static Task newcomer(
+  public static Task newTask(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> attempts) {
     List<Task> earlier =
         attempts.stream().flatMap(task -> draft.state().tasks().get(task.id()).stream()).toList();
-    return REPLACEMENT.newcomer(draft, context, service, place, earlier);
+    return REPLACEMENT.newTask(draft, context, service, place, earlier);
   }
 }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 public final class Autoscaler implements Decider {
   /** Cooldown after a scaling step, until the usage samples show its effect. */
-  private static final long REST_MILLIS = 60_000;
+  private static final long COOLDOWN_MILLIS = 60_000;
 
   private static final long WARN_MILLIS = 600_000;
   private static final int SMALL_STEP = 4;
@@ -57,7 +57,7 @@ public final class Autoscaler implements Decider {
           .state()
           .servicesWithPolicies()
           .get(id)
-          .ifPresent(service -> giveUpRoomless(draft, service, context));
+          .ifPresent(service -> removeUnschedulable(draft, service, context));
     }
     if (!watches.isEmpty() && now < nextMillis) {
       return;
@@ -112,13 +112,13 @@ public final class Autoscaler implements Decider {
   }
 
   /** Removes unschedulable replicas in an update, or updater and autoscaler would deadlock. */
-  private static void giveUpRoomless(Draft draft, Service service, DecisionContext context) {
+  private static void removeUnschedulable(Draft draft, Service service, DecisionContext context) {
     if (service.bookkeeping().updateRun().isEmpty()
         || service.hold().isPresent()
         || draft.changes(service)) {
       return;
     }
-    List<List<Task>> slots = RoomlessSlots.of(draft.state(), service);
+    List<List<Task>> slots = UnschedulableSlots.of(draft.state(), service);
     if (!slots.isEmpty()) {
       long from = service.spec().replicas();
       ScaleStep step =
@@ -149,7 +149,7 @@ public final class Autoscaler implements Decider {
     boolean beyondMax =
         to == policy.max()
             && (service.isBeyondMax()
-                ? need.most() > policy.max()
+                ? need.max() > policy.max()
                 : watch.beyondMaxMillis(now) >= WARN_MILLIS);
     Service next = service.withPolicyState(kept -> kept.withBeyondMax(beyondMax));
     if (to != from) {
@@ -166,7 +166,7 @@ public final class Autoscaler implements Decider {
     Optional<ScaleStep> recent =
         service.scaleSteps().stream()
             .findFirst()
-            .filter(step -> now - step.atMillis() < REST_MILLIS);
+            .filter(step -> now - step.atMillis() < COOLDOWN_MILLIS);
     List<Task> tasks = state.tasksOf(service.id());
     if (tasks.stream().anyMatch(state::isMovingAway)) {
       return present; // a slot has two tasks
@@ -177,7 +177,7 @@ public final class Autoscaler implements Decider {
               || tasks.stream().anyMatch(Need::isUnplaced);
       return waits
           ? present
-          : Math.min((long) Math.ceil(need.least()), present + Math.max(present, SMALL_STEP));
+          : Math.min((long) Math.ceil(need.min()), present + Math.max(present, SMALL_STEP));
     }
     return recent.isPresent() ? present : Math.min(present, watch.highest());
   }

@@ -33,8 +33,8 @@ public final class CronClock implements Decider {
   /** The longest wait between checks, because the wall clock may jump at any time. */
   private static final Duration POLL = Duration.ofMinutes(1);
 
-  private static final Duration MOST_SKEW = Duration.ofHours(1);
-  private static final int MOST_COUNTED = 1_000;
+  private static final Duration MAX_SKEW = Duration.ofHours(1);
+  private static final int MAX_COUNTED = 1_000;
 
   private final boolean ticks;
   private long nextMillis = Long.MAX_VALUE;
@@ -99,7 +99,7 @@ public final class CronClock implements Decider {
     CronState cron = job.cron().orElseThrow();
     Schedule schedule = CronRuns.schedule(job);
     Instant now = context.wallClock();
-    if (cron.countedTo().isAfter(now.plus(MOST_SKEW))) {
+    if (cron.countedTo().isAfter(now.plus(MAX_SKEW))) {
       return CronRuns.shown(
           CronRuns.with(
               job, CronRuns.countedTo(cron, schedule, now).withClockWasWrongAt(Optional.of(now))),
@@ -165,9 +165,9 @@ public final class CronClock implements Decider {
   /** Records all scheduled times before {@code end} as missed, in a single entry. */
   private static CronState missed(CronState cron, Schedule schedule, Instant end, Instant now) {
     List<Instant> missed =
-        schedule.after(cron.countedTo()).takeWhile(end::isAfter).limit(MOST_COUNTED).toList();
+        schedule.after(cron.countedTo()).takeWhile(end::isAfter).limit(MAX_COUNTED).toList();
     String count =
-        (missed.size() == MOST_COUNTED ? "at least " : "") + Words.count(missed.size(), "run");
+        (missed.size() == MAX_COUNTED ? "at least " : "") + Words.count(missed.size(), "run");
     return missed.isEmpty()
         ? cron
         : cron.plus(

@@ -58,13 +58,13 @@ public record Dependencies(
             name ->
                 (unwritten.contains(name)
                         ? whileDeployed(name)
-                        : wentBack(name, service).or(() -> of(name)))
+                        : rolledBack(name, service).or(() -> of(name)))
                     .stream())
         .max(Comparator.comparing(Unready::failed));
   }
 
   /** Fails a dependency that was rolled back: the held spec was written for its new version. */
-  private Optional<Unready> wentBack(String name, Service held) {
+  private Optional<Unready> rolledBack(String name, Service held) {
     long since = held.hold().map(Hold::writtenAtMillis).orElse(Long.MAX_VALUE);
     return state
         .serviceNamed(name)

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** Decides whether the rebalancer may move a service's tasks, and which nodes it must avoid. */
 public record Mobility(ClusterState state, Service service) {
-  private static final long REST_MILLIS = Duration.ofMinutes(30).toMillis();
+  private static final long AVOID_MILLIS = Duration.ofMinutes(30).toMillis();
   private static final long PAUSE_MILLIS = 10_000;
 
   public static boolean isOn(ClusterState state) {
@@ -45,7 +45,7 @@ public record Mobility(ClusterState state, Service service) {
         .isPresent();
   }
 
-  public boolean isAsked() {
+  public boolean isEnabled() {
     return service.policies().rebalance().orElseGet(() -> isOn(state));
   }
 
@@ -133,15 +133,15 @@ public record Mobility(ClusterState state, Service service) {
   }
 
   /** Returns the nodes to avoid: a move failed there recently, or one slot failed there twice. */
-  public Set<NodeId> resting(long nowMillis) {
+  public Set<NodeId> avoidedNodes(long nowMillis) {
     Set<NodeId> nodes = new HashSet<>();
     service.endedMoves().stream()
-        .filter(move -> restsItsTarget(move, nowMillis))
+        .filter(move -> blocksItsTarget(move, nowMillis))
         .forEach(move -> move.failedOn().ifPresent(nodes::add));
     Set<Place> failedOnce = new HashSet<>();
     for (Task task : state.tasksOf(service.id())) {
       if (RestartRule.hasEndedByItself(task)
-          && nowMillis - task.bookkeeping().statusAppliedAtMillis() < REST_MILLIS
+          && nowMillis - task.bookkeeping().statusAppliedAtMillis() < AVOID_MILLIS
           && !failedOnce.add(new Place(task.slot(), task.nodeId()))) {
         task.nodeId().ifPresent(nodes::add);
       }
@@ -149,7 +149,7 @@ public record Mobility(ClusterState state, Service service) {
     return nodes;
   }
 
-  static boolean restsItsTarget(EndedMove move, long nowMillis) {
-    return move.failedOn().isPresent() && nowMillis - move.atMillis() < REST_MILLIS;
+  static boolean blocksItsTarget(EndedMove move, long nowMillis) {
+    return move.failedOn().isPresent() && nowMillis - move.atMillis() < AVOID_MILLIS;
   }
 }

@@ -70,23 +70,23 @@ public final class MoveSupervisor implements Decider {
     Optional<String> failure = move.failure();
     long monitor = UpdateRules.of(move.service()).monitorMillis();
     if (failure.isPresent()) {
-      move.callOff(draft, context, failure.get(), true);
+      move.cancel(draft, context, failure.get(), true);
     } else if (move.hasOldEnded()) {
       move.finish(draft, context);
     } else if (move.service().bookkeeping().updateRun().isPresent()) {
-      move.callOff(draft, context, "the service was changed", false);
+      move.cancel(draft, context, "the service was changed", false);
     } else if (isDrained(draft.state(), move.source())) {
       if (runs(move.next()) || !startsFirst(draft.state(), move.service())) {
         move.finish(draft, context);
       } else {
-        move.callOff(draft, context, "its old node was drained", false);
+        move.cancel(draft, context, "its old node was drained", false);
       }
     } else if (runs(move.next())) {
       if (isPast(kept.statusAppliedAtMillis() + monitor, context)) {
         move.finish(draft, context);
       }
     } else if (isPast(kept.createdAtMillis() + START_LIMIT.toMillis(), context)) {
-      move.callOff(draft, context, "the new task did not run within 10 minutes", true);
+      move.cancel(draft, context, "the new task did not run within 10 minutes", true);
     }
   }
 
@@ -100,7 +100,7 @@ public final class MoveSupervisor implements Decider {
         || move.isTargetGone()
         || !isDrained(draft.state(), move.source())
         || new Mobility(draft.state(), move.service()).isPinned()) {
-      move.callOff(draft, context, "the service or its node was changed", false);
+      move.cancel(draft, context, "the service or its node was changed", false);
     } else if (move.failure().isPresent()
         || isPast(move.next().bookkeeping().createdAtMillis() + DRAIN_LIMIT.toMillis(), context)) {
       move.finish(draft, context);

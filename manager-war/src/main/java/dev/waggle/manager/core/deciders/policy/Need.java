@@ -17,11 +17,11 @@ import java.util.List;
  * The range of replicas that a service's usage requires. Missing samples widen the range, which
  * discourages scaling in either direction.
  *
- * @param least the replicas needed if the tasks without samples are idle
- * @param most the replicas needed if those tasks are fully loaded
+ * @param min the replicas needed if the tasks without samples are idle
+ * @param max the replicas needed if those tasks are fully loaded
  * @param figures the measured usage, as text for users
  */
-public record Need(double least, double most, String figures) {
+public record Need(double min, double max, String figures) {
   /** Samples from this warm-up period are ignored: start-up cost says nothing about the load. */
   private static final long WARM_MILLIS = 30_000;
 
@@ -45,8 +45,8 @@ public record Need(double least, double most, String figures) {
         .reduce(
             (one, other) ->
                 new Need(
-                    Math.max(one.least, other.least),
-                    Math.max(one.most, other.most),
+                    Math.max(one.min, other.min),
+                    Math.max(one.max, other.max),
                     one.figures.equals(other.figures)
                         ? one.figures
                         : one.figures + "; " + other.figures))
@@ -95,6 +95,6 @@ public record Need(double least, double most, String figures) {
   }
 
   public boolean exceeds(long replicas) {
-    return least > replicas * Autoscale.TOLERANCE;
+    return min > replicas * Autoscale.TOLERANCE;
   }
 }

@@ -28,7 +28,7 @@ final class NeedWatch {
   }
 
   void add(Need need, long nowMillis) {
-    long replicas = policy.within((long) Math.ceil(need.most()));
+    long replicas = policy.within((long) Math.ceil(need.max()));
     highs.removeIf(
         seen ->
             seen.replicas() <= replicas

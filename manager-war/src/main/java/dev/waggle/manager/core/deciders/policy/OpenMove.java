@@ -80,7 +80,7 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
   }
 
   /** Cancels the move. The new task is removed, so it does not count as a restart attempt. */
-  void callOff(Draft draft, DecisionContext context, String why, boolean targetIsToBlame) {
+  void cancel(Draft draft, DecisionContext context, String why, boolean targetIsToBlame) {
     draft.put(Stamps.desired(closed(next), TaskState.REMOVE, context));
     draft.markDirty(old);
     note(draft, context, "called off the move of " + route() + ": " + why, targetIsToBlame);
@@ -109,7 +109,7 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
     moves.add(new EndedMove(text, next.nodeId().filter(any -> failed), context.wallClock(), now));
     moves
         .subList(0, Math.max(0, moves.size() - KEPT))
-        .removeIf(move -> !Mobility.restsItsTarget(move, now));
+        .removeIf(move -> !Mobility.blocksItsTarget(move, now));
     draft.put(service.withPolicyState(kept -> kept.withMoves(moves)));
   }
 }

@@ -31,12 +31,12 @@ public final class Rebalancer implements Decider {
   /** How long a target node must be ready and active, and a task must run, before a move. */
   public static final long STEADY_MILLIS = 60_000;
 
-  public static final int MOST_MOVES = 4;
+  public static final int MAX_MOVES = 4;
 
   private static final long PERIOD_MILLIS = 10_000;
 
   /** Limit on services times nodes in one check, so that the leader's thread does not stall. */
-  static final int MOST_PAIRS = 50_000;
+  static final int MAX_PAIRS = 50_000;
 
   private final Predicate<NodeId> takesTasks;
   private final Map<NodeId, Long> steadySince = new HashMap<>();
@@ -54,7 +54,7 @@ public final class Rebalancer implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     long now = context.clusterMillis();
-    boolean wanted = Mobility.isOn(state) || asked(state).findAny().isPresent();
+    boolean wanted = Mobility.isOn(state) || enabledServices(state).findAny().isPresent();
     if (!wanted || draft.isAboutEverything()) {
       steadySince.clear();
       unchecked.clear();
@@ -74,11 +74,12 @@ public final class Rebalancer implements Decider {
     return changed || !unchecked.isEmpty() ? dueMillis : Long.MAX_VALUE;
   }
 
-  private static Stream<Service> asked(ClusterState state) {
+  private static Stream<Service> enabledServices(ClusterState state) {
     return (Mobility.isOn(state) ? state.services() : state.servicesWithPolicies())
         .stream()
             .filter(
-                service -> service.spec().isReplicated() && new Mobility(state, service).isAsked());
+                service ->
+                    service.spec().isReplicated() && new Mobility(state, service).isEnabled());
   }
 
   /** Tracks since when each node is available. Returns whether a node became available. */
@@ -101,21 +102,21 @@ public final class Rebalancer implements Decider {
   private void check(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     if (changed) {
-      asked(state).map(Service::id).forEach(unchecked::add);
+      enabledServices(state).map(Service::id).forEach(unchecked::add);
     }
     changed = false;
     checkedIndex = state.appliedIndex();
 
     Balance balance = new Balance(state, takesTasks);
     for (ServiceId id :
-        unchecked.stream().limit(MOST_PAIRS / (state.nodes().size() + 1) + 1).toList()) {
+        unchecked.stream().limit(MAX_PAIRS / (state.nodes().size() + 1) + 1).toList()) {
       unchecked.remove(id);
       Mobility mobility =
           state
               .services()
               .get(id)
               .map(service -> new Mobility(state, service))
-              .filter(its -> its.isAsked() && its.forbidden().or(its::busy).isEmpty())
+              .filter(its -> its.isEnabled() && its.forbidden().or(its::busy).isEmpty())
               .orElse(null);
       if (mobility != null
           && balance
@@ -139,11 +140,11 @@ public final class Rebalancer implements Decider {
   private boolean move(Draft draft, DecisionContext context, Mobility mobility, Balance balance) {
     long now = context.clusterMillis();
     List<Task> moving = draft.state().movingTasks();
-    if (moving.size() >= MOST_MOVES || mobility.pauses(now)) {
+    if (moving.size() >= MAX_MOVES || mobility.pauses(now)) {
       return false;
     }
     Service service = mobility.service();
-    Set<NodeId> resting = mobility.resting(now);
+    Set<NodeId> avoided = mobility.avoidedNodes(now);
     Set<NodeId> occupied =
         moving.stream().flatMap(task -> task.nodeId().stream()).collect(Collectors.toSet());
     Balance.Better better =
@@ -151,7 +152,7 @@ public final class Rebalancer implements Decider {
             .of(
                 TaskFactory.retainedSpec(service),
                 task -> now - task.bookkeeping().statusAppliedAtMillis() >= STEADY_MILLIS,
-                node -> !resting.contains(node),
+                node -> !avoided.contains(node),
                 node ->
                     now - steadySince.getOrDefault(node, now) < STEADY_MILLIS
                         || occupied.contains(node))

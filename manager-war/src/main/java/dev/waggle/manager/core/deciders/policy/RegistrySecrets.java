@@ -43,14 +43,14 @@ public final class RegistrySecrets {
     if (prefix.isEmpty()) {
       return Optional.empty();
     }
-    return rival(draft.state(), next)
+    return duplicate(draft.state(), next)
         .map(SpecFaults::rejection)
         .or(() -> Features.require(draft, context, Feature.POLICIES))
         // An unchanged label passes, so a secret from an older version can be redeployed.
         .filter(any -> !prefix.equals(stored.flatMap(Labels::registry)));
   }
 
-  private static Optional<LabelFault> rival(ClusterState state, PayloadSpec spec) {
+  private static Optional<LabelFault> duplicate(ClusterState state, PayloadSpec spec) {
     return Labels.registry(spec)
         .flatMap(state::registrySecret)
         .filter(other -> !other.name().equals(spec.nameOrEmpty()))
@@ -69,7 +69,7 @@ public final class RegistrySecrets {
       return Optional.empty();
     }
     return areInUse(state)
-        ? rival(state, secret.spec()).map(LabelFault::text)
+        ? duplicate(state, secret.spec()).map(LabelFault::text)
         : Optional.of(
             "an older version has stored its label "
                 + Label.REGISTRY.key()

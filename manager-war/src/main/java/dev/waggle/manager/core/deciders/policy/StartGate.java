@@ -74,9 +74,11 @@ public final class StartGate implements Decider {
       if (why.isPresent() && context.clusterMillis() < limit) {
         nextMillis = Math.min(nextMillis, limit);
         waiting.add(service.id());
-        say(draft, context, task, task.status().withMessage(Scheduler.HELD).withErr(why.get()));
+        setStatus(
+            draft, context, task, task.status().withMessage(Scheduler.HELD).withErr(why.get()));
       } else if (Scheduler.isHeld(task)) {
-        say(draft, context, task, task.status().withMessage(Allocator.ALLOCATED).withoutErr());
+        setStatus(
+            draft, context, task, task.status().withMessage(Allocator.ALLOCATED).withoutErr());
       }
     }
   }
@@ -89,7 +91,8 @@ public final class StartGate implements Decider {
         : kept.createdAtMillis() + LATER_MILLIS;
   }
 
-  private static void say(Draft draft, DecisionContext context, Task task, TaskStatus status) {
+  private static void setStatus(
+      Draft draft, DecisionContext context, Task task, TaskStatus status) {
     if (!status.equals(task.status())) {
       draft.put(Stamps.observed(task, status.withTimestamp(context.wallClock()), context));
     }

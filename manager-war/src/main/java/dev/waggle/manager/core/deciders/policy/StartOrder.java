@@ -86,7 +86,7 @@ public final class StartOrder implements Decider {
               .failed()
               .map(
                   task ->
-                      Statuses.saying(
+                      Statuses.withStatus(
                           job,
                           UpdateState.PAUSED,
                           "the run failed: " + UpdateFailure.ofTask(state, task),
@@ -132,7 +132,7 @@ public final class StartOrder implements Decider {
     } else if (unready.get().failed()) {
       fail(draft, context, service, unready.get().text());
     } else if (service.bookkeeping().updateRun().isPresent()) {
-      draft.put(Statuses.saying(service, UpdateState.UPDATING, unready.get().text(), context));
+      draft.put(Statuses.withStatus(service, UpdateState.UPDATING, unready.get().text(), context));
     } else {
       draft.put(service.withoutUpdateStatus());
     }
@@ -143,7 +143,8 @@ public final class StartOrder implements Decider {
         && service.previousSpec().isPresent()
         && service.spec().updateOrDefault().failureActionOrDefault() == FailureAction.ROLLBACK) {
       String message = UpdateFailure.rolledBackFor(why);
-      Service failing = Statuses.saying(service, UpdateState.ROLLBACK_STARTED, message, context);
+      Service failing =
+          Statuses.withStatus(service, UpdateState.ROLLBACK_STARTED, message, context);
       Optional<String> auth = RegistryLogin.forPrevious(service);
       Optional<Rejection> refusal =
           SpecWrite.ofPrevious(Cause.AUTO_ROLLBACK, draft, context, failing, auth)
@@ -154,6 +155,6 @@ public final class StartOrder implements Decider {
       }
       why += UpdateFailure.noRollback(refusal.get());
     }
-    draft.put(Statuses.saying(service, UpdateState.PAUSED, why, context));
+    draft.put(Statuses.withStatus(service, UpdateState.PAUSED, why, context));
   }
 }

@@ -36,7 +36,7 @@ public final class HistoryTrimmer implements Decider {
       return;
     }
     ClusterState state = draft.state();
-    boolean everywhere = looksEverywhere(draft);
+    boolean everywhere = needsFullScan(draft);
     Collection<ServiceId> services =
         everywhere ? state.services().keys().toList() : draft.dirtyServices();
     services.stream()
@@ -75,7 +75,7 @@ public final class HistoryTrimmer implements Decider {
    * Whether to scan all tasks, which is too slow for every round. Trimming the changed slots is
    * enough, unless the swarm has grown or the last batch was full.
    */
-  private static boolean looksEverywhere(Draft draft) {
+  private static boolean needsFullScan(Draft draft) {
     return draft.state().objectsWanted() > draft.base().objectsWanted()
         || draft.state().nodes().size() > draft.base().nodes().size()
         || draft.events().stream().filter(event -> event.after().isEmpty()).count() >= BATCH;

@@ -10,7 +10,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.CheckOutput;
-import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
@@ -90,7 +90,7 @@ public final class CrashLoop implements Decider {
       ClusterState state, Task old, Supplier<String> shown, Instant now) {
     Optional<Failures> before = old.bookkeeping().failures();
     String error = CheckOutput.without(old.status().err().orElse(""));
-    if (!RestartRule.hasEndedByItself(old) || error.endsWith(ExitWords.SHUT_DOWN)) {
+    if (!RestartRule.hasEndedByItself(old) || error.endsWith(ExitMessages.SHUT_DOWN)) {
       return before.filter(Failures::isLoop); // stopped from outside: neither failure nor recovery
     }
     Duration delay = RestartRule.delayOf(state, old);

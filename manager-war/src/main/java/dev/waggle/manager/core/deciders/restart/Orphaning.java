@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
  */
 public final class Orphaning implements Decider {
   /** How long a node may be Down before its tasks are orphaned. */
-  public static final Duration PATIENCE = Duration.ofHours(24);
+  public static final Duration TIMEOUT = Duration.ofHours(24);
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
@@ -61,7 +61,7 @@ public final class Orphaning implements Decider {
   /** When, in cluster time, the tasks of the node are orphaned; empty if it is not Down. */
   public static LongStream instants(Node node) {
     return node.status().state() == NodeState.DOWN
-        ? node.bookkeeping().downSinceMillis().stream().map(since -> since + PATIENCE.toMillis())
+        ? node.bookkeeping().downSinceMillis().stream().map(since -> since + TIMEOUT.toMillis())
         : LongStream.empty();
   }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class RestartRule {
   /** How long to wait for a task to end, in addition to its stop grace period. */
-  public static final Duration STOP_PATIENCE = Duration.ofSeconds(60);
+  public static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
 
   /**
    * Message of a task that the constraint enforcer has evicted: its container may still run. This
@@ -99,7 +99,7 @@ public final class RestartRule {
    * Whether a task that ended before its start time must wait out its own restart delay. This
    * bounds fast loops, such as a missing image, to one attempt per delay.
    */
-  public boolean mustRest(Task task, long nowMillis) {
+  public boolean mustAwaitDelay(Task task, long nowMillis) {
     return task.state().isTerminal()
         && task.bookkeeping().startAtMillis().orElse(nowMillis) > nowMillis;
   }
@@ -117,7 +117,7 @@ public final class RestartRule {
   }
 
   /** Returns the start condition for a new task in the slot, without a restart delay. */
-  public StartCondition newcomerIn(ClusterState state, List<Task> slot, long nowMillis) {
+  public StartCondition newTaskIn(ClusterState state, List<Task> slot, long nowMillis) {
     return awaiting(state, slot, nowMillis, nowMillis);
   }
 
@@ -129,7 +129,7 @@ public final class RestartRule {
             .map(task -> UnreportedEnds.stopGrace(state, task))
             .max(Comparator.naturalOrder())
             .orElse(Duration.ZERO);
-    long limit = nowMillis + grace.plus(STOP_PATIENCE).toMillis();
+    long limit = nowMillis + grace.plus(STOP_TIMEOUT).toMillis();
     List<Task> unreported = UnreportedEnds.in(state, slot, nowMillis);
     Optional<TaskId> awaits =
         Stream.concat(running.stream(), unreported.stream()).map(Task::id).findFirst();

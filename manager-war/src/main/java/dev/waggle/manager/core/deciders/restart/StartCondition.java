@@ -40,9 +40,9 @@ public record StartCondition(long startAtMillis, Optional<TaskId> awaits, long a
    */
   static Task removedFrom(Task task) {
     Task.Bookkeeping b = task.bookkeeping();
-    boolean isOwed = task.state().isBefore(TaskState.ASSIGNED) && b.trial().isPresent();
+    boolean hasPriority = task.state().isBefore(TaskState.ASSIGNED) && b.trial().isPresent();
     return task.withBookkeeping(
         b.withStartAtMillis(OptionalLong.empty())
-            .withAwaits(isOwed ? b.awaits() : Optional.empty(), OptionalLong.empty()));
+            .withAwaits(hasPriority ? b.awaits() : Optional.empty(), OptionalLong.empty()));
   }
 }

@@ -19,9 +19,9 @@ import java.util.function.Predicate;
  */
 final class Arrivals {
   /** Caps the total wait at this many timeouts, if nodes return one after another. */
-  private static final int MOST_WAITS = 4;
+  private static final int MAX_WAITS = 4;
 
-  private final long patienceMillis;
+  private final long timeoutMillis;
   private final Set<NodeId> present = new HashSet<>();
   private final Map<NodeId, Set<ServiceId>> arrived = new HashMap<>();
   private long firstMillis;
@@ -30,10 +30,10 @@ final class Arrivals {
   private final Set<ServiceId> heldBack = new HashSet<>();
 
   /**
-   * @param patience how long to wait for the next node
+   * @param timeout how long to wait for the next node
    */
-  Arrivals(Duration patience) {
-    this.patienceMillis = patience.toMillis();
+  Arrivals(Duration timeout) {
+    this.timeoutMillis = timeout.toMillis();
   }
 
   /**
@@ -73,7 +73,7 @@ final class Arrivals {
   }
 
   private long endMillis() {
-    return Math.min(lastMillis + patienceMillis, firstMillis + MOST_WAITS * patienceMillis);
+    return Math.min(lastMillis + timeoutMillis, firstMillis + MAX_WAITS * timeoutMillis);
   }
 
   /** Whether the node may take another of the service's previously refused tasks. */

@@ -23,7 +23,7 @@ final class FailureMemory {
   private static final long WINDOW = Scheduler.FAILURE_WINDOW.toMillis();
 
   /** The most failures counted for one spec on one node; more add no information. */
-  private static final int MOST = 32;
+  private static final int MAX = 32;
 
   private final Map<Spec, Map<NodeId, Failures>> failures = new HashMap<>();
   private final Set<ServiceId> read = new HashSet<>();
@@ -37,7 +37,7 @@ final class FailureMemory {
 
     @Override
     protected boolean removeEldestEntry(Map.Entry<TaskId, Long> eldest) {
-      return size() > MOST;
+      return size() > MAX;
     }
 
     private boolean isEmptyAfter(long beginMillis) {

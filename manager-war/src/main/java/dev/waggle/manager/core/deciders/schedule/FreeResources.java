@@ -50,13 +50,13 @@ public final class FreeResources {
   }
 
   /** Whether enough CPU and memory is free. */
-  public boolean hasBasics(Resources wanted) {
+  public boolean hasCpuAndMemory(Resources wanted) {
     return wanted.nanoCpusOrZero() <= nanoCpus && wanted.memoryBytesOrZero() <= memoryBytes;
   }
 
   /** Whether enough CPU, memory and generic resources are free. */
   public boolean has(Resources wanted) {
-    return hasBasics(wanted)
+    return hasCpuAndMemory(wanted)
         && wanted.genericOrEmpty().stream()
             .allMatch(resource -> amount(resource) <= left(resource.resourceKind()));
   }

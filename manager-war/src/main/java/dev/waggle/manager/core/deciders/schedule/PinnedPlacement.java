@@ -59,7 +59,7 @@ final class PinnedPlacement {
     Predicate<NodeView> take =
         view -> {
           Optional<String> elsewhere = pins.refusal(own, view.node());
-          if (elsewhere.isEmpty() && group.ask(view).isPresent()) {
+          if (elsewhere.isEmpty() && group.check(view).isPresent()) {
             return false;
           }
           Optional<String> obstacle = elsewhere.or(() -> stillUsed(task, own, view.node()));
@@ -87,7 +87,7 @@ final class PinnedPlacement {
     Predicate<NodeView> suitsAll = suitsAll(together, group, obstacles);
     return ranked.get().place(candidate -> suitsAll.and(take).test(candidate.view()))
         ? Optional.empty()
-        : Optional.of(obstacles.stream().findFirst().orElseGet(group::tell));
+        : Optional.of(obstacles.stream().findFirst().orElseGet(group::publishExplanation));
   }
 
   /** Prefers nodes that suit all services sharing the data, since the first task pins it. */
@@ -115,7 +115,7 @@ final class PinnedPlacement {
     }
 
     return view -> {
-      boolean excluded = group.ask(view).isEmpty() && !allowed.test(view.node());
+      boolean excluded = group.check(view).isEmpty() && !allowed.test(view.node());
       if (excluded) {
         obstacles.add(
             "no suitable node meets the constraints of %s, which share their data"
@@ -170,7 +170,7 @@ final class PinnedPlacement {
   }
 
   private static String whyNot(NodeView holder, RefusalMemory.Group group) {
-    PlacementFilter filter = group.ask(holder).orElseThrow();
+    PlacementFilter filter = group.check(holder).orElseThrow();
     if (!(filter instanceof ReadyFilter)) {
       return ", but: " + filter.explain(1);
     }

@@ -27,14 +27,14 @@ import java.util.function.Predicate;
  */
 final class RefusalMemory {
   /** The most cached refusals. Groups beyond it are checked again in every round. */
-  private static final int MOST = 500_000;
+  private static final int MAX = 500_000;
 
   /** After this many rounds all tasks are checked, to evict groups with no pending tasks. */
-  private static final int MOST_ROUNDS = 1_000;
+  private static final int MAX_ROUNDS = 1_000;
 
   private final Map<NodeId, Seen> seen = new HashMap<>();
   private final Map<String, Group> groups = new HashMap<>();
-  private final int most;
+  private final int max;
   private Table<NetworkId, Network> networks = Table.empty();
   private Table<VolumeId, Volume> volumes = Table.empty();
   private Table<NodeId, Node> nodes = Table.empty();
@@ -62,10 +62,10 @@ final class RefusalMemory {
     private final SortedMap<NodeId, String> hints = new TreeMap<>();
 
     /** Invalidated refusals that the cached text still includes. */
-    private final Map<NodeId, PlacementFilter> doubtful = new HashMap<>();
+    private final Map<NodeId, PlacementFilter> invalidated = new HashMap<>();
 
     private Optional<String> text = Optional.empty();
-    private Optional<String> told = Optional.empty();
+    private Optional<String> published = Optional.empty();
     private boolean tiedToData;
 
     private Group(String spec, Demand demand) {
@@ -90,7 +90,7 @@ final class RefusalMemory {
     }
 
     /** Returns the filter that refuses the node. Runs the filters only on a cache miss. */
-    Optional<PlacementFilter> ask(NodeView view) {
+    Optional<PlacementFilter> check(NodeView view) {
       NodeId node = view.node().id();
       Optional<PlacementFilter> known = Optional.ofNullable(refusals.get(node));
       if (known.isPresent()) {
@@ -104,7 +104,7 @@ final class RefusalMemory {
               .map(said -> said + " (" + view.node().hostname() + "): ");
       boolean sameHint = hint.equals(Optional.ofNullable(hints.remove(node)));
       hint.ifPresent(said -> hints.put(node, said));
-      if (!refusal.equals(Optional.ofNullable(doubtful.remove(node))) || !sameHint) {
+      if (!refusal.equals(Optional.ofNullable(invalidated.remove(node))) || !sameHint) {
         text = Optional.empty();
       }
       return refusal;
@@ -126,15 +126,15 @@ final class RefusalMemory {
           .ifPresent(
               filter -> {
                 refusals.remove(node);
-                doubtful.put(node, filter);
+                invalidated.put(node, filter);
               });
     }
 
     /** Returns the error text for the group's pending tasks. */
     String explanation() {
-      if (!doubtful.isEmpty()) {
-        doubtful.keySet().forEach(hints::remove);
-        doubtful.clear();
+      if (!invalidated.isEmpty()) {
+        invalidated.keySet().forEach(hints::remove);
+        invalidated.clear();
         text = Optional.empty();
       }
       String explained =
@@ -147,28 +147,28 @@ final class RefusalMemory {
     }
 
     /** Returns the {@link #explanation}, and records that the pending tasks now show it. */
-    String tell() {
-      told = Optional.of(explanation());
+    String publishExplanation() {
+      published = Optional.of(explanation());
       return explanation();
     }
 
     /** Whether the explanation differs from the one that the pending tasks show. */
-    boolean isNews() {
-      return told.isPresent() && !told.equals(Optional.of(explanation()));
+    boolean hasNewExplanation() {
+      return published.isPresent() && !published.equals(Optional.of(explanation()));
     }
 
     /** Whether the group's tasks wait for any node, rather than for preassigned ones. */
     boolean isForAnyNode() {
-      return told.isPresent();
+      return published.isPresent();
     }
   }
 
   RefusalMemory() {
-    this(MOST);
+    this(MAX);
   }
 
-  RefusalMemory(int most) {
-    this.most = most;
+  RefusalMemory(int max) {
+    this.max = max;
   }
 
   /** Starts a round and invalidates stale refusals. Returns the nodes that changed. */
@@ -238,17 +238,17 @@ final class RefusalMemory {
         .filter(spec -> !waiting.contains(spec))
         .forEach(groups::remove);
     roundsSinceAll = checkedAt.isEmpty() ? 0 : roundsSinceAll + 1;
-    complete = isComplete && roundsSinceAll < MOST_ROUNDS;
-    if ((long) groups.size() * seen.size() > most) {
-      forgetBeyondTheMost();
+    complete = isComplete && roundsSinceAll < MAX_ROUNDS;
+    if ((long) groups.size() * seen.size() > max) {
+      evictOverLimit();
     }
   }
 
-  private void forgetBeyondTheMost() {
+  private void evictOverLimit() {
     int kept = 0;
     for (String spec : List.copyOf(groups.keySet())) {
       kept += Optional.ofNullable(groups.get(spec)).map(g -> g.refusals.size()).orElse(0);
-      if (kept > most) {
+      if (kept > max) {
         groups.remove(spec);
         complete = false;
       }

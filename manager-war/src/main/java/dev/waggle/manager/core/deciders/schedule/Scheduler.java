@@ -71,7 +71,7 @@ public final class Scheduler implements Decider {
     }
     SchedulingRound round =
         new SchedulingRound(draft, context, hasSession, memory, failures, arrivals);
-    boolean all = round.mayDiffer();
+    boolean all = round.needsFullCheck();
     List<WaitingTask> unassigned =
         WaitingTask.longestFirst(all ? state.unassignedTasks() : round.due());
     Map<WaitingTask.Origin, List<WaitingTask>> groups = new LinkedHashMap<>();

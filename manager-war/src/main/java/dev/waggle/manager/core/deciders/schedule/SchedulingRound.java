@@ -79,7 +79,7 @@ final class SchedulingRound {
   }
 
   /** Whether all pending tasks must be checked, because the cached refusals may be incomplete. */
-  boolean mayDiffer() {
+  boolean needsFullCheck() {
     return !memory.isComplete() || draft.isAboutEverything();
   }
 
@@ -117,9 +117,9 @@ final class SchedulingRound {
     }
     boolean accepted = false;
     for (NodeId node : changedNodes) {
-      accepted |= view(node).filter(view -> group.ask(view).isEmpty()).isPresent();
+      accepted |= view(node).filter(view -> group.check(view).isEmpty()).isPresent();
     }
-    return accepted || group.isNews();
+    return accepted || group.hasNewExplanation();
   }
 
   /**
@@ -171,7 +171,7 @@ final class SchedulingRound {
     Group group = found.get();
     servicesOfDecided.add(group.demand().service());
     group
-        .ask(view.get())
+        .check(view.get())
         .ifPresentOrElse(
             filter -> refuse(task, group, group.hintOf(view.get().node().id()) + filter.explain(1)),
             () -> assign(task, view.get(), group.demand(), CONFIRMED));
@@ -254,7 +254,7 @@ final class SchedulingRound {
     if (view == null) {
       return false;
     }
-    Optional<PlacementFilter> refusal = group.ask(view);
+    Optional<PlacementFilter> refusal = group.check(view);
     if (refusal.isEmpty()) {
       assign(task, view, group.demand(), ASSIGNED);
     } else if (refusal.get().countsTasks() && last.awaitsRoomOn(view.node().id())) {
@@ -290,7 +290,7 @@ final class SchedulingRound {
         tasks.get(0).origin().claim() == WaitingTask.Claim.WAITED
             && arrivals.holdsBack(group.demand().service());
     if (!isHeldBack) {
-      left.forEach(task -> refuse(task, group, group.tell()));
+      left.forEach(task -> refuse(task, group, group.publishExplanation()));
     }
   }
 
@@ -319,7 +319,7 @@ final class SchedulingRound {
     return unknown.size() <= FEW
         && unknown.stream()
             .flatMap(node -> view(node).stream())
-            .allMatch(view -> group.ask(view).isPresent());
+            .allMatch(view -> group.check(view).isPresent());
   }
 
   /** Assigns the tasks in order until one fits no node. Returns how many were assigned. */
@@ -336,7 +336,7 @@ final class SchedulingRound {
   }
 
   private boolean take(Candidate candidate, WaitingTask task, Group group) {
-    if (group.ask(candidate.view()).isPresent() || isHeldBack(candidate, task, group.demand())) {
+    if (group.check(candidate.view()).isPresent() || isHeldBack(candidate, task, group.demand())) {
       return false;
     }
     assign(task, candidate.view(), group.demand(), ASSIGNED);

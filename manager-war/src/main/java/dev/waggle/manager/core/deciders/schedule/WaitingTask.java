@@ -24,7 +24,7 @@ record WaitingTask(
    * id, so that a forecast can tell where the tasks of a drained node go.
    */
   static final Comparator<WaitingTask> FIRST_OF_GROUP =
-      Comparator.comparing((WaitingTask first) -> !first.isOwed())
+      Comparator.comparing((WaitingTask first) -> !first.replacesStoppedTask())
           .thenComparingLong(WaitingTask::createdAtMillis)
           .thenComparingLong(WaitingTask::slot)
           .thenComparing(first -> first.origin.service.map(ServiceId::value).orElse(""));
@@ -60,7 +60,7 @@ record WaitingTask(
   /** A task's priority for freed resources, highest first. */
   enum Claim {
     /** An update stopped another task for this one, which gets the freed resources first. */
-    OWED,
+    REPLACEMENT,
     /** The task was refused before. Ranks like a new one, but {@link Arrivals} may delay it. */
     WAITED,
     NEW;
@@ -68,7 +68,7 @@ record WaitingTask(
     private static Claim of(Task task) {
       Task.Bookkeeping kept = task.bookkeeping();
       if (kept.awaits().isPresent() && kept.trial().isPresent()) {
-        return OWED;
+        return REPLACEMENT;
       }
       return task.status().err().isPresent() ? WAITED : NEW;
     }
@@ -92,12 +92,12 @@ record WaitingTask(
     return waiting;
   }
 
-  private boolean isOwed() {
-    return origin.claim == Claim.OWED;
+  private boolean replacesStoppedTask() {
+    return origin.claim == Claim.REPLACEMENT;
   }
 
   private static int compare(WaitingTask one, WaitingTask other) {
-    int order = Boolean.compare(other.isOwed(), one.isOwed());
+    int order = Boolean.compare(other.replacesStoppedTask(), one.replacesStoppedTask());
     if (order == 0) {
       order = Long.compare(one.createdAtMillis, other.createdAtMillis);
     }

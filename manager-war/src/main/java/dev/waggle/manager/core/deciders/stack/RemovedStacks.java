@@ -40,7 +40,7 @@ final class RemovedStacks {
   }
 
   /** Remembers a stack that Docker deployed when one of its services with data is removed. */
-  static void addDockers(Draft draft) {
+  static void addDeployedByDocker(Draft draft) {
     draft.dirtyServices().stream()
         .filter(id -> !draft.state().services().contains(id))
         .flatMap(id -> draft.base().services().get(id).stream())

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.stack;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
-import dev.waggle.manager.core.deciders.policy.RoomlessSlots;
+import dev.waggle.manager.core.deciders.policy.UnschedulableSlots;
 import dev.waggle.manager.core.deciders.reap.TaskReaper;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.Failing;
@@ -26,7 +26,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus.Part;
-import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
@@ -66,7 +66,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             : service.spec().modeOrDefault().wantedTasks();
     long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
     // Paused alone is no failure: the status stays even if the task came up on a retry.
-    if (UpdateFailure.hasPaused(service) && (ready < wanted || !isCalm())) {
+    if (UpdateFailure.hasPaused(service) && (ready < wanted || !isStable())) {
       return part(Rollout.FAILED, ready, wanted, updateMessage());
     }
     if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {
@@ -81,7 +81,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     if (looping.isPresent()) {
       return looping.get();
     }
-    if (ready + RoomlessSlots.of(state, service).size() >= wanted) {
+    if (ready + UnschedulableSlots.of(state, service).size() >= wanted) {
       return part(Rollout.CONVERGED, ready, wanted, "");
     }
     return slots.stream()
@@ -120,7 +120,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     if (slots.stream().anyMatch(slot -> hasFailedTooOften(slot, inRollout))) {
       return Optional.of(part(Rollout.FAILED, ready, wanted, text));
     }
-    boolean allRun = ready + RoomlessSlots.of(state, service).size() >= wanted;
+    boolean allRun = ready + UnschedulableSlots.of(state, service).size() >= wanted;
     if (allRun && !inRollout) {
       return Optional.of(part(Rollout.PROGRESSING, ready, wanted, text + Part.RUNS_AGAIN));
     }
@@ -138,7 +138,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
   }
 
   /** Whether no task has failed since the revision, and no dependency is awaited. */
-  public boolean isCalm() {
+  public boolean isStable() {
     return service.hold().isEmpty()
         && lastFailed()
             .filter(task -> task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
@@ -181,7 +181,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
         rollout,
         ready,
         wanted,
-        ExitWords.plain(text),
+        ExitMessages.plain(text),
         rollout == Rollout.FAILED && service.hold().isEmpty()
             ? lastFailed().map(Task::key)
             : Optional.empty());
@@ -207,9 +207,9 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             task -> {
               long millis = task.bookkeeping().statusAppliedAtMillis();
               long watch = millis >= sinceMillis ? monitor : Math.min(monitor, OLD_TASK_MILLIS);
-              long least =
+              long min =
                   CrashLoop.of(state, task).isPresent() ? Failures.SHORTEST_STEADY_MILLIS : 0;
-              return millis + Math.max(watch, least);
+              return millis + Math.max(watch, min);
             })
         .max()
         .orElse(0);

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * named by their keys. A value is shown only where it cannot be a secret.
  */
 public final class StackFields {
-  private static final int MOST = 50;
+  private static final int MAX = 50;
 
   /** Extracts the entries of each list or map field, by the field's name. */
   private static final Map<String, Function<ServiceSpec, Map<String, ?>>> ENTRIES =
@@ -69,11 +69,11 @@ public final class StackFields {
     ServiceSpec is = comparable(after);
     List<Field> all =
         differing(was, is).stream().flatMap(field -> entries(field, was, is)).toList();
-    return all.size() <= MOST
+    return all.size() <= MAX
         ? all
         : Stream.concat(
-                all.stream().limit(MOST),
-                Stream.of(hidden((all.size() - MOST) + " more", Action.UPDATE)))
+                all.stream().limit(MAX),
+                Stream.of(hidden((all.size() - MAX) + " more", Action.UPDATE)))
             .toList();
   }
 

@@ -29,7 +29,7 @@ public final class StackKeeper implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    RemovedStacks.addDockers(draft);
+    RemovedStacks.addDeployedByDocker(draft);
     if (draft.state().stackRevisions().isEmpty()) {
       dueMillis.clear();
       return;

@@ -85,7 +85,7 @@ public final class TaskErrors {
    * partial or unknown values, which a search cannot find.
    */
   public static String withoutTemplates(String message) {
-    String text = PayloadErrors.withoutContent(SecretValue.withoutPluginWords(message));
+    String text = PayloadErrors.withoutContent(SecretValue.withoutPluginMessage(message));
     Matcher template = TEMPLATE.matcher(text);
     if (!template.find()) {
       return text;

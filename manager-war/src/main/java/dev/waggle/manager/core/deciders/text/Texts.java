@@ -9,7 +9,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.CheckOutput;
-import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.Failures;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +49,8 @@ public final class Texts {
   }
 
   /** The first names of a set of labels or variables, sorted. */
-  public static List<String> names(Stream<String> names, int most) {
-    return names.distinct().sorted().limit(most).map(Texts::cut).toList();
+  public static List<String> names(Stream<String> names, int max) {
+    return names.distinct().sorted().limit(max).map(Texts::cut).toList();
   }
 
   /** Returns the image without its digest, unless the digest is its only name. */
@@ -75,7 +75,7 @@ public final class Texts {
                     .specWithDefaultsOf(task)
                     .map(spec -> TaskErrors.hidden(task, text, spec))
                     .orElseGet(() -> TaskErrors.unquoted(CheckOutput.without(text))))
-        .map(text -> Printable.cut(ExitWords.plain(text), LONGEST_ERROR));
+        .map(text -> Printable.cut(ExitMessages.plain(text), LONGEST_ERROR));
   }
 
   /** Returns the error of the task's failed predecessor. */
@@ -84,7 +84,7 @@ public final class Texts {
         .failures()
         .map(Failures::error)
         .filter(text -> !text.isEmpty())
-        .map(ExitWords::plain);
+        .map(ExitMessages::plain);
   }
 
   public static String withHostname(ClusterState state, String actor) {

@@ -71,7 +71,7 @@ public final class RollingUpdater implements Decider {
     } else if (run.get().slots().isEmpty()) {
       begin(draft, context, service, run.get(), crowded);
     } else {
-      goOn(draft, context, service, run.get());
+      continueRun(draft, context, service, run.get());
     }
   }
 
@@ -122,19 +122,19 @@ public final class RollingUpdater implements Decider {
     UpdateRun begun = run.begunWith(places.size(), context.clusterMillis());
     Service updating = withRun(UpdateStatuses.begun(service, context), Optional.of(begun), context);
     draft.put(updating);
-    goOn(draft, context, updating, begun);
+    continueRun(draft, context, updating, begun);
   }
 
-  private void goOn(Draft draft, DecisionContext context, Service service, UpdateRun run) {
+  private void continueRun(Draft draft, DecisionContext context, Service service, UpdateRun run) {
     Trials trials = Trials.of(draft.state(), service, run);
     Optional<Task> failed =
         trials.rules().failureAction() == FailureAction.CONTINUE
             ? Optional.empty()
-            : trials.oneTooMany(run.slots().orElse(0));
+            : trials.failureOverLimit(run.slots().orElse(0));
     if (failed.isPresent()) {
       fail(draft, context, service, failed.get());
     } else {
-      feed(draft, context, service, run, trials);
+      updateNextSlots(draft, context, service, run, trials);
     }
   }
 
@@ -173,7 +173,7 @@ public final class RollingUpdater implements Decider {
     }
   }
 
-  private static void feed(
+  private static void updateNextSlots(
       Draft draft, DecisionContext context, Service service, UpdateRun run, Trials trials) {
     long now = context.clusterMillis();
     List<SlotUpdate> waiting =
@@ -182,7 +182,7 @@ public final class RollingUpdater implements Decider {
             .sorted(Comparator.comparing(SlotUpdate::rank))
             .toList();
     waiting.stream()
-        .limit(Math.max(0, trials.rules().parallelism() - trials.inTheAir(now)))
+        .limit(Math.max(0, trials.rules().parallelism() - trials.inFlight(now)))
         .forEach(slot -> slot.replace(draft, context, run, trials.rules()));
     boolean isOver = waiting.isEmpty() && trials.areAllDecided();
     if (isOver && trials.watchedUntil().orElse(now) <= now) {

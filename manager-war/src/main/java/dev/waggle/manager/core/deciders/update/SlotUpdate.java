@@ -182,9 +182,9 @@ record SlotUpdate(
   /** Creates a task of the current spec in the slot, monitored by the run. */
   void replace(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
     Task created = replace(draft, context, overlapping(rules));
-    Optional<TaskId> owed = created.bookkeeping().awaits().or(this::stoppedBefore);
+    Optional<TaskId> replaced = created.bookkeeping().awaits().or(this::stoppedBefore);
     Task.Bookkeeping kept =
-        created.bookkeeping().withAwaits(owed, created.bookkeeping().awaitUntilMillis());
+        created.bookkeeping().withAwaits(replaced, created.bookkeeping().awaitUntilMillis());
     boolean mayComplete =
         service.isRollingBack()
             || wanted().stream().noneMatch(task -> task.state() == TaskState.RUNNING);
@@ -220,7 +220,7 @@ record SlotUpdate(
     wanted().stream()
         .filter(task -> !kept.equals(Optional.of(task)))
         .forEach(task -> stop(draft, context, task));
-    return UpdatableSlots.newcomer(draft, context, service, place, attempts);
+    return UpdatableSlots.newTask(draft, context, service, place, attempts);
   }
 
   private static void stop(Draft draft, DecisionContext context, Task task) {

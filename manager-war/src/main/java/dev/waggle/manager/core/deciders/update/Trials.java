@@ -62,13 +62,13 @@ record Trials(
    * Returns how many slots count against the parallelism. An unschedulable task does not count
    * unless a healthy task was stopped for it.
    */
-  long inTheAir(long nowMillis) {
-    Stream<Task> resting =
+  long inFlight(long nowMillis) {
+    Stream<Task> delayed =
         tasks.stream().filter(task -> busyUntil(task).orElse(nowMillis) > nowMillis);
     Stream<Task> starting =
         undecided(state, service).stream()
-            .filter(task -> !isWithoutNode(task) || hasCostOne(state, task));
-    return Stream.concat(starting, resting).map(task -> Place.of(service, task)).distinct().count();
+            .filter(task -> !isWithoutNode(task) || displacedHealthyTask(state, task));
+    return Stream.concat(starting, delayed).map(task -> Place.of(service, task)).distinct().count();
   }
 
   /** Whether the scheduler has tried and failed to place the task. */
@@ -80,7 +80,7 @@ record Trials(
    * Whether a task that could have kept running was stopped for this one. If the spec fits nowhere,
    * the update must not stop the next one, too.
    */
-  private static boolean hasCostOne(ClusterState state, Task task) {
+  private static boolean displacedHealthyTask(ClusterState state, Task task) {
     Optional<TaskId> stopped = task.bookkeeping().awaits();
     return stopped.isPresent()
         && stopped.flatMap(state.tasks()::get).filter(old -> hadToGo(state, old)).isEmpty();
@@ -166,7 +166,7 @@ record Trials(
   }
 
   /** Returns the task whose failure exceeds the maximum failure ratio, if any. */
-  Optional<Task> oneTooMany(long slots) {
+  Optional<Task> failureOverLimit(long slots) {
     List<Task> failed = tasks.stream().filter(this::hasFailed).sorted(BY_END).toList();
     // In single precision, as Docker counts: 3 of 10 are not more than a ratio of 0.3.
     for (int count = 1; count <= failed.size(); count++) {

@@ -104,7 +104,7 @@ public final class CronRuns {
             failure.orElse(""),
             context);
     Service ended = with(job, cron);
-    return Statuses.saying(
+    return Statuses.withStatus(
         ended,
         failure.isPresent() ? UpdateState.PAUSED : UpdateState.COMPLETED,
         summary(ended),
@@ -129,7 +129,7 @@ public final class CronRuns {
   public static Service shown(Service job, DecisionContext context) {
     return isAwaited(job)
         ? job.withoutUpdateStatus()
-        : Statuses.saying(job, UpdateState.COMPLETED, summary(job), context);
+        : Statuses.withStatus(job, UpdateState.COMPLETED, summary(job), context);
   }
 
   public static boolean isAwaited(Service job) {

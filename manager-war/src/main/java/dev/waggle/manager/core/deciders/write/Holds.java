@@ -34,7 +34,7 @@ public final class Holds {
     Optional<Service> before = state.services().get(after.id());
     boolean isNew =
         before
-            .filter(old -> TaskDirt.isSameButForPlacement(TaskFactory.lastLetGo(old), after))
+            .filter(old -> TaskDirt.isSameButForPlacement(TaskFactory.lastReleased(old), after))
             .isEmpty();
     if (after.cron().isPresent() && (!isNew || CronRuns.isAwaited(after))) {
       return after;

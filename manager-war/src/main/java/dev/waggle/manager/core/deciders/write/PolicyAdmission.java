@@ -81,12 +81,13 @@ public final class PolicyAdmission {
   /** Returns a rejection if the policies cause a dependency cycle or conflicting pins. */
   static Optional<Rejection> conflict(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
-    return circle(state, service, wanted)
+    return dependencyCycle(state, service, wanted)
         .or(() -> wanted.pinned() ? scattered(state, service, spec, wanted) : Optional.empty())
         .map(SpecFaults::rejection);
   }
 
-  private static Optional<LabelFault> circle(ClusterState state, Service service, Policies wanted) {
+  private static Optional<LabelFault> dependencyCycle(
+      ClusterState state, Service service, Policies wanted) {
     Map<ServiceId, Service> neededBy = new HashMap<>();
     Deque<Service> open = new ArrayDeque<>(List.of(service));
     while (!open.isEmpty() && !wanted.dependsOn().equals(service.policies().dependsOn())) {

@@ -21,7 +21,7 @@ final class SpecRules {
       case CREATE, AUTOSCALE -> next;
       // A held spec has never run, so no rollback may lead to it.
       case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
-          write.isNew() ? next : withPrevious(next, TaskFactory.lastLetGo(write.origin()));
+          write.isNew() ? next : withPrevious(next, TaskFactory.lastReleased(write.origin()));
       // As in Docker, a second rollback undoes the first.
       case ROLLBACK -> withPrevious(next, write.before());
       case AUTO_ROLLBACK -> withoutPrevious(next);

@@ -13,7 +13,7 @@ public final class Statuses {
   private Statuses() {}
 
   /** Sets the update status, unless the service already has this state and message. */
-  public static Service saying(
+  public static Service withStatus(
       Service service, UpdateState state, String message, DecisionContext context) {
     if (service
         .updateStatus()

@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
 
 /** Commands that record backups and restores in the cluster object, where the history sees them. */
 public final class BackupCommands {
-  private static final int SHORTEST = 8;
-  private static final int LONGEST = 1024;
+  private static final int MIN_PASSPHRASE = 8;
+  private static final int MAX_PASSPHRASE = 1024;
 
   private BackupCommands() {}
 
@@ -48,7 +48,7 @@ public final class BackupCommands {
 
   private static Verdict<ClusterId> note(Draft draft, UnaryOperator<Cluster.Bookkeeping> change) {
     if (draft.state().cluster().isEmpty()) {
-      return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED));
+      return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
     }
     Cluster cluster = draft.state().cluster().get();
     draft.put(cluster.withBookkeeping(change.apply(cluster.bookkeeping())));
@@ -58,15 +58,20 @@ public final class BackupCommands {
   /** The passphrase, or else an unlock key that the operator is known to have. */
   public static Verdict<String> secret(BackupRequest request, ClusterState state) {
     if (state.cluster().isEmpty()) {
-      return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED));
+      return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
     }
     if (state.cluster().get().rehearses()) {
       return Verdict.refused(Rehearsals.refusal("it cannot be backed up"));
     }
     if (request.passphrase().isPresent()) {
       String text = request.passphrase().get();
-      return text.length() < SHORTEST || text.length() > LONGEST
-          ? refused("the passphrase must have " + SHORTEST + " to " + LONGEST + " characters")
+      return text.length() < MIN_PASSPHRASE || text.length() > MAX_PASSPHRASE
+          ? refused(
+              "the passphrase must have "
+                  + MIN_PASSPHRASE
+                  + " to "
+                  + MAX_PASSPHRASE
+                  + " characters")
           : Verdict.accepted(text);
     }
     if (Autolock.warning(state).isPresent()) {

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -101,9 +101,9 @@ public final class CallList {
       if (last != null && last.outcome() != Outcome.ACCEPTED) {
         return Optional.of(
             "WARNING: Node "
-                + Brief.text(node.displayName())
+                + ReportLimits.text(node.displayName())
                 + " does not follow this restored swarm: "
-                + Brief.text(last.why()));
+                + ReportLimits.text(last.why()));
       }
     }
     return Optional.empty();

@@ -29,7 +29,7 @@ public final class RestoreHold implements Decider {
   /** The minimum wait: a new session looks ready until a heartbeat reports the clean-up. */
   private static final long REPORT_MILLIS = 3_000;
 
-  private static final int MOST_NAMES = 5;
+  private static final int MAX_NAMES = 5;
 
   private final List<Decider> held;
   private final Predicate<NodeId> takesTasks;
@@ -113,8 +113,8 @@ public final class RestoreHold implements Decider {
             ? start + "its nodes have stopped the containers that are newer than the backup."
             : start
                 + "these nodes have rejoined or are Down: "
-                + String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())))
-                + (names.size() > MOST_NAMES ? " and others" : "")
+                + String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
+                + (names.size() > MAX_NAMES ? " and others" : "")
                 + ". Remove those that are lost with \"docker node rm\".");
   }
 }

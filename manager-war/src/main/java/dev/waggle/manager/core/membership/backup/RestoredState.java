@@ -31,7 +31,7 @@ import java.util.Set;
  * @param backup has a cluster object
  */
 public record RestoredState(ClusterState backup, Instant takenAt) {
-  private static final Duration MOST_AHEAD = Duration.ofDays(3_650);
+  private static final Duration MAX_AHEAD = Duration.ofDays(3_650);
 
   /**
    * Finds the backup's manager at this address, whose identity the restoring machine reuses. If it
@@ -51,13 +51,13 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
    * Returns the new epoch's number, which is at least the Unix time. Agents compare only numbers,
    * and incrementing the backup's would give two restores of one file the same epoch.
    *
-   * @param heard the epochs that nodes reported. Values far ahead of the time are ignored, or a
+   * @param reported the epochs that nodes reported. Values far ahead of the time are ignored, or a
    *     single worker could use up all numbers
    */
-  public long epoch(List<Long> heard, Instant now) {
+  public long epoch(List<Long> reported, Instant now) {
     long written = backup.cluster().orElseThrow().bookkeeping().epoch();
-    long most = Math.max(now.getEpochSecond(), written) + MOST_AHEAD.toSeconds();
-    long highest = heard.stream().filter(told -> told <= most).reduce(written, Math::max);
+    long max = Math.max(now.getEpochSecond(), written) + MAX_AHEAD.toSeconds();
+    long highest = reported.stream().filter(number -> number <= max).reduce(written, Math::max);
     return Math.max(now.getEpochSecond(), highest + 1);
   }
 

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.membership.backup;
 
 import dev.waggle.protocol.Epoch;
-import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.EpochStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -23,11 +23,12 @@ public record Sighting(Optional<String> led, Optional<String> alive) {
   }
 
   /** Evaluates a manager's answer; {@code counts} is {@link RejoinRule#countsBelow}. */
-  public static Sighting answered(String addr, ManagerLife answer, LongPredicate counts) {
-    Optional<ManagerLife> life = Optional.of(answer).filter(said -> counts.test(said.count()));
+  public static Sighting answered(String addr, EpochStatus answer, LongPredicate counts) {
+    Optional<EpochStatus> status = Optional.of(answer).filter(said -> counts.test(said.count()));
     return new Sighting(
-        life.filter(ManagerLife::hasLeader).map(any -> addr),
-        life.filter(said -> said.lastIndex() > 0)
+        status.filter(EpochStatus::hasLeader).map(any -> addr),
+        status
+            .filter(said -> said.lastIndex() > 0)
             .map(any -> "its manager " + addr + " is online, and waits for a quorum"));
   }
 

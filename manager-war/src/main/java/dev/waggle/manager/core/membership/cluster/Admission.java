@@ -2,9 +2,9 @@ package dev.waggle.manager.core.membership.cluster;
 
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.AddressChange;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.JoinGrant;
 import dev.waggle.protocol.JoinRequest;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.RaftSeat;
 import dev.waggle.protocol.RenewGrant;
 import dev.waggle.protocol.RenewRequest;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * Admits nodes to the swarm and managers to Raft. Calls block; refusals are {@link
  * dev.waggle.manager.core.state.decision.RejectedException}. All methods except {@link #root} and
- * {@link #life} must run on the leader.
+ * {@link #epochStatus} must run on the leader.
  */
 public interface Admission {
   /** Returns the swarm's root CA certificate, which is public and the same on every member. */
@@ -49,7 +49,7 @@ public interface Admission {
    *
    * @param asking the calling node; empty if the caller is a user
    */
-  ManagerLife life(Optional<NodeId> asking);
+  EpochStatus epochStatus(Optional<NodeId> asking);
 
   /** Removes a leaving manager from the voters. Refused if the rest would have no quorum. */
   void leaveSeat(NodeId manager);

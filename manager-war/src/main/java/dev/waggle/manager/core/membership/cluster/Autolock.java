@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 public final class Autolock {
 
   /** Limits the earlier keys that still unlock a manager until the newest one is fetched. */
-  private static final int MOST_HELD_KEYS = 8;
+  private static final int MAX_HELD_KEYS = 8;
 
   private Autolock() {}
 
@@ -84,7 +84,7 @@ public final class Autolock {
    * Maps the version from before a recorded fetch to the current one. The fetch is recorded with a
    * delay, and must not make a script's next update fail as out of sequence.
    */
-  static long meant(Cluster cluster, long version) {
+  static long effectiveVersion(Cluster cluster, long version) {
     return cluster
         .bookkeeping()
         .unlockHandover()
@@ -132,7 +132,7 @@ public final class Autolock {
     if (!held.contains(replaced)) {
       held.add(replaced);
     }
-    if (held.size() > MOST_HELD_KEYS) {
+    if (held.size() > MAX_HELD_KEYS) {
       held.remove(1);
     }
     return with(cluster, Optional.of(key), held);

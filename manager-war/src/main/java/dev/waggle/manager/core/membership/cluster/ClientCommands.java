@@ -27,13 +27,13 @@ import java.util.regex.Pattern;
  * client's name.
  */
 public final class ClientCommands {
-  static final int MOST_CLIENTS = 200;
+  static final int MAX_CLIENTS = 200;
 
   /** Each manager's certificate lists all hosts, and Java limits a handshake to 32 KB. */
-  static final int MOST_HOSTS = 32;
+  static final int MAX_HOSTS = 32;
 
-  private static final Duration USUAL = Duration.ofDays(90);
-  private static final Duration LONGEST = Duration.ofDays(3650);
+  private static final Duration DEFAULT_LIFETIME = Duration.ofDays(90);
+  private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
 
   /** Matches the names in a worker's certificate: its role and its node id. */
   private static final Pattern OF_WORKERS = Pattern.compile("(?i)swarm-worker|[0-9a-z]{25}");
@@ -61,7 +61,8 @@ public final class ClientCommands {
                     return Verdict.refused(fault.get());
                   }
                   Instant end =
-                      now.plus(request.lifetime().orElse(USUAL)).truncatedTo(ChronoUnit.SECONDS);
+                      now.plus(request.lifetime().orElse(DEFAULT_LIFETIME))
+                          .truncatedTo(ChronoUnit.SECONDS);
                   String root = ClientRules.roots(cluster).get(0).digest();
                   List<String> hosts = request.hosts().stream().distinct().toList();
                   return with(
@@ -92,7 +93,7 @@ public final class ClientCommands {
 
   /** Caps the requested lifetime at the remaining validity of the signed certificate. */
   public static ClientRequest atMost(ClientRequest request, Duration left) {
-    return request.lifetime().orElse(USUAL).compareTo(left) <= 0
+    return request.lifetime().orElse(DEFAULT_LIFETIME).compareTo(left) <= 0
         ? request
         : new ClientRequest(
             request.name(),
@@ -108,10 +109,10 @@ public final class ClientCommands {
       return Optional.of(
           "invalid Name: up to 63 letters, digits and _.-, beginning with a letter or a digit");
     }
-    Duration lifetime = request.lifetime().orElse(USUAL);
-    if (lifetime.toSeconds() < 1 || lifetime.compareTo(LONGEST) > 0) {
+    Duration lifetime = request.lifetime().orElse(DEFAULT_LIFETIME);
+    if (lifetime.toSeconds() < 1 || lifetime.compareTo(MAX_LIFETIME) > 0) {
       return Optional.of(
-          "invalid Lifetime: must be between 1 second and " + LONGEST.toDays() + " days");
+          "invalid Lifetime: must be between 1 second and " + MAX_LIFETIME.toDays() + " days");
     }
     return request.hosts().stream()
         .filter(OF_WORKERS.asMatchPredicate())
@@ -141,12 +142,12 @@ public final class ClientCommands {
         ? Verdict.accepted(all)
         : conflict(
             "a swarm has at most %d clients, with %d different hosts in all: revoke some"
-                .formatted(MOST_CLIENTS, MOST_HOSTS));
+                .formatted(MAX_CLIENTS, MAX_HOSTS));
   }
 
   private static boolean fit(List<RemoteClient> all) {
-    return all.size() <= MOST_CLIENTS
-        && all.stream().flatMap(client -> client.hosts().stream()).distinct().count() <= MOST_HOSTS;
+    return all.size() <= MAX_CLIENTS
+        && all.stream().flatMap(client -> client.hosts().stream()).distinct().count() <= MAX_HOSTS;
   }
 
   private static <R> Verdict<R> conflict(String message) {

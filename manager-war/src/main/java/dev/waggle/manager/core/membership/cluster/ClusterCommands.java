@@ -114,7 +114,7 @@ public final class ClusterCommands {
       Draft draft,
       DecisionContext context) {
 
-    if (!draft.isCurrent(cluster, Autolock.meant(cluster, version))) {
+    if (!draft.isCurrent(cluster, Autolock.effectiveVersion(cluster, version))) {
       return Verdict.refused(Rejection.outOfSequence());
     }
     Optional<Rejection> cannotLock = Autolock.refusal(draft.state(), sent);
@@ -173,7 +173,7 @@ public final class ClusterCommands {
         .state()
         .cluster()
         .map(next)
-        .orElseGet(() -> Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED)));
+        .orElseGet(() -> Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY)));
   }
 
   static <R> Verdict<R> withNode(Draft draft, NodeId id, Function<Node, Verdict<R>> next) {

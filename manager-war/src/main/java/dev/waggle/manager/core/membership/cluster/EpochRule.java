@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.membership.cluster;
 
 import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -37,36 +37,36 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
   }
 
   /** The epoch status reported by the manager at the address {@code by}. */
-  public record Told(String by, ManagerLife life) {}
+  public record PeerStatus(String by, EpochStatus status) {}
 
   public boolean led() {
     return leader == Leader.KNOWN;
   }
 
   /** Returns why this manager must stop taking part in Raft; empty if it may continue. */
-  public Optional<String> superseded(Collection<Told> told) {
+  public Optional<String> superseded(Collection<PeerStatus> peers) {
     if (led()) {
       return Optional.empty();
     }
-    if (ofThisEpoch(told).anyMatch(ManagerLife::removed)) {
+    if (ofThisEpoch(peers).anyMatch(EpochStatus::removed)) {
       return Optional.of(REMOVED);
     }
     if (leader == Leader.JUST_LOST) {
       return Optional.empty();
     }
-    List<Epoch> apart = foreign(told);
-    return told.stream()
-        .filter(other -> other.life().count() > epoch.count())
-        .filter(other -> !apart.contains(other.life().epoch()))
+    List<Epoch> apart = foreign(peers);
+    return peers.stream()
+        .filter(other -> other.status().count() > epoch.count())
+        .filter(other -> !apart.contains(other.status().epoch()))
         .findFirst()
-        .map(other -> other.life().removed() ? REMOVED : newSwarm(other));
+        .map(other -> other.status().removed() ? REMOVED : newSwarm(other));
   }
 
-  private String newSwarm(Told other) {
+  private String newSwarm(PeerStatus other) {
     return "The swarm was recreated with --force-new-cluster without this manager (manager "
         + other.by()
         + " is in epoch "
-        + other.life().count()
+        + other.status().count()
         + ", this one in epoch "
         + epoch.count()
         + "), or restored from a backup. To use the new swarm, run \"docker swarm leave --force\" here, which deletes this"
@@ -79,13 +79,13 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
    * Returns the epochs known to be separate swarms, sorted. The caller stores them, so that they do
    * not supersede this manager when it restarts without a leader.
    */
-  public List<Epoch> foreign(Collection<Told> told) {
+  public List<Epoch> foreign(Collection<PeerStatus> peers) {
     SortedSet<Epoch> apart = new TreeSet<>(ORDER);
     apart.addAll(notOurs);
-    ofThisEpoch(told).forEach(peer -> apart.addAll(peer.notOurs()));
-    if (led() || ofThisEpoch(told).anyMatch(ManagerLife::hasLeader)) {
-      told.stream()
-          .map(other -> other.life().epoch())
+    ofThisEpoch(peers).forEach(peer -> apart.addAll(peer.notOurs()));
+    if (led() || ofThisEpoch(peers).anyMatch(EpochStatus::hasLeader)) {
+      peers.stream()
+          .map(other -> other.status().epoch())
           .filter(other -> other.count() >= epoch.count())
           .forEach(apart::add);
     }
@@ -93,21 +93,21 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
     return List.copyOf(apart);
   }
 
-  private Stream<ManagerLife> ofThisEpoch(Collection<Told> told) {
-    return told.stream().map(Told::life).filter(other -> other.epoch().equals(epoch));
+  private Stream<EpochStatus> ofThisEpoch(Collection<PeerStatus> peers) {
+    return peers.stream().map(PeerStatus::status).filter(other -> other.epoch().equals(epoch));
   }
 
   /** Returns a split-brain warning if a manager of another epoch has a leader, too. */
-  public Optional<String> twoSwarms(Collection<Told> told) {
-    return told.stream()
-        .filter(other -> other.life().hasLeader() && !other.life().epoch().equals(epoch))
+  public Optional<String> twoSwarms(Collection<PeerStatus> peers) {
+    return peers.stream()
+        .filter(other -> other.status().hasLeader() && !other.status().epoch().equals(epoch))
         .findFirst()
         .map(
             other ->
                 "The swarm has split in two: manager "
                     + other.by()
                     + " (epoch "
-                    + other.life().count()
+                    + other.status().count()
                     + ") and this manager (epoch "
                     + epoch.count()
                     + ") are in different swarms, because --force-new-cluster or waggle restore was run while they"
@@ -122,10 +122,10 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
    * @param lastTerm of the last entry of this manager's log
    * @param lastIndex of that entry
    */
-  public Optional<String> forbidForce(Collection<Told> told, long lastTerm, long lastIndex) {
-    return told.stream()
-        .filter(other -> other.life().count() >= epoch.count())
-        .filter(other -> !notOurs.contains(other.life().epoch()))
+  public Optional<String> forbidForce(Collection<PeerStatus> peers, long lastTerm, long lastIndex) {
+    return peers.stream()
+        .filter(other -> other.status().count() >= epoch.count())
+        .filter(other -> !notOurs.contains(other.status().epoch()))
         .flatMap(other -> better(other, lastTerm, lastIndex).stream())
         .findFirst();
   }
@@ -142,16 +142,16 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
                     + " give up that data");
   }
 
-  private Optional<String> better(Told other, long lastTerm, long lastIndex) {
-    ManagerLife life = other.life();
-    if (life.led().isEmpty()) {
+  private Optional<String> better(PeerStatus other, long lastTerm, long lastIndex) {
+    EpochStatus status = other.status();
+    if (status.led().isEmpty()) {
       return Optional.of(
           "manager "
               + other.by()
               + " is online, but its version is too old to report whether it has a leader: nothing"
               + " was changed; upgrade or stop that manager first");
     }
-    if (life.hasLeader()) {
+    if (status.hasLeader()) {
       return Optional.of(
           "manager "
               + other.by()
@@ -159,8 +159,10 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
               + " that swarm, or first run \"docker swarm leave --force\" on its managers");
     }
     boolean longer =
-        life.lastTerm() != lastTerm ? life.lastTerm() > lastTerm : life.lastIndex() > lastIndex;
-    return longer && life.epoch().equals(epoch)
+        status.lastTerm() != lastTerm
+            ? status.lastTerm() > lastTerm
+            : status.lastIndex() > lastIndex;
+    return longer && status.epoch().equals(epoch)
         ? Optional.of(
             "manager "
                 + other.by()

@@ -32,7 +32,7 @@ public final class FormerManagers {
    * may need its vote. No node is refused while there is no leader: the local state may be
    * outdated, and that node may be the next leader.
    */
-  public static boolean keptOutOfLog(
+  public static boolean isRefusedOnRaftPort(
       ClusterState state, LogMembers log, boolean leaderKnown, NodeId node) {
     return leaderKnown
         && include(state, node)

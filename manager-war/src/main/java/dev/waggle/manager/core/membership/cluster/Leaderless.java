@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.protocol.Epoch;
-import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.EpochStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ public final class Leaderless {
   /** Ranks the newest log highest. Ties go to an undamaged log, then to the lowest id. */
   private static final Comparator<Voter> BEST =
       Voter.BY_END
-          .thenComparing(voter -> voter.is(Condition.WHOLE))
+          .thenComparing(voter -> voter.is(Condition.INTACT))
           .thenComparing(Voter::id, Comparator.reverseOrder());
 
   /** The condition of a manager. */
@@ -35,9 +35,9 @@ public final class Leaderless {
     SET_ASIDE,
     /** Only its last entry is damaged. It votes as if it had the entry, but is no candidate. */
     CUT,
-    WHOLE,
+    INTACT,
     /** It has a leader. */
-    LED,
+    HAS_LEADER,
     /** It is in a later epoch. */
     RECREATED,
     /** It runs, but has reported no details. */
@@ -69,28 +69,28 @@ public final class Leaderless {
      * @param notOurs epochs that began while {@code asking} had a leader, and so lack its writes
      */
     public static Voter of(
-        NodeId id, String name, ManagerLife life, Epoch asking, List<Epoch> notOurs) {
-      if (!life.epoch().equals(asking)) {
-        boolean follows = life.count() > asking.count() && !notOurs.contains(life.epoch());
+        NodeId id, String name, EpochStatus status, Epoch asking, List<Epoch> notOurs) {
+      if (!status.epoch().equals(asking)) {
+        boolean follows = status.count() > asking.count() && !notOurs.contains(status.epoch());
         return of(id, name, follows ? Condition.RECREATED : Condition.OFF);
       }
-      if (life.led().isEmpty() || life.hasLeader()) {
-        return of(id, name, life.hasLeader() ? Condition.LED : Condition.UNKNOWN);
+      if (status.led().isEmpty() || status.hasLeader()) {
+        return of(id, name, status.hasLeader() ? Condition.HAS_LEADER : Condition.UNKNOWN);
       }
-      Optional<ManagerLife.LogFault> fault = life.logFault();
-      if (fault.isEmpty() && life.lastIndex() > 0) {
-        return new Voter(id, name, Condition.WHOLE, life.lastTerm(), life.lastIndex(), "");
+      Optional<EpochStatus.LogFault> fault = status.logFault();
+      if (fault.isEmpty() && status.lastIndex() > 0) {
+        return new Voter(id, name, Condition.INTACT, status.lastTerm(), status.lastIndex(), "");
       }
-      boolean setAside = fault.filter(ManagerLife.LogFault::setAside).isPresent();
+      boolean setAside = fault.filter(EpochStatus.LogFault::setAside).isPresent();
       return fault
-          .flatMap(ManagerLife.LogFault::lost)
+          .flatMap(EpochStatus.LogFault::lost)
           .map(lost -> new Voter(id, name, Condition.CUT, lost.term(), lost.index(), lost.name()))
           .orElseGet(() -> of(id, name, setAside ? Condition.SET_ASIDE : Condition.STOPPED));
     }
 
     /** Marks the last entry as damaged. Older versions report that only in their votes. */
     public Voter withCut(String named) {
-      return is(Condition.WHOLE)
+      return is(Condition.INTACT)
           ? new Voter(id, name, Condition.CUT, term, index + 1, named)
           : this;
     }
@@ -105,7 +105,7 @@ public final class Leaderless {
 
   private Leaderless(Collection<Voter> voters) {
     this.voters = voters.stream().sorted(Comparator.comparing(Voter::name)).toList();
-    this.readable = all(Condition.WHOLE, Condition.CUT);
+    this.readable = all(Condition.INTACT, Condition.CUT);
   }
 
   /** Returns the advice of the manager {@code self}, given the conditions of all voters. */
@@ -127,7 +127,7 @@ public final class Leaderless {
 
   /** Returns advice for the case that the swarm runs without this manager. */
   private Optional<String> elsewhere(NodeId self) {
-    List<Voter> led = all(Condition.LED);
+    List<Voter> led = all(Condition.HAS_LEADER);
     if (!led.isEmpty()) {
       return Optional.of(
           ("There is a leader for %s: run your commands there. If this manager does not follow"
@@ -176,7 +176,7 @@ public final class Leaderless {
   }
 
   private boolean canElect() {
-    return all(Condition.WHOLE).stream().anyMatch(candidate -> votesFor(candidate) >= quorum());
+    return all(Condition.INTACT).stream().anyMatch(candidate -> votesFor(candidate) >= quorum());
   }
 
   private long votesFor(Voter candidate) {
@@ -207,7 +207,7 @@ public final class Leaderless {
     // This many logs intersect every quorum, unless a voter was added that they do not know.
     boolean meetsEachQuorum = readable.size() > voters.size() - quorum();
     List<NodeId> running =
-        all(Condition.SET_ASIDE, Condition.CUT, Condition.WHOLE).stream()
+        all(Condition.SET_ASIDE, Condition.CUT, Condition.INTACT).stream()
             .filter(other -> !other.equals(best))
             .map(Voter::id)
             .toList();

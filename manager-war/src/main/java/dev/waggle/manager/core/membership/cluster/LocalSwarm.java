@@ -47,13 +47,13 @@ public record LocalSwarm(
           + " connect this node to swarm and try again.";
 
   /** Docker's error for a request to a worker that only a manager can serve. */
-  public static final String WORKER_CANNOT_TELL =
+  public static final String IS_WORKER =
       "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster"
           + " state. Please run this command on a manager node or promote the current node to a"
           + " manager.";
 
   /** Docker's error while a manager has no cluster state yet. */
-  public static final String MANAGER_IS_PREPARED =
+  public static final String MANAGER_NOT_READY =
       "This node is not a swarm manager. Manager is being prepared or has trouble connecting to the"
           + " cluster.";
 
@@ -104,7 +104,7 @@ public record LocalSwarm(
   public record RemoteManager(String nodeId, String addr) {}
 
   /** The value of the header {@code Swarm} of {@code /_ping}. */
-  public String pingWord() {
+  public String pingHeader() {
     return state == State.ACTIVE
         ? (controlAvailable ? "active/manager" : "active/worker")
         : state.word();

@@ -32,7 +32,7 @@ public sealed interface RoleChange {
               + grant.epoch()
               + "): keep one swarm, and make the nodes of the other leave");
     }
-    if (costsLogUnasked(self, grant)) {
+    if (deletesLogWithoutDemotion(self, grant)) {
       return new Foreign(
           "its swarm was restored or recreated from data that does not have this node as a manager, so this node's Raft log may be newer. To delete the log, run \"docker swarm leave --force\" here, and join again");
     }
@@ -57,7 +57,7 @@ public sealed interface RoleChange {
    * epoch may stem from data older than this manager's promotion, so this log may be the last copy
    * of acknowledged writes. Older leaders do not report demotions, and are trusted.
    */
-  private static boolean costsLogUnasked(NodeIdentity self, RenewGrant grant) {
+  private static boolean deletesLogWithoutDemotion(NodeIdentity self, RenewGrant grant) {
     long own = self.epoch().count();
     return self.seat().isPresent()
         && grant.epoch().count() > own

@@ -32,7 +32,7 @@ public final class RootCommands {
    */
   public static Command<ClusterId> rotating(
       Command<ClusterId> update, Cluster read, long version, ClusterSpec sent, RootMaker maker) {
-    if (read.version().index() != Autolock.meant(read, version)) {
+    if (read.version().index() != Autolock.effectiveVersion(read, version)) {
       // Do not throw: a retried request must reach the leader, which answers it from the state.
       return Command.of(
           ClusterId::new, (draft, context) -> Verdict.refused(Rejection.outOfSequence()));
@@ -122,7 +122,11 @@ public final class RootCommands {
                 ca ->
                     ca.withExternalCas(
                         ca.externalCas()
-                            .map(all -> all.stream().map(one -> one.orFor(rootPem)).toList()))));
+                            .map(
+                                all ->
+                                    all.stream()
+                                        .map(one -> one.withDefaultRoot(rootPem))
+                                        .toList()))));
   }
 
   /** Skips joining workers, which have reported no version yet. Any manager might lead. */

@@ -74,7 +74,8 @@ final class AddressWatch implements Flows.Watch {
         .ask(new MachineAddresses(node.self()), machine -> mayMove() ? compare(machine) : flow())
         .onFailure(
             failure -> flow().show(Notice.ADDRESS, Optional.of(UNREADABLE + failure.getMessage())))
-        .then(() -> isSamePlace(before, node.self().listeners()) ? flow() : NodeStart.again(node));
+        .then(
+            () -> isSamePlace(before, node.self().listeners()) ? flow() : NodeStart.restart(node));
   }
 
   private boolean mayMove() {
@@ -91,7 +92,7 @@ final class AddressWatch implements Flows.Watch {
     seen = differs ? Optional.of(fitting) : Optional.empty();
     Flow warned = warn(self, machine);
     if (!lasts) {
-      if (isNews(self) && !machine.gone()) {
+      if (differsFromState(self) && !machine.gone()) {
         return warned.then(() -> report(self.listeners(), Flow::flow));
       }
       reportAgainNanos = 0;
@@ -127,7 +128,7 @@ final class AddressWatch implements Flows.Watch {
   }
 
   /** Whether the state has this manager at other addresses than those that it listens on. */
-  private boolean isNews(NodeIdentity self) {
+  private boolean differsFromState(NodeIdentity self) {
     return node.facts()
         .applied()
         .filter(any -> node.facts().hasLeader())

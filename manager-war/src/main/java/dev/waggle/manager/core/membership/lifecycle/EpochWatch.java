@@ -4,7 +4,7 @@ import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
 import dev.waggle.manager.core.membership.backup.CallList;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
-import dev.waggle.manager.core.membership.cluster.EpochRule.Told;
+import dev.waggle.manager.core.membership.cluster.EpochRule.PeerStatus;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Superseded;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
 import dev.waggle.manager.core.membership.lifecycle.LocalStatus.Notice;
@@ -14,8 +14,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
 import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.NodeIdentity;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -87,33 +87,34 @@ final class EpochWatch implements Flows.Watch {
                   ? flow()
                       .ask(
                           new LockedManagers(silent, false),
-                          locked -> judge(node, told(answers), locked, then))
-                  : judge(node, told(answers), Map.of(), then);
+                          locked -> judge(node, peerStatuses(answers), locked, then))
+                  : judge(node, peerStatuses(answers), Map.of(), then);
             });
   }
 
   /** Nothing is stored of what locked managers say, because it is not authenticated. */
   private static Flow judge(
       LocalNode node,
-      List<Told> told,
+      List<PeerStatus> peers,
       Map<ManagerAddress, Optional<Epoch>> locked,
       Function<Optional<String>, Flow> then) {
     EpochRule rule = rule(node);
-    List<Told> all = new ArrayList<>(told);
-    locked.forEach((by, epoch) -> epoch.ifPresent(its -> all.add(new Told(by.addr(), in(its)))));
+    List<PeerStatus> all = new ArrayList<>(peers);
+    locked.forEach(
+        (by, epoch) -> epoch.ifPresent(its -> all.add(new PeerStatus(by.addr(), in(its)))));
     Optional<String> superseded = rule.superseded(all);
     // A restored swarm has its own warning.
     boolean explained =
         superseded.or(() -> node.facts().applied().flatMap(CallList::rivalWarning)).isPresent();
-    NodeIdentity next = node.self().withNotOurs(rule.foreign(told));
+    NodeIdentity next = node.self().withNotOurs(rule.foreign(peers));
     return (next.equals(node.self()) ? flow() : flow().run(new Save(next)))
         .onFailure(failure -> flow().log(Level.WARNING, "cannot store a foreign epoch", failure))
-        .show(Notice.SPLIT, explained ? Optional.empty() : rule.twoSwarms(told))
+        .show(Notice.SPLIT, explained ? Optional.empty() : rule.twoSwarms(peers))
         .then(() -> then.apply(superseded));
   }
 
-  private static ManagerLife in(Epoch epoch) {
-    return new ManagerLife(
+  private static EpochStatus in(Epoch epoch) {
+    return new EpochStatus(
         epoch.count(), epoch.nonce(), Optional.of(false), 0, 0, List.of(), false, Optional.empty());
   }
 
@@ -131,9 +132,9 @@ final class EpochWatch implements Flows.Watch {
         .toList();
   }
 
-  static List<Told> told(Map<ManagerAddress, ManagerLife> answers) {
+  static List<PeerStatus> peerStatuses(Map<ManagerAddress, EpochStatus> answers) {
     return answers.entrySet().stream()
-        .map(answer -> new Told(answer.getKey().addr(), answer.getValue()))
+        .map(answer -> new PeerStatus(answer.getKey().addr(), answer.getValue()))
         .toList();
   }
 }

@@ -27,9 +27,9 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
 import dev.waggle.protocol.NodeIdentity.Stage;
@@ -52,7 +52,7 @@ final class ForceNewCluster {
     Preconditions.of(node).requireMayForce();
     return flow()
         .alone() // reopening the log in between would outdate the answers
-        .ask(new Epochs(EpochWatch.others(node), true), told -> requireNoneBetter(node, told))
+        .ask(new Epochs(EpochWatch.others(node), true), peers -> requireNoneBetter(node, peers))
         .ask(new LockedManagers(node.self().otherManagers(), true), ForceNewCluster::requireNone)
         .ask(
             new MachineAddresses(node.self()),
@@ -60,12 +60,12 @@ final class ForceNewCluster {
         .then(() -> node.state() instanceof Manager ? lock(node, request) : NodeStart.resume(node));
   }
 
-  private static Flow requireNoneBetter(LocalNode node, Map<ManagerAddress, ManagerLife> told) {
+  private static Flow requireNoneBetter(LocalNode node, Map<ManagerAddress, EpochStatus> peers) {
     Optional<OpenLog> log = node.facts().log();
     return refuseIf(
         EpochWatch.rule(node)
             .forbidForce(
-                EpochWatch.told(told),
+                EpochWatch.peerStatuses(peers),
                 log.map(OpenLog::lastTerm).orElse(0L),
                 log.map(OpenLog::lastIndex).orElse(0L))
             .map(Rejection::failedPrecondition));

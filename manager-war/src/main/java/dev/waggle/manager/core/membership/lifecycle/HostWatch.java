@@ -40,7 +40,7 @@ final class HostWatch implements Flows.Watch {
         .orElse(flow())
         .ask(
             new CheckDisk(),
-            reopen -> reopen && node.facts().log().isPresent() ? NodeStart.again(node) : flow());
+            reopen -> reopen && node.facts().log().isPresent() ? NodeStart.restart(node) : flow());
   }
 
   private static Flow show(NodeIdentity self, AgentReport news) {

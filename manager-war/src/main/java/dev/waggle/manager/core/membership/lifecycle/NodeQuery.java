@@ -4,9 +4,9 @@ import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.EpochStatus;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
-import dev.waggle.protocol.ManagerLife;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
@@ -65,13 +65,13 @@ public sealed interface NodeQuery<A> {
   /**
    * Queries the managers for their epochs. Those that do not answer are omitted.
    *
-   * @param patiently use a long timeout, because forcing discards a silent manager's data
+   * @param beforeForce use a long timeout, because forcing discards a silent manager's data
    */
-  record Epochs(List<ManagerAddress> managers, boolean patiently)
-      implements NodeQuery<Map<ManagerAddress, ManagerLife>> {}
+  record Epochs(List<ManagerAddress> managers, boolean beforeForce)
+      implements NodeQuery<Map<ManagerAddress, EpochStatus>> {}
 
   /** Finds the managers that report being locked, with their epochs. Not authenticated. */
-  record LockedManagers(List<ManagerAddress> managers, boolean patiently)
+  record LockedManagers(List<ManagerAddress> managers, boolean beforeForce)
       implements NodeQuery<Map<ManagerAddress, Optional<Epoch>>> {}
 
   /** Collects the condition of all managers, for the advice on a missing leader. */

@@ -52,7 +52,7 @@ final class NodeStart {
   }
 
   /** Restarts the node's membership. The last error stays visible until the start succeeds. */
-  static Flow again(LocalNode node) {
+  static Flow restart(LocalNode node) {
     String error = node.facts().log().flatMap(OpenLog::failure).orElse(node.state().error());
     return flow().enter(new Starting(error)).then(() -> resume(node));
   }
@@ -164,7 +164,7 @@ final class NodeStart {
         .enter(new Failed(String.valueOf(cause.getMessage())))
         .refuse(cause)
         .then(() -> flow().pause(backoff(node.failures())))
-        .then(() -> holdsMembership(node) ? again(node) : flow());
+        .then(() -> holdsMembership(node) ? restart(node) : flow());
   }
 
   private static Duration backoff(int failures) {

@@ -38,7 +38,7 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
     }
     NodeIdentity self = status.identity().orElseThrow(() -> unavailable(LocalSwarm.IN_NO_SWARM));
     if (self.seat().isEmpty()) {
-      throw unavailable(LocalSwarm.WORKER_CANNOT_TELL);
+      throw unavailable(LocalSwarm.IS_WORKER);
     }
     if (self.rehearsal()) {
       throw new RejectedException(Rehearsals.refusal("it cannot become the real swarm"));

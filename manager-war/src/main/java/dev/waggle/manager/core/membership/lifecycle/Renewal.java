@@ -26,8 +26,8 @@ import java.util.Optional;
 
 /**
  * Renews this node's certificate, and applies the role that comes with it. It renews by age
- * (monotonic clock, checked against the wall clock), and at once on a {@link RenewalSigns trigger}
- * or in a root rotation. Only the leader's answer decides the role.
+ * (monotonic clock, checked against the wall clock), and at once on a {@link RenewalTriggers
+ * trigger} or in a root rotation. Only the leader's answer decides the role.
  */
 final class Renewal implements Flows.Watch {
   private static final Duration PERIOD = Duration.ofMillis(250);
@@ -40,7 +40,7 @@ final class Renewal implements Flows.Watch {
   private static final Duration FENCE_PERIOD = Duration.ofSeconds(2);
 
   /** Failed rounds (30 s) before an error is shown. Some are normal after a long downtime. */
-  private static final int COMPLAINS = 10;
+  private static final int ROUNDS_BEFORE_ERROR = 10;
 
   private static final String EXPIRED =
       "This node's certificate has expired, and no manager has renewed it yet. The node"
@@ -48,7 +48,7 @@ final class Renewal implements Flows.Watch {
           + " the swarm and join it again.";
 
   private final LocalNode node;
-  private final RenewalSigns signs = new RenewalSigns();
+  private final RenewalTriggers triggers = new RenewalTriggers();
   private final RenewalTiming timing = new RenewalTiming();
   private Optional<Validity> held = Optional.empty();
   private Optional<NodeIdentity> readFor = Optional.empty();
@@ -57,7 +57,7 @@ final class Renewal implements Flows.Watch {
   private double chance;
   private int failedRounds;
   private long overdueAsked;
-  private Optional<String> answeredSign = Optional.empty();
+  private Optional<String> answeredTrigger = Optional.empty();
   private Optional<String> answeredRotation = Optional.empty();
 
   Renewal(LocalNode node) {
@@ -117,31 +117,31 @@ final class Renewal implements Flows.Watch {
   }
 
   private Flow agentHas(Optional<Fence> fence, NodeIdentity self) {
-    signs.agentHas(fence, self);
+    triggers.agentHas(fence, self);
     readFor = Optional.of(self);
     fenceDueNanos = node.after(FENCE_PERIOD);
     return flow();
   }
 
-  private Flow decide(Optional<RoleHint> told) {
+  private Flow decide(Optional<RoleHint> roleHint) {
     Validity certificate = held.orElseThrow();
     overdue(certificate).ifPresent(why -> timing.overdue(now(), why));
-    Optional<String> sign = signs.of(node, told);
-    if (sign.isEmpty()) {
-      answeredSign = sign;
-    } else if (!sign.equals(answeredSign)) {
+    Optional<String> trigger = triggers.of(node, roleHint);
+    if (trigger.isEmpty()) {
+      answeredTrigger = trigger;
+    } else if (!trigger.equals(answeredTrigger)) {
       timing.urgent(now());
     }
-    told.ifPresent(hint -> followRotation(hint, certificate));
+    roleHint.ifPresent(hint -> followRotation(hint, certificate));
     if (!timing.isDue(now())) {
       return checkRole(certificate);
     }
     RenewalRound round =
-        new RenewalRound(node, certificate, signs, timing, RenewalRound.Purpose.RENEWAL);
+        new RenewalRound(node, certificate, triggers, timing, RenewalRound.Purpose.RENEWAL);
     return round
         .ask()
         .branch(
-            () -> round.usable().map(next -> take(next, sign)).orElseGet(() -> complain(round)),
+            () -> round.usable().map(next -> take(next, trigger)).orElseGet(() -> complain(round)),
             this::retryLater);
   }
 
@@ -156,10 +156,10 @@ final class Renewal implements Flows.Watch {
     // Use a separate timing, so that a failure does not schedule a renewal.
     RenewalRound round =
         new RenewalRound(
-            node, certificate, signs, new RenewalTiming(), RenewalRound.Purpose.ROLE_CHECK);
+            node, certificate, triggers, new RenewalTiming(), RenewalRound.Purpose.ROLE_CHECK);
     return round
         .ask()
-        .then(() -> round.usable().map(next -> take(next, answeredSign)).orElse(flow()));
+        .then(() -> round.usable().map(next -> take(next, answeredTrigger)).orElse(flow()));
   }
 
   private Optional<RenewalTiming.Overdue> overdue(Validity certificate) {
@@ -187,7 +187,9 @@ final class Renewal implements Flows.Watch {
 
   /** Reports an expired certificate on a worker. A manager reports the lack of a leader. */
   private Flow complain(RenewalRound round) {
-    return round.hasExpired() && node.self().seat().isEmpty() && ++failedRounds >= COMPLAINS
+    return round.hasExpired()
+            && node.self().seat().isEmpty()
+            && ++failedRounds >= ROUNDS_BEFORE_ERROR
         ? flow().show(Notice.EXPIRED, Optional.of(EXPIRED))
         : flow();
   }
@@ -198,12 +200,12 @@ final class Renewal implements Flows.Watch {
   }
 
   /** Stores the new certificate and switches roles if needed. Tasks keep running. */
-  private Flow take(Issued next, Optional<String> sign) {
+  private Flow take(Issued next, Optional<String> trigger) {
     RoleChange change = RoleChange.of(node.self(), next.grant());
     if (change instanceof RoleChange.Keeps keeps && mayRenew()) {
       return flow()
           .run(new SaveRenewed(keeps.next(), next.credentials()))
-          .branch(() -> taken(next, sign), this::retryLater);
+          .branch(() -> taken(next, trigger), this::retryLater);
     }
     if (change instanceof RoleChange.Becomes becomes && mayRenew()) {
       NodeIdentity other = becomes.next();
@@ -214,15 +216,15 @@ final class Renewal implements Flows.Watch {
           .mark(Step.CLOSED)
           .run(
               new SaveRole(other, next.credentials(), next.grant().lock().orElse(LockSetting.NONE)))
-          .branch(() -> taken(next, sign), failure -> retryLater(failure).fail(failure))
+          .branch(() -> taken(next, trigger), failure -> retryLater(failure).fail(failure))
           .mark(Step.IDENTITY_KEPT)
           .then(() -> NodeStart.certified(node));
     }
     return flow(); // the node has begun to leave meanwhile
   }
 
-  private Flow taken(Issued next, Optional<String> sign) {
-    answeredSign = sign;
+  private Flow taken(Issued next, Optional<String> trigger) {
+    answeredTrigger = trigger;
     chance = node.facts().chance();
     held = Optional.of(next.validity());
     timing.certified(now(), next.validity().ageAtRenewal(chance));

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class RenewalRound {
   private final LocalNode node;
   private final Validity held;
-  private final RenewalSigns signs;
+  private final RenewalTriggers triggers;
   private final RenewalTiming timing;
   private final Purpose purpose;
   private List<Long> refused = List.of();
@@ -39,10 +39,14 @@ final class RenewalRound {
   }
 
   RenewalRound(
-      LocalNode node, Validity held, RenewalSigns signs, RenewalTiming timing, Purpose purpose) {
+      LocalNode node,
+      Validity held,
+      RenewalTriggers triggers,
+      RenewalTiming timing,
+      Purpose purpose) {
     this.node = node;
     this.held = held;
-    this.signs = signs;
+    this.triggers = triggers;
     this.timing = timing;
     this.purpose = purpose;
   }
@@ -51,7 +55,7 @@ final class RenewalRound {
   Flow ask() {
     return flow()
         .ask(
-            new NextKey(purpose == Purpose.ROLE_CHECK || signs.followsLaterEpoch(node.self())),
+            new NextKey(purpose == Purpose.ROLE_CHECK || triggers.followsLaterEpoch(node.self())),
             key -> flow().ask(new AgentNews(node.self()), news -> begin(news, key)));
   }
 
@@ -78,7 +82,7 @@ final class RenewalRound {
     NodeIdentity self = node.self();
     List<ManagerAddress> current =
         agent.managers().stream().filter(one -> !one.nodeId().equals(self.nodeId())).toList();
-    ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().fromHere());
+    ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().localAddress());
     boolean moved =
         agent.fence().filter(highest -> highest.epoch() > self.epoch().count()).isPresent();
     Stream<List<ManagerAddress>> order =
@@ -168,7 +172,7 @@ final class RenewalRound {
   private boolean isOfAnotherSwarm(Epoch offered, ManagerAddress from, Optional<Fence> fence) {
     NodeIdentity self = node.self();
     if (offered.equals(self.epoch())) {
-      return signs.followsLaterEpoch(self);
+      return triggers.followsLaterEpoch(self);
     }
     // Another epoch could delete a manager's log, so accept it only from managers in the identity.
     if (purpose == Purpose.ROLE_CHECK
@@ -179,7 +183,7 @@ final class RenewalRound {
         self.seat().isPresent()
             ? node.facts().hasLeader()
             : fence.filter(highest -> highest.epoch() < offered.count()).isPresent()
-                && !(hasExpired() && timing.isLeftToOthers(node.facts().nanos()));
+                && !(hasExpired() && timing.onlyOtherEpochAnswers(node.facts().nanos()));
     return led
         || (self.seat().isEmpty() && refused.contains(offered.count()))
         || self.notOurs().contains(offered);

@@ -12,7 +12,7 @@ import java.util.Map;
 final class RenewalTiming {
   private static final long FIRST = Duration.ofSeconds(5).toNanos();
   private static final long LONGEST = Duration.ofHours(1).toNanos();
-  private static final long CHANGE = Duration.ofMinutes(1).toNanos();
+  private static final long LONGEST_ELECTION = Duration.ofMinutes(1).toNanos();
   private static final long URGENT_FIRST = Duration.ofMillis(500).toNanos();
   private static final long URGENT_LONGEST = Duration.ofSeconds(5).toNanos();
 
@@ -30,7 +30,7 @@ final class RenewalTiming {
   private boolean urgent;
   private int failures;
   private int untaken;
-  private final Map<Overdue, Long> heardNanos = new EnumMap<>(Overdue.class);
+  private final Map<Overdue, Long> triggeredNanos = new EnumMap<>(Overdue.class);
   private boolean offered;
   private long offeredNanos;
 
@@ -69,9 +69,9 @@ final class RenewalTiming {
    * at most once an hour. An invalid certificate is urgent, because it cuts the node off.
    */
   void overdue(long now, Overdue why) {
-    Long before = heardNanos.get(why);
+    Long before = triggeredNanos.get(why);
     if (before == null || now - before >= LONGEST) {
-      heardNanos.put(why, now);
+      triggeredNanos.put(why, now);
       urgent |= why != Overdue.OLD;
       failures = 0;
       untaken = 0;
@@ -97,12 +97,12 @@ final class RenewalTiming {
    *
    * @return whether that has lasted for a minute, which is longer than any election
    */
-  boolean isLeftToOthers(long now) {
+  boolean onlyOtherEpochAnswers(long now) {
     if (!offered) {
       offered = true;
       offeredNanos = now;
     }
-    return now - offeredNanos >= CHANGE;
+    return now - offeredNanos >= LONGEST_ELECTION;
   }
 
   private void later(long now, int before, long first, long longest) {
@@ -112,7 +112,7 @@ final class RenewalTiming {
 
   /** Whether nothing is due within a minute, as far as is known. */
   boolean isFarOff(long now) {
-    return known && dueNanos - now > CHANGE;
+    return known && dueNanos - now > LONGEST_ELECTION;
   }
 
   boolean isDue(long now) {

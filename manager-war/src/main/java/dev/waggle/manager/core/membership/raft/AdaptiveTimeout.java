@@ -13,17 +13,17 @@ final class AdaptiveTimeout {
   private static final int TIMES = 3;
 
   /** The maximum timeout, as a multiple of the base. */
-  static final int MOST = 10;
+  static final int MAX = 10;
 
-  private final long least;
+  private final long min;
   private final long[] longest = new long[SECONDS];
   private long expected;
   private long second;
   private long limit;
 
-  AdaptiveTimeout(long least) {
-    this.least = least;
-    this.limit = least;
+  AdaptiveTimeout(long min) {
+    this.min = min;
+    this.limit = min;
   }
 
   /** Pauses of this length count as usual, however rare they are. */
@@ -35,15 +35,15 @@ final class AdaptiveTimeout {
   }
 
   /** Records a pause of this member's own thread. */
-  void stood(long now, long pause) {
+  void onOwnPause(long now, long pause) {
     pass(now);
     note(Math.min(pause, limit));
   }
 
   /** Records a gap between another member's messages. One above the maximum is an outage. */
-  void waited(long now, long pause) {
+  void onMessageGap(long now, long pause) {
     pass(now);
-    if (pause <= MOST * least) {
+    if (pause <= MAX * min) {
       note(Math.min(pause, limit));
     }
   }
@@ -59,7 +59,7 @@ final class AdaptiveTimeout {
 
   /** Scales a duration by the ratio of the current timeout to the base. */
   long scaled(long time) {
-    return time * limit / least;
+    return time * limit / min;
   }
 
   private void pass(long now) {
@@ -89,6 +89,6 @@ final class AdaptiveTimeout {
     long[] sorted = longest.clone();
     Arrays.sort(sorted);
     long usual = Math.max(expected, sorted[SECONDS - USUAL]);
-    limit = Math.max(least, Math.min(TIMES * usual, MOST * least));
+    limit = Math.max(min, Math.min(TIMES * usual, MAX * min));
   }
 }

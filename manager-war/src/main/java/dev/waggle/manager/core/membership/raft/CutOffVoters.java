@@ -18,7 +18,7 @@ final class CutOffVoters {
 
   private final Map<String, Asking> asking = new HashMap<>();
   private final AdaptiveTimeout timeout;
-  private long toldAt = Long.MIN_VALUE / 2;
+  private long reportedAt = Long.MIN_VALUE / 2;
 
   CutOffVoters(AdaptiveTimeout timeout) {
     this.timeout = timeout;
@@ -36,15 +36,15 @@ final class CutOffVoters {
     boolean goesOn = now - before.last() <= LONGEST_PAUSE;
     Asking is = new Asking(goesOn ? before.since() : now, now, goesOn ? before.times() + 1 : 1);
     asking.put(voter, is);
-    if (now - is.since() < 2 * silence || is.times() < TIMES || now - toldAt < 8 * silence) {
+    if (now - is.since() < 2 * silence || is.times() < TIMES || now - reportedAt < 8 * silence) {
       return false;
     }
-    toldAt = now;
+    reportedAt = now;
     return true;
   }
 
   /** Returns whether this member has just reported a voter, and so should lead next. */
-  boolean leaderWasTold(long now) {
-    return now - toldAt < timeout.limit();
+  boolean reportedRecently(long now) {
+    return now - reportedAt < timeout.limit();
   }
 }

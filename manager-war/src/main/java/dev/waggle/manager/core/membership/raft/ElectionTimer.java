@@ -13,7 +13,7 @@ final class ElectionTimer {
   private static final long ROUND = 300;
 
   /** A round that nobody won is followed by one twice as long, up to four times the first. */
-  private static final int MOST_DOUBLED = 2;
+  private static final int MAX_DOUBLED = 2;
 
   /** The normal interval between ticks. */
   static final long TICK = 50;
@@ -22,13 +22,13 @@ final class ElectionTimer {
   private final AdaptiveTimeout timeout;
   private final RaftRules rules;
   private final LongSupplier time;
-  private long heardAt = NEVER;
-  private long heardAtTime = NEVER;
+  private long contactAt = NEVER;
+  private long contactAtTime = NEVER;
   private long standAt;
   private long votesUntil = NEVER;
   private long yieldsUntil = NEVER;
   private OptionalLong votedAt = OptionalLong.empty();
-  private int inVain;
+  private int failedRounds;
 
   /**
    * @param time the node's real time, which includes its pauses
@@ -40,19 +40,19 @@ final class ElectionTimer {
     this.rules = rules;
   }
 
-  void heard(long now) {
-    heardAt = now;
-    heardAtTime = time.getAsLong();
+  void onLeaderMessage(long now) {
+    contactAt = now;
+    contactAtTime = time.getAsLong();
     yieldsUntil = NEVER;
     votedAt = OptionalLong.empty();
-    inVain = 0;
+    failedRounds = 0;
   }
 
   void leaderGone(long now, int place) {
-    heardAt = NEVER;
-    heardAtTime = NEVER;
+    contactAt = NEVER;
+    contactAtTime = NEVER;
     votedAt = OptionalLong.empty();
-    inVain = 0;
+    failedRounds = 0;
     standAt = now + place * STAGGER;
   }
 
@@ -67,8 +67,8 @@ final class ElectionTimer {
 
   /** Resets the backoff, because more members have become reachable. */
   void othersFound(long now, int place) {
-    if (inVain > 0) {
-      inVain = 0;
+    if (failedRounds > 0) {
+      failedRounds = 0;
       standAt = Math.min(standAt, Math.max(votesUntil, now + place * STAGGER));
     }
   }
@@ -76,16 +76,16 @@ final class ElectionTimer {
   /** Called when this member requests votes. Schedules the next attempt. */
   void roundStarted(long now, int place) {
     waitForRound(now, place);
-    inVain++;
+    failedRounds++;
   }
 
   /** Postpones this member's candidacy by one election round. */
   void waitForRound(long now, int place) {
     long stagger = place * STAGGER;
-    long round = timeout.scaled(ROUND + stagger) << Math.min(inVain, MOST_DOUBLED);
+    long round = timeout.scaled(ROUND + stagger) << Math.min(failedRounds, MAX_DOUBLED);
     round = Math.min(round, timeout.limit() + stagger);
     // Add jitter, or two candidates that collided once would keep colliding.
-    standAt = now + round + (inVain == 0 ? 0 : chance(now) % (round / 4));
+    standAt = now + round + (failedRounds == 0 ? 0 : chance(now) % (round / 4));
   }
 
   /** After a won pre-vote, gives the real vote a full round, even if the backoff is reset. */
@@ -124,11 +124,11 @@ final class ElectionTimer {
    * Returns whether the last leader contact is so recent that votes are refused ({@link RaftRules}
    * R12). This uses real time, so that a local pause does not delay an election.
    */
-  boolean heardRecently() {
-    return time.getAsLong() - heardAtTime < timeout.limit() * 2 / 3;
+  boolean hasRecentContact() {
+    return time.getAsLong() - contactAtTime < timeout.limit() * 2 / 3;
   }
 
   boolean leaderSilent(long now, int place) {
-    return rules.leaderSilent(now, heardAt, timeout.limit(), place, STAGGER);
+    return rules.leaderSilent(now, contactAt, timeout.limit(), place, STAGGER);
   }
 }

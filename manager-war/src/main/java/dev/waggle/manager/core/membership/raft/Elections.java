@@ -46,7 +46,7 @@ final class Elections {
 
   private SortedSet<String> others = Collections.emptySortedSet();
   private Set<String> inView = Set.of();
-  private final Map<String, Long> heardAt = new HashMap<>();
+  private final Map<String, Long> contactAt = new HashMap<>();
   private boolean hasView;
 
   /** Whether this member stepped down for lack of a quorum, and has seen no leader since. */
@@ -96,7 +96,7 @@ final class Elections {
 
   void view(long now, Set<String> reachable, boolean duplicate) {
     // A member that left the view is unreachable until its next message.
-    heardAt.keySet().removeIf(id -> inView.contains(id) && !reachable.contains(id));
+    contactAt.keySet().removeIf(id -> inView.contains(id) && !reachable.contains(id));
     inView = Set.copyOf(reachable);
     hasView = true;
     duplicateInView = rules.forbidsLeaders(duplicate);
@@ -104,8 +104,8 @@ final class Elections {
   }
 
   /** Records a message from a member. Returns whether the reachable set has changed. */
-  boolean heard(long now, String from) {
-    heardAt.put(from, now);
+  boolean onMessage(long now, String from) {
+    contactAt.put(from, now);
     return !others.contains(from) && updateReachable(now);
   }
 
@@ -116,9 +116,9 @@ final class Elections {
    */
   boolean updateReachable(long now) {
     SortedSet<String> reachable = new TreeSet<>(inView);
-    heardAt.values().removeIf(at -> !rules.reachable(now, at, timeout.limit()));
+    contactAt.values().removeIf(at -> !rules.reachable(now, at, timeout.limit()));
     replica.voters().stream()
-        .filter(v -> !v.equals(me) && heardAt.containsKey(v))
+        .filter(v -> !v.equals(me) && contactAt.containsKey(v))
         .forEach(reachable::add);
     if (reachable.equals(others)) {
       return false;
@@ -167,7 +167,7 @@ final class Elections {
           "two leaders in term " + log.currentTerm() + ": " + me + " and " + from);
     }
     leaderIs(from);
-    timer.heard(now);
+    timer.onLeaderMessage(now);
   }
 
   /** Records that this member's log matches the leader's up to the index. */
@@ -223,7 +223,7 @@ final class Elections {
     leader.ifPresent(left::remove);
     forget();
     timer.leaderGone(now, place(left));
-    if (cutOffVoters.leaderWasTold(now)) {
+    if (cutOffVoters.reportedRecently(now)) {
       timer.standAt(now);
     }
     standIfDue(now);
@@ -249,14 +249,14 @@ final class Elections {
     }
     timer.roundStarted(now, place(others));
     if (loss.forbidsToStand()) {
-      loss.question(asVoter()).ifPresent(question -> send(question, votersOfLate()));
+      loss.question(asVoter()).ifPresent(question -> send(question, recentVoters()));
     } else {
       ask(now, new Ballot(log.currentTerm() + 1, true, me, rules));
     }
   }
 
   /** Returns the voters, including those whose removal may not be committed. */
-  private Set<String> votersOfLate() {
+  private Set<String> recentVoters() {
     return voters.since(log.commitIndex());
   }
 
@@ -270,12 +270,12 @@ final class Elections {
 
   private boolean mayAsk() {
     return hasView
-        && listIsMine()
+        && hasUsableVoterList()
         && rules.mayStand(me, replica.voters(), voters.inLogAt(log.commitIndex()), duplicateInView);
   }
 
   /** Voters from the identity file, not from the log, count only if this member is the only one. */
-  private boolean listIsMine() {
+  private boolean hasUsableVoterList() {
     return voters.newestIndex() > 0 || replica.voters().equals(List.of(me));
   }
 
@@ -310,7 +310,7 @@ final class Elections {
   }
 
   void requested(long now, String from, RaftMessage.VoteRequest m) {
-    loss.asked(from, m, votersOfLate());
+    loss.asked(from, m, recentVoters());
     if (leader.equals(Optional.of(from)) && m.term() > log.currentTerm()) {
       // The leader has stepped down, even if its older heartbeats have only just arrived (R22).
       forget();
@@ -344,7 +344,7 @@ final class Elections {
             loss.name(),
             tellsEnd ? loss.end() : Optional.empty()));
     if (mine.heardLeader() && !leads() && cutOffVoters.asked(now, from)) {
-      tellLeaderOf(from);
+      reportToLeader(from);
     }
     if (reply == RaftRules.VoteReply.REFUSE_AND_STAND && leader.isEmpty() && ballot.isEmpty()) {
       timer.standAt(now);
@@ -352,14 +352,14 @@ final class Elections {
     }
   }
 
-  private void tellLeaderOf(String voter) {
+  private void reportToLeader(String voter) {
     if (present().containsAll(replica.voters())) {
       leader.ifPresent(l -> outbox.send(l, new RaftMessage.Unreached(log.currentTerm(), voter)));
     }
   }
 
   private RaftRules.Voter asVoter() {
-    boolean heard = leads() || (leader.isPresent() && timer.heardRecently());
+    boolean heard = leads() || (leader.isPresent() && timer.hasRecentContact());
     return loss.complete(
         new RaftRules.Voter(
             log.currentTerm(),
@@ -375,7 +375,7 @@ final class Elections {
   }
 
   void answered(long now, String from, RaftMessage.VoteAnswer m) {
-    loss.answered(from, m, votersOfLate());
+    loss.answered(from, m, recentVoters());
     if (m.term() > log.currentTerm()) {
       consequences.higherTerm().accept(m.term(), Optional.empty());
       return;

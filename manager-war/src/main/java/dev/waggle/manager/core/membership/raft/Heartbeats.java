@@ -56,7 +56,7 @@ final class Heartbeats {
 
   /** Returns whether this member has led for at least the maximum timeout. */
   boolean isOld(long now) {
-    return now - began >= AdaptiveTimeout.MOST * replica.member().tuning().silence().toMillis();
+    return now - began >= AdaptiveTimeout.MAX * replica.member().tuning().silence().toMillis();
   }
 
   void setReachable(long now, Set<String> others) {

@@ -84,7 +84,7 @@ final class LossRecovery {
   }
 
   void answered(String from, RaftMessage.VoteAnswer m, Collection<String> voters) {
-    m.end().ifPresent(end -> told(from, end, voters));
+    m.end().ifPresent(end -> onLogEnd(from, end, voters));
     if (m.lost().isEmpty()) {
       ofOthers.remove(from);
     } else {
@@ -103,14 +103,14 @@ final class LossRecovery {
    *     that is committed, and counts what this member acknowledged before it lost the record
    */
   void asked(String from, RaftMessage.VoteRequest m, Collection<String> voters) {
-    told(from, new LogEnd(m.lastTerm(), m.lastIndex()), voters);
+    onLogEnd(from, new LogEnd(m.lastTerm(), m.lastIndex()), voters);
   }
 
   /**
    * Abandons the record once all other voters lack it. That is safe: a leader that may still count
    * this member's acknowledgement has the record, and its pre-restart messages never arrive.
    */
-  private void told(String from, LogEnd end, Collection<String> voters) {
+  private void onLogEnd(String from, LogEnd end, Collection<String> voters) {
     Optional<LostRecord> lost = log.lost();
     if (lost.isEmpty()) {
       return;

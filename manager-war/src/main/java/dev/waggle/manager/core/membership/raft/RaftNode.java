@@ -10,19 +10,19 @@ import java.util.stream.Collectors;
 
 /**
  * One member of a group, as its users see it: proposals, reads, changes of the voters and its
- * status. {@link Mandate} decides who leads, and the {@link Replicator} replicates. No thread, no
+ * status. {@link RaftRole} decides who leads, and the {@link Replicator} replicates. No thread, no
  * clock, no network: the caller delivers all events on one thread, with a time in milliseconds that
  * never goes back, and calls {@link #flush} after each batch of events ({@link RaftRules} R5, R6).
  */
 public final class RaftNode {
   /** A learner that lacks more committed entries would hold up the group as a voter. */
-  private static final int MOST_BEHIND = 1000;
+  private static final int MAX_BEHIND = 1000;
 
   private final String me;
   private final Replica replica;
   private final RaftLog log;
   private final Replicator replicator;
-  private final Mandate mandate;
+  private final RaftRole raftRole;
   private final PendingProposals proposals = new PendingProposals();
   private Leadership announced = new Leadership.NoLeader();
 
@@ -31,14 +31,14 @@ public final class RaftNode {
     this.replica = replica;
     this.log = replica.log();
     this.replicator = replicator;
-    this.mandate = new Mandate(replica, replicator, outbox);
+    this.raftRole = new RaftRole(replica, replicator, outbox);
   }
 
   /** Loads the machine from snapshot and log; before any other event. */
   public void start(long now) {
     replica.load();
     replicator.load();
-    mandate.start(now);
+    raftRole.start(now);
   }
 
   /** Makes this member the only voter (R11). Must be called before the first view. */
@@ -53,33 +53,33 @@ public final class RaftNode {
    * @param duplicate whether a raft id is in it twice: then nobody leads (R15)
    */
   public void view(long now, Set<String> reachable, boolean duplicate) {
-    mandate.view(now, reachable, duplicate);
+    raftRole.view(now, reachable, duplicate);
     settle(now);
   }
 
   public void receive(long now, String from, RaftMessage message) {
-    mandate.receive(now, from, message);
+    raftRole.receive(now, from, message);
     settle(now);
   }
 
   /** Returns until when no tick is needed, unless an event arrives. May be in the past. */
   public long restsUntil() {
-    return mandate.restsUntil();
+    return raftRole.restsUntil();
   }
 
   /** Checks timeouts. Call it at least every 50 ms, except before {@link #restsUntil}. */
   public void tick(long now) {
-    proposals.tick(now, this::answersIn);
-    mandate.tick(now);
+    proposals.tick(now, this::isServingIn);
+    raftRole.tick(now);
     settle(now);
   }
 
   /** Queues a proposal for the next flush. It is answered once it is applied here. */
   public void propose(long now, long term, byte[] payload, Callback<CommittedEntry> done) {
-    if (answersIn(term)) {
+    if (isServingIn(term)) {
       draft(now, new LogEntry(term, payload), done);
     } else {
-      done.failed(mandate.notLeading());
+      done.failed(raftRole.notLeading());
     }
   }
 
@@ -93,17 +93,17 @@ public final class RaftNode {
 
   /** Like a read, but fails in a later term, where the caller's state may be outdated. */
   public void read(long term, Callback<Long> done) {
-    if (answersIn(term)) {
-      mandate.read(done);
+    if (isServingIn(term)) {
+      raftRole.read(done);
     } else {
-      done.failed(mandate.notLeading());
+      done.failed(raftRole.notLeading());
     }
   }
 
   /** Adds a caught-up member of the view, or removes one (R10); done when applied here. */
   public void changeVoter(long now, String raftId, boolean add, Callback<CommittedEntry> done) {
     if (!leads()) {
-      done.failed(mandate.notLeading());
+      done.failed(raftRole.notLeading());
       return;
     }
     if (voters().contains(raftId) == add && replica.seated().contains(raftId) == add) {
@@ -113,7 +113,7 @@ public final class RaftNode {
     Optional<String> refusal =
         replica
             .rules()
-            .refusesChange(mandate.answers(), replica.votersIndex(), log.commitIndex())
+            .refusesChange(raftRole.isServing(), replica.votersIndex(), log.commitIndex())
             .or(() -> add ? refusesNewVoter(raftId) : refusesRemoval());
     if (refusal.isPresent()) {
       done.failed(new MembershipRefusedException(refusal.get()));
@@ -137,11 +137,11 @@ public final class RaftNode {
   }
 
   private Optional<String> refusesNewVoter(String raftId) {
-    if (!mandate.elections().others().contains(raftId)) {
+    if (!raftRole.elections().others().contains(raftId)) {
       return Optional.of(raftId + " is not connected: start it and try again");
     }
     long held = replicator.held(raftId);
-    return held >= mandate.firstOfTerm() && held >= log.commitIndex() - MOST_BEHIND
+    return held >= raftRole.firstOfTerm() && held >= log.commitIndex() - MAX_BEHIND
         ? Optional.empty()
         : Optional.of(
             "%s has not caught up (%d of %d entries): try again"
@@ -150,25 +150,25 @@ public final class RaftNode {
 
   /** Gives up leadership so that another member may take it. */
   public void resign(long now) {
-    mandate.resign(now);
+    raftRole.resign(now);
     announce();
   }
 
   /** Ends a batch of events: appends all its proposals with a single fsync. */
   public void flush(long now) {
     proposals.failDrafts(
-        term -> !replica.rules().appends(term, term(), leads()), mandate::notLeading);
+        term -> !replica.rules().appends(term, term(), leads()), raftRole::notLeading);
     if (proposals.hasDrafts()) {
-      mandate.append(now, proposals.take(log.lastAppended() + 1));
+      raftRole.append(now, proposals.take(log.lastAppended() + 1));
       settle(now);
     }
-    mandate.confirmReads(now);
+    raftRole.confirmReads(now);
   }
 
   /** Stops leading, and fails all waiting requests. */
   public void close() {
-    mandate.stopLeading();
-    proposals.failDrafts(term -> true, mandate::notLeading);
+    raftRole.stopLeading();
+    proposals.failDrafts(term -> true, raftRole::notLeading);
     proposals.close();
     announce();
   }
@@ -182,7 +182,7 @@ public final class RaftNode {
   private void settle(long now) {
     announce(); // before the answers: a caller that waited may propose at once
     proposals.applied(replica.applied(), log);
-    if (mandate.answers() && !replica.seated().contains(me)) {
+    if (raftRole.isServing() && !replica.seated().contains(me)) {
       resign(now); // removed, and the removal is committed
     }
   }
@@ -197,13 +197,13 @@ public final class RaftNode {
 
   private Leadership leadership() {
     if (leads()) {
-      return mandate.answers() ? new Leadership.Leading(term()) : new Leadership.NoLeader();
+      return raftRole.isServing() ? new Leadership.Leading(term()) : new Leadership.NoLeader();
     }
     return leader().isPresent() ? new Leadership.Following(leader()) : new Leadership.NoLeader();
   }
 
   boolean leads() {
-    return mandate.leads();
+    return raftRole.leads();
   }
 
   long term() {
@@ -211,15 +211,15 @@ public final class RaftNode {
   }
 
   Optional<String> leader() {
-    return mandate.elections().leader();
+    return raftRole.elections().leader();
   }
 
   List<String> voters() {
     return replica.voters();
   }
 
-  private boolean answersIn(long term) {
-    return mandate.answers() && term == term();
+  private boolean isServingIn(long term) {
+    return raftRole.isServing() && term == term();
   }
 
   public RaftStatus status(Duration longestStall, Optional<String> failure) {
@@ -233,18 +233,18 @@ public final class RaftNode {
         log.termAt(log.lastAppended()),
         voters(),
         replica.seated(),
-        mandate.elections().present(),
+        raftRole.elections().present(),
         held(),
-        mandate.elections().lost(),
-        Duration.ofMillis(mandate.timeout().limit()),
+        raftRole.elections().lost(),
+        Duration.ofMillis(raftRole.timeout().limit()),
         longestStall,
-        mandate.informed().at(),
+        raftRole.informed().at(),
         failure);
   }
 
   private Map<String, Long> held() {
     return leads()
-        ? mandate.elections().others().stream()
+        ? raftRole.elections().others().stream()
             .collect(Collectors.toMap(id -> id, replicator::held))
         : Map.of();
   }
@@ -256,6 +256,6 @@ public final class RaftNode {
     if (!voters().contains(me)) {
       return RaftStatus.Role.LEARNER;
     }
-    return mandate.elections().stands() ? RaftStatus.Role.CANDIDATE : RaftStatus.Role.FOLLOWER;
+    return raftRole.elections().stands() ? RaftStatus.Role.CANDIDATE : RaftStatus.Role.FOLLOWER;
   }
 }

@@ -63,7 +63,7 @@ public record RaftStatus(
    * Returns the reachable committed voters. A voter whose addition is not committed may answer, but
    * cannot be relied on for a quorum if another member fails.
    */
-  public Set<String> standing() {
+  public Set<String> reachableVoters() {
     return seated.stream().filter(reachable::contains).collect(Collectors.toUnmodifiableSet());
   }
 

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * Confined to the node's thread.
  */
 final class Snapshots {
-  private static final long MOST_TAIL_BYTES = 4 << 20;
+  private static final long MAX_TAIL_BYTES = 4 << 20;
 
   private final RaftLog log;
   private final Background background;
@@ -64,7 +64,7 @@ final class Snapshots {
     long kept = 0;
     while (base > log.base() && index - base < keep) {
       kept += log.entry(base).length();
-      if (kept > MOST_TAIL_BYTES) {
+      if (kept > MAX_TAIL_BYTES) {
         return base;
       }
       base--;

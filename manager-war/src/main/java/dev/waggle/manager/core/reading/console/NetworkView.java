@@ -8,8 +8,8 @@ import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.lookup.NetworkGuests;
 import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.object.Service;
@@ -96,17 +96,18 @@ public record NetworkView(
   }
 
   private static Stream<Row> containers(NetworkId id, NodeHealth node) {
-    return NetworkGuests.of(node.node()).stream()
+    return StandaloneAttachments.of(node.node()).stream()
         .flatMap(
-            guest ->
-                guest.addresses().stream()
+            container ->
+                container.addresses().stream()
                     .filter(at -> at.network().equals(id))
                     .map(
                         at ->
                             new Row(
-                                guest.id(),
+                                container.id(),
                                 "container",
-                                Texts.cut(guest.names().stream().findFirst().orElse(guest.id())),
+                                Texts.cut(
+                                    container.names().stream().findFirst().orElse(container.id())),
                                 Optional.empty(),
                                 Optional.of(node.name()),
                                 Optional.of(at.ip()))));

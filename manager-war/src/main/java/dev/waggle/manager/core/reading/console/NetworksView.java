@@ -9,7 +9,7 @@ import dev.waggle.manager.core.reading.health.Some;
 import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
-import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
@@ -98,7 +98,7 @@ public record NetworksView(
         use.name(),
         use.stack(),
         use.health(),
-        Overlay.isAskedBy(network)
+        Overlay.usesOverlayDriver(network)
             ? OverlayLabels.DRIVER
             : Texts.cut(spec.driverConfiguration().flatMap(Driver::name).orElse("")),
         use.overlay().stream()
@@ -114,7 +114,7 @@ public record NetworksView(
         use.overlay().filter(Overlay::isEncrypted).isPresent(),
         Some.of(use.services().stream().map(Service::name)),
         state.holdings().tasksOn(network.id()).count(),
-        spec.isAttachable() ? NetworkGuests.on(state, network.id()).size() : 0,
+        spec.isAttachable() ? StandaloneAttachments.on(state, network.id()).size() : 0,
         use.why(),
         network.createdAt());
   }

@@ -53,7 +53,7 @@ public record ServiceDetail(
     List<String> rollBackChanges,
     List<PolicyReport> policies) {
   private static final int REFUSALS = 20;
-  private static final int MOST = 100;
+  private static final int MAX = 100;
   private static final int PORTS = 20;
 
   /** Why a node takes no task of the service. */
@@ -89,8 +89,8 @@ public record ServiceDetail(
         Texts.names(
             container.env().orElse(List.of()).stream()
                 .map(variable -> Texts.key(variable.split("=", 2)[0])),
-            MOST),
-        Texts.names(service.spec().labelsOrEmpty().keySet().stream().map(Texts::key), MOST),
+            MAX),
+        Texts.names(service.spec().labelsOrEmpty().keySet().stream().map(Texts::key), MAX),
         refs(
             survey.networks().stream()
                 .filter(one -> isAmong(service, one.services()))
@@ -121,7 +121,7 @@ public record ServiceDetail(
   }
 
   private static List<Ref> refs(Stream<Ref> all) {
-    return all.limit(MOST).toList();
+    return all.limit(MAX).toList();
   }
 
   /** Describes the differences as the history does, without values that viewers must not see. */

@@ -52,7 +52,7 @@ public record ServiceReport(
                 attempt ->
                     attempt.isCurrent()
                         && (!attempt.health().isAsWanted()
-                            || !SlotChain.mishaps(survey.state(), attempt).isEmpty()))
+                            || !SlotChain.earlierFailures(survey.state(), attempt).isEmpty()))
             .sorted(Comparator.comparing(Attempt::health))
             .toList();
     return new ServiceReport(

@@ -113,7 +113,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
 
   static Row row(Survey survey, ServiceHealth service, Attempt attempt) {
     Task task = attempt.task();
-    List<Task> mishaps = SlotChain.mishaps(survey.state(), attempt);
+    List<Task> earlierFailures = SlotChain.earlierFailures(survey.state(), attempt);
     return new Row(
         task.key(),
         name(survey, service, task),
@@ -125,8 +125,8 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
         survey.state().specOf(task).map(spec -> Texts.image(spec.taskTemplate())).orElse(""),
         attempt.since(),
         why(survey, service, attempt),
-        SlotChain.tries(attempt, mishaps),
-        SlotChain.of(survey, attempt, mishaps));
+        SlotChain.tries(attempt, earlierFailures),
+        SlotChain.of(survey, attempt, earlierFailures));
   }
 
   private static String state(Survey survey, Attempt attempt) {

@@ -27,7 +27,7 @@ public record TopologyView(
   private static final int CHIPS = 360;
 
   private static final int FEWEST_CHIPS = 3;
-  private static final int MOST_CHIPS = 40;
+  private static final int MAX_CHIPS = 40;
 
   /** One node. */
   public record Row(
@@ -67,17 +67,17 @@ public record TopologyView(
             query.sort().equals("name")
                 ? Comparator.comparing(NodeHealth::name)
                 : Comparator.comparing(NodeHealth::health));
-    int most =
-        Math.max(FEWEST_CHIPS, Math.min(MOST_CHIPS, CHIPS / Math.max(1, page.elements().size())));
+    int max =
+        Math.max(FEWEST_CHIPS, Math.min(MAX_CHIPS, CHIPS / Math.max(1, page.elements().size())));
     return new TopologyView(
         survey.index(),
         survey.frame(),
         survey.services().stream().limit(CHOICES).map(ServiceHealth::name).toList(),
         page.window(),
-        page.rows(node -> row(survey, node, chips(survey, node, chosen), most)));
+        page.rows(node -> row(survey, node, chips(survey, node, chosen), max)));
   }
 
-  private static Row row(Survey survey, NodeHealth node, List<Chip> chips, int most) {
+  private static Row row(Survey survey, NodeHealth node, List<Chip> chips, int max) {
     return new Row(
         node.node().key(),
         node.name(),
@@ -87,8 +87,8 @@ public record TopologyView(
         Amount.cpu(node, survey.checks()),
         Amount.memory(node, survey.checks()),
         chips.stream().mapToInt(Chip::count).sum(),
-        chips.stream().limit(most).toList(),
-        Math.max(0, chips.size() - most));
+        chips.stream().limit(max).toList(),
+        Math.max(0, chips.size() - max));
   }
 
   private static List<Chip> chips(Survey survey, NodeHealth node, Predicate<ServiceHealth> chosen) {

@@ -53,27 +53,27 @@ public record ViewQuery(
     String[] parts = path.split("/", 2);
     String id = parts.length > 1 ? parts[1] : "";
     ViewKind kind = kind(id.isEmpty() ? parts[0] : parts[0] + "/{id}", path);
-    Map<String, String> said = single(parameters);
-    String sort = said.getOrDefault("sort", kind.sorts().stream().findFirst().orElse(""));
+    Map<String, String> given = single(parameters);
+    String sort = given.getOrDefault("sort", kind.sorts().stream().findFirst().orElse(""));
     String key = sort.startsWith("-") ? sort.substring(1) : sort;
     if (!kind.sorts().isEmpty() && !kind.sorts().contains(key)) {
       throw invalid("sort", sort, "use one of " + String.join(", ", kind.sorts()));
     }
-    String state = said.getOrDefault("state", "");
+    String state = given.getOrDefault("state", "");
     return new ViewQuery(
         kind,
         id,
-        said.getOrDefault("q", "").strip().toLowerCase(Locale.ROOT),
-        Optional.ofNullable(said.get("service")),
-        Optional.ofNullable(said.get("node")),
-        Optional.ofNullable(said.get("stack")),
-        number(said, "slot", 0, Integer.MAX_VALUE).map(Long::valueOf),
+        given.getOrDefault("q", "").strip().toLowerCase(Locale.ROOT),
+        Optional.ofNullable(given.get("service")),
+        Optional.ofNullable(given.get("node")),
+        Optional.ofNullable(given.get("stack")),
+        number(given, "slot", 0, Integer.MAX_VALUE).map(Long::valueOf),
         states(state),
         state.equals("all"),
         key,
         !key.equals(sort),
-        number(said, "page", 1, Integer.MAX_VALUE).orElse(1),
-        number(said, "limit", 1, LARGEST_LIMIT).orElse(kind.limit()));
+        number(given, "page", 1, Integer.MAX_VALUE).orElse(1),
+        number(given, "limit", 1, LARGEST_LIMIT).orElse(kind.limit()));
   }
 
   private static ViewKind kind(String pattern, String path) {
@@ -84,7 +84,7 @@ public record ViewQuery(
   }
 
   private static Map<String, String> single(Map<String, List<String>> parameters) {
-    Map<String, String> said = new HashMap<>();
+    Map<String, String> given = new HashMap<>();
     new TreeMap<>(parameters)
         .forEach(
             (name, values) -> {
@@ -99,12 +99,12 @@ public record ViewQuery(
                 if (value.length() > LONGEST_VALUE) {
                   throw invalid(name, value, "use at most " + LONGEST_VALUE + " characters");
                 }
-                if (!value.isEmpty() && said.put(name, value) != null) {
+                if (!value.isEmpty() && given.put(name, value) != null) {
                   throw refused("parameter " + name + " is repeated: give it once");
                 }
               }
             });
-    return said;
+    return given;
   }
 
   private static Set<Health> states(String word) {
@@ -125,13 +125,13 @@ public record ViewQuery(
   }
 
   private static Optional<Integer> number(
-      Map<String, String> said, String name, int least, int most) {
-    return Optional.ofNullable(said.get(name))
+      Map<String, String> given, String name, int min, int max) {
+    return Optional.ofNullable(given.get(name))
         .map(
             text -> {
               long number = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : -1;
-              if (number < least || number > most) {
-                throw invalid(name, text, "use a number from " + least + " to " + most);
+              if (number < min || number > max) {
+                throw invalid(name, text, "use a number from " + min + " to " + max);
               }
               return (int) number;
             });

@@ -193,7 +193,7 @@ public final class Changes {
   }
 
   /** Whether there is only one change, so that the title describes it fully. */
-  boolean isOneThing() {
+  boolean isSingle() {
     return replaced.size() == 1 || (replaced.isEmpty() && titles.size() == 1);
   }
 

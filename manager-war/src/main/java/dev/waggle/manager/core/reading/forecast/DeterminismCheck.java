@@ -53,11 +53,11 @@ final class DeterminismCheck {
   private boolean hasLateDecision;
   private boolean hasLateOutsideUpdate;
   private boolean hasWaited;
-  private boolean hasWaitedUnowed;
+  private boolean hasOtherPendingTask;
   private boolean hasRemoval;
   private boolean hasFullNode;
-  private boolean holdsRoom;
-  private boolean othersFreeRoom;
+  private boolean reservesResources;
+  private boolean othersFreeResources;
 
   DeterminismCheck(ClusterState first, long beginMillis, Predicate<ServiceId> hasFailedLately) {
     this.hasFailedLately = hasFailedLately;
@@ -65,7 +65,7 @@ final class DeterminismCheck {
     this.beginMillis = beginMillis;
   }
 
-  void saw(Applied entry, Predicate<ServiceId> inPlay, long nowMillis) {
+  void observe(Applied entry, Predicate<ServiceId> isTracked, long nowMillis) {
     ClusterState state = entry.state();
     Set<NodeId> filled = new HashSet<>();
     for (ClusterEvent event : entry.events()) {
@@ -73,9 +73,9 @@ final class DeterminismCheck {
       if (after instanceof Node node) {
         hasNewNode |= event.before().isEmpty();
         lostNodes += NodeStanding.isLost(state, node.id()) ? 1 : 0;
-      } else if (after instanceof Task task && task.serviceId().filter(inPlay).isPresent()) {
+      } else if (after instanceof Task task && task.serviceId().filter(isTracked).isPresent()) {
         hasRemoval |= task.desiredState() == TaskState.REMOVE && IdealAgents.isStopping(task);
-        holdsRoom |= holdsRoom(state, task);
+        reservesResources |= reservesResources(state, task);
         boolean wasUnbound =
             !(event.before().orElse(null) instanceof Task old) || ServiceTrace.waits(old);
         // A held task waits for a dependency, not for resources.
@@ -84,7 +84,7 @@ final class DeterminismCheck {
           task.nodeId().ifPresent(filled::add);
         }
       } else if (after instanceof Task other) {
-        othersFreeRoom |= other.state().isTerminal() && holdsRoom(state, other);
+        othersFreeResources |= other.state().isTerminal() && reservesResources(state, other);
       }
     }
     fullNodes.add(() -> filled.stream().anyMatch(node -> isFull(state, node)));
@@ -100,7 +100,7 @@ final class DeterminismCheck {
     Task.Bookkeeping kept = task.bookkeeping();
     if (ServiceTrace.waits(task)) {
       hasWaited = true;
-      hasWaitedUnowed |= kept.trial().isEmpty() || kept.awaits().isEmpty();
+      hasOtherPendingTask |= kept.trial().isEmpty() || kept.awaits().isEmpty();
     } else {
       hasChoice |= !Place.isOnNodes(service.get());
       hasLateDecision |= isLate;
@@ -109,7 +109,7 @@ final class DeterminismCheck {
   }
 
   /** Whether the task reserves resources or a host port, which other tasks may wait for. */
-  private static boolean holdsRoom(ClusterState state, Task task) {
+  private static boolean reservesResources(ClusterState state, Task task) {
     return state
         .specOf(task)
         .filter(
@@ -124,7 +124,7 @@ final class DeterminismCheck {
   /** Whether the node lacks the resources for another task of some service being scheduled. */
   private boolean isFull(ClusterState state, NodeId id) {
     Optional<Node> node = state.nodes().get(id);
-    if (!holdsRoom || node.isEmpty()) {
+    if (!reservesResources || node.isEmpty()) {
       return false;
     }
     FreeResources free = FreeResources.of(node.get().description().resources());
@@ -143,17 +143,17 @@ final class DeterminismCheck {
   }
 
   /** Whether the numbers of started, stopped and pending tasks are deterministic. */
-  boolean leaveCountsAlone() {
+  boolean areCountsExact() {
     return isOrderFixed() || !isTight();
   }
 
   /** Whether the task counts of each node are deterministic, too. */
-  boolean leaveNodesAlone() {
-    return hasChoice ? isOrderFixed() : leaveCountsAlone();
+  boolean areNodesExact() {
+    return hasChoice ? isOrderFixed() : areCountsExact();
   }
 
   private boolean isTight() {
-    if (hasWaited && (holdsRoom || hasChoice)) {
+    if (hasWaited && (reservesResources || hasChoice)) {
       return true;
     }
     hasFullNode = hasFullNode || fullNodes.stream().anyMatch(BooleanSupplier::getAsBoolean);
@@ -163,7 +163,7 @@ final class DeterminismCheck {
 
   private boolean isOrderFixed() {
     return !dependsOnIds()
-        && !(othersFreeRoom && holdsRoom)
+        && !(othersFreeResources && reservesResources)
         && lostNodes <= 1 // lost nodes are detected in any order
         && scheduled.keySet().stream().noneMatch(hasFailedLately)
         && (!hasLateDecision || isOneAfterTheOther());
@@ -189,6 +189,6 @@ final class DeterminismCheck {
     }
     UpdateRules rules = UpdateRules.of(scheduled.values().iterator().next());
     return rules.parallelism() == 1
-        && (!holdsRoom || !(rules.isStartFirst() || hasRemoval || hasWaitedUnowed));
+        && (!reservesResources || !(rules.isStartFirst() || hasRemoval || hasOtherPendingTask));
   }
 }

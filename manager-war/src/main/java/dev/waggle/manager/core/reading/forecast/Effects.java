@@ -31,34 +31,34 @@ import java.util.stream.Stream;
 public final class Effects {
   private static final int NAMED_TASKS = 5;
 
-  private final ForecastTrace asked;
-  private final ForecastTrace anyway;
+  private final ForecastTrace withRequest;
+  private final ForecastTrace baseline;
   private final List<ServiceEffect> services;
 
   /**
    * Compares two simulations.
    *
-   * @param anyway the simulation of the same services without the request
+   * @param baseline the simulation of the same services without the request
    */
-  public Effects(ForecastTrace asked, ForecastTrace anyway) {
-    this.asked = asked;
-    this.anyway = anyway;
-    Map<ServiceId, List<Task>> waiting = asked.waiting();
-    Map<ServiceId, List<Task>> waitingAnyway = anyway.waiting();
+  public Effects(ForecastTrace withRequest, ForecastTrace baseline) {
+    this.withRequest = withRequest;
+    this.baseline = baseline;
+    Map<ServiceId, List<Task>> waiting = withRequest.waiting();
+    Map<ServiceId, List<Task>> waitingAnyway = baseline.waiting();
     this.services =
-        asked.services().stream()
+        withRequest.services().stream()
             .map(
                 trace ->
                     ServiceEffect.of(
                         trace,
-                        asked,
-                        anyway,
+                        withRequest,
+                        baseline,
                         waiting.getOrDefault(trace.service().id(), List.of()),
                         waitingAnyway.getOrDefault(trace.service().id(), List.of())))
-            .filter(effect -> effect.touchesTasks() || asked.names(effect.service().id()))
+            .filter(effect -> effect.touchesTasks() || withRequest.names(effect.service().id()))
             .sorted(
                 Comparator.comparingInt((ServiceEffect effect) -> -effect.waiting().size())
-                    .thenComparingInt(effect -> -effect.lost(asked.last()))
+                    .thenComparingInt(effect -> -effect.lost(withRequest.last()))
                     .thenComparingInt(effect -> effect.trace().fewest())
                     .thenComparing(effect -> effect.service().name()))
             .toList();
@@ -76,7 +76,7 @@ public final class Effects {
       Changes changes,
       Optional<ManagersLeft> managers,
       Predicate<NodeId> answers) {
-    ClusterState first = asked.first();
+    ClusterState first = withRequest.first();
     List<PlannedChange> rows = changes.rows();
     List<PlannedService> serviceRows = services.stream().map(effect -> effect.row(first)).toList();
     List<PlannedNode> nodes = nodes();
@@ -88,7 +88,8 @@ public final class Effects {
         title,
         summary.sentences(),
         empty || managers.isPresent() ? "" : summary.action(),
-        changes.has(Changes.REMOVE) || services.stream().anyMatch(s -> s.lost(asked.last()) > 0),
+        changes.has(Changes.REMOVE)
+            || services.stream().anyMatch(s -> s.lost(withRequest.last()) > 0),
         empty,
         cut(rows),
         rows.size(),
@@ -101,7 +102,7 @@ public final class Effects {
         cut(services.stream().flatMap(this::waits).toList()),
         waiting(),
         isExact(),
-        isExact() && asked.determinism().leaveNodesAlone(),
+        isExact() && withRequest.determinism().areNodesExact(),
         fewest(),
         takes(),
         ending() == ForecastTrace.Ending.SETTLED,
@@ -111,7 +112,7 @@ public final class Effects {
   }
 
   private static <T> List<T> cut(List<T> rows) {
-    return rows.subList(0, Math.min(rows.size(), Plan.MOST_ROWS));
+    return rows.subList(0, Math.min(rows.size(), Plan.MAX_ROWS));
   }
 
   private List<PlannedNode> nodes() {
@@ -119,14 +120,14 @@ public final class Effects {
     Map<NodeId, Long> after = count(effect -> effect.trace().running().stream());
     Map<NodeId, Long> start = count(effect -> effect.starts().map(Move::node));
     Map<NodeId, Long> stop = count(effect -> effect.stops().map(Move::node));
-    ClusterState first = asked.first();
-    return Stream.of(asked.namedNodes(), start.keySet(), stop.keySet())
+    ClusterState first = withRequest.first();
+    return Stream.of(withRequest.namedNodes(), start.keySet(), stop.keySet())
         .flatMap(Set::stream)
         .distinct()
         .map(
             id -> {
               int ran = before.getOrDefault(id, 0L).intValue();
-              int others = asked.namedNodes().contains(id) ? runningAtFirst(id) - ran : 0;
+              int others = withRequest.namedNodes().contains(id) ? runningAtFirst(id) - ran : 0;
               return new PlannedNode(
                   first.nodes().contains(id) ? id.value() : "",
                   nameOf(id),
@@ -144,7 +145,7 @@ public final class Effects {
   }
 
   private boolean isNamed(PlannedNode row) {
-    return row.id().isEmpty() || asked.namedNodes().contains(new NodeId(row.id()));
+    return row.id().isEmpty() || withRequest.namedNodes().contains(new NodeId(row.id()));
   }
 
   private Map<NodeId, Long> count(Function<ServiceEffect, Stream<NodeId>> nodes) {
@@ -154,23 +155,23 @@ public final class Effects {
   }
 
   private int runningAtFirst(NodeId node) {
-    ClusterState first = asked.first();
+    ClusterState first = withRequest.first();
     return (int) first.tasksOn(node).stream().filter(t -> ServiceTrace.runs(first, t)).count();
   }
 
   private String fateOf(NodeId node) {
-    if (!asked.first().nodes().contains(node)) {
+    if (!withRequest.first().nodes().contains(node)) {
       return "added";
     }
-    return NodeStanding.isLost(asked.last(), node) ? "lost" : "stays";
+    return NodeStanding.isLost(withRequest.last(), node) ? "lost" : "stays";
   }
 
   String nameOf(NodeId id) {
-    return asked
+    return withRequest
         .first()
         .nodes()
         .get(id)
-        .or(() -> asked.last().nodes().get(id))
+        .or(() -> withRequest.last().nodes().get(id))
         .map(Node::displayName)
         .orElse(id.value());
   }
@@ -203,8 +204,8 @@ public final class Effects {
                             group.getKey())));
   }
 
-  ForecastTrace asked() {
-    return asked;
+  ForecastTrace withRequest() {
+    return withRequest;
   }
 
   List<ServiceEffect> services() {
@@ -234,22 +235,23 @@ public final class Effects {
             .flatMap(effect -> Stream.concat(effect.starts(), effect.stops()))
             .mapToLong(Move::doneMillis)
             .max()
-            .orElse(asked.beginMillis());
-    return Duration.ofMillis(Math.min(last - asked.beginMillis(), ForecastTrace.HORIZON_MILLIS));
+            .orElse(withRequest.beginMillis());
+    return Duration.ofMillis(
+        Math.min(last - withRequest.beginMillis(), ForecastTrace.HORIZON_MILLIS));
   }
 
   /** Returns the worse ending of both simulations: an incomplete baseline also skews results. */
   ForecastTrace.Ending ending() {
-    return Collections.max(List.of(asked.ending(), anyway.ending()));
+    return Collections.max(List.of(withRequest.ending(), baseline.ending()));
   }
 
   boolean isBusy() {
-    return anyway.services().stream().anyMatch(trace -> !trace.moves().isEmpty());
+    return baseline.services().stream().anyMatch(trace -> !trace.moves().isEmpty());
   }
 
   private boolean isExact() {
     return ending() == ForecastTrace.Ending.SETTLED
         && !isBusy()
-        && asked.determinism().leaveCountsAlone();
+        && withRequest.determinism().areCountsExact();
   }
 }

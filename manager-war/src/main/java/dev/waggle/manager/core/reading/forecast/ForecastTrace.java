@@ -43,7 +43,7 @@ public final class ForecastTrace {
    * The work above which the remaining steps of rolling updates are extrapolated. A step costs the
    * number of the service's tasks plus the number of nodes.
    */
-  private static final long MOST_REPEATED_WORK = 20_000;
+  private static final long MAX_REPEATED_WORK = 20_000;
 
   private final ClusterState first;
   private final long beginMillis;
@@ -73,7 +73,7 @@ public final class ForecastTrace {
   }
 
   /** Records the services and nodes that the request changes directly. */
-  public void asked(Draft draft) {
+  public void recordRequest(Draft draft) {
     for (Change change : draft.toTransaction(0, 0).changes()) {
       if (change.ref().kind() == ObjectKind.NODE) {
         namedNodes.add(new NodeId(change.ref().key()));
@@ -84,7 +84,7 @@ public final class ForecastTrace {
   }
 
   /** Records a transaction. Returns the services that are newly tracked because of it. */
-  public List<ServiceId> saw(Applied entry, long nowMillis) {
+  public List<ServiceId> observe(Applied entry, long nowMillis) {
     last = entry.state();
     List<ServiceId> entered = new ArrayList<>();
     Set<ServiceTrace> touched = new HashSet<>();
@@ -92,18 +92,18 @@ public final class ForecastTrace {
     for (ClusterEvent event : entry.events()) {
       StoredObject object = event.after().or(event::before).orElseThrow();
       if (object instanceof Service service) {
-        enter(service.id(), entered);
+        track(service.id(), entered);
         of(service.id()).ifPresent(trace -> trace.changed(service));
       } else if (object instanceof Node node && NodeStanding.isLost(last, node.id())) {
         for (Task task : last.tasksOn(node.id())) {
           if (ServiceTrace.runs(first, task)) {
-            task.serviceId().ifPresent(id -> enter(id, entered));
+            task.serviceId().ifPresent(id -> track(id, entered));
             seen.add(task);
           }
         }
       } else if (object instanceof Task task) {
-        if (bringsIntoPlay(event.before(), task)) {
-          task.serviceId().ifPresent(id -> enter(id, entered));
+        if (startsTracking(event.before(), task)) {
+          task.serviceId().ifPresent(id -> track(id, entered));
         }
         // A task that is shut down and deleted in one round still has its old desired state.
         seen.add(event.after().isPresent() ? task : task.withDesiredState(TaskState.REMOVE));
@@ -111,23 +111,23 @@ public final class ForecastTrace {
     }
     for (Task task : seen) {
       Optional<ServiceTrace> trace = task.serviceId().flatMap(this::of);
-      trace.ifPresent(found -> found.saw(last, task, nowMillis));
+      trace.ifPresent(found -> found.observe(last, task, nowMillis));
       trace.ifPresent(touched::add);
     }
     touched.forEach(ServiceTrace::settled);
-    determinism.saw(entry, this::isInPlay, nowMillis);
+    determinism.observe(entry, this::isTracked, nowMillis);
     return entered;
   }
 
-  private static boolean bringsIntoPlay(Optional<StoredObject> before, Task task) {
+  private static boolean startsTracking(Optional<StoredObject> before, Task task) {
     return !(before.orElse(null) instanceof Task old)
         || old.desiredState() != task.desiredState()
         || (old.state() != task.state() && DesiredState.isWanted(task));
   }
 
-  private void enter(ServiceId id, List<ServiceId> entered) {
+  private void track(ServiceId id, List<ServiceId> entered) {
     int from = entered.size();
-    if (enter(id)) {
+    if (track(id)) {
       entered.add(id);
     }
     // Simulate a service's dependencies too, or it would wait forever.
@@ -136,13 +136,13 @@ public final class ForecastTrace {
           .flatMap(service -> service.policies().dependsOn().stream())
           .flatMap(name -> last.serviceNamed(name).stream())
           .map(Service::id)
-          .filter(this::enter)
+          .filter(this::track)
           .forEach(entered::add);
     }
   }
 
   /** Starts tracking the service. Returns false if it is already tracked or unknown. */
-  public boolean enter(ServiceId id) {
+  public boolean track(ServiceId id) {
     if (services.containsKey(id)) {
       return false;
     }
@@ -151,11 +151,11 @@ public final class ForecastTrace {
     return service.isPresent();
   }
 
-  public boolean isInPlay(ServiceId id) {
+  public boolean isTracked(ServiceId id) {
     return services.containsKey(id);
   }
 
-  public Set<ServiceId> inPlay() {
+  public Set<ServiceId> tracked() {
     return Collections.unmodifiableSet(services.keySet());
   }
 
@@ -172,7 +172,7 @@ public final class ForecastTrace {
                     row.getValue().stepsToRepeat(2)
                         * (last.taskCountOf(row.getKey()) + last.nodes().size()))
             .sum()
-        > MOST_REPEATED_WORK;
+        > MAX_REPEATED_WORK;
   }
 
   /** Returns the ending to report if the simulation's budget runs out now. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The predicted effects of a request. Viewers may read it, so it holds no value that could be a
- * secret. Each list is truncated to {@link #MOST_ROWS} and has its total beside it.
+ * secret. Each list is truncated to {@link #MAX_ROWS} and has its total beside it.
  *
  * @param index the log index of the state that the plan is based on
  * @param action label of the button that applies the request; empty if there is nothing to apply
@@ -51,7 +51,7 @@ public record Plan(
     Optional<ManagersLeft> managers,
     List<ObjectVersion> versions) {
 
-  public static final int MOST_ROWS = 100;
+  public static final int MAX_ROWS = 100;
 
   public Plan {
     summary = List.copyOf(summary);

@@ -28,17 +28,17 @@ record ServiceEffect(
   /**
    * Compares two simulations.
    *
-   * @param anyway the simulation without the request
+   * @param baseline the simulation without the request
    * @param waiting the service's pending tasks at the end
    * @param waitingAnyway its pending tasks without the request
    */
   static ServiceEffect of(
       ServiceTrace trace,
-      ForecastTrace asked,
-      ForecastTrace anyway,
+      ForecastTrace withRequest,
+      ForecastTrace baseline,
       List<Task> waiting,
       List<Task> waitingAnyway) {
-    Optional<ServiceTrace> other = anyway.of(trace.service().id());
+    Optional<ServiceTrace> other = baseline.of(trace.service().id());
     Map<Place, Moves> otherMoves = other.map(ServiceTrace::moves).orElse(Map.of());
     List<Moves> moves = new ArrayList<>();
     trace
@@ -50,8 +50,8 @@ record ServiceEffect(
               boolean isVacated =
                   own.stops().stream()
                       .map(Move::node)
-                      .filter(asked.namedNodes()::contains)
-                      .anyMatch(node -> NodeStanding.losesTasks(asked.last(), node));
+                      .filter(withRequest.namedNodes()::contains)
+                      .anyMatch(node -> NodeStanding.losesTasks(withRequest.last(), node));
               if (isVacated || !own.areLike(otherMoves.getOrDefault(place, Moves.none()))) {
                 moves.add(own);
               }

@@ -40,7 +40,7 @@ final class ServiceTrace {
   private Service service;
   private int fewest;
   private int starts;
-  private long atOnce;
+  private long parallelism;
 
   ServiceTrace(ClusterState first, Service service, long beginMillis) {
     this.service = service;
@@ -59,7 +59,7 @@ final class ServiceTrace {
             .anyMatch(task -> task.bookkeeping().statusAppliedAtMillis() > lately);
     ranAtFirst = List.copyOf(running.values());
     fewest = running.size();
-    atOnce = UpdateRules.of(service).parallelism();
+    parallelism = UpdateRules.of(service).parallelism();
   }
 
   static boolean runs(ClusterState state, Task task) {
@@ -82,12 +82,12 @@ final class ServiceTrace {
   void changed(Service next) {
     service = next;
     if (next.bookkeeping().updateRun().isPresent()) {
-      atOnce = UpdateRules.of(next).parallelism();
+      parallelism = UpdateRules.of(next).parallelism();
     }
   }
 
   /** Records a change of the task or its node. */
-  void saw(ClusterState state, Task task, long nowMillis) {
+  void observe(ClusterState state, Task task, long nowMillis) {
     boolean runs = runs(state, task);
     if (runs == running.containsKey(task.id())) {
       return;
@@ -134,7 +134,7 @@ final class ServiceTrace {
   /** Returns the update's remaining steps, or 0 until {@code shown} steps were simulated. */
   long stepsToRepeat(int shown) {
     long slots = service.bookkeeping().updateRun().map(run -> run.slots().orElse(0)).orElse(0L);
-    return starts / atOnce >= shown ? Math.max(0, slots - starts) / atOnce : 0;
+    return starts / parallelism >= shown ? Math.max(0, slots - starts) / parallelism : 0;
   }
 
   /**
@@ -222,8 +222,8 @@ final class ServiceTrace {
   }
 
   /** Returns the parallelism of the service's last update or rollback. */
-  long atOnce() {
-    return atOnce;
+  long parallelism() {
+    return parallelism;
   }
 
   int fewest() {

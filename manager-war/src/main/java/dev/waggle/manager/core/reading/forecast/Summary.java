@@ -30,7 +30,8 @@ final class Summary {
             .flatMap(effect -> effect.moves().stream())
             .mapToInt(place -> Math.min(place.starts().size(), place.stops().size()))
             .sum();
-    isMove = effects.services().stream().noneMatch(e -> effects.asked().names(e.service().id()));
+    isMove =
+        effects.services().stream().noneMatch(e -> effects.withRequest().names(e.service().id()));
   }
 
   List<String> sentences() {
@@ -92,7 +93,7 @@ final class Summary {
 
   /** Counts the tasks that stay pending. If nodes are added, all services are counted. */
   private long stillWaiting() {
-    ForecastTrace asked = effects.asked();
+    ForecastTrace asked = effects.withRequest();
     boolean addsNodes = asked.last().nodes().size() > asked.first().nodes().size();
     return addsNodes
         ? asked.last().unassignedTasks().stream().filter(ServiceTrace::waits).count()
@@ -108,7 +109,7 @@ final class Summary {
     if (replaced == 1 || rolling.size() != 1 || rolling.get(0).service().spec().isJob()) {
       return "";
     }
-    long atOnce = rolling.get(0).trace().atOnce();
+    long atOnce = rolling.get(0).trace().parallelism();
     if (atOnce >= replaced) {
       return ", all at once";
     }
@@ -121,8 +122,8 @@ final class Summary {
             .anyMatch(e -> e.service().spec().isJob() && e.starts().findAny().isPresent());
     boolean hasLoss =
         managers.isPresent()
-            && effects.asked().namedNodes().stream()
-                .anyMatch(node -> NodeStanding.isLost(effects.asked().last(), node));
+            && effects.withRequest().namedNodes().stream()
+                .anyMatch(node -> NodeStanding.isLost(effects.withRequest().last(), node));
     return "%s about %s if each task starts in %s s%s."
         .formatted(
             hasLoss ? "Once the leader has noticed the loss, it takes" : "It takes",
@@ -133,7 +134,7 @@ final class Summary {
 
   /** Returns the button's label: "Start 3 tasks" if one verb covers the plan, else the title. */
   String action() {
-    String asked = changes.isOneThing() ? changes.title() : "Apply " + changes.title();
+    String asked = changes.isSingle() ? changes.title() : "Apply " + changes.title();
     if (changes.has(Changes.REMOVE)
         || changes.has(Changes.CREATE)
         || effects.waiting() > 0

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /** The warnings of a plan: risks of applying it, and limits of its accuracy. */
 final class Warnings {
-  private static final int MOST = 20;
+  private static final int MAX = 20;
 
   private Warnings() {}
 
@@ -30,12 +30,12 @@ final class Warnings {
     List<String> all = new ArrayList<>();
     limits(effects).ifPresent(all::add);
     silentNodes(effects, answers).ifPresent(all::add);
-    VolumePins pins = VolumePins.of(effects.asked().last());
+    VolumePins pins = VolumePins.of(effects.withRequest().last());
     effects.services().forEach(effect -> ofService(effects, pins, effect, all));
-    if (all.size() <= MOST) {
+    if (all.size() <= MAX) {
       return all;
     }
-    List<String> first = new ArrayList<>(all.subList(0, MOST - 1));
+    List<String> first = new ArrayList<>(all.subList(0, MAX - 1));
     first.add("There are " + (all.size() - first.size()) + " more warnings.");
     return first;
   }
@@ -51,7 +51,7 @@ final class Warnings {
               "The plan is incomplete: there was time for the first steps only. More tasks may"
                   + " start, stop or be pending than it says.");
       case SETTLED ->
-          effects.asked().determinism().leaveCountsAlone()
+          effects.withRequest().determinism().areCountsExact()
               ? Optional.empty()
               : Optional.of(
                   "Room is scarce. How many tasks find a node may depend on the order in which"
@@ -66,7 +66,7 @@ final class Warnings {
             .map(Move::node)
             .distinct()
             .filter(node -> !answers.test(node))
-            .filter(node -> !NodeStanding.isLost(effects.asked().last(), node))
+            .filter(node -> !NodeStanding.isLost(effects.withRequest().last(), node))
             .map(effects::nameOf)
             .sorted()
             .toList();
@@ -80,7 +80,7 @@ final class Warnings {
 
   private static void ofService(
       Effects effects, VolumePins pins, ServiceEffect effect, List<String> all) {
-    ClusterState last = effects.asked().last();
+    ClusterState last = effects.withRequest().last();
     Service service = effect.service();
     String name = service.name();
     if (!last.services().contains(service.id())) {
@@ -103,7 +103,7 @@ final class Warnings {
       }
     }
     if (effects.ending() == ForecastTrace.Ending.SETTLED
-        && effects.asked().names(service.id())
+        && effects.withRequest().names(service.id())
         && last.updatingServices().contains(service.id())) {
       all.add(
           "The update of "

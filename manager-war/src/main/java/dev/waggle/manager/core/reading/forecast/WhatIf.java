@@ -30,8 +30,8 @@ import java.util.Optional;
  * @param lose the failing nodes: ids, id prefixes or hostnames
  */
 public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add) {
-  public static final int MOST_LOST = 1_000;
-  public static final int MOST_ADDED = 100;
+  public static final int MAX_LOST = 1_000;
+  public static final int MAX_ADDED = 100;
 
   /**
    * Active workers with the resources, labels and engine of a node that exists.
@@ -106,14 +106,14 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
     require(
         !references.isEmpty() || !more.isEmpty(),
         "nothing is asked: name nodes in Lose, or in Add as {\"Like\":NODE,\"Count\":N}");
-    require(references.size() <= MOST_LOST, "invalid Lose: name at most " + MOST_LOST + " nodes");
+    require(references.size() <= MAX_LOST, "invalid Lose: name at most " + MAX_LOST + " nodes");
     require(!references.contains(""), "invalid Lose: a name is empty");
     List<Node> models = new ArrayList<>();
     for (MoreNodes some : more) {
       long count = some.count().orElse(1L);
       require(
-          count >= 1 && count <= MOST_ADDED - models.size(),
-          "invalid Count: add at least 1 node, and at most " + MOST_ADDED + " in all");
+          count >= 1 && count <= MAX_ADDED - models.size(),
+          "invalid Count: add at least 1 node, and at most " + MAX_ADDED + " in all");
       String like = some.like().orElse("");
       require(!like.isEmpty(), "invalid Like: name the node that the new ones resemble");
       models.addAll(Collections.nCopies((int) count, References.node(state, like).orThrow()));

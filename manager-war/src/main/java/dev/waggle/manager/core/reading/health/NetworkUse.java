@@ -97,7 +97,7 @@ public record NetworkUse(
   }
 
   private boolean lacksSubnet() {
-    return overlay.isEmpty() && Overlay.isAskedBy(network);
+    return overlay.isEmpty() && Overlay.usesOverlayDriver(network);
   }
 
   public Health health() {

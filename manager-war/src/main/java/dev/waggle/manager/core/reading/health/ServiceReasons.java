@@ -5,7 +5,7 @@ import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.history.PolicyRow;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.UpdateState;
-import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.ExitMessages;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,8 @@ final class ServiceReasons {
     ServiceReasons reasons = new ServiceReasons(survey, service);
     Optional<String> failed = service.runFailure();
     if (failed.isPresent()) {
-      return Optional.of(Texts.sentence("The last run failed: " + ExitWords.plain(failed.get())));
+      return Optional.of(
+          Texts.sentence("The last run failed: " + ExitMessages.plain(failed.get())));
     }
     if (!service.health().isProblem()) {
       return Stream.of(reasons.rolledBack(), reasons.held().or(reasons::harmless))
@@ -81,7 +82,7 @@ final class ServiceReasons {
     boolean ofTasks = service.attempts().stream().anyMatch(Attempt::isWaiting);
     return service
         .dependency()
-        .map(wait -> (ofTasks ? "It " : "The update ") + ExitWords.plain(wait.text()));
+        .map(wait -> (ofTasks ? "It " : "The update ") + ExitMessages.plain(wait.text()));
   }
 
   private Optional<String> moving() {
@@ -105,7 +106,7 @@ final class ServiceReasons {
   private String becauseOfTask(String what) {
     String reason =
         UpdateFailure.reasonOf(service.service())
-            .map(text -> ": " + ExitWords.plain(text))
+            .map(text -> ": " + ExitMessages.plain(text))
             .orElse("");
     return Texts.sentence(what + " because a task failed" + reason);
   }

@@ -18,15 +18,15 @@ public final class SlotChain {
   private SlotChain() {}
 
   /** The tasks right before this one that failed or lost their node, newest first. */
-  public static List<Task> mishaps(ClusterState state, Attempt attempt) {
+  public static List<Task> earlierFailures(ClusterState state, Attempt attempt) {
     return attempt.before().stream()
         .takeWhile(task -> Attempt.hasFailed(task) || lostItsNode(state, task))
         .toList();
   }
 
   /** Returns the attempt number. A crash loop's count may exceed the stored task history. */
-  public static long tries(Attempt attempt, List<Task> mishaps) {
-    return 1 + Math.max(mishaps.size(), attempt.loop().map(Failures::count).orElse(0L));
+  public static long tries(Attempt attempt, List<Task> earlierFailures) {
+    return 1 + Math.max(earlierFailures.size(), attempt.loop().map(Failures::count).orElse(0L));
   }
 
   private static boolean lostItsNode(ClusterState state, Task task) {
@@ -35,17 +35,17 @@ public final class SlotChain {
   }
 
   /** Returns "Try 3: failed on host2 → host4 went Down → host3", or empty without failures. */
-  public static Optional<String> of(Survey survey, Attempt attempt, List<Task> mishaps) {
-    if (mishaps.isEmpty() || !attempt.isCurrent()) {
+  public static Optional<String> of(Survey survey, Attempt attempt, List<Task> earlierFailures) {
+    if (earlierFailures.isEmpty() || !attempt.isCurrent()) {
       return Optional.empty();
     }
     List<String> steps = new ArrayList<>();
-    mishaps.stream().limit(STEPS).forEach(task -> steps.add(0, step(survey, task)));
-    if (tries(attempt, mishaps) - 1 > steps.size()) {
+    earlierFailures.stream().limit(STEPS).forEach(task -> steps.add(0, step(survey, task)));
+    if (tries(attempt, earlierFailures) - 1 > steps.size()) {
       steps.add(0, "…");
     }
     steps.add(attempt.task().nodeId().map(survey::nameOf).orElse("no node yet"));
-    return Optional.of("Try " + tries(attempt, mishaps) + ": " + String.join(" → ", steps));
+    return Optional.of("Try " + tries(attempt, earlierFailures) + ": " + String.join(" → ", steps));
   }
 
   private static String step(Survey survey, Task task) {

@@ -139,15 +139,15 @@ public final class Waiting {
     List<NodeRefusals.Refusal> candidates =
         refusals().stream().filter(one -> one.eligible() && !one.isUnavailable()).toList();
     for (Scarce scarce : Scarce.values()) {
-      NodeRefusals.Refusal most =
+      NodeRefusals.Refusal max =
           Collections.min(
               candidates,
               Comparator.comparingDouble(
                   one -> scarce.shortfall(of.free(one.node()), of.needed())));
-      if (of.scarce(most.node()).contains(scarce)) {
+      if (of.scarce(max.node()).contains(scarce)) {
         return "no %s has %s free; the most is %s on %s"
             .formatted(
-                node, scarce.need(of.needed()), scarce.free(of.free(most.node())), most.name());
+                node, scarce.need(of.needed()), scarce.free(of.free(max.node())), max.name());
       }
     }
     return "no " + node + " has room; " + nearest().named();

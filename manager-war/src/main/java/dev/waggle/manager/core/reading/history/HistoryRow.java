@@ -48,7 +48,7 @@ public record HistoryRow(
   }
 
   /** Whether a client requested the change, rather than a decider or a policy. */
-  public boolean wasAsked() {
+  public boolean isByClient() {
     return by.filter(who -> !Label.isKey(who)).isPresent();
   }
 

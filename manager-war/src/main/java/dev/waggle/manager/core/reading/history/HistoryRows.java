@@ -195,9 +195,9 @@ public final class HistoryRows {
 
   private Optional<HistoryFacts> task(Task task, Optional<Task> before) {
     Optional<RetainedSpec> spec = specOf(task);
-    HistoryFacts now = seen(task, spec);
-    boolean changed = before.isEmpty() || !seen(before.get(), spec).equals(now);
-    boolean worthIt = before.isEmpty() || !isOnItsWay(task) || isAsked(before.get(), task);
+    HistoryFacts now = taskFacts(task, spec);
+    boolean changed = before.isEmpty() || !taskFacts(before.get(), spec).equals(now);
+    boolean worthIt = before.isEmpty() || !isStarting(task) || isRedirected(before.get(), task);
     return Optional.of(now).filter(facts -> changed && worthIt);
   }
 
@@ -205,13 +205,13 @@ public final class HistoryRows {
    * Whether the task is between ASSIGNED and RUNNING without an error. Such a task gets a row only
    * if its desired state or node changes.
    */
-  private static boolean isOnItsWay(Task task) {
+  private static boolean isStarting(Task task) {
     return task.state().isAfter(TaskState.ASSIGNED)
         && task.state().isBefore(TaskState.RUNNING)
         && task.status().err().filter(text -> !text.isEmpty()).isEmpty();
   }
 
-  private static boolean isAsked(Task before, Task task) {
+  private static boolean isRedirected(Task before, Task task) {
     return before.desiredState() != task.desiredState() || !before.nodeId().equals(task.nodeId());
   }
 
@@ -226,7 +226,7 @@ public final class HistoryRows {
                     .map(removedSpecs::get));
   }
 
-  private static HistoryFacts seen(Task task, Optional<RetainedSpec> spec) {
+  private static HistoryFacts taskFacts(Task task, Optional<RetainedSpec> spec) {
     Optional<String> node = task.nodeId().map(NodeId::value);
     String slot = task.slot() > 0 ? Long.toString(task.slot()) : node.orElse("");
     return HistoryFacts.named(spec.map(s -> s.serviceName() + "." + slot).orElse(slot))

@@ -10,7 +10,7 @@ import java.util.regex.PatternSyntaxException;
  * backtrack for years, so this wrapper limits the number of characters read.
  */
 final class BoundedMatch implements CharSequence {
-  private static final int MOST_READS = 100_000;
+  private static final int MAX_READS = 100_000;
 
   private final String text;
   private int reads;
@@ -34,7 +34,7 @@ final class BoundedMatch implements CharSequence {
 
   @Override
   public char charAt(int index) {
-    if (++reads > MOST_READS) {
+    if (++reads > MAX_READS) {
       throw new RejectedException(
           Rejection.badParameter(
               "invalid filter: the regular expression takes too many steps, use a simpler one"));

@@ -71,8 +71,8 @@ final class FilteredList {
    * (prefixes). True if none of them is set.
    */
   boolean named(String name, String id) {
-    boolean everybody = !isSet("names") && !isSet("name") && !isSet("id");
-    return everybody
+    boolean unfiltered = !isSet("names") && !isSet("name") && !isSet("id");
+    return unfiltered
         || isSet("names") && any("names", name::equalsIgnoreCase)
         || isSet("name") && namePrefix("name", name)
         || isSet("id") && prefix("id", id);

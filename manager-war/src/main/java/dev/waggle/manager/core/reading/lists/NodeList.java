@@ -36,10 +36,10 @@ public final class NodeList {
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    return Verdict.accepted(state.nodes().stream().filter(node -> isMeant(list, node)).toList());
+    return Verdict.accepted(state.nodes().stream().filter(node -> matches(list, node)).toList());
   }
 
-  private static boolean isMeant(FilteredList list, Node node) {
+  private static boolean matches(FilteredList list, Node node) {
     return list.prefix("name", node.hostname())
         && list.prefix("id", node.id().value())
         && list.labels("label", node.description().engine().labelsOrEmpty())

@@ -24,10 +24,10 @@ public final class ServiceList {
       return Verdict.refused(refusal.get());
     }
     return Verdict.accepted(
-        state.services().stream().filter(service -> isMeant(list, service)).toList());
+        state.services().stream().filter(service -> matches(list, service)).toList());
   }
 
-  private static boolean isMeant(FilteredList list, Service service) {
+  private static boolean matches(FilteredList list, Service service) {
     ServiceSpec spec = service.spec();
     String runtime = spec.taskTemplateOrEmpty().runtime().orElse(CONTAINER);
     if (list.isEmpty()) {

@@ -69,7 +69,7 @@ public final class TaskList {
 
   private static List<Task> tasks(
       ClusterState state, FilteredList list, Set<ServiceId> services, Set<NodeId> nodes) {
-    return candidates(state, services, nodes).filter(task -> isMeant(state, list, task)).toList();
+    return candidates(state, services, nodes).filter(task -> matches(state, list, task)).toList();
   }
 
   private static Stream<Task> candidates(
@@ -88,7 +88,7 @@ public final class TaskList {
     return state.tasks().stream();
   }
 
-  private static boolean isMeant(ClusterState state, FilteredList list, Task task) {
+  private static boolean matches(ClusterState state, FilteredList list, Task task) {
     Optional<RetainedSpec> spec = state.specOf(task);
     String runtime =
         spec.flatMap(retained -> retained.taskTemplate().runtime()).orElse(ServiceList.CONTAINER);

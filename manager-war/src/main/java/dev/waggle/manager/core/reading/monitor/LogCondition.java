@@ -45,7 +45,7 @@ public record LogCondition(
 
   /** Returns the number of reachable voters with an undamaged log. */
   long reachable() {
-    return status.standing().stream().filter(id -> !status.lost().containsKey(id)).count();
+    return status.reachableVoters().stream().filter(id -> !status.lost().containsKey(id)).count();
   }
 
   /** A manager that is being added neither raises the quorum nor counts for it. */

@@ -40,9 +40,9 @@ import java.util.stream.Stream;
 /** The metrics of the replicated state. Services and networks are judged as the console does. */
 final class SwarmMetrics {
   /** Limits the labelled series. Unhealthy services come first, so that alerts can name them. */
-  static final int MOST_SERVICES = 200;
+  static final int MAX_SERVICES = 200;
 
-  static final int MOST_NETWORKS = 100;
+  static final int MAX_NETWORKS = 100;
 
   private SwarmMetrics() {}
 
@@ -126,7 +126,7 @@ final class SwarmMetrics {
                 Comparator.comparing(Judged::isAsWanted)
                     .thenComparing(one -> !one.wasRolledBack())
                     .thenComparingLong(one -> -one.lastFailure()))
-            .limit(MOST_SERVICES)
+            .limit(MAX_SERVICES)
             .toList();
     List<Judged> lasting =
         named.stream().filter(one -> !one.service().service().spec().isJob()).toList();
@@ -190,16 +190,16 @@ final class SwarmMetrics {
       used +=
           state.nodes().stream()
               .flatMap(node -> node.bookkeeping().network().stream())
-              .mapToLong(part -> guestsInSlice(part, id))
+              .mapToLong(part -> standaloneInSlice(part, id))
               .sum();
     }
     return Math.max(0, use.size() - used);
   }
 
-  private static long guestsInSlice(NodeNetwork part, NetworkId network) {
+  private static long standaloneInSlice(NodeNetwork part, NetworkId network) {
     Optional<Subnet> slice = part.shareOf(network);
     return part.reported().guests().stream()
-        .flatMap(guest -> guest.addresses().stream())
+        .flatMap(container -> container.addresses().stream())
         .filter(address -> address.network().equals(network))
         .filter(address -> slice.filter(one -> one.contains(Ipv4.number(address.ip()))).isPresent())
         .count();
@@ -221,7 +221,7 @@ final class SwarmMetrics {
     List<Room> fullest =
         byName.values().stream()
             .sorted(Comparator.comparingDouble(room -> (double) room.free() / room.size()))
-            .limit(MOST_NETWORKS)
+            .limit(MAX_NETWORKS)
             .toList();
     return List.of(
         gauge(

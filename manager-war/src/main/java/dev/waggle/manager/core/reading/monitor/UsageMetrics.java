@@ -34,7 +34,7 @@ public final class UsageMetrics {
                 "",
                 List.of("services", "nodes"),
                 Optional.of(Measure.MEMORY),
-                UsageBook.MOST_HOURS));
+                UsageBook.MAX_HOURS));
     Rows<UsageAnswer.ServiceUsage> services =
         new Rows<>(usage.services(), one -> Map.of("service", one.name()));
     // Two nodes may have one name.

@@ -87,8 +87,8 @@ public final class AutoscaleReport {
     long next =
         policy.within(
             need.exceeds(present)
-                ? (long) Math.ceil(need.least())
-                : Math.min(present, (long) Math.ceil(need.most())));
+                ? (long) Math.ceil(need.min())
+                : Math.min(present, (long) Math.ceil(need.max())));
     String now =
         "now "
             + need.figures()
@@ -112,6 +112,6 @@ public final class AutoscaleReport {
         .policies()
         .autoscale()
         .filter(any -> differs && replicas != 0)
-        .map(policy -> policy.whyItHas(stored.name(), replicas));
+        .map(policy -> policy.explainReplicas(stored.name(), replicas));
   }
 }

@@ -19,7 +19,7 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.policy.Schedule;
-import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.ExitMessages;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,14 +37,14 @@ import java.util.stream.Stream;
  */
 public record PolicyReport(
     String policy, String summary, Optional<Instant> nextRun, List<PolicyFact> facts) {
-  private static final int MOST_FACTS = 50;
+  private static final int MAX_FACTS = 50;
 
   /**
    * @param trouble whether the fact is a problem
    */
   public record PolicyFact(String text, Optional<Instant> at, boolean trouble) {
     public PolicyFact {
-      text = ExitWords.plain(text);
+      text = ExitMessages.plain(text);
     }
 
     static PolicyFact of(String text, boolean trouble) {
@@ -54,7 +54,7 @@ public record PolicyReport(
 
   private static PolicyReport of(Label label, String summary, Stream<PolicyFact> facts) {
     return new PolicyReport(
-        label.key(), summary, Optional.empty(), facts.limit(MOST_FACTS).toList());
+        label.key(), summary, Optional.empty(), facts.limit(MAX_FACTS).toList());
   }
 
   /** Returns a report for each policy that applies to the service. */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** The warnings in {@code docker info} about labels and policies that need attention. */
 public final class PolicyWarnings {
-  private static final int MOST = 10;
+  private static final int MAX = 10;
   private static final int SKIPPED_IN_A_ROW = 3;
   private static final Duration MISSING = Duration.ofMinutes(1);
   private static final Duration LONG_WAIT = Duration.ofMinutes(10);
@@ -74,13 +74,13 @@ public final class PolicyWarnings {
                 state.configs().stream().flatMap(config -> payload("Config", config)))
             .flatMap(some -> some)
             .toList();
-    return all.size() <= MOST
+    return all.size() <= MAX
         ? all
         : Stream.concat(
-                all.stream().limit(MOST - 1),
+                all.stream().limit(MAX - 1),
                 Stream.of(
                     "WARNING: %d more warnings about labels and policies are not shown."
-                        .formatted(all.size() - MOST + 1)))
+                        .formatted(all.size() - MAX + 1)))
             .toList();
   }
 
@@ -119,7 +119,7 @@ public final class PolicyWarnings {
             ofRisk(service).stream(),
             ofHeldEndpoint(service).stream())
         .flatMap(some -> some)
-        .limit(MOST)
+        .limit(MAX)
         .toList();
   }
 

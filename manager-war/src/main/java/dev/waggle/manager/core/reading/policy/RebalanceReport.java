@@ -29,7 +29,7 @@ public record RebalanceReport(
     List<ListedMove> next,
     List<Staying> staying,
     int moreServices) {
-  private static final int MOST_SERVICES = 1_000;
+  private static final int MAX_SERVICES = 1_000;
 
   /**
    * @param asked whether a label, the setting or a drain enables the move
@@ -54,16 +54,16 @@ public record RebalanceReport(
     Balance balance = new Balance(state, takesTasks);
     List<ListedMove> next = new ArrayList<>();
     List<Staying> staying = new ArrayList<>();
-    int listed = Math.min(services.size(), MOST_SERVICES);
+    int listed = Math.min(services.size(), MAX_SERVICES);
     for (Service service : services.subList(0, listed)) {
       Mobility mobility = new Mobility(state, service);
       RetainedSpec spec = TaskFactory.retainedSpec(service);
-      Set<NodeId> resting = mobility.resting(state.clusterMillis());
+      Set<NodeId> avoided = mobility.avoidedNodes(state.clusterMillis());
       Optional<String> why = mobility.forbidden().or(mobility::busy);
       Optional<Balance.Better> better =
           why.isPresent()
               ? Optional.empty()
-              : balance.of(spec, any -> true, node -> !resting.contains(node));
+              : balance.of(spec, any -> true, node -> !avoided.contains(node));
       better.ifPresentOrElse(
           move ->
               next.add(
@@ -72,25 +72,25 @@ public record RebalanceReport(
                       service,
                       move.task(),
                       Optional.of(move.target().id()),
-                      mobility.isAsked())),
+                      mobility.isEnabled())),
           () ->
               staying.add(
                   new Staying(
-                      service.name(), why.orElseGet(() -> withoutTarget(balance, spec, resting)))));
+                      service.name(), why.orElseGet(() -> withoutTarget(balance, spec, avoided)))));
     }
     List<ListedMove> underWay =
         OpenMove.all(state).stream()
-            .limit(MOST_SERVICES)
+            .limit(MAX_SERVICES)
             .map(move -> listed(state, move.service(), move.old(), move.next().nodeId(), true))
             .toList();
     return new RebalanceReport(
         Mobility.isOn(state), underWay, next, staying, services.size() - listed);
   }
 
-  private static String withoutTarget(Balance balance, RetainedSpec spec, Set<NodeId> resting) {
+  private static String withoutTarget(Balance balance, RetainedSpec spec, Set<NodeId> avoided) {
     return Optional.of(spec)
-        .filter(any -> !resting.isEmpty())
-        .flatMap(any -> balance.of(spec, task -> true, resting::contains))
+        .filter(any -> !avoided.isEmpty())
+        .flatMap(any -> balance.of(spec, task -> true, avoided::contains))
         .map(
             move ->
                 move.target().displayName()

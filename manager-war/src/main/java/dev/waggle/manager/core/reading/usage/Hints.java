@@ -68,7 +68,7 @@ record Hints(
             ? 0
             : Math.min(
                 rounded(measure, limit * RAISE),
-                least((node, count) -> measure.of(node.description().resources())));
+                min((node, count) -> measure.of(node.description().resources())));
     if (raised <= limit || used < limit * Measure.NEAR_LIMIT) {
       return Optional.empty();
     }
@@ -119,8 +119,7 @@ record Hints(
                 reserved == 0 ? "nothing" : measure.text(reserved));
     long limit = measure.limit(task) == 0 ? Long.MAX_VALUE : measure.limit(task);
     // Stay within the free capacity, or the update would stop a task and not fit the new one.
-    long room =
-        reserved + least((node, count) -> Math.max(0, measure.of(checks.free(node))) / count);
+    long room = reserved + min((node, count) -> Math.max(0, measure.of(checks.free(node))) / count);
     long grain = measure.of(GRAIN).orElseThrow();
     long advised = Math.min(Math.min(limit, room) / grain * grain, rounded(measure, used * MARGIN));
     if (used > reserved && advised <= reserved) {
@@ -131,7 +130,7 @@ record Hints(
   }
 
   /** Returns the minimum of {@code amount(node, task count)} over the service's nodes. */
-  private long least(BiFunction<Node, Long, Long> amount) {
+  private long min(BiFunction<Node, Long, Long> amount) {
     return tasks.stream()
         .flatMap(task -> task.nodeId().stream())
         .collect(Collectors.groupingBy(node -> node, Collectors.counting()))

@@ -24,9 +24,9 @@ public record UsageQuery(
     List<String> show,
     Optional<Measure> sort,
     int limit) {
-  private static final int MOST_NAMES = 100;
+  private static final int MAX_NAMES = 100;
   private static final int ROWS = 100;
-  private static final int MOST_ROWS = 500;
+  private static final int MAX_ROWS = 500;
 
   /**
    * @throws RejectedException 400 for a wrong value
@@ -43,9 +43,9 @@ public record UsageQuery(
     require(sort.matches("|cpu|memory|name"), "sort", "use cpu, memory or name");
     String limit = text.apply("limit").isEmpty() ? Integer.toString(ROWS) : text.apply("limit");
     require(
-        limit.matches("[1-9]\\d{0,2}") && Integer.parseInt(limit) <= MOST_ROWS,
+        limit.matches("[1-9]\\d{0,2}") && Integer.parseInt(limit) <= MAX_ROWS,
         "limit",
-        "use a number from 1 to " + MOST_ROWS);
+        "use a number from 1 to " + MAX_ROWS);
     return new UsageQuery(
         words("service", text.apply("service")),
         words("node", text.apply("node")),
@@ -62,7 +62,7 @@ public record UsageQuery(
   private static List<String> words(String name, String text) {
     List<String> words =
         Stream.of(text.split(",", -1)).map(String::strip).filter(word -> !word.isEmpty()).toList();
-    require(words.size() <= MOST_NAMES, name, "list at most " + MOST_NAMES);
+    require(words.size() <= MAX_NAMES, name, "list at most " + MAX_NAMES);
     return words;
   }
 

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 
 /** Chooses and sorts the rows that a {@link UsageQuery} asks for. */
 public final class UsageView {
-  private static final int MOST_CHARTS = 20;
+  private static final int MAX_CHARTS = 20;
 
   private UsageView() {}
 
@@ -122,7 +122,7 @@ public final class UsageView {
     return IntStream.range(0, shown.size())
         .mapToObj(
             index ->
-                row.apply(shown.get(index), index < MOST_CHARTS && query.show().contains("charts")))
+                row.apply(shown.get(index), index < MAX_CHARTS && query.show().contains("charts")))
         .toList();
   }
 }

@@ -54,7 +54,7 @@ final class VolumeRows {
             .map(Service::name)
             .filter(name -> found.stream().noneMatch(place -> place.services.contains(name)))
             .toList();
-    boolean rivals =
+    boolean hasSeveralCopies =
         found.stream().filter(place -> place.presence == Presence.PRESENT).count() > 1
             && services.stream().anyMatch(VolumePins::follows);
     List<Copy> rows = new ArrayList<>();
@@ -67,7 +67,7 @@ final class VolumeRows {
         place.services.addAll(idle);
         advice =
             pin.map(node -> ofPin(data, place, node))
-                .orElseGet(() -> rivals ? choice(data, place) : Optional.empty())
+                .orElseGet(() -> hasSeveralCopies ? choice(data, place) : Optional.empty())
                 .or(() -> trouble(data, services));
       }
       rows.add(
@@ -108,7 +108,7 @@ final class VolumeRows {
                       + Label.PIN.key()
                       + data.key()
                       + " "
-                      + word(node))));
+                      + nodeArgument(node))));
     }
     return place.writers.stream()
         .findFirst()
@@ -123,7 +123,7 @@ final class VolumeRows {
 
   private Optional<Advice> choice(LocalData data, DataPlace place) {
     String command =
-        NodePins.command(List.of(data)).replaceFirst("NODE$", word(place.nodes.get(0)));
+        NodePins.command(List.of(data)).replaceFirst("NODE$", nodeArgument(place.nodes.get(0)));
     return Optional.of(
             new Advice(
                 "Several nodes have a copy. If this one counts, pin it", Optional.of(command)))
@@ -169,7 +169,7 @@ final class VolumeRows {
   }
 
   /** Returns the node's name for a command line, or its id if the name is ambiguous or unsafe. */
-  private String word(Node node) {
+  private String nodeArgument(Node node) {
     String name = node.displayName();
     return name.matches("\\w[\\w.-]*")
             && state.nodes().stream().filter(other -> other.displayName().equals(name)).count() == 1

@@ -45,7 +45,7 @@ public final class AllOrNone implements Command<AllOrNone.Results> {
   }
 
   @Override
-  public Optional<Results> again(String result) {
+  public Optional<Results> replayResult(String result) {
     return Optional.of(new Results(List.of(result.split(",", -1))));
   }
 

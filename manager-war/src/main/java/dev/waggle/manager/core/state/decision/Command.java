@@ -21,11 +21,11 @@ public interface Command<R> {
    *
    * @param result the {@code toString} of the original result
    */
-  default Optional<R> again(String result) {
+  default Optional<R> replayResult(String result) {
     return Optional.empty();
   }
 
-  /** Wraps a command whose result is an id, so that {@link #again} can rebuild it. */
+  /** Wraps a command whose result is an id, so that {@link #replayResult} can rebuild it. */
   static <R> Command<R> of(Function<String, R> id, Command<R> command) {
     return new Command<>() {
       @Override
@@ -34,7 +34,7 @@ public interface Command<R> {
       }
 
       @Override
-      public Optional<R> again(String result) {
+      public Optional<R> replayResult(String result) {
         return Optional.of(id.apply(result));
       }
     };
@@ -50,8 +50,8 @@ public interface Command<R> {
       }
 
       @Override
-      public Optional<R> again(String result) {
-        return asked.again(result);
+      public Optional<R> replayResult(String result) {
+        return asked.replayResult(result);
       }
     };
   }

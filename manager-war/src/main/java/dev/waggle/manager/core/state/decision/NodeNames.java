@@ -6,17 +6,13 @@ import java.util.stream.Collectors;
 
 /** Formats a list of nodes for a message. */
 public final class NodeNames {
-  private static final int MOST = 10;
+  private static final int MAX = 10;
 
   private NodeNames() {}
 
   public static String of(List<Node> nodes) {
     String first =
-        nodes.stream()
-            .map(Node::displayName)
-            .sorted()
-            .limit(MOST)
-            .collect(Collectors.joining(", "));
-    return nodes.size() > MOST ? first + " and " + (nodes.size() - MOST) + " more" : first;
+        nodes.stream().map(Node::displayName).sorted().limit(MAX).collect(Collectors.joining(", "));
+    return nodes.size() > MAX ? first + " and " + (nodes.size() - MAX) + " more" : first;
   }
 }

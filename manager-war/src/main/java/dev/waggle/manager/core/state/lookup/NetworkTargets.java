@@ -20,7 +20,7 @@ import java.util.Set;
 /** Resolves and checks the network references in a service's spec. */
 public final class NetworkTargets {
   /** Networks that every engine has, whether or not the swarm has an object for them. */
-  private static final Set<String> OF_HOSTS = Set.of("bridge", "host", "none");
+  private static final Set<String> BUILT_IN = Set.of("bridge", "host", "none");
 
   private NetworkTargets() {}
 
@@ -38,17 +38,19 @@ public final class NetworkTargets {
 
   private static NetworkAttachmentConfig resolved(
       ClusterState state, NetworkAttachmentConfig config) {
-    List<Network> meant = meant(state, config);
-    return meant.size() == 1 ? config.withTarget(Optional.of(meant.get(0).id().value())) : config;
+    List<Network> matches = matches(state, config);
+    return matches.size() == 1
+        ? config.withTarget(Optional.of(matches.get(0).id().value()))
+        : config;
   }
 
   /** Finds the matching networks: by full id, else by name, else by id prefix. */
-  private static List<Network> meant(ClusterState state, NetworkAttachmentConfig config) {
+  private static List<Network> matches(ClusterState state, NetworkAttachmentConfig config) {
     String target = config.target().orElse("");
     Optional<Network> exact =
         find(state, config)
             .or(() -> state.networks().stream().filter(n -> n.name().equals(target)).findFirst());
-    return exact.isPresent() || target.isEmpty() || isOfHosts(config)
+    return exact.isPresent() || target.isEmpty() || isBuiltIn(config)
         ? exact.stream().toList()
         : state.networks().stream().filter(n -> n.id().value().startsWith(target)).toList();
   }
@@ -60,8 +62,8 @@ public final class NetworkTargets {
             && state.holdings().ingress().isEmpty()
             && Features.isEnabled(state, Feature.OVERLAY_NETWORKS);
     return spec.networksInForce().stream()
-        .filter(config -> !isOfHosts(config))
-        .flatMap(config -> refusal(config.target().orElse(""), meant(state, config)).stream())
+        .filter(config -> !isBuiltIn(config))
+        .flatMap(config -> refusal(config.target().orElse(""), matches(state, config)).stream())
         .findFirst()
         .or(
             () ->
@@ -72,25 +74,25 @@ public final class NetworkTargets {
                     : Optional.empty());
   }
 
-  private static Optional<Rejection> refusal(String target, List<Network> meant) {
-    if (meant.size() > 1) {
-      return Optional.of(Rejection.ambiguous("network", target, meant.size()));
-    } else if (meant.isEmpty()) { // Docker answers this with 500, not with 404.
+  private static Optional<Rejection> refusal(String target, List<Network> matches) {
+    if (matches.size() > 1) {
+      return Optional.of(Rejection.ambiguous("network", target, matches.size()));
+    } else if (matches.isEmpty()) { // Docker answers this with 500, not with 404.
       return Optional.of(
           new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, "network " + target + " not found"));
     }
-    return meant.get(0).spec().isIngress()
+    return matches.get(0).spec().isIngress()
         ? Optional.of(
             Rejection.invalidArgument(
                 "Service cannot be explicitly attached to the ingress network \""
-                    + meant.get(0).name()
+                    + matches.get(0).name()
                     + "\""))
         : Optional.empty();
   }
 
   /** Whether the target is a network that every engine has. */
-  public static boolean isOfHosts(NetworkAttachmentConfig config) {
-    return config.target().filter(OF_HOSTS::contains).isPresent();
+  public static boolean isBuiltIn(NetworkAttachmentConfig config) {
+    return config.target().filter(BUILT_IN::contains).isPresent();
   }
 
   /** The network that a stored spec names. */

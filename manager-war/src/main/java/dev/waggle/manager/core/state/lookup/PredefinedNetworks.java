@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class PredefinedNetworks {
   private static final List<String> NAMES = List.of("bridge", "host");
 
-  private static final IpamOptions ADDRESSED_BY_NOBODY =
+  private static final IpamOptions EMPTY_IPAM =
       new IpamOptions(
           Optional.of(new Driver(Optional.empty(), Optional.empty(), Extra.NONE)),
           Optional.empty(),
@@ -42,9 +42,9 @@ public final class PredefinedNetworks {
             network
                 .spec()
                 .withLabels(Optional.of(Map.of()))
-                .withDriverConfiguration(ADDRESSED_BY_NOBODY.driver())
+                .withDriverConfiguration(EMPTY_IPAM.driver())
                 .withIngress(Optional.of(true))
-                .withIpamOptions(Optional.of(ADDRESSED_BY_NOBODY)));
+                .withIpamOptions(Optional.of(EMPTY_IPAM)));
   }
 
   /** Marks a local driver's network as allocated. Each engine assigns the addresses itself. */
@@ -55,7 +55,7 @@ public final class PredefinedNetworks {
                 .spec()
                 .driverConfiguration()
                 .map(driver -> new Driver(driver.name(), Optional.empty(), Extra.NONE)))
-        .withIpamOptions(Optional.of(ADDRESSED_BY_NOBODY));
+        .withIpamOptions(Optional.of(EMPTY_IPAM));
   }
 
   public static boolean isPredefined(Network network) {
@@ -84,6 +84,6 @@ public final class PredefinedNetworks {
         context.wallClock(),
         spec,
         Optional.of(driver),
-        Optional.of(ADDRESSED_BY_NOBODY));
+        Optional.of(EMPTY_IPAM));
   }
 }

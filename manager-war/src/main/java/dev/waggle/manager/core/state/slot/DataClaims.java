@@ -60,7 +60,7 @@ public final class DataClaims {
   public static Stream<Long> slots(ServiceSpec spec) {
     boolean alike = spec.replicas() <= 1 || mounted(spec, 1).equals(mounted(spec, 2));
     return LongStream.rangeClosed(
-            1, alike ? 1 : Math.min(spec.replicas(), VolumePins.MOST_ON_A_NODE))
+            1, alike ? 1 : Math.min(spec.replicas(), VolumePins.MAX_ON_A_NODE))
         .boxed();
   }
 

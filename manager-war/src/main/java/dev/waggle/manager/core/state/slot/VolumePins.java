@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Maps pinned data to its node: by the node's label, or before that by an assigned task. */
 public final class VolumePins {
-  public static final int MOST_ON_A_NODE = 1_000;
+  public static final int MAX_ON_A_NODE = 1_000;
 
   private final ClusterState state;
   private final NavigableMap<String, Node> holders = new TreeMap<>();
@@ -129,7 +129,7 @@ public final class VolumePins {
                 .filter(
                     data ->
                         follows(service)
-                            && ((isPinned(data) && !isNamesake(service.spec(), data))
+                            && ((isPinned(data) && !isUnrelatedPath(service.spec(), data))
                                 || (policies.pinned() && policies.volumeRules().covers(data)))),
             holders.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
                 .filter(
@@ -141,7 +141,7 @@ public final class VolumePins {
   }
 
   /** Whether the path is pinned on a node that the spec excludes, and so is unrelated data. */
-  public boolean isNamesake(ServiceSpec spec, LocalData data) {
+  public boolean isUnrelatedPath(ServiceSpec spec, LocalData data) {
     return data.isBind()
         && holder(data).filter(DataGroup.allowedFor(List.of(spec)).negate()).isPresent();
   }
@@ -173,7 +173,7 @@ public final class VolumePins {
   /** Why a task with this data may not run on the node. */
   public Optional<String> refusal(List<LocalData> data, Node node) {
     int more = withoutNode(data).size();
-    boolean full = more > 0 && counts.getOrDefault(node.id(), 0) + more > MOST_ON_A_NODE;
+    boolean full = more > 0 && counts.getOrDefault(node.id(), 0) + more > MAX_ON_A_NODE;
     return data.stream()
         .flatMap(
             one ->

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 public record Hour(List<Point> points, List<Mark> marks, long deployedMillis) {
   public static final Hour EMPTY = new Hour(List.of(), List.of(), 0);
   public static final long STEP_MILLIS = 30_000;
-  static final int MOST_MARKS = 40;
+  static final int MAX_MARKS = 40;
   private static final long KEPT_MILLIS = 3_600_000;
 
   /**
@@ -98,7 +98,7 @@ public record Hour(List<Point> points, List<Mark> marks, long deployedMillis) {
             .filter(mark -> mark.cause() == cause && stepOf(mark.atMillis()) == stepOf(nowMillis))
             .findFirst();
     twin.ifPresent(all::remove);
-    if (all.size() == MOST_MARKS) {
+    if (all.size() == MAX_MARKS) {
       all.remove(Collections.min(all, Comparator.comparing(Mark::cause)));
     }
     all.add(new Mark(nowMillis, cause, text, twin.map(mark -> mark.more() + 1).orElse(0)));

@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 public record NodeSample(
     long atMillis, Use machine, Use size, Optional<DiskUse> disk, Map<TaskId, Use> tasks) {
   /** The largest plausible value: 17,000 CPUs or 16 TB. Sums of such values cannot overflow. */
-  private static final long MOST = 1L << 44;
+  private static final long MAX = 1L << 44;
 
   static NodeSample of(ClusterState state, NodeId node, UsageReport report, long atMillis) {
     Map<TaskId, Use> own = new HashMap<>();
@@ -48,7 +48,7 @@ public record NodeSample(
     return Use.by(
         measure -> {
           long amount = measure.of(use).orElse(-1);
-          return amount >= 0 && amount <= MOST ? measure.of(use) : OptionalLong.empty();
+          return amount >= 0 && amount <= MAX ? measure.of(use) : OptionalLong.empty();
         });
   }
 

@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 /** Collects agents' usage samples and an hour of history. Confined to the control thread. */
 public final class UsageBook {
   /** The maximum number of services with a history, and likewise of nodes. */
-  public static final int MOST_HOURS = 1_000;
+  public static final int MAX_HOURS = 1_000;
 
   private static final long PERIOD_MILLIS = UsageReport.PERIOD.toMillis();
   private static final int KEPT_SAMPLES = 3;
@@ -30,7 +30,7 @@ public final class UsageBook {
   private static final int FEW_TASKS = 5_000;
 
   /** The share of tasks that a sum must cover. Less would look like a drop in load. */
-  private static final double LEAST_MEASURED = 0.9;
+  private static final double MIN_MEASURED = 0.9;
 
   private Table<NodeId, List<NodeSample>> samples = Table.empty();
   private Table<ServiceId, Hour> services = Table.empty();
@@ -114,7 +114,7 @@ public final class UsageBook {
   }
 
   private static OptionalLong whole(LongSummaryStatistics measured, long due) {
-    return measured.getCount() > 0 && measured.getCount() >= due * LEAST_MEASURED
+    return measured.getCount() > 0 && measured.getCount() >= due * MIN_MEASURED
         ? OptionalLong.of(measured.getSum())
         : OptionalLong.empty();
   }
@@ -123,7 +123,7 @@ public final class UsageBook {
   public void applied(Applied entry) {
     long nowMillis = entry.state().clusterMillis();
     for (ClusterEvent event : entry.events()) {
-      Happening.of(entry.state(), event)
+      ChartEvent.of(entry.state(), event)
           .ifPresent(
               seen -> {
                 services = marked(services, seen.service(), seen, nowMillis);
@@ -133,14 +133,14 @@ public final class UsageBook {
   }
 
   private static <K extends Comparable<K>> Table<K, Hour> marked(
-      Table<K, Hour> hours, K key, Happening seen, long nowMillis) {
+      Table<K, Hour> hours, K key, ChartEvent seen, long nowMillis) {
     return with(
         hours, key, hours.get(key).orElse(Hour.EMPTY).marked(nowMillis, seen.cause(), seen.text()));
   }
 
   private static <K extends Comparable<K>> Table<K, Hour> with(
       Table<K, Hour> hours, K key, Hour hour) {
-    return !hour.isEmpty() && (hours.size() < MOST_HOURS || hours.contains(key))
+    return !hour.isEmpty() && (hours.size() < MAX_HOURS || hours.contains(key))
         ? hours.with(key, hour)
         : hours;
   }

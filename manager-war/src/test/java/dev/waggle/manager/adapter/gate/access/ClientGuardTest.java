@@ -165,7 +165,7 @@ class ClientGuardTest {
 
   @Test
   void the_leader_refuses_what_a_follower_still_hands_on() throws IOException {
-    try (TestNode leader = new TestNode("two", TestNode.PATIENT);
+    try (TestNode leader = new TestNode("two", TestNode.LONG_TIMEOUTS);
         Wire wire = Wire.tls(clusterPort, anna)) {
       leader.tls = Optional.of(ca.manager("node2"));
       node.leaders.other(new LeaderView.Leader(leader.openCluster(), "node2"));

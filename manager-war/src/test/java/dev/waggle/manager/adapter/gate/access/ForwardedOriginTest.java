@@ -28,7 +28,7 @@ class ForwardedOriginTest {
 
   @BeforeEach
   void open() throws IOException {
-    leader = new TestNode("leader", TestNode.PATIENT);
+    leader = new TestNode("leader", TestNode.LONG_TIMEOUTS);
     leader.tls = Optional.of(ca.manager("node1"));
     leader.leaders.thisNode();
     clusterPort = leader.openCluster();

@@ -167,4 +167,11 @@ class OpenApiTest {
         (request, operation) ->
             assertThat(operation.get("responses").size()).as(request).isGreaterThan(1));
   }
+
+  @Test
+  void a_renamed_record_keeps_its_released_schema_name() {
+    assertThat(document.at("/components/schemas").fieldNames())
+        .toIterable()
+        .contains("ManagerLife", "ManagerLifeLogFault");
+  }
 }

@@ -15,7 +15,7 @@ class RoutesTest {
   private static final Caller LOCAL = new Caller.Local(0, 1);
   private static final Caller MANAGER = new Caller.Node("m", Caller.Role.MANAGER, "c");
   private static final Caller WORKER = new Caller.Node("w", Caller.Role.WORKER, "c");
-  private static final Caller STRANGER = new Caller.Anonymous("10.0.0.9");
+  private static final Caller UNAUTHENTICATED = new Caller.Anonymous("10.0.0.9");
 
   private static final Caller VISITOR =
       new Caller.Visitor("127.0.0.1", new Route.Refused(401, "no session"));
@@ -192,11 +192,16 @@ class RoutesTest {
     "GET,    /vabc/services,            E, -, -, -"
   })
   void the_table_says_who_gets_where(
-      String method, String target, String local, String manager, String worker, String stranger) {
+      String method,
+      String target,
+      String local,
+      String manager,
+      String worker,
+      String unauthenticated) {
     assertThat(letter(LOCAL, method, target)).as("local").isEqualTo(local);
     assertThat(letter(MANAGER, method, target)).as("manager").isEqualTo(manager);
     assertThat(letter(WORKER, method, target)).as("worker").isEqualTo(worker);
-    assertThat(letter(STRANGER, method, target)).as("stranger").isEqualTo(stranger);
+    assertThat(letter(UNAUTHENTICATED, method, target)).as("stranger").isEqualTo(unauthenticated);
   }
 
   @ParameterizedTest
@@ -227,7 +232,7 @@ class RoutesTest {
         "/services#x"
       })
   void targets_that_two_servers_could_read_in_two_ways_are_refused(String target) {
-    for (Caller caller : new Caller[] {LOCAL, MANAGER, WORKER, STRANGER}) {
+    for (Caller caller : new Caller[] {LOCAL, MANAGER, WORKER, UNAUTHENTICATED}) {
       assertThat(Routes.of(caller, "GET", target, Routes.Preference.NOTHING))
           .isInstanceOfSatisfying(
               Route.Refused.class, refused -> assertThat(refused.status()).isEqualTo(400));

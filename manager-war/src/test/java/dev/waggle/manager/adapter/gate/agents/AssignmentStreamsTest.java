@@ -154,7 +154,7 @@ class AssignmentStreamsTest {
       while (stream.offer(TABLE)) {
         taken++;
       }
-      assertThat(taken).isBetween(AssignmentStream.MOST_WAITING, 2 * AssignmentStream.MOST_WAITING);
+      assertThat(taken).isBetween(AssignmentStream.MAX_WAITING, 2 * AssignmentStream.MAX_WAITING);
       assertThat(line(stalled)).startsWith("HTTP/1.1 200");
     }
     Wire leaving = asking(PATH);

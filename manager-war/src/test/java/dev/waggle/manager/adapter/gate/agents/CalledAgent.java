@@ -41,21 +41,21 @@ record CalledAgent(Wire wire) implements AutoCloseable {
   }
 
   void say(ExecFrame kind, Object message) throws IOException {
-    wire.out.write(kind.around(EngineJson.log().toJsonBytes(message)));
+    wire.out.write(kind.encode(EngineJson.log().toJsonBytes(message)));
   }
 
   void send(String text) throws IOException {
-    wire.out.write(ExecFrame.DATA.around(text.getBytes(UTF_8)));
+    wire.out.write(ExecFrame.DATA.encode(text.getBytes(UTF_8)));
   }
 
   void end() throws IOException {
-    wire.out.write(ExecFrame.END.alone());
+    wire.out.write(ExecFrame.END.encodeEmpty());
   }
 
   /** Asserts that the gate closes within 30 keep-alive frames, before its own idle timeout. */
   void assertHungUp() throws IOException {
-    int most = 30 * ExecFrame.HEADER_BYTES;
-    assertThat(wire.in.readNBytes(most)).hasSizeLessThan(most);
+    int max = 30 * ExecFrame.HEADER_BYTES;
+    assertThat(wire.in.readNBytes(max)).hasSizeLessThan(max);
   }
 
   @Override

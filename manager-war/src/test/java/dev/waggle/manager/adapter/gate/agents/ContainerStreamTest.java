@@ -73,7 +73,7 @@ class ContainerStreamTest {
 
   @BeforeEach
   void open() throws IOException {
-    open(TestNode.PATIENT);
+    open(TestNode.LONG_TIMEOUTS);
   }
 
   private void open(GateLimits limits) throws IOException {
@@ -162,7 +162,7 @@ class ContainerStreamTest {
       agent.answer("HTTP/1.1 201 So\r\nContent-Length: 73\r\n\r\n{\"Id\":\"" + EXEC + "\"}");
       id = JsonTree.text(JsonTree.parse(client.answer().body()), "Id");
     }
-    replaceManager(TestNode.PATIENT);
+    replaceManager(TestNode.LONG_TIMEOUTS);
     try (CalledAgent agent = standby()) {
       client.request("POST", "/exec/" + id + "/start", "Content-Length: 2").send("{}");
       assertThat(agent.opened())
@@ -241,10 +241,10 @@ class ContainerStreamTest {
       assertThat(agent.next(ExecFrame.DATA)).isEqualTo("in");
       agent.next(ExecFrame.END);
       assertThat(agent.wire().in.readNBytes(ExecFrame.HEADER_BYTES))
-          .isEqualTo(ExecFrame.ALIVE.alone());
+          .isEqualTo(ExecFrame.ALIVE.encodeEmpty());
       agent.send("!");
       assertThat(client.in.read()).isEqualTo('!');
-      agent.wire().out.write(ExecFrame.DELIVERED.alone());
+      agent.wire().out.write(ExecFrame.DELIVERED.encodeEmpty());
       client.close();
       agent.assertHungUp();
     }
@@ -258,7 +258,7 @@ class ContainerStreamTest {
       agent.next(ExecFrame.END);
       int threeSigns = 3 * ExecFrame.HEADER_BYTES;
       assertThat(agent.wire().in.readNBytes(threeSigns)).hasSize(threeSigns);
-      agent.wire().out.write(ExecFrame.DELIVERED.alone());
+      agent.wire().out.write(ExecFrame.DELIVERED.encodeEmpty());
       agent.assertHungUp();
     }
   }
@@ -266,7 +266,7 @@ class ContainerStreamTest {
   @Test
   void a_client_that_does_not_read_holds_the_node_up_and_loses_nothing() throws IOException {
     int frames = 300;
-    String text = "x".repeat(ExecFrame.MOST_BYTES);
+    String text = "x".repeat(ExecFrame.MAX_BYTES);
     try (CalledAgent agent = attached()) {
       AtomicInteger sent = new AtomicInteger();
       Threads.daemon(

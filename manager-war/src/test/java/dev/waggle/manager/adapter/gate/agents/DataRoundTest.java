@@ -120,7 +120,7 @@ class DataRoundTest {
     }
 
     @Override
-    public Optional<Calls.Call> call(NodeId node, Calls.Hearer hearer) {
+    public Optional<Calls.Call> call(NodeId node, Calls.Listener hearer) {
       if (redialed.add(node)) {
         return Optional.empty();
       }
@@ -133,7 +133,7 @@ class DataRoundTest {
             @Override
             public void send(byte[] bytes) {
               if (answer.length > 0) {
-                loop.execute(() -> hearer.heard(Arrays.copyOf(answer, 2)));
+                loop.execute(() -> hearer.onData(Arrays.copyOf(answer, 2)));
               }
             }
 
@@ -141,9 +141,9 @@ class DataRoundTest {
             public void read() {
               if (sent) {
                 hangUp();
-                loop.execute(hearer::ended);
+                loop.execute(hearer::onClosed);
               } else {
-                loop.execute(() -> hearer.heard(Arrays.copyOfRange(answer, 2, answer.length)));
+                loop.execute(() -> hearer.onData(Arrays.copyOfRange(answer, 2, answer.length)));
               }
               sent = true;
             }

@@ -8,7 +8,7 @@ import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.TestCa;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
@@ -44,7 +44,7 @@ class HeartbeatHandlerTest {
 
   private final TestCa ca = new TestCa();
   private final BlockingQueue<Taken> taken = new LinkedBlockingQueue<>();
-  private final BlockingQueue<Consumer<Heard>> answers = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Consumer<HeartbeatResult>> answers = new LinkedBlockingQueue<>();
   private TestNode node;
   private InetSocketAddress address;
 
@@ -54,7 +54,7 @@ class HeartbeatHandlerTest {
     node.tls = Optional.of(ca.manager(OTHER.value()));
     address = node.openCluster();
     node.server.seen.clear();
-    answering(Heard.GOES_ON);
+    answering(HeartbeatResult.ACCEPTED);
   }
 
   @AfterEach
@@ -67,7 +67,7 @@ class HeartbeatHandlerTest {
     return new String(json, StandardCharsets.UTF_8);
   }
 
-  private void answering(Heard heard) {
+  private void answering(HeartbeatResult heard) {
     node.heartbeats =
         (from, session, beat, answer) -> {
           taken.add(new Taken(from, session, beat));
@@ -84,10 +84,10 @@ class HeartbeatHandlerTest {
   }
 
   /** Sends a heartbeat, waits until the gate dispatches it, and returns the response callback. */
-  private Consumer<Heard> unanswered(Wire wire) throws Exception {
+  private Consumer<HeartbeatResult> unanswered(Wire wire) throws Exception {
     node.heartbeats = (from, session, beat, answer) -> answers.add(answer);
     wire.request("POST", PATH, "Content-Length: " + BODY.length()).send(BODY);
-    Consumer<Heard> answer = answers.poll(30, TimeUnit.SECONDS);
+    Consumer<HeartbeatResult> answer = answers.poll(30, TimeUnit.SECONDS);
     assertThat(answer).isNotNull();
     return answer;
   }
@@ -107,7 +107,8 @@ class HeartbeatHandlerTest {
 
   @Test
   void out_of_session_the_agent_is_told_to_open_a_new_one() throws IOException {
-    for (Heard over : List.of(Heard.NO_SESSION, Heard.TOO_FAR_BEHIND)) {
+    for (HeartbeatResult over :
+        List.of(HeartbeatResult.NO_SESSION, HeartbeatResult.TOO_FAR_BEHIND)) {
       answering(over);
       try (Wire wire = worker()) {
         Answer answer = wire.post(PATH, BODY);
@@ -162,30 +163,30 @@ class HeartbeatHandlerTest {
 
   @Test
   void an_answer_after_the_gates_end_is_no_matter_to_who_gives_it() throws Exception {
-    Consumer<Heard> late;
+    Consumer<HeartbeatResult> late;
     try (Wire wire = worker()) {
       late = unanswered(wire);
     }
     node.gate.close();
-    late.accept(Heard.GOES_ON);
+    late.accept(HeartbeatResult.ACCEPTED);
   }
 
   @Test
   void an_agent_that_waits_no_longer_is_no_matter_to_the_next() throws Exception {
-    Consumer<Heard> left;
+    Consumer<HeartbeatResult> left;
     try (Wire wire = worker()) {
       left = unanswered(wire);
     }
-    left.accept(Heard.GOES_ON);
+    left.accept(HeartbeatResult.ACCEPTED);
     try (Wire wire = worker()) {
-      unanswered(wire).accept(Heard.GOES_ON);
+      unanswered(wire).accept(HeartbeatResult.ACCEPTED);
       assertThat(wire.answer().status()).isEqualTo(204);
     }
   }
 
   @Test
   void a_stream_ends_at_a_line_that_is_no_heartbeat() throws IOException {
-    for (String bad : List.of("\n" + BODY + "\n", "{\n", " ".repeat(Heartbeat.MOST_BYTES + 1))) {
+    for (String bad : List.of("\n" + BODY + "\n", "{\n", " ".repeat(Heartbeat.MAX_BYTES + 1))) {
       try (Wire wire = worker()) {
         wire.request("GET", PATH);
         assertThat(wire.in.readNBytes(12)).asString().isEqualTo("HTTP/1.1 101");

@@ -65,7 +65,7 @@ class LogAnswerTest {
   }
 
   private TestNode manager(String name) throws IOException {
-    TestNode node = new TestNode(name, TestNode.PATIENT);
+    TestNode node = new TestNode(name, TestNode.LONG_TIMEOUTS);
     node.tls = Optional.of(ca.manager(name));
     node.gate.callNodesOf(() -> Optional.of(STATE));
     return node;

@@ -55,10 +55,10 @@ class HistoryEventsTest {
     try (TestNode node = new TestNode().openLocal();
         Wire client = node.connect()) {
       node.history = (wanted, answer) -> reads.add(answer);
-      for (int i = 0; i < EventSources.PLACES; i++) {
+      for (int i = 0; i < EventSources.MAX_FOLLOWERS; i++) {
         node.connect().request("GET", PATH).close();
       }
-      Eventually.holds(() -> reads.size() == EventSources.PLACES);
+      Eventually.holds(() -> reads.size() == EventSources.MAX_FOLLOWERS);
       assertThat(client.get(PATH).status()).isEqualTo(503);
       HistoryTail.Found gone = new HistoryTail.Gone("too old");
       node.history = (wanted, answer) -> answer.accept(gone);

@@ -154,7 +154,7 @@ class ViewStreamsTest {
   void a_reader_that_leaves_frees_its_place() throws IOException {
     List<Wire> readers = new ArrayList<>();
     try (TestNode node = node(now::get)) {
-      for (int i = 0; i < ViewStreams.PLACES; i++) {
+      for (int i = 0; i < ViewStreams.MAX_STREAMS; i++) {
         readers.add(follow(node, "frame"));
       }
       assertThat(status(node, "frame")).isEqualTo(503);
@@ -164,7 +164,7 @@ class ViewStreamsTest {
         event(reader);
         assertThat(event(reader)).contains("\"Index\":2,");
       }
-      assertThat(computed).hasSizeLessThan(ViewStreams.PLACES / 2);
+      assertThat(computed).hasSizeLessThan(ViewStreams.MAX_STREAMS / 2);
 
       readers.get(0).close();
 

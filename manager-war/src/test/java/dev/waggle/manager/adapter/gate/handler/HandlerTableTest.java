@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.waggle.manager.adapter.gate.TestHandlers;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.adapter.gate.network.PlayedUpstreams;
+import dev.waggle.manager.adapter.gate.network.FakeUpstreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,8 +38,8 @@ class HandlerTableTest {
   }
 
   private static String told(String target, HandlerTable.Row... rows) {
-    return TestHandlers.told(
-        new HandlerTable(List.of(rows)), new PlayedUpstreams(), "POST", target, "body");
+    return TestHandlers.route(
+        new HandlerTable(List.of(rows)), new FakeUpstreams(), "POST", target, "body");
   }
 
   @ParameterizedTest
@@ -79,7 +79,7 @@ class HandlerTableTest {
 
   @Test
   void the_first_value_of_a_parameter_counts_as_in_docker() {
-    assertThat(TestHandlers.request(new PlayedUpstreams(), "GET", "/events?a=&a=1").value("a"))
+    assertThat(TestHandlers.request(new FakeUpstreams(), "GET", "/events?a=&a=1").value("a"))
         .isEmpty();
   }
 
@@ -128,7 +128,7 @@ class HandlerTableTest {
 
     new HandlerTable(
             List.of(engine("POST /build", noting("a")), engine("POST /build", noting("b"))))
-        .match(TestHandlers.request(new PlayedUpstreams(), "POST", "/build"))
+        .match(TestHandlers.request(new FakeUpstreams(), "POST", "/build"))
         .run(leaving)
         .join();
 

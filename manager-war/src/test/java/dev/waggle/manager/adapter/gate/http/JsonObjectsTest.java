@@ -23,7 +23,7 @@ class JsonObjectsTest {
 
   @Test
   void what_is_too_large_or_breaks_off_passes_as_it_is() {
-    String large = "{\"a\":\"" + "x".repeat(JsonObjects.MOST_BYTES) + "\",\"b\":[{}]}";
+    String large = "{\"a\":\"" + "x".repeat(JsonObjects.MAX_BYTES) + "\",\"b\":[{}]}";
 
     assertThat(objects("[" + large + "," + FIRST + ",{\"a\":", true, 8_192)).containsExactly(FIRST);
     assertThat(

@@ -39,7 +39,7 @@ class ClusterListenerTest {
 
   @BeforeEach
   void open() throws IOException {
-    node = new TestNode("one", TestNode.PATIENT);
+    node = new TestNode("one", TestNode.LONG_TIMEOUTS);
     node.tls = Optional.of(ca.manager("node1"));
     address = node.openCluster();
     node.server.seen.clear();
@@ -213,7 +213,7 @@ class ClusterListenerTest {
   }
 
   @Test
-  void a_removed_node_loses_its_connections_and_asks_for_a_session_as_a_stranger()
+  void a_removed_node_loses_its_connections_and_asks_for_a_session_as_an_unauthenticated_client()
       throws IOException {
     SSLContext who = ca.worker("node7");
     try (Wire idle = as(who)) {
@@ -325,7 +325,7 @@ class ClusterListenerTest {
 
   @Test
   void a_certificate_that_has_ended_opens_the_way_to_the_next_one_only() throws IOException {
-    node.worth = Certificates.Worth.ENDED;
+    node.worth = Certificates.CertificateStatus.RENEWABLE;
     for (SSLContext who : List.of(ca.manager("node2"), ca.worker("node7"))) {
       try (Wire wire = as(who)) {
         assertThat(wire.post("/waggle/v1/renew", "csr").text())
@@ -342,10 +342,10 @@ class ClusterListenerTest {
 
   @Test
   void one_whose_key_is_replaced_while_it_is_connected_gets_nothing_more() throws IOException {
-    node.worth = Certificates.Worth.ENDED;
+    node.worth = Certificates.CertificateStatus.RENEWABLE;
     try (Wire wire = as(ca.worker("node7"))) {
       assertThat(wire.post("/waggle/v1/renew", "csr").status()).isEqualTo(200);
-      node.worth = Certificates.Worth.FORGOTTEN;
+      node.worth = Certificates.CertificateStatus.NOT_RENEWABLE;
       assertThat(wire.post("/waggle/v1/renew", "csr").status()).isEqualTo(503);
     }
   }
@@ -353,7 +353,7 @@ class ClusterListenerTest {
   @Test
   void one_that_ended_and_is_not_known_only_hears_that_the_swarm_goes_on_without_it()
       throws IOException {
-    node.worth = Certificates.Worth.FORGOTTEN;
+    node.worth = Certificates.CertificateStatus.NOT_RENEWABLE;
     assertThat(post(ca.manager("node2"), "/waggle/v1/renew").status()).isEqualTo(503);
     try (Wire wire = as(ca.manager("node2"))) {
       assertThat(wire.get("/services").status()).isEqualTo(503);
@@ -487,7 +487,7 @@ class ClusterListenerTest {
     List<Wire> wires = new ArrayList<>();
     try (Wire member = as(ca.manager("node2"))) {
       assertThat(member.get("/services").status()).isEqualTo(200);
-      for (int i = 0; i < TestNode.PATIENT.strangersPerAddress(); i++) {
+      for (int i = 0; i < TestNode.LONG_TIMEOUTS.unauthenticatedPerAddress(); i++) {
         wires.add(Wire.tcp(address));
       }
       assertThatThrownBy(() -> as(ca.manager("node2")).close()).isInstanceOf(IOException.class);
@@ -580,9 +580,9 @@ class ClusterListenerTest {
     try (TestNode brief = new TestNode("two", limits)) {
       brief.tls = Optional.of(ca.manager("node1"));
       InetSocketAddress there = brief.openCluster();
-      try (Wire stranger = Wire.tls(there, ca.anonymous());
+      try (Wire unauthenticated = Wire.tls(there, ca.anonymous());
           Wire member = Wire.tls(there, ca.worker("node7"))) {
-        assertThat(stranger.in.read()).isEqualTo(-1);
+        assertThat(unauthenticated.in.read()).isEqualTo(-1);
         assertThat(member.get("/waggle/v1/agent/x").status()).isEqualTo(200);
       }
     }
@@ -615,38 +615,40 @@ class ClusterListenerTest {
             Duration.ofSeconds(1),
             Duration.ofSeconds(1),
             Duration.ofSeconds(60));
-    List<Wire> strangers = new ArrayList<>();
+    List<Wire> unauthenticatedWires = new ArrayList<>();
     try (TestNode small = new TestNode("two", limits)) {
       small.tls = Optional.of(ca.manager("node1"));
       InetSocketAddress there = small.openCluster();
       for (int i = 0; i < 10; i++) {
-        Wire stranger = Wire.tls(there, ca.anonymous());
-        strangers.add(stranger);
-        stranger.request(
+        Wire unauthenticated = Wire.tls(there, ca.anonymous());
+        unauthenticatedWires.add(unauthenticated);
+        unauthenticated.request(
             "POST", "/waggle/v1/join", "Content-Length: 60000", "Expect: 100-continue");
-        assertThat(Answer.readHead(stranger.in).status()).isEqualTo(100);
+        assertThat(Answer.readHead(unauthenticated.in).status()).isEqualTo(100);
       }
       try (Wire member = Wire.tls(there, ca.worker("node7"))) {
         assertThat(member.post("/waggle/v1/agent/x", "x".repeat(50_000)).status()).isEqualTo(200);
       }
     } finally {
-      for (Wire stranger : strangers) {
-        stranger.close();
+      for (Wire unauthenticated : unauthenticatedWires) {
+        unauthenticated.close();
       }
     }
   }
 
   @Test
-  void what_strangers_send_has_a_budget_of_its_own() throws IOException {
-    List<Wire> strangers = new ArrayList<>();
+  void what_unauthenticated_clients_send_has_a_budget_of_its_own() throws IOException {
+    List<Wire> unauthenticatedWires = new ArrayList<>();
     try (Wire member = as(ca.worker("node7"))) {
       int status = 200;
-      for (int i = 0; i < TestNode.PATIENT.strangersPerAddress() && status == 200; i++) {
-        Wire stranger = as(ca.anonymous());
-        strangers.add(stranger);
-        stranger.request("POST", "/waggle/v1/join", "Content-Length: 65000");
-        stranger.out.write(new byte[64_999]);
-        stranger.out.flush();
+      for (int i = 0;
+          i < TestNode.LONG_TIMEOUTS.unauthenticatedPerAddress() && status == 200;
+          i++) {
+        Wire unauthenticated = as(ca.anonymous());
+        unauthenticatedWires.add(unauthenticated);
+        unauthenticated.request("POST", "/waggle/v1/join", "Content-Length: 65000");
+        unauthenticated.out.write(new byte[64_999]);
+        unauthenticated.out.flush();
         try (Wire next = as(ca.anonymous())) {
           status = next.post("/waggle/v1/join", "x".repeat(65_000)).status();
         }
@@ -654,25 +656,25 @@ class ClusterListenerTest {
       assertThat(status).isEqualTo(503);
       assertThat(member.post("/waggle/v1/agent/x", "x".repeat(65_000)).status()).isEqualTo(200);
     } finally {
-      for (Wire stranger : strangers) {
-        stranger.close();
+      for (Wire unauthenticated : unauthenticatedWires) {
+        unauthenticated.close();
       }
     }
   }
 
   @Test
-  void a_strangers_request_line_is_short_and_a_managers_names_two_hundred_services()
+  void an_unauthenticated_clients_request_line_is_short_and_a_managers_names_two_hundred_services()
       throws IOException {
     String target = "/services?filters=" + "x".repeat(12_000);
-    try (Wire stranger = as(ca.anonymous());
+    try (Wire unauthenticated = as(ca.anonymous());
         Wire manager = as(ca.manager("node2"))) {
-      assertThat(stranger.get(target).status()).isEqualTo(414);
+      assertThat(unauthenticated.get(target).status()).isEqualTo(414);
       assertThat(manager.get(target).text()).contains("GET " + target);
     }
   }
 
   @Test
-  void a_strangers_body_is_small() throws IOException {
+  void an_unauthenticated_clients_body_is_small() throws IOException {
     try (Wire wire = as(ca.anonymous())) {
       wire.request("POST", "/waggle/v1/join", "Content-Length: 100000");
       assertThat(wire.answer().status()).isEqualTo(413);

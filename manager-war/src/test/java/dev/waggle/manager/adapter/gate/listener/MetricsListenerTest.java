@@ -33,7 +33,7 @@ class MetricsListenerTest {
 
   @BeforeEach
   void open() throws IOException {
-    node = new TestNode("one", TestNode.PATIENT);
+    node = new TestNode("one", TestNode.LONG_TIMEOUTS);
     address = node.gate.openMetrics(new InetSocketAddress("127.0.0.1", 0));
   }
 

@@ -255,7 +255,7 @@ class SocketListenerTest {
             GateLimits.DEFAULTS.bodiesInFlight(),
             GateLimits.DEFAULTS.leaderWait(),
             GateLimits.DEFAULTS.linger(),
-            GateLimits.DEFAULTS.strangerLife());
+            GateLimits.DEFAULTS.unauthenticatedTimeout());
     try (TestNode small = new TestNode("small", two).openLocal();
         Wire first = small.connect();
         Wire second = small.connect()) {

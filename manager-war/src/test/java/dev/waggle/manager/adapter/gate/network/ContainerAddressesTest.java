@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.standIn;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.standIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
@@ -37,7 +37,7 @@ class ContainerAddressesTest {
   private static final String LEASED = "'IPAMConfig':{'IPv4Address':'10.0.4.7'}";
   private static final String CHOSEN = "'DriverOpts':{'dev.waggle.chosen-address':'10.0.4.%d'}";
 
-  private final PlayedUpstreams node = new PlayedUpstreams();
+  private final FakeUpstreams node = new FakeUpstreams();
   private final List<String> tickets = new ArrayList<>();
   private final List<String> starts = new ArrayList<>();
 
@@ -80,7 +80,7 @@ class ContainerAddressesTest {
   }
 
   private String post(String target, String body) {
-    return TestHandlers.told(node, "POST", target, body);
+    return TestHandlers.route(node, "POST", target, body);
   }
 
   private void container(boolean runs, String endpoint) {
@@ -93,10 +93,11 @@ class ContainerAddressesTest {
 
   @Test
   void an_idle_network_is_found_by_its_name_and_not_listed() {
-    assertThat(TestHandlers.told(node, "GET", "/networks/ov", "")).contains("10.0.4.0/24");
-    assertThat(TestHandlers.told(node, "GET", "/networks", "")).isEqualTo("200 []");
+    assertThat(TestHandlers.route(node, "GET", "/networks/ov", "")).contains("10.0.4.0/24");
+    assertThat(TestHandlers.route(node, "GET", "/networks", "")).isEqualTo("200 []");
     assertThat(
-            TestHandlers.told(node, "GET", "/networks?filters=%7B%22name%22:%5B%22ov%22%5D%7D", ""))
+            TestHandlers.route(
+                node, "GET", "/networks?filters=%7B%22name%22:%5B%22ov%22%5D%7D", ""))
         .contains(OV.value());
   }
 

@@ -15,7 +15,7 @@ class ContainerListTest {
   @Test
   void other_lists_and_hosts_without_stand_ins_are_left_to_the_engine() {
     String target = "/v1.41/containers/json?all=1&filters=%22network%22";
-    PlayedUpstreams sources = new PlayedUpstreams();
+    FakeUpstreams sources = new FakeUpstreams();
 
     assertThat(told(sources, "/v1.41/containers/json?all=1")).startsWith("engine");
     assertThat(sources.asked).isEmpty();
@@ -36,9 +36,8 @@ class ContainerListTest {
           {'name':['network']}                | {'name':['network']}
           """)
   void a_filter_that_names_a_network_of_the_swarm_finds_its_stand_in(String asked, String sent) {
-    PlayedUpstreams sources = new PlayedUpstreams();
-    sources.onEngine.addAll(
-        List.of(PlayedUpstreams.standIn("ov"), PlayedUpstreams.standIn("back")));
+    FakeUpstreams sources = new FakeUpstreams();
+    sources.onEngine.addAll(List.of(FakeUpstreams.standIn("ov"), FakeUpstreams.standIn("back")));
     String list = "/v1.41/containers/json?all=1&filters=";
     String target = list + URLEncoder.encode(asked.replace('\'', '"'), UTF_8);
 
@@ -46,7 +45,7 @@ class ContainerListTest {
         .isEqualTo("engine " + list + sent);
   }
 
-  private static String told(PlayedUpstreams sources, String target) {
-    return TestHandlers.told(sources, "GET", target, "");
+  private static String told(FakeUpstreams sources, String target) {
+    return TestHandlers.route(sources, "GET", target, "");
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests requests for local volumes on a manager whose leader does not respond. */
 class HostVolumesTest {
-  private final PlayedUpstreams sources = new PlayedUpstreams();
+  private final FakeUpstreams sources = new FakeUpstreams();
   private final CompletableFuture<DockerAnswer> leader = new CompletableFuture<>();
 
   @Test

@@ -7,7 +7,7 @@ import dev.waggle.manager.adapter.gate.TestHandlers;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.model.meta.Extra;
-import dev.waggle.model.net.StandInNames;
+import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.node.AgentSocket;
@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 
 /** Standalone containers on an attachable macvlan network whose stand-in has no labels. */
 class LocalDriverNetworksTest {
-  private final PlayedUpstreams node = new PlayedUpstreams();
+  private final FakeUpstreams node = new FakeUpstreams();
   private final Network lan = macvlan();
   private final Map<String, Object> standIn =
-      PlayedUpstreams.own(StandInNames.marked("lan", lan.key()), "f1");
+      FakeUpstreams.own(EngineNetworkNames.marked("lan", lan.key()), "f1");
   private Optional<String> refusal = Optional.empty();
 
   private static Network macvlan() {
@@ -55,7 +55,7 @@ class LocalDriverNetworksTest {
   }
 
   private String run() {
-    return TestHandlers.told(
+    return TestHandlers.route(
         node, "POST", "/containers/create", "{'HostConfig':{'NetworkMode':'lan'}}");
   }
 
@@ -78,8 +78,8 @@ class LocalDriverNetworksTest {
 
   @Test
   void the_engine_is_not_told_to_prune_since_no_label_would_spare_it() {
-    node.onEngine.addAll(List.of(standIn, PlayedUpstreams.own("mine", "abc1")));
+    node.onEngine.addAll(List.of(standIn, FakeUpstreams.own("mine", "abc1")));
 
-    assertThat(TestHandlers.told(node, "POST", "/networks/prune", "")).endsWith("['mine']}");
+    assertThat(TestHandlers.route(node, "POST", "/networks/prune", "")).endsWith("['mine']}");
   }
 }

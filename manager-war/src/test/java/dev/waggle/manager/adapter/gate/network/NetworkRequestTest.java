@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.ofSwarm;
-import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.own;
-import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.standIn;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.ofSwarm;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.own;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.standIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworkRequestTest {
-  private final PlayedUpstreams node = new PlayedUpstreams();
+  private final FakeUpstreams node = new FakeUpstreams();
 
   @BeforeEach
   void networks() {
@@ -37,7 +37,7 @@ class NetworkRequestTest {
   }
 
   private String ask(String method, String below, String body) {
-    return TestHandlers.told(node, method, "/v1.41/networks" + below, body);
+    return TestHandlers.route(node, method, "/v1.41/networks" + below, body);
   }
 
   private List<String> listed(String query) {

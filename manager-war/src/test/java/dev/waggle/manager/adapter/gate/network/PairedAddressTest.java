@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PairedAddressTest {
   private static final ListedNetwork STAND_IN =
       new ListedNetwork(
-          PlayedUpstreams.standIn(
+          FakeUpstreams.standIn(
               "ov",
               PoolsLabel.NAME,
               "{\"Configs\":[{\"Subnet\":\"10.0.4.0/22\"},{\"Subnet\":\"fd00::/64\"}]}"));

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.own;
-import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.standIn;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.own;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.standIn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

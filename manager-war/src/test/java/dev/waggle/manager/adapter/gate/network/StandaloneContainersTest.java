@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.ofSwarm;
-import static dev.waggle.manager.adapter.gate.network.PlayedUpstreams.standIn;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.ofSwarm;
+import static dev.waggle.manager.adapter.gate.network.FakeUpstreams.standIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.adapter.gate.TestHandlers;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StandaloneContainersTest {
-  private final PlayedUpstreams node = new PlayedUpstreams();
+  private final FakeUpstreams node = new FakeUpstreams();
 
   @BeforeEach
   void networks() {
@@ -22,7 +22,7 @@ class StandaloneContainersTest {
   }
 
   private String create(String body) {
-    return TestHandlers.told(node, "POST", "/containers/create", body);
+    return TestHandlers.route(node, "POST", "/containers/create", body);
   }
 
   private String run(String network) {
@@ -31,7 +31,7 @@ class StandaloneContainersTest {
 
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, false"})
-  void a_guest_waits_for_the_stand_in_and_asks_its_gateway_for_names(
+  void a_standalone_container_waits_for_the_stand_in_and_asks_its_gateway_for_names(
       boolean manager, boolean leader) {
     node.manager = manager;
     node.leaderAnswers = leader;
@@ -61,7 +61,7 @@ class StandaloneContainersTest {
 
   @Test
   void other_containers_pass_unchanged_and_no_manager_is_asked() {
-    node.onEngine.add(PlayedUpstreams.own("mine", "abc1"));
+    node.onEngine.add(FakeUpstreams.own("mine", "abc1"));
 
     for (String mode : List.of("default", "host", "container:x", "mine")) {
       assertThat(run(mode))

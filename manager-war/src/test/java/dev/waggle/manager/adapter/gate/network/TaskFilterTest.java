@@ -23,7 +23,7 @@ class TaskFilterTest {
        {'Id':'copy','Names':['/copy'],'Labels':{'com.docker.swarm.task.name':'web.1.a'}}]
       """;
 
-  private final PlayedUpstreams sources = new PlayedUpstreams();
+  private final FakeUpstreams sources = new FakeUpstreams();
 
   @ParameterizedTest
   @CsvSource({"true, one two", "1, one two", "false, plain copy", "0, plain copy"})
@@ -59,7 +59,7 @@ class TaskFilterTest {
   }
 
   private String told(String query) {
-    return TestHandlers.told(sources, "GET", LIST + query, "");
+    return TestHandlers.route(sources, "GET", LIST + query, "");
   }
 
   private String ids(String query) {

@@ -41,7 +41,7 @@ class ForwardingTest {
 
   @BeforeEach
   void open() throws IOException {
-    leader = new TestNode("two", TestNode.PATIENT);
+    leader = new TestNode("two", TestNode.LONG_TIMEOUTS);
     leader.tls = Optional.of(ca.manager("node2"));
     node2 = new LeaderView.Leader(leader.openCluster(), "node2");
     follower = new TestNode("one", TestNode.SHORT);
@@ -276,8 +276,8 @@ class ForwardingTest {
     InetSocketAddress address = follower.openCluster();
     try (Breaking breaking = new Breaking(ca)) {
       follower.leaders.other(breaking.leader());
-      try (Wire stranger = Wire.tls(address, ca.anonymous())) {
-        assertThat(stranger.post("/waggle/v1/join", "{}").text())
+      try (Wire unauthenticated = Wire.tls(address, ca.anonymous())) {
+        assertThat(unauthenticated.post("/waggle/v1/join", "{}").text())
             .contains("the connection to the leader node5 broke before it answered")
             .contains("may or may not have been carried out");
       }
@@ -499,8 +499,8 @@ class ForwardingTest {
   @Test
   void a_join_at_any_manager_reaches_the_leader() throws IOException {
     InetSocketAddress address = follower.openCluster();
-    try (Wire stranger = Wire.tls(address, ca.anonymous())) {
-      assertThat(stranger.post("/waggle/v1/join", "{}").text())
+    try (Wire unauthenticated = Wire.tls(address, ca.anonymous())) {
+      assertThat(unauthenticated.post("/waggle/v1/join", "{}").text())
           .startsWith("server two")
           .containsIgnoringCase("X-Waggle-Forwarded-For: anonymous 127.0.0.1")
           .containsIgnoringCase("X-Waggle-Peer: 127.0.0.1");

@@ -346,7 +346,7 @@ class GateHttpTest {
             8L << 20,
             GateLimits.DEFAULTS.leaderWait(),
             GateLimits.DEFAULTS.linger(),
-            GateLimits.DEFAULTS.strangerLife());
+            GateLimits.DEFAULTS.unauthenticatedTimeout());
     try (TestNode brief = new TestNode("brief", limits).openLocal();
         Wire wire = brief.connect();
         Wire other = brief.connect()) {

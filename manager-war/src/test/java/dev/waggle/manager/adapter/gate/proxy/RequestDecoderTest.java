@@ -50,16 +50,17 @@ class RequestDecoderTest {
   @Test
   void more_header_lines_than_the_server_takes_end_the_reading() {
     channel.writeInbound(
-        bytes("GET / HTTP/1.1\r\n" + "a:\r\n".repeat(HeaderLimit.MOST + 1) + "\r\n"));
+        bytes("GET / HTTP/1.1\r\n" + "a:\r\n".repeat(HeaderLimit.MAX_LINES + 1) + "\r\n"));
 
     HttpRequest request = channel.readInbound();
     assertThat(request.decoderResult().cause()).isInstanceOf(TooLongHttpHeaderException.class);
-    assertThat(request.headers().size()).isEqualTo(HeaderLimit.MOST);
+    assertThat(request.headers().size()).isEqualTo(HeaderLimit.MAX_LINES);
   }
 
   @Test
   void as_many_header_lines_as_the_server_takes_are_read() {
-    channel.writeInbound(bytes("GET / HTTP/1.1\r\n" + "a:\r\n".repeat(HeaderLimit.MOST) + "\r\n"));
+    channel.writeInbound(
+        bytes("GET / HTTP/1.1\r\n" + "a:\r\n".repeat(HeaderLimit.MAX_LINES) + "\r\n"));
 
     HttpRequest request = channel.readInbound();
     assertThat(request.decoderResult().isSuccess()).isTrue();
@@ -70,7 +71,7 @@ class RequestDecoderTest {
     channel.writeInbound(
         bytes(
             "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n"
-                + "a:\r\n".repeat(HeaderLimit.MOST + 1)
+                + "a:\r\n".repeat(HeaderLimit.MAX_LINES + 1)
                 + "\r\n"));
 
     assertThat(channel.<Object>readInbound()).isInstanceOf(HttpRequest.class);

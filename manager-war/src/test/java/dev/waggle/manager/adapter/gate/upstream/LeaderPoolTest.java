@@ -27,9 +27,9 @@ class LeaderPoolTest {
 
   @BeforeEach
   void open() throws IOException {
-    leader = new TestNode("two", TestNode.PATIENT);
+    leader = new TestNode("two", TestNode.LONG_TIMEOUTS);
     leader.tls = Optional.of(ca.manager("node2"));
-    follower = new TestNode("one", TestNode.PATIENT);
+    follower = new TestNode("one", TestNode.LONG_TIMEOUTS);
     follower.tls = Optional.of(ca.manager("node1"));
     follower.openLocal();
     follower.leaders.other(new LeaderView.Leader(leader.openCluster(), "node2"));

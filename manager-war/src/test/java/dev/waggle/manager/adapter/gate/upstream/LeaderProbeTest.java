@@ -31,9 +31,9 @@ class LeaderProbeTest {
   @BeforeEach
   void a_follower_with_pooled_connections() throws IOException {
     TestCa ca = new TestCa();
-    leader = new TestNode("two", TestNode.PATIENT);
+    leader = new TestNode("two", TestNode.LONG_TIMEOUTS);
     leader.tls = Optional.of(ca.manager("node2"));
-    follower = new TestNode("one", impatient(TestNode.PATIENT));
+    follower = new TestNode("one", impatient(TestNode.LONG_TIMEOUTS));
     follower.tls = Optional.of(ca.manager("node1"));
     follower.openLocal();
     link = new Link(leader.openCluster());
@@ -45,15 +45,15 @@ class LeaderProbeTest {
     return new GateLimits(
         usual.connections(),
         usual.connectionsPerNode(),
-        usual.strangers(),
-        usual.strangersPerAddress(),
+        usual.unauthenticated(),
+        usual.unauthenticatedPerAddress(),
         usual.head(),
         usual.body(),
         usual.bodyTime(),
         usual.bodiesInFlight(),
         LEADER_WAIT,
         usual.linger(),
-        usual.strangerLife());
+        usual.unauthenticatedTimeout());
   }
 
   /** Two clients, because each event loop has its own pool. */

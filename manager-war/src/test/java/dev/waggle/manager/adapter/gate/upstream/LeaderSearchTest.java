@@ -16,7 +16,7 @@ class LeaderSearchTest {
   @Test
   void a_leader_that_refuses_handshakes_is_dialled_less_and_less_often() throws IOException {
     TestCa ca = new TestCa();
-    try (TestNode leader = new TestNode("two", TestNode.PATIENT);
+    try (TestNode leader = new TestNode("two", TestNode.LONG_TIMEOUTS);
         TestNode follower = new TestNode("one", TestNode.SHORT)) {
       leader.tls = Optional.of(ca.manager("node2"));
       follower.tls = Optional.of(ca.manager("node1"));

@@ -229,7 +229,7 @@ public final class SimulatedDisk implements LogFiles {
   }
 
   @Override
-  public void note(String name, ByteBuffer content) throws IOException {
+  public void overwriteUnsynced(String name, ByteBuffer content) throws IOException {
     write();
     byte[] bytes = new byte[content.remaining()];
     content.get(bytes);

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class RunningRaftTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final CompletableFuture<String> failure = new CompletableFuture<>();
   private final CompletableFuture<String> fateOfNext = new CompletableFuture<>();
@@ -74,7 +74,7 @@ class RunningRaftTest {
           raft.event(new Next());
           throw cause;
         });
-    assertThat(fateOfNext).succeedsWithin(PATIENCE);
+    assertThat(fateOfNext).succeedsWithin(TIMEOUT);
     raft.stop();
   }
 

@@ -116,14 +116,14 @@ class NetworksResourceTest {
   }
 
   @Test
-  void a_removal_waits_for_the_report_that_a_guest_is_gone() {
+  void a_removal_waits_for_the_report_that_a_standalone_container_is_gone() {
     NetworkId id = swarm.create(NetworkFixtures.attachable(overlay("a", "10.9.0.0/24")));
     ClusterState without = swarm.state();
     swarm.reports(
-        "n1", said -> said.withGuests(List.of(NetworkFixtures.guest(1, id, "10.9.0.250"))));
+        "n1", said -> said.withGuests(List.of(NetworkFixtures.standalone(1, id, "10.9.0.250"))));
     Iterator<ClusterState> states = List.of(swarm.state(), swarm.state(), without).iterator();
 
-    NetworksResource.awaitNoGuests(states::next, id);
+    NetworksResource.awaitNoStandaloneContainers(states::next, id);
 
     assertThat(states.hasNext()).isFalse();
   }

@@ -98,7 +98,7 @@ class RequestsTest {
     Requests requests = parse(all(SECRET, delete("/secrets/pw")), true);
     AllOrNone.Results first = runner.done(requests.command());
 
-    assertThat(requests.command().by("anna").again(first.toString())).contains(first);
+    assertThat(requests.command().by("anna").replayResult(first.toString())).contains(first);
     assertThat(first.texts()).hasSize(2);
   }
 
@@ -214,7 +214,7 @@ class RequestsTest {
 
   @Test
   void the_number_of_requests_is_limited() {
-    String many = String.join(",", Collections.nCopies(Requests.MOST + 1, SECRET));
+    String many = String.join(",", Collections.nCopies(Requests.MAX_REQUESTS + 1, SECRET));
 
     for (String body : List.of("", all(), all(many))) {
       assertThat(refusal(body, true)).endsWith("must list 1 to 100 requests");

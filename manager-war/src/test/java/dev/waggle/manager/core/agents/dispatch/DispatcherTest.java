@@ -6,7 +6,7 @@ import static dev.waggle.manager.core.agents.dispatch.World.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
@@ -39,10 +39,10 @@ import dev.waggle.model.task.TaskStatus;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.AgentMessage.Statuses;
-import dev.waggle.protocol.Brief;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.protocol.TaskStatusUpdate;
 import dev.waggle.testing.NetworkFixtures;
@@ -169,12 +169,12 @@ class DispatcherTest {
     SessionId first = world.open(node("w1"));
     SessionId second = world.open(node("w1"));
 
-    assertThat(world.beat(node("w1"), first)).isEqualTo(Heard.NO_SESSION);
-    assertThat(world.beat(node("w1"), second)).isEqualTo(Heard.GOES_ON);
+    assertThat(world.beat(node("w1"), first)).isEqualTo(HeartbeatResult.NO_SESSION);
+    assertThat(world.beat(node("w1"), second)).isEqualTo(HeartbeatResult.ACCEPTED);
   }
 
   @Test
-  void a_stranger_is_refused_and_a_removed_node_is_told() {
+  void an_unauthenticated_client_is_refused_and_a_removed_node_is_told() {
     assertThatThrownBy(() -> world.open(node("nobody"))).hasMessageContaining("node not found");
 
     world.run(NodeCommands.remove(node("w1").value(), false)).orThrow();
@@ -200,7 +200,7 @@ class DispatcherTest {
     Heartbeat reading = new Heartbeat(0, Optional.empty(), Optional.empty(), List.of());
     for (int beat = 0; beat < 10; beat++) {
       assertThat(world.dispatcher.heartbeat(node("w1"), session, reading, 1, world.now))
-          .isEqualTo(Heard.GOES_ON);
+          .isEqualTo(HeartbeatResult.ACCEPTED);
     }
   }
 
@@ -210,12 +210,12 @@ class DispatcherTest {
     Heartbeat behind = new Heartbeat(1, Optional.empty(), Optional.empty(), List.of());
 
     assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now))
-        .isEqualTo(Heard.GOES_ON);
+        .isEqualTo(HeartbeatResult.ACCEPTED);
     assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now))
-        .isEqualTo(Heard.GOES_ON);
+        .isEqualTo(HeartbeatResult.ACCEPTED);
     assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now))
-        .isEqualTo(Heard.TOO_FAR_BEHIND);
-    assertThat(world.beat(node("w1"), session)).isEqualTo(Heard.NO_SESSION);
+        .isEqualTo(HeartbeatResult.TOO_FAR_BEHIND);
+    assertThat(world.beat(node("w1"), session)).isEqualTo(HeartbeatResult.NO_SESSION);
   }
 
   @Test
@@ -225,7 +225,7 @@ class DispatcherTest {
     for (long taken : List.of(0L, 0L, 0L, 0L, 1L, 2L, 2L, 3L, 4L, 5L)) {
       Heartbeat beat = new Heartbeat(taken, Optional.empty(), Optional.empty(), List.of());
       assertThat(world.dispatcher.heartbeat(node("w1"), session, beat, taken + 2, world.now))
-          .isEqualTo(Heard.GOES_ON);
+          .isEqualTo(HeartbeatResult.ACCEPTED);
     }
   }
 
@@ -242,10 +242,10 @@ class DispatcherTest {
             Optional.of(NetworkFixtures.report("w1")));
     for (int millis = 0; millis <= 2_000; millis += 50) {
       assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now + millis))
-          .isEqualTo(Heard.GOES_ON);
+          .isEqualTo(HeartbeatResult.ACCEPTED);
     }
     assertThat(world.dispatcher.heartbeat(node("w1"), session, behind, 2, world.now + 3_000))
-        .isEqualTo(Heard.TOO_FAR_BEHIND);
+        .isEqualTo(HeartbeatResult.TOO_FAR_BEHIND);
   }
 
   @Test
@@ -305,7 +305,8 @@ class DispatcherTest {
             new Heartbeat(1, Optional.empty(), much, List.of()),
             new Heartbeat(1, Optional.empty(), Optional.empty(), List.of(), much))) {
       world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
-      assertThat(world.dispatcher.shown(world.state).get(node("w1")).message()).hasSize(Brief.TEXT);
+      assertThat(world.dispatcher.shown(world.state).get(node("w1")).message())
+          .hasSize(ReportLimits.TEXT);
     }
   }
 
@@ -316,7 +317,7 @@ class DispatcherTest {
     Heartbeat refuses = new Heartbeat(0, Optional.of(newer), Optional.empty(), List.of());
     for (int beat = 0; beat < 5; beat++) {
       assertThat(world.dispatcher.heartbeat(node("w1"), session, refuses, 1, world.now))
-          .isEqualTo(Heard.GOES_ON);
+          .isEqualTo(HeartbeatResult.ACCEPTED);
     }
 
     assertThat(world.dispatcher.shown(world.state).get(node("w1")).message()).contains("/2/9/77");
@@ -507,7 +508,7 @@ class DispatcherTest {
         .isEqualTo(1);
     TaskStatus stored = world.stored(task).status();
     assertThat(stored.err().orElseThrow())
-        .hasSizeLessThanOrEqualTo(Brief.TEXT)
+        .hasSizeLessThanOrEqualTo(ReportLimits.TEXT)
         .endsWith("\uD83D\uDC1D…");
     assertThat(stored.message()).isEqualTo(stored.err());
     assertThat(stored.containerStatus().orElseThrow().containerId()).hasSizeLessThan(3_000);

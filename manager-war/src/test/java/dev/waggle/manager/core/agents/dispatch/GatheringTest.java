@@ -33,7 +33,10 @@ class GatheringTest {
     swarm.passQuietly(100);
 
     assertThat(agent.table.members()).hasSize(TASKS);
-    return agent.told.stream().map(news -> news.put().members().size()).filter(n -> n > 0).toList();
+    return agent.tableMessages.stream()
+        .map(news -> news.put().members().size())
+        .filter(n -> n > 0)
+        .toList();
   }
 
   @Test

@@ -76,7 +76,7 @@ class IdleSwarmTest {
 
   @Test
   void a_patient_agent_gets_fewer_keep_alives_until_the_next_entry() {
-    swarm.agent(ONE).patience = Optional.of(Duration.ofSeconds(8));
+    swarm.agent(ONE).timeout = Optional.of(Duration.ofSeconds(8));
     swarm.passWithPings(10);
     assertThat(keepAlivesInSixSeconds(ONE)).isEqualTo(2);
     assertThat(keepAlivesInSixSeconds("n1")).isEqualTo(6);

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.agents.dispatch;
 import static dev.waggle.manager.core.agents.dispatch.World.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.agents.nettable.Pace;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
@@ -35,10 +35,10 @@ class LargeSwarmSessionsTest {
   @Test
   void a_node_whose_machine_answers_keeps_its_session_for_two_periods() {
     world.passWithProbes(9_000, true, "m1");
-    assertThat(world.beat(node("late"), session)).isEqualTo(Heard.GOES_ON);
+    assertThat(world.beat(node("late"), session)).isEqualTo(HeartbeatResult.ACCEPTED);
 
     world.passWithProbes(10_250, true, "m1");
-    assertThat(world.beat(node("late"), session)).isEqualTo(Heard.NO_SESSION);
+    assertThat(world.beat(node("late"), session)).isEqualTo(HeartbeatResult.NO_SESSION);
   }
 
   @Test

@@ -195,7 +195,7 @@ class NodeLivenessTest {
     world.ready("m2");
     world.pass(1_000);
     world.dispatcher.newTerm(world.state, world.now);
-    world.dispatcher.heardByLog(node("m2"), world.now - 60_000);
+    world.dispatcher.onRaftContact(node("m2"), world.now - 60_000);
     world.passWithProbes(1_750, false, "m1");
     assertThat(world.stateOf("m2")).isEqualTo(NodeState.READY);
 
@@ -209,7 +209,7 @@ class NodeLivenessTest {
     world.ready("m2");
     world.pass(1_000);
     world.dispatcher.newTerm(world.state, world.now);
-    world.dispatcher.heardByLog(node("m2"), world.now - 60_000);
+    world.dispatcher.onRaftContact(node("m2"), world.now - 60_000);
     world.passWithProbes(25_000, true, "m1");
     assertThat(world.stateOf("m2")).isEqualTo(NodeState.READY);
   }
@@ -382,7 +382,7 @@ class NodeLivenessTest {
     world.dispatcher.closed(node("m2"), back);
 
     world.dispatcher.newTerm(world.state, world.now);
-    world.dispatcher.heardByLog(node("m2"), world.now - 2_500);
+    world.dispatcher.onRaftContact(node("m2"), world.now - 2_500);
     world.passWithProbes(4_000, false, "m1");
     assertThat(world.stateOf("m2")).isEqualTo(NodeState.DOWN);
   }
@@ -393,7 +393,7 @@ class NodeLivenessTest {
     world.ready("m2");
     for (int i = 0; i < 40; i++) {
       world.passWithProbes(500, false, "m1");
-      world.dispatcher.heardByLog(node("m2"), world.now);
+      world.dispatcher.onRaftContact(node("m2"), world.now);
     }
 
     assertThat(world.stateOf("m2")).isEqualTo(NodeState.READY);

@@ -18,9 +18,9 @@ class RemovedNodesTest {
 
   @Test
   void their_faults_are_forgotten() {
-    HalfAlive halfAlive = new HalfAlive(sessions, new NodeLiveness());
-    halfAlive.heard(MEMBER, NodeFaults.NONE, world.now);
-    REMOVED.forEach(node -> halfAlive.heard(node, NodeFaults.NONE, world.now));
+    DegradedNodes halfAlive = new DegradedNodes(sessions, new NodeLiveness());
+    halfAlive.onHeartbeat(MEMBER, NodeFaults.NONE, world.now);
+    REMOVED.forEach(node -> halfAlive.onHeartbeat(node, NodeFaults.NONE, world.now));
 
     halfAlive.tick(world.state, false, true, world.now);
 

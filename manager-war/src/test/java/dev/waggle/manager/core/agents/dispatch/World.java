@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.NewCluster;
 import dev.waggle.manager.core.membership.cluster.NewNode;
@@ -149,7 +149,7 @@ final class World {
     return session;
   }
 
-  Heard beat(NodeId node, SessionId session) {
+  HeartbeatResult beat(NodeId node, SessionId session) {
     return dispatcher.heartbeat(
         node, session, new Heartbeat(1, Optional.empty(), Optional.empty(), List.of()), 1, now);
   }

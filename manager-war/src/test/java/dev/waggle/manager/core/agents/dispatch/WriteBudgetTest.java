@@ -31,7 +31,7 @@ class WriteBudgetTest {
         IntStream.range(0, WriteBudget.BURST)
             .mapToObj(i -> says(task, TaskState.PREPARING, "text " + i))
             .toList();
-    assertThat(swarm.tells("n1", texts)).isEqualTo(SPENT);
+    assertThat(swarm.reportStatuses("n1", texts)).isEqualTo(SPENT);
   }
 
   private List<Task> tasks(int replicas) {
@@ -46,8 +46,8 @@ class WriteBudgetTest {
     swarm.pass(1);
     long index = swarm.state().appliedIndex();
     for (int i = 0; i < 50; i++) {
-      swarm.tells("n1", List.of(says(task, TaskState.PREPARING, "more " + i)));
-      swarm.tells("n1", List.of());
+      swarm.reportStatuses("n1", List.of(says(task, TaskState.PREPARING, "more " + i)));
+      swarm.reportStatuses("n1", List.of());
     }
 
     assertThat(swarm.state().appliedIndex() - index).isBetween(1L, (long) WriteBudget.PER_SECOND);
@@ -62,11 +62,11 @@ class WriteBudgetTest {
             says(tasks.get(0), TaskState.PREPARING, "last"),
             says(tasks.get(1), TaskState.RUNNING, "started"));
 
-    assertThat(swarm.tells("n1", report)).isEqualTo(SPENT);
+    assertThat(swarm.reportStatuses("n1", report)).isEqualTo(SPENT);
     assertThat(swarm.tasks("web").get(1).state()).isEqualTo(TaskState.RUNNING);
 
     swarm.pass(1);
-    assertThat(swarm.tells("n1", report)).isEqualTo(Verdict.accepted(1));
+    assertThat(swarm.reportStatuses("n1", report)).isEqualTo(Verdict.accepted(1));
     assertThat(swarm.tasks("web").get(0).status().message()).contains("last");
   }
 
@@ -84,7 +84,9 @@ class WriteBudgetTest {
             TaskState.RUNNING,
             TaskState.FAILED)) {
       for (String text : List.of("first", "second")) {
-        assertThat(swarm.tells("n1", tasks.stream().map(task -> says(task, state, text)).toList()))
+        assertThat(
+                swarm.reportStatuses(
+                    "n1", tasks.stream().map(task -> says(task, state, text)).toList()))
             .isEqualTo(Verdict.accepted(200));
       }
     }
@@ -123,6 +125,6 @@ class WriteBudgetTest {
   }
 
   private long granted(String node, Cost cost) {
-    return IntStream.range(0, 20).filter(i -> !swarm.asks(node, cost).equals(SPENT)).count();
+    return IntStream.range(0, 20).filter(i -> !swarm.submitNoOp(node, cost).equals(SPENT)).count();
   }
 }

@@ -182,7 +182,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     turn(0);
     says("n2", LogPiece.end(taskId("b"), ""));
     says("n1", line("a", "one\n", 0));
-    to("n1").hearer.ended();
+    to("n1").hearer.onClosed();
     absent.add(nodeId("n1"));
     turn(1);
     turn(10_000);
@@ -305,7 +305,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
 
   private void says(String node, LogPiece... pieces) {
     to(node).reading = false;
-    List.of(pieces).forEach(piece -> to(node).hearer.heard(piece.encoded()));
+    List.of(pieces).forEach(piece -> to(node).hearer.onData(piece.encoded()));
   }
 
   private List<String> frames() {
@@ -321,7 +321,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
   }
 
   @Override
-  public Optional<Calls.Call> call(NodeId node, Calls.Hearer hearer) {
+  public Optional<Calls.Call> call(NodeId node, Calls.Listener hearer) {
     return absent.contains(node)
         ? Optional.empty()
         : Optional.of(called.compute(node, (id, old) -> new Played(hearer)));
@@ -348,12 +348,12 @@ class LogMergeTest implements Calls, LogMerge.Output {
   }
 
   private static final class Played implements Calls.Call {
-    final Calls.Hearer hearer;
+    final Calls.Listener hearer;
     final List<LogQuestion> asked = new ArrayList<>();
     boolean reading;
     boolean hungUp;
 
-    Played(Calls.Hearer hearer) {
+    Played(Calls.Listener hearer) {
       this.hearer = hearer;
     }
 

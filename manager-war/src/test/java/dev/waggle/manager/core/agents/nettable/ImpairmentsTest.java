@@ -113,7 +113,7 @@ class ImpairmentsTest {
   void an_absent_node_is_doubted_until_it_has_applied_a_new_table_and_an_election_doubts_nobody() {
     swarm.newLeader();
     swarm.pass(1);
-    assertThat(swarm.agent("n1").told)
+    assertThat(swarm.agent("n1").tableMessages)
         .flatMap(news -> news.put().nodes())
         .noneMatch(NodeRow::doubted);
 

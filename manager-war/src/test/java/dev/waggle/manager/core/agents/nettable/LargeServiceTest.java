@@ -120,13 +120,13 @@ class LargeServiceTest {
     deploy();
     NetworkTable before = swarm.agent("n1").table;
     swarm.newLeader();
-    swarm.agent("n1").told.clear();
+    swarm.agent("n1").tableMessages.clear();
 
     swarm.beat("n1");
-    assertThat(swarm.agent("n1").told).isEmpty();
+    assertThat(swarm.agent("n1").tableMessages).isEmpty();
     swarm.passQuietly(5);
 
-    assertThat(swarm.agent("n1").told).map(Networks::put).containsExactly(before);
+    assertThat(swarm.agent("n1").tableMessages).map(Networks::put).containsExactly(before);
   }
 
   @Test
@@ -138,11 +138,11 @@ class LargeServiceTest {
     reports.take(node, NetworkFixtures.report("n1"));
     TableFeeds feeds =
         new TableFeeds(reports, new Impairments(new Unheard()), new Dispatcher(node));
-    Fence fence = swarm.agent("n1").told.get(0).fence();
+    Fence fence = swarm.agent("n1").tableMessages.get(0).fence();
     feeds.opened(node, Optional.empty());
 
-    assertThat(feeds.news(swarm.state(), fence, 0)).isEmpty();
+    assertThat(feeds.deliveries(swarm.state(), fence, 0)).isEmpty();
     assertThat(feeds.latestStepMillis()).isZero();
-    assertThat(feeds.news(swarm.state(), fence, 1_000)).hasSize(1);
+    assertThat(feeds.deliveries(swarm.state(), fence, 1_000)).hasSize(1);
   }
 }

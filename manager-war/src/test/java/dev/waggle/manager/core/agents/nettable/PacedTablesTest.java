@@ -32,7 +32,7 @@ class PacedTablesTest {
   PacedTablesTest() {
     swarm.pass(2);
     swarm.passQuietly(100);
-    agents.forEach(agent -> agent.told.clear());
+    agents.forEach(agent -> agent.tableMessages.clear());
   }
 
   @Test
@@ -40,11 +40,11 @@ class PacedTablesTest {
     List.of(1, 2, 3).forEach(n -> swarm.create(publishing(on("s" + n, 0), 8080 + n, 80)));
     swarm.passQuietly(50);
 
-    List<Networks> told = agents.get(0).told;
+    List<Networks> told = agents.get(0).tableMessages;
     Networks last = told.get(told.size() - 1);
     assertThat(last.put().services()).map(ServiceRow::name).contains("s2", "s3");
     assertThat(last.unhurried()).isTrue();
-    assertThat(agents).allMatch(agent -> agent.told.get(told.size() - 1) == last);
+    assertThat(agents).allMatch(agent -> agent.tableMessages.get(told.size() - 1) == last);
     assertThat(agents).allMatch(agent -> agent.table.services().size() == 3);
   }
 

@@ -30,7 +30,7 @@ class RowSetTest {
   private void change(int count, int among) {
     for (int i = 0; i < count; i++) {
       MemberRow row =
-          NetworkFixtures.guest(
+          NetworkFixtures.standalone(
               random.nextInt(among),
               random.nextBoolean() ? OWN : OTHER,
               "10.0.0." + random.nextInt(3));
@@ -57,12 +57,12 @@ class RowSetTest {
   @Test
   void a_change_and_a_session_that_lacks_it_visit_few_rows() {
     change(2_000, 2_000);
-    rows.told();
+    rows.markSent();
     TableDigest held = digest();
     visits = 0;
 
     change(4, 2_000);
-    assertThat(rows.news(Set.of(OWN), Set.of(OWN), new ArrayList<>())).hasSizeLessThan(5);
+    assertThat(rows.changes(Set.of(OWN), Set.of(OWN), new ArrayList<>())).hasSizeLessThan(5);
     assertThat(rows.whole(Set.of(OWN), Set.copyOf(digest().sameBuckets(held)))).isNotEmpty();
 
     assertThat(visits).isLessThan(100);

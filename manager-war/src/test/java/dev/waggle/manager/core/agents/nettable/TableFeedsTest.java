@@ -2,11 +2,11 @@ package dev.waggle.manager.core.agents.nettable;
 
 import static dev.waggle.testing.NetworkFixtures.addresses;
 import static dev.waggle.testing.NetworkFixtures.attachable;
-import static dev.waggle.testing.NetworkFixtures.guest;
 import static dev.waggle.testing.NetworkFixtures.on;
 import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.publishing;
 import static dev.waggle.testing.NetworkFixtures.report;
+import static dev.waggle.testing.NetworkFixtures.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
@@ -14,7 +14,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
-import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Network;
@@ -25,8 +25,8 @@ import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
-import dev.waggle.protocol.Brief;
 import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.MemberRow.Duty;
 import dev.waggle.protocol.network.MeshPort;
@@ -133,12 +133,12 @@ class TableFeedsTest {
     serve();
     swarm.pass(1);
     long index = swarm.state().appliedIndex();
-    swarm.agent("n2").told.clear();
+    swarm.agent("n2").tableMessages.clear();
     swarm.pass(20);
     swarm.create(publishing(on("other", 0), 81, 80));
 
     assertThat(swarm.state().appliedIndex()).isEqualTo(index + 1);
-    assertThat(swarm.agent("n2").told)
+    assertThat(swarm.agent("n2").tableMessages)
         .map(ManagerMessage.Networks::put)
         .containsExactly(NetworkTable.EMPTY.withServices(table("n2").services().subList(1, 2)));
   }
@@ -186,13 +186,13 @@ class TableFeedsTest {
     swarm.create(on("web", 1_000, app));
     swarm.agent("n2").sequence = 2;
     swarm.create(on("other", 3));
-    swarm.agent("n2").told.clear();
+    swarm.agent("n2").tableMessages.clear();
 
     swarm.pass(10);
-    assertThat(swarm.agent("n2").told).as("tables of new sessions").isEmpty();
+    assertThat(swarm.agent("n2").tableMessages).as("tables of new sessions").isEmpty();
     swarm.create(on("later", 1_000, app));
     swarm.pass(15);
-    assertThat(swarm.agent("n2").told.stream().filter(table -> table.whole()).count())
+    assertThat(swarm.agent("n2").tableMessages.stream().filter(table -> table.whole()).count())
         .as("a later table excuses nothing that was sent before it")
         .isPositive();
   }
@@ -216,10 +216,12 @@ class TableFeedsTest {
     String member = table("n1").members().get(0).id();
     swarm.reports("n1", said -> said.withStopping(List.of(member)));
     swarm.beat();
-    swarm.agent("n1").told.clear();
+    swarm.agent("n1").tableMessages.clear();
     swarm.done(swarm.updateTo(publishing(on("web", 1), 8081, 80)));
 
-    assertThat(swarm.agent("n1").told.stream().flatMap(message -> message.put().members().stream()))
+    assertThat(
+            swarm.agent("n1").tableMessages.stream()
+                .flatMap(message -> message.put().members().stream()))
         .filteredOn(row -> row.id().equals(member))
         .map(MemberRow::duty)
         .containsExactly(Duty.DRAINED);
@@ -237,12 +239,12 @@ class TableFeedsTest {
     swarm.done(ServiceCommands.remove("old"));
     swarm.create(publishing(on("new", 0), 8082, 80));
     swarm.newLeader();
-    swarm.agent("n2").told.clear();
+    swarm.agent("n2").tableMessages.clear();
     swarm.agent("n2").keepsTable = true;
     swarm.agent("n2").runs = true;
     swarm.beat();
 
-    assertThat(swarm.agent("n2").told.get(0).put().members()).hasSizeLessThan(10);
+    assertThat(swarm.agent("n2").tableMessages.get(0).put().members()).hasSizeLessThan(10);
     assertThat(WholeTables.undrained(table("n2")))
         .isEqualTo(WholeTables.of(swarm.state(), Clusters.nodeId("n2")));
     assertThat(table("n2").services()).map(ServiceRow::name).containsOnly("web", "new");
@@ -281,7 +283,7 @@ class TableFeedsTest {
     swarm.pass(10);
     swarm.newLeader();
     swarm.pass(10);
-    assertThat(swarm.agent("n1").told)
+    assertThat(swarm.agent("n1").tableMessages)
         .flatMap(news -> news.put().nodes())
         .allMatch(NodeRow::reachable);
 
@@ -302,14 +304,14 @@ class TableFeedsTest {
   }
 
   @Test
-  void a_new_leader_knows_the_keys_and_guests_of_nodes_that_it_has_not_heard() {
+  void a_new_leader_knows_the_keys_and_standalone_containers_of_nodes_that_it_has_not_heard() {
     NetworkId ov = swarm.create(attachable(overlay("ov")));
     swarm.reports(
         "n3",
         report ->
             report
                 .withTunnelKey(Optional.of("k".repeat(43) + "="))
-                .withGuests(List.of(guest(1, ov, "10.0.7.232"))));
+                .withGuests(List.of(standalone(1, ov, "10.0.7.232"))));
     NetworkTable before = table("n1");
     swarm.agent("n1").table = NetworkTable.EMPTY;
     swarm.agent("n3").runs = false;
@@ -318,7 +320,7 @@ class TableFeedsTest {
 
     assertThat(table("n1")).isEqualTo(before);
     assertThat(before.members()).map(MemberRow::node).containsExactly(Clusters.nodeId("n3"));
-    assertThat(NetworkGuests.on(swarm.state(), ov)).hasSize(1);
+    assertThat(StandaloneAttachments.on(swarm.state(), ov)).hasSize(1);
   }
 
   @Test
@@ -342,12 +344,12 @@ class TableFeedsTest {
                         "255.255.255.255"))
                 .withGuests(
                     List.of(
-                        guest(1, ov, "10.0.4.3").withNames(List.of("two words", "one")),
-                        guest(2, ov, "10.0.4.2"),
-                        guest(3, ov, "10.0.4.3"),
-                        guest(4, ov, "10.9.9.9"),
-                        guest(5, ov, "x"),
-                        guest(6, ov, "10.0.4.9").withId(ov.value()))));
+                        standalone(1, ov, "10.0.4.3").withNames(List.of("two words", "one")),
+                        standalone(2, ov, "10.0.4.2"),
+                        standalone(3, ov, "10.0.4.3"),
+                        standalone(4, ov, "10.9.9.9"),
+                        standalone(5, ov, "x"),
+                        standalone(6, ov, "10.0.4.9").withId(ov.value()))));
 
     assertThat(table("n1").members()).flatMap(MemberRow::names).containsExactly("one");
     assertThat(table("n1").nodes().get(2))
@@ -368,8 +370,8 @@ class TableFeedsTest {
             .withTroubles(many)
             .withStopping(many)
             .withOtherAddresses(many)
-            .withGuests(Collections.nCopies(5_000, guest(1, ov, "10.0.4.9")));
-    assertThat(EngineJson.log().toJson(Brief.network(whole)).length()).isLessThan(200_000);
+            .withGuests(Collections.nCopies(5_000, standalone(1, ov, "10.0.4.9")));
+    assertThat(EngineJson.log().toJson(ReportLimits.network(whole)).length()).isLessThan(200_000);
 
     swarm.reports("n1", report -> whole);
     assertThat(swarm.remark("n1")).startsWith("other nodes know only");

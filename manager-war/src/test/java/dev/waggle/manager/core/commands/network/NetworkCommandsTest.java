@@ -140,7 +140,7 @@ class NetworkCommandsTest {
   @Test
   void the_number_of_networks_has_a_limit() {
     CommandRunner runner = new CommandRunner();
-    for (int i = 0; i < NewNetworks.MOST; i++) {
+    for (int i = 0; i < NewNetworks.MAX; i++) {
       runner.done(NetworkCommands.create(overlay("n" + i)));
     }
 
@@ -172,10 +172,11 @@ class NetworkCommandsTest {
   }
 
   @Test
-  void a_guest_keeps_its_network() {
+  void a_standalone_container_keeps_its_network() {
     NetworkId id = swarm.create(attachable(overlay("a", "10.9.0.0/24")));
     swarm.reports(
-        "n2", report -> report.withGuests(List.of(NetworkFixtures.guest(1, id, "10.9.0.250"))));
+        "n2",
+        report -> report.withGuests(List.of(NetworkFixtures.standalone(1, id, "10.9.0.250"))));
 
     assertThat(stays("a")).endsWith("is in use by container 000000000000 on node n2");
   }

@@ -190,15 +190,15 @@ class PayloadCommandsTest {
 
   @Test
   void all_together_are_bounded() {
-    String most = "x".repeat(511_999);
+    String max = "x".repeat(511_999);
     for (int i = 0; i < 65; i++) {
-      created(secret("s" + i, most));
+      created(secret("s" + i, max));
     }
-    assertThat(runner.refused(() -> SecretCommands.create(secret("more", most))))
+    assertThat(runner.refused(() -> SecretCommands.create(secret("more", max))))
         .isEqualTo(
             "rpc error: code = ResourceExhausted desc = all secrets and configs together must not"
                 + " take more than 33554432 bytes");
-    long left = PayloadRules.MOST_BYTES - runner.state().payloadBytes();
+    long left = PayloadRules.MAX_BYTES - runner.state().payloadBytes();
     assertThat(runner.refused(() -> ConfigCommands.create(config("c", "y".repeat((int) left)))))
         .contains("33554432");
     SecretId small = created(secret("small", "x"));

@@ -229,7 +229,7 @@ class ReplacingTest {
   void a_repeated_request_gets_the_same_result(boolean changed) {
     Replaced result = new Replaced(Clusters.id("x"), changed);
 
-    assertThat(replace("pw", "new").again(result.toString())).contains(result);
+    assertThat(replace("pw", "new").replayResult(result.toString())).contains(result);
   }
 
   @Test

@@ -185,7 +185,7 @@ class StackRollbackTest {
       }
     }
     assertThat(shop.history()).hasSize(8).startsWith("10 deploy converged");
-    assertThat(world.state().revisionBytes()).isLessThan(Revisions.MOST_BYTES);
+    assertThat(world.state().revisionBytes()).isLessThan(Revisions.MAX_BYTES);
   }
 
   @Test

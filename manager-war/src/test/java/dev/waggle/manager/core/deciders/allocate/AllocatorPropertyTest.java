@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.deciders.allocate;
 
-import static dev.waggle.testing.NetworkFixtures.guest;
 import static dev.waggle.testing.NetworkFixtures.on;
 import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.publishing;
 import static dev.waggle.testing.NetworkFixtures.report;
+import static dev.waggle.testing.NetworkFixtures.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
@@ -145,7 +145,7 @@ class AllocatorPropertyTest {
                           .filter(overlay -> random.nextBoolean())
                           .map(
                               overlay ->
-                                  guest(
+                                  standalone(
                                       random.nextInt(9),
                                       overlay.id(),
                                       Ipv4.text(overlay.gateway() + random.nextInt(30))))
@@ -210,7 +210,7 @@ class AllocatorPropertyTest {
       swarm.removeNetwork("app");
       swarm.work();
       swarm.pass(1);
-      swarm.agent("n1").told.clear();
+      swarm.agent("n1").tableMessages.clear();
     }
     assertThat(NetworkInvariants.held(swarm.state().objects())).isEqualTo(idle);
     assertThat(swarm.agent("n1").table).isEqualTo(empty);

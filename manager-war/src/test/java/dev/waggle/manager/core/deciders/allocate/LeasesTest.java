@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.deciders.allocate;
 
 import static dev.waggle.testing.NetworkFixtures.attachable;
-import static dev.waggle.testing.NetworkFixtures.guest;
 import static dev.waggle.testing.NetworkFixtures.on;
 import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.report;
+import static dev.waggle.testing.NetworkFixtures.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
@@ -149,7 +149,7 @@ class LeasesTest {
     claims("n2", List.of(), any("r", 5));
     List<String> all = leased("n2");
     claims("n2", all, List.of());
-    swarm.reports("n2", report -> report.withGuests(List.of(guest(1, ov, all.get(0)))));
+    swarm.reports("n2", report -> report.withGuests(List.of(standalone(1, ov, all.get(0)))));
     assertThat(row().leasing().orElseThrow().wanted()).isEmpty();
 
     claims("n1", List.of(), any("s", 1));
@@ -169,7 +169,7 @@ class LeasesTest {
         "n2",
         report ->
             report
-                .withGuests(List.of(guest(1, ov, "10.5.0.51")))
+                .withGuests(List.of(standalone(1, ov, "10.5.0.51")))
                 .withOtherAddresses(List.of("10.5.0.52")));
     for (int last : List.of(0, 1, 2, 3, 50, 51, 52, 185, 255)) {
       claims("n1", List.of(), at("r", "10.5.0." + last));
@@ -199,8 +199,8 @@ class LeasesTest {
   void a_container_is_a_member_at_an_address_of_its_own_machine_only() {
     begin("10.5.0.0/24", 2);
     claims("n2", List.of("10.5.0.50"), List.of());
-    swarm.reports("n1", report -> report.withGuests(List.of(guest(1, ov, "10.5.0.50"))));
-    swarm.reports("n2", report -> report.withGuests(List.of(guest(2, ov, "10.5.0.50"))));
+    swarm.reports("n1", report -> report.withGuests(List.of(standalone(1, ov, "10.5.0.50"))));
+    swarm.reports("n2", report -> report.withGuests(List.of(standalone(2, ov, "10.5.0.50"))));
     assertThat(swarm.agent("n1").table.members())
         .map(MemberRow::node)
         .containsExactly(Clusters.nodeId("n2"), Clusters.nodeId("n2"));

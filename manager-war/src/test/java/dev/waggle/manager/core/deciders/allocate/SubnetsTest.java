@@ -124,7 +124,7 @@ class SubnetsTest {
         Role.MANAGER,
         Optional.of(report("n1").withUsed(List.of("10.0.0.0/16", "0.0.0.0/1"))));
 
-    NetworkTable first = swarm.agent("n1").told.get(0).put();
+    NetworkTable first = swarm.agent("n1").tableMessages.get(0).put();
     assertThat(first.nodes().get(0).ingressAddress()).contains("10.1.0.2");
     assertThat(first.services().get(0).networks().get(0).vip()).contains("10.1.0.3");
     assertThat(first.members().get(0).addresses().get(0).ip()).isEqualTo("10.1.0.4");
@@ -206,10 +206,11 @@ class SubnetsTest {
   }
 
   @Test
-  void a_slice_has_no_address_that_a_user_gave_a_guest() {
+  void a_slice_has_no_address_that_a_user_gave_a_standalone_container() {
     NetworkId ov = swarm.create(attachable(overlay("ov", "10.5.0.0/24")));
     swarm.reports(
-        "n1", report -> report.withGuests(List.of(NetworkFixtures.guest(1, ov, "10.5.0.187"))));
+        "n1",
+        report -> report.withGuests(List.of(NetworkFixtures.standalone(1, ov, "10.5.0.187"))));
     swarm.with("n2");
     assertThat(row("ov").slices()).containsEntry(Clusters.id("n2"), "10.5.0.176/29");
   }

@@ -60,7 +60,7 @@ class NetworkUpgradeTest {
     assertThat(swarm.agent("n2").table.members())
         .hasSize(3)
         .noneMatch(row -> row.node().equals(Clusters.nodeId("n3")));
-    assertThat(swarm.agent("n3").told).as("the older agent").isEmpty();
+    assertThat(swarm.agent("n3").tableMessages).as("the older agent").isEmpty();
   }
 
   @Test

@@ -162,7 +162,7 @@ class StrandedTasksTest {
   }
 
   private void tells(Task task, TaskState state, String error) {
-    swarm.tells(
+    swarm.reportStatuses(
         nodeOf(task),
         List.of(new TaskStatusUpdate(task.id(), task.status().withState(state).withErr(error))));
     swarm.pass(2);

@@ -267,7 +267,7 @@ class RebalancerTest {
         .hasSize(5)
         .allMatch(one -> one.why().startsWith("no move"));
     assertThat(larger.entries())
-        .allMatch(entry -> entry.state().movingTasks().size() <= Rebalancer.MOST_MOVES);
+        .allMatch(entry -> entry.state().movingTasks().size() <= Rebalancer.MAX_MOVES);
   }
 
   @Test

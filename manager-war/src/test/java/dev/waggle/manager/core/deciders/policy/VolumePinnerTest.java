@@ -177,7 +177,7 @@ class VolumePinnerTest {
   @Test
   void a_node_takes_a_thousand_pins() {
     Map<String, String> pins = new TreeMap<>();
-    IntStream.range(0, VolumePins.MOST_ON_A_NODE)
+    IntStream.range(0, VolumePins.MAX_ON_A_NODE)
         .forEach(n -> pins.put("dev.waggle.volume.v" + n, "here"));
     world.label("n1", pins);
     pins.putAll(PIN);

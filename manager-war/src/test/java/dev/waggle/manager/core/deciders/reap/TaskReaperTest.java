@@ -98,7 +98,7 @@ class TaskReaperTest {
                   .toldToStopAt(20),
               running("z", 40));
       assertThat(left(state)).containsExactly("a", "z");
-      Draft later = decided(new TaskReaper(), state, at(500 + Orphaning.PATIENCE.toMillis()));
+      Draft later = decided(new TaskReaper(), state, at(500 + Orphaning.TIMEOUT.toMillis()));
       assertThat(later.state().tasks().stream()).hasSize(1);
     }
   }

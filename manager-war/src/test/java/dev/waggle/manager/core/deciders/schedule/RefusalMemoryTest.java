@@ -40,7 +40,7 @@ class RefusalMemoryTest {
     memory.begin(state, sessions::contains);
     RefusalMemory.Group group = memory.of(SPEC, demand());
     for (NodeId id : state.nodes().keys().toList()) {
-      group.ask(new NodeView(state, state.nodes().get(id).orElseThrow(), sessions.contains(id)));
+      group.check(new NodeView(state, state.nodes().get(id).orElseThrow(), sessions.contains(id)));
     }
     memory.end(Optional.empty(), List.of(SPEC), true);
     return group;
@@ -139,7 +139,7 @@ class RefusalMemoryTest {
     RefusalMemory small = new RefusalMemory(1);
     small.begin(state, sessions::contains);
     RefusalMemory.Group group = small.of(SPEC, demand());
-    state.nodes().stream().forEach(node -> group.ask(new NodeView(state, node, true)));
+    state.nodes().stream().forEach(node -> group.check(new NodeView(state, node, true)));
     small.end(Optional.empty(), List.of(SPEC), true);
     assertThat(small.of(SPEC, demand()).isRefusedBy(nodeId("n1"))).isFalse();
   }

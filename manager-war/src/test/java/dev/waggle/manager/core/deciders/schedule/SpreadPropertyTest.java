@@ -117,12 +117,12 @@ class SpreadPropertyTest {
     Map<String, Integer> later = count(after, part);
     later.remove("elsewhere");
     if (!later.isEmpty()) {
-      int least = Collections.min(later.values());
+      int min = Collections.min(later.values());
       later.forEach(
           (key, count) ->
               assertThat(count)
                   .as("seed %d: %s had %s, all %s", seed, key, earlier.get(key), later)
-                  .isLessThanOrEqualTo(Math.max(earlier.get(key), least + 1)));
+                  .isLessThanOrEqualTo(Math.max(earlier.get(key), min + 1)));
     }
   }
 

@@ -12,7 +12,7 @@ import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
 import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.task.CheckOutput;
-import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.ReportLimits;
 import dev.waggle.protocol.SecretValue;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +120,8 @@ class TaskErrorsTest {
 
   @Test
   void a_value_is_found_in_an_error_that_was_cut() {
-    assertThat(TaskErrors.hidden(Brief.text("invalid " + LONG), spec())).doesNotContain("hush");
+    assertThat(TaskErrors.hidden(ReportLimits.text("invalid " + LONG), spec()))
+        .doesNotContain("hush");
   }
 
   @ParameterizedTest

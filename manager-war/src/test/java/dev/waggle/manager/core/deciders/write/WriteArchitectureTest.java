@@ -50,7 +50,7 @@ class WriteArchitectureTest {
 
   @Test
   void each_way_to_write_a_spec_is_found() {
-    Verdict.bites(
+    Verdict.assertFinds(
         ONE_PATH,
         "write",
         "byWither",

@@ -95,9 +95,9 @@ class RestoredSwarmTest {
   void no_node_is_told_anything_before_all_are_willing_or_removed() {
     n3.runs = false;
     swarm.restore(backup);
-    swarm.agent("n2").told.clear();
+    swarm.agent("n2").tableMessages.clear();
     swarm.pass(100);
-    assertThat(swarm.agent("n2").told).isEmpty();
+    assertThat(swarm.agent("n2").tableMessages).isEmpty();
 
     swarm.done(NodeCommands.remove(Clusters.id("n3"), false));
     swarm.pass(6);

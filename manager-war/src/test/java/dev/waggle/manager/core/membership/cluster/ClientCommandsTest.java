@@ -120,8 +120,8 @@ class ClientCommandsTest {
 
   @Test
   void ended_clients_make_room_and_valid_ones_do_not() {
-    IntStream.range(0, ClientCommands.MOST_CLIENTS)
-        .forEach(i -> runner.done(add("c" + i, "k", "h" + i % ClientCommands.MOST_HOSTS)));
+    IntStream.range(0, ClientCommands.MAX_CLIENTS)
+        .forEach(i -> runner.done(add("c" + i, "k", "h" + i % ClientCommands.MAX_HOSTS)));
     assertThat(runner.refused(() -> add("more", "k"))).contains("at most 200 clients");
     runner.done(ClientCommands.revoke("c7"));
     assertThat(runner.refused(() -> add("more", "k", "new-host"))).contains("32 different hosts");

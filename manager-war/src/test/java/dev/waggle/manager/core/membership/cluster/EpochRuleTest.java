@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.manager.core.membership.cluster.EpochRule.Told;
+import dev.waggle.manager.core.membership.cluster.EpochRule.PeerStatus;
 import dev.waggle.protocol.Epoch;
-import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.EpochStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +21,10 @@ class EpochRuleTest {
   private static final EpochRule LED = new EpochRule(MINE, List.of(), EpochRule.Leader.KNOWN);
   private static final EpochRule LEADERLESS = new EpochRule(MINE, List.of(), EpochRule.Leader.NONE);
 
-  private static Told told(Epoch epoch, boolean led, Epoch... notOurs) {
-    return new Told(
+  private static PeerStatus told(Epoch epoch, boolean led, Epoch... notOurs) {
+    return new PeerStatus(
         "m2:2377",
-        new ManagerLife(
+        new EpochStatus(
             epoch.count(),
             epoch.nonce(),
             Optional.of(led),
@@ -37,17 +37,17 @@ class EpochRuleTest {
 
   @Test
   void what_a_manager_tells_is_read_as_it_was_written() throws MalformedJsonException {
-    ManagerLife life = told(MINE, true, LATER).life();
+    EpochStatus life = told(MINE, true, LATER).status();
     byte[] written = EngineJson.log().toJsonBytes(life);
 
     assertThat(new String(written, StandardCharsets.UTF_8)).contains("\"Led\":true");
-    assertThat(EngineJson.log().fromJson(written, ManagerLife.class)).isEqualTo(life);
+    assertThat(EngineJson.log().fromJson(written, EpochStatus.class)).isEqualTo(life);
   }
 
-  private static Told removedBy(Epoch epoch) {
-    return new Told(
+  private static PeerStatus removedBy(Epoch epoch) {
+    return new PeerStatus(
         "m2:2377",
-        new ManagerLife(
+        new EpochStatus(
             epoch.count(),
             epoch.nonce(),
             Optional.of(true),
@@ -83,7 +83,7 @@ class EpochRuleTest {
   @Test
   void who_had_a_leader_just_now_waits_for_the_next_one() {
     EpochRule between = new EpochRule(MINE, List.of(), EpochRule.Leader.JUST_LOST);
-    List<Told> mended = List.of(told(LATER, true), told(MINE, false));
+    List<PeerStatus> mended = List.of(told(LATER, true), told(MINE, false));
 
     assertThat(between.superseded(mended)).isEmpty();
     assertThat(between.foreign(mended)).as("nothing is certain yet").isEmpty();
@@ -101,9 +101,9 @@ class EpochRuleTest {
   /** The manager was off when the partition healed, or when its peers recorded the rival epoch. */
   @Test
   void who_comes_back_believes_the_managers_of_its_own_life() {
-    List<Told> led = List.of(told(LATER, true), told(MINE, true));
-    List<Told> warned = List.of(told(LATER, true), told(MINE, false, LATER));
-    for (List<Told> told : List.of(led, warned)) {
+    List<PeerStatus> led = List.of(told(LATER, true), told(MINE, true));
+    List<PeerStatus> warned = List.of(told(LATER, true), told(MINE, false, LATER));
+    for (List<PeerStatus> told : List.of(led, warned)) {
       assertThat(LEADERLESS.superseded(told)).isEmpty();
       assertThat(LEADERLESS.foreign(told)).containsExactly(LATER);
     }
@@ -146,12 +146,12 @@ class EpochRuleTest {
   /** An older version reports only its epoch, not whether it has a leader. */
   @Test
   void nobody_forces_while_a_manager_of_an_older_version_may_lead() throws MalformedJsonException {
-    ManagerLife older =
+    EpochStatus older =
         EngineJson.log()
             .fromJson(
                 "{\"Count\":2,\"Nonce\":\"aa\"}".getBytes(StandardCharsets.UTF_8),
-                ManagerLife.class);
-    List<Told> told = List.of(new Told("m2:2377", older));
+                EpochStatus.class);
+    List<PeerStatus> told = List.of(new PeerStatus("m2:2377", older));
 
     assertThat(LEADERLESS.forbidForce(told, 9, 900).orElseThrow())
         .contains("m2:2377", "upgrade or stop that manager first");

@@ -49,7 +49,7 @@ class FormerManagersTest {
       withM2(Role.WORKER, Role.MANAGER, Optional.empty());
 
   private static boolean keptOut(ClusterState state, String... voters) {
-    return FormerManagers.keptOutOfLog(
+    return FormerManagers.isRefusedOnRaftPort(
         state, new LogMembers(List.of(voters), Set.of(voters)), true, nodeId("m2"));
   }
 
@@ -92,8 +92,8 @@ class FormerManagersTest {
   void without_a_leader_nobody_is_kept_out_of_the_log_for_the_newest_manager_may_lead_next() {
     LogMembers log = new LogMembers(List.of(M1), Set.of(M1));
 
-    assertThat(FormerManagers.keptOutOfLog(DEMOTED, log, false, nodeId("m2"))).isFalse();
-    assertThat(FormerManagers.keptOutOfLog(DEMOTED, log, true, nodeId("m2"))).isTrue();
+    assertThat(FormerManagers.isRefusedOnRaftPort(DEMOTED, log, false, nodeId("m2"))).isFalse();
+    assertThat(FormerManagers.isRefusedOnRaftPort(DEMOTED, log, true, nodeId("m2"))).isTrue();
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
 import dev.waggle.protocol.Epoch;
-import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.EpochStatus;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class LeaderlessTest {
   private static final Epoch APART = new Epoch(2, "apart");
 
   private static Voter whole(String name, long index) {
-    return new Voter(nodeId(name), name, Condition.WHOLE, 2, index, "");
+    return new Voter(nodeId(name), name, Condition.INTACT, 2, index, "");
   }
 
   private static Voter found(String name, Condition condition) {
@@ -26,8 +26,8 @@ class LeaderlessTest {
   }
 
   private static Voter answered(Epoch epoch, Optional<Boolean> led, long lastIndex) {
-    ManagerLife life =
-        new ManagerLife(
+    EpochStatus life =
+        new EpochStatus(
             epoch.count(), epoch.nonce(), led, 2, lastIndex, List.of(), false, Optional.empty());
     return Voter.of(nodeId("m2"), "m2", life, EPOCH, List.of(APART));
   }

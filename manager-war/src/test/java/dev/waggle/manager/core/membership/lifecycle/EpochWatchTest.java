@@ -7,7 +7,7 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Superseded;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
 import dev.waggle.protocol.Epoch;
-import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.EpochStatus;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ class EpochWatchTest {
   private final NodeHarness node = new NodeHarness(MANAGER.withEpoch(new Epoch(2, "aa")));
 
   private void otherIsIn(long count, String nonce) {
-    ManagerLife life =
-        new ManagerLife(count, nonce, Optional.of(true), 1, 1, List.of(), false, Optional.empty());
+    EpochStatus life =
+        new EpochStatus(count, nonce, Optional.of(true), 1, 1, List.of(), false, Optional.empty());
     node.facts.elected = false;
     node.on(Epochs.class, ask -> Map.of(ask.managers().get(0), life));
     node.pass(15);

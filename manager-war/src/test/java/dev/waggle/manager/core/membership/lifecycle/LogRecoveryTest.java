@@ -69,7 +69,7 @@ class LogRecoveryTest {
     NodeHarness node = damaged(MANAGER);
     String first = othersAre(node, Leaderless.Condition.OFF);
     node.start();
-    String second = othersAre(node, Leaderless.Condition.LED);
+    String second = othersAre(node, Leaderless.Condition.HAS_LEADER);
     node.on(NewSeat.class, ask -> Optional.of(NEW_SEAT));
     node.hold(TakeSeat.class);
     node.pass(1);

@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /** Identities, requests and grants. A certificate is just the text of its lifetime. */
 final class Members {
-  static final Duration LIFE = Duration.ofDays(90);
+  static final Duration LIFETIME = Duration.ofDays(90);
   static final String ROOT = "root";
   static final ManagerAddress OTHER =
       new ManagerAddress(new NodeId("b".repeat(25)), "192.0.2.2:2377");
@@ -83,15 +83,15 @@ final class Members {
   }
 
   static Optional<Issued> issued(NodeIdentity self, Instant now, String root) {
-    NodeCredentials next = credentials(now, LIFE, root);
+    NodeCredentials next = credentials(now, LIFETIME, root);
     RenewGrant grant =
         new RenewGrant(
             self.role(), next.certificate(), root, self.epoch(), self.managers(), self.seat());
     return Optional.of(new Issued(grant, next, validity(next)));
   }
 
-  static NodeCredentials credentials(Instant issued, Duration life, String root) {
-    return new NodeCredentials(issued + " " + issued.plus(life), "key", root);
+  static NodeCredentials credentials(Instant issued, Duration lifetime, String root) {
+    return new NodeCredentials(issued + " " + issued.plus(lifetime), "key", root);
   }
 
   static Validity validity(NodeCredentials credentials) {

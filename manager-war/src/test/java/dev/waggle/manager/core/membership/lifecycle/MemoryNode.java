@@ -50,7 +50,7 @@ public final class MemoryNode implements NodeFacts {
   private volatile Optional<OpenLog> log = Optional.empty();
   long nanos;
   Instant now = Instant.parse("2026-12-20T12:00:00Z");
-  NodeCredentials credentials = Members.credentials(now, Members.LIFE, Members.ROOT);
+  NodeCredentials credentials = Members.credentials(now, Members.LIFETIME, Members.ROOT);
   Optional<NodeIdentity> logCopy = Optional.empty();
   boolean portOpen;
   boolean logDamaged;

@@ -24,7 +24,7 @@ class NodeStartTest {
   void a_worker_is_in_its_swarm_at_once_and_nobody_waits_for_it() {
     NodeHarness node = new NodeHarness(WORKER);
 
-    assertThat(node.info().pingWord()).isEqualTo("active/worker");
+    assertThat(node.info().pingHeader()).isEqualTo("active/worker");
     assertThat(node.status().identity()).contains(WORKER);
     assertThat(node.status().expectsLog(node.facts)).isFalse();
   }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import static dev.waggle.manager.core.membership.lifecycle.Members.LIFE;
+import static dev.waggle.manager.core.membership.lifecycle.Members.LIFETIME;
 import static dev.waggle.manager.core.membership.lifecycle.Members.ROOT;
 import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,7 +70,7 @@ class RenewalClocksTest {
 
   @Test
   void a_wall_clock_that_stands_still_does_not_hold_up_the_renewal() {
-    Duration age = LIFE.multipliedBy(4).dividedBy(5);
+    Duration age = LIFETIME.multipliedBy(4).dividedBy(5);
     moveWallClock(age.negated());
     node.jump(age);
 
@@ -120,7 +120,7 @@ class RenewalClocksTest {
   void one_whose_certificate_has_expired_goes_over_to_the_swarm_that_was_recreated() {
     node.on(AgentFence.class, ask -> Members.fence(1));
     leads = new Epoch(2, "def");
-    moveWallClock(LIFE.plusDays(1));
+    moveWallClock(LIFETIME.plusDays(1));
     node.pass(1);
     assertThat(held().until()).as("its own managers may be about to start").isBefore(now());
 
@@ -137,7 +137,7 @@ class RenewalClocksTest {
             new AgentReport(
                 Members.fence(1), List.of(), Optional.empty(), List.of(2L), false, false));
     leads = new Epoch(2, "def");
-    moveWallClock(LIFE.plusDays(1));
+    moveWallClock(LIFETIME.plusDays(1));
 
     node.pass(120);
 

@@ -100,11 +100,11 @@ class RenewalTimingTest {
   @Test
   void who_hears_of_another_life_only_waits_a_minute_for_its_own() {
     timing.certified(START, Duration.ZERO);
-    assertThat(timing.isLeftToOthers(START)).isFalse();
-    assertThat(timing.isLeftToOthers(START + 59 * SECOND)).isFalse();
-    assertThat(timing.isLeftToOthers(START + 60 * SECOND)).isTrue();
+    assertThat(timing.onlyOtherEpochAnswers(START)).isFalse();
+    assertThat(timing.onlyOtherEpochAnswers(START + 59 * SECOND)).isFalse();
+    assertThat(timing.onlyOtherEpochAnswers(START + 60 * SECOND)).isTrue();
 
     timing.certified(START, Duration.ZERO);
-    assertThat(timing.isLeftToOthers(START + 60 * SECOND)).isFalse();
+    assertThat(timing.onlyOtherEpochAnswers(START + 60 * SECOND)).isFalse();
   }
 }

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
-import dev.waggle.manager.core.membership.cluster.EpochRule.Told;
+import dev.waggle.manager.core.membership.cluster.EpochRule.PeerStatus;
 import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Epoch;
-import dev.waggle.protocol.ManagerLife;
-import dev.waggle.protocol.ManagerLife.LogFault;
-import dev.waggle.protocol.ManagerLife.LostEntry;
+import dev.waggle.protocol.EpochStatus;
+import dev.waggle.protocol.EpochStatus.LogFault;
+import dev.waggle.protocol.EpochStatus.LostEntry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -168,7 +168,7 @@ class AdviceScenarioTest {
           .orElseGet(() -> Voter.of(node, name, closed.get(id)));
     }
 
-    private Optional<ManagerLife> life(String id) {
+    private Optional<EpochStatus> life(String id) {
       if (closed.containsKey(id)) {
         return Optional.of(life(0, 0, Optional.of(new LogFault(true, Optional.empty()))))
             .filter(life -> closed.get(id) == Condition.SET_ASIDE);
@@ -183,8 +183,8 @@ class AdviceScenarioTest {
                   .map(lost -> new LogFault(false, Optional.of(lost)))));
     }
 
-    private static ManagerLife life(long term, long index, Optional<LogFault> fault) {
-      return new ManagerLife(
+    private static EpochStatus life(long term, long index, Optional<LogFault> fault) {
+      return new EpochStatus(
           EPOCH.count(), EPOCH.nonce(), Optional.of(false), term, index, List.of(), false, fault);
     }
 
@@ -226,11 +226,11 @@ class AdviceScenarioTest {
 
     private void force(String id) {
       SimulatedGroup.Member member = group.members.get(id);
-      List<Told> told =
+      List<PeerStatus> told =
           THREE.stream()
-              .flatMap(other -> life(other).map(life -> new Told(other, life)).stream())
+              .flatMap(other -> life(other).map(life -> new PeerStatus(other, life)).stream())
               .toList();
-      ManagerLife own = life(id).orElseThrow();
+      EpochStatus own = life(id).orElseThrow();
       assertThat(own.logFault()).as("refused on a damaged log: %s", story).isEmpty();
       assertThat(closed).as("refused: %s", story).doesNotContainValue(Condition.LOCKED);
       assertThat(

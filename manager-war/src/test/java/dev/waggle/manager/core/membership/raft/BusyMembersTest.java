@@ -374,7 +374,7 @@ class BusyMembersTest {
     fault.strike.accept(this);
     while (group.now - began < 60_000
         && (group.acknowledged.isEmpty() || followers().stream().noneMatch(Member::leads))) {
-      group.all().stream().filter(m -> m.standsUntil <= group.now).forEach(group::write);
+      group.all().stream().filter(m -> m.pausedUntil <= group.now).forEach(group::write);
       if (followers().stream().noneMatch(Member::leads)) {
         group.acknowledged.clear();
       }
@@ -391,7 +391,7 @@ class BusyMembersTest {
           long pausedAt = group.now;
           failover(Fault.FROZEN);
           followers().forEach(follower -> group.cut(follower.id, leader.id));
-          run(leader.standsUntil - group.now + 1);
+          run(leader.pausedUntil - group.now + 1);
           int acknowledged = group.acknowledged.size();
           group.read(leader);
           group.write(leader);

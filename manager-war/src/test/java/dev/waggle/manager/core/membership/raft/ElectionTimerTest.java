@@ -8,8 +8,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ElectionTimerTest {
-  private final AdaptiveTimeout patience = new AdaptiveTimeout(1_500);
-  private final ElectionTimer clock = new ElectionTimer("a.1", patience, RaftRules.ALL, () -> 0);
+  private final AdaptiveTimeout timeout = new AdaptiveTimeout(1_500);
+  private final ElectionTimer clock = new ElectionTimer("a.1", timeout, RaftRules.ALL, () -> 0);
 
   @Test
   void the_first_in_order_stands_at_once_and_then_later_and_later() {
@@ -35,7 +35,7 @@ class ElectionTimerTest {
   @Test
   void on_a_busy_machine_a_round_has_more_time() {
     for (long now = 1_000; now <= 3_000; now += 1_000) {
-      patience.stood(now, 1_000);
+      timeout.onOwnPause(now, 1_000);
     }
     clock.leaderGone(3_000, 0);
     assertThat(rounds(3_000, 1)).containsExactly(600L);

@@ -273,7 +273,7 @@ class RaftNodeTest {
   }
 
   private static Set<String> standing(RaftNode node) {
-    return node.status(Duration.ZERO, Optional.empty()).standing();
+    return node.status(Duration.ZERO, Optional.empty()).reachableVoters();
   }
 
   /** R6: if leadership ends within a batch of events, the batch's proposals are not appended. */

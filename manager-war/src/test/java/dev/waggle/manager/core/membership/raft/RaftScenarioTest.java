@@ -724,7 +724,7 @@ class RaftScenarioTest {
     run(group, 5_000);
     long term = highestTerm(group);
 
-    group.leader().orElseThrow().standsUntil = group.now + 3_000;
+    group.leader().orElseThrow().pausedUntil = group.now + 3_000;
     run(group, 10_000);
 
     assertThat(highestTerm(group)).isEqualTo(term);
@@ -753,7 +753,7 @@ class RaftScenarioTest {
                       ? Optional.empty()
                       : Optional.of(message));
           for (int pause = 0; pause < 4; pause++) {
-            group.any().standsUntil = group.now + 1_600 + group.random.nextLong(2_000);
+            group.any().pausedUntil = group.now + 1_600 + group.random.nextLong(2_000);
             run(group, 8_000);
             assertThat(group.leader().map(leader -> leader.id)).as("%s", group).contains(founder);
           }

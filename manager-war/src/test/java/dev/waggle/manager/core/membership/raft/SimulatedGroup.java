@@ -41,7 +41,7 @@ final class SimulatedGroup {
     boolean up;
     long index;
     int starts;
-    long standsUntil;
+    long pausedUntil;
 
     /** How long each fsync blocks the member's thread. */
     long fsyncMillis;
@@ -260,7 +260,7 @@ final class SimulatedGroup {
   void start(Member member) {
     member.disk.powerBack();
     member.starts++;
-    member.standsUntil = 0;
+    member.pausedUntil = 0;
     member.index = 0;
     member.state.clear();
     member.leadership = new Leadership.NoLeader();
@@ -301,15 +301,15 @@ final class SimulatedGroup {
               tick(member, start);
             }
             tickLater(member, start);
-            if (starving > 0 && now >= member.standsUntil && random.nextInt(20) == 0) {
-              member.standsUntil = now + random.nextLong(starving);
+            if (starving > 0 && now >= member.pausedUntil && random.nextInt(20) == 0) {
+              member.pausedUntil = now + random.nextLong(starving);
             }
           }
         });
   }
 
   private void tick(Member member, int start) {
-    if (member.standsUntil <= now) {
+    if (member.pausedUntil <= now) {
       event(member, start, () -> member.node.tick(now));
       member.woken = false;
       member.ticks++;
@@ -319,7 +319,7 @@ final class SimulatedGroup {
   /** Stalls the member's thread. Like the real one, it then ticks before it reads. */
   void pause(Member member, long millis) {
     int start = member.starts;
-    member.standsUntil = Math.max(member.standsUntil, now + millis);
+    member.pausedUntil = Math.max(member.pausedUntil, now + millis);
     at(millis, () -> tick(member, start));
   }
 
@@ -332,8 +332,8 @@ final class SimulatedGroup {
       what.run(); // part of a batch, which flushes later
       return;
     }
-    if (member.standsUntil > now) {
-      at(member.standsUntil - now, () -> event(member, start, what));
+    if (member.pausedUntil > now) {
+      at(member.pausedUntil - now, () -> event(member, start, what));
       return;
     }
     try {

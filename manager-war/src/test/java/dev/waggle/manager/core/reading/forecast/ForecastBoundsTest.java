@@ -75,7 +75,7 @@ class ForecastBoundsTest {
         Futures.of(swarm(services.toArray(Clusters.Part[]::new)))
             .plan(set("n1", Availability.DRAIN));
 
-    assertThat(plan.services()).hasSize(Plan.MOST_ROWS);
+    assertThat(plan.services()).hasSize(Plan.MAX_ROWS);
     assertThat(List.of(plan.servicesTotal(), plan.start())).containsExactly(120, 120);
     assertThat(plan.warnings()).hasSize(20).endsWith("There are 101 more warnings.");
   }

@@ -96,13 +96,13 @@ class SwarmMetricsTest {
   @Test
   void the_limit_on_labels_never_hides_the_service_that_is_in_trouble() {
     List<Clusters.Part> parts = new ArrayList<>(List.of(service("zz").replicas(1)));
-    for (int i = 0; i < SwarmMetrics.MOST_SERVICES + 5; i++) {
+    for (int i = 0; i < SwarmMetrics.MAX_SERVICES + 5; i++) {
       parts.add(service("s" + i + "x").replicas(0));
     }
 
     assertThat(lines(clusterWith(parts)))
         .filteredOn(line -> line.startsWith("waggle_service_as_wanted{"))
-        .hasSize(SwarmMetrics.MOST_SERVICES)
+        .hasSize(SwarmMetrics.MAX_SERVICES)
         .contains("waggle_service_as_wanted{service=\"zz\"} 0");
   }
 

@@ -70,13 +70,13 @@ class UsageBookTest {
   void only_so_many_keep_their_hour() {
     ClusterState large =
         Clusters.clusterWith(
-            IntStream.rangeClosed(0, UsageBook.MOST_HOURS)
+            IntStream.rangeClosed(0, UsageBook.MAX_HOURS)
                 .<Clusters.Part>mapToObj(number -> Clusters.node("n" + number + "x"))
                 .toList());
     large.nodes().forEach(each -> report(large, each.id(), Use.of(1, 1), 0));
     book.tick(large, 0);
-    assertThat(book.at(0).samples().size()).isEqualTo(UsageBook.MOST_HOURS + 1);
-    assertThat(book.at(0).nodeHours().size()).isEqualTo(UsageBook.MOST_HOURS);
+    assertThat(book.at(0).samples().size()).isEqualTo(UsageBook.MAX_HOURS + 1);
+    assertThat(book.at(0).nodeHours().size()).isEqualTo(UsageBook.MAX_HOURS);
   }
 
   @Test
@@ -85,6 +85,6 @@ class UsageBookTest {
     for (int step = 0; step < 100; step++) {
       hour = hour.marked(step * Hour.STEP_MILLIS, Hour.Cause.RESTART, "failed");
     }
-    assertThat(hour.marks()).hasSize(Hour.MOST_MARKS).map(Hour.Mark::text).startsWith("updated");
+    assertThat(hour.marks()).hasSize(Hour.MAX_MARKS).map(Hour.Mark::text).startsWith("updated");
   }
 }

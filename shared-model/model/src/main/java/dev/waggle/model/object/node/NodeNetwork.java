@@ -61,7 +61,7 @@ public record NodeNetwork(
       int mtu,
       List<String> used,
       Optional<String> tunnelKey,
-      List<Guest> guests,
+      List<StandaloneContainer> guests,
       List<String> otherAddresses,
       List<TaskId> stopping,
       Optional<LeaseClaims> leases,
@@ -83,9 +83,9 @@ public record NodeNetwork(
   }
 
   /** A standalone container on attachable networks. */
-  public record Guest(
-      String id, List<GuestAddress> addresses, List<String> names, List<String> nameservers) {
-    public Guest {
+  public record StandaloneContainer(
+      String id, List<StandaloneAddress> addresses, List<String> names, List<String> nameservers) {
+    public StandaloneContainer {
       addresses = Copies.of(addresses);
       names = Copies.of(names);
       nameservers = Copies.of(nameservers);
@@ -93,9 +93,9 @@ public record NodeNetwork(
   }
 
   /** A standalone container's address on one network. */
-  public record GuestAddress(
+  public record StandaloneAddress(
       NetworkId network, String ip, Optional<String> mac, List<String> aliases) {
-    public GuestAddress {
+    public StandaloneAddress {
       aliases = Copies.of(aliases);
     }
   }

@@ -42,33 +42,34 @@ public record Endpoint(
   }
 
   private List<PortConfig> sticky(List<PortConfig> wanted) {
-    Set<List<Object>> named = wanted.stream().map(Endpoint::outside).collect(Collectors.toSet());
+    Set<List<Object>> named =
+        wanted.stream().map(Endpoint::publishedKey).collect(Collectors.toSet());
     Map<List<Object>, Queue<Long>> held = new HashMap<>();
     portsOrEmpty().stream()
         .filter(
             port ->
                 port.publishModeOrDefault() == PublishMode.INGRESS
                     && !port.isDynamic()
-                    && !named.contains(outside(port)))
+                    && !named.contains(publishedKey(port)))
         .forEach(
             port ->
-                held.computeIfAbsent(inside(port), key -> new ArrayDeque<>())
+                held.computeIfAbsent(targetKey(port), key -> new ArrayDeque<>())
                     .add(port.publishedPortOrZero()));
     return wanted.stream()
         .map(
             port ->
                 port.isDynamic()
                     ? port.withPublishedPort(
-                        Optional.ofNullable(held.get(inside(port))).map(Queue::poll))
+                        Optional.ofNullable(held.get(targetKey(port))).map(Queue::poll))
                     : port)
         .toList();
   }
 
-  private static List<Object> outside(PortConfig port) {
+  private static List<Object> publishedKey(PortConfig port) {
     return List.of(port.protocolOrDefault(), port.publishedPortOrZero());
   }
 
-  private static List<Object> inside(PortConfig port) {
+  private static List<Object> targetKey(PortConfig port) {
     return List.of(port.name().orElse(""), port.protocolOrDefault(), port.targetPortOrZero());
   }
 

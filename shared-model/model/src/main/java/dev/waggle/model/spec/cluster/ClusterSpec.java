@@ -66,7 +66,7 @@ public record ClusterSpec(
 
   /** The log driver for services that specify none. */
   public Optional<Driver> defaultLogDriver() {
-    return taskDefaults.flatMap(TaskDefaults::logDriver).filter(Driver::saysSomething);
+    return taskDefaults.flatMap(TaskDefaults::logDriver).filter(Driver::isSet);
   }
 
   public boolean autoLockManagers() {

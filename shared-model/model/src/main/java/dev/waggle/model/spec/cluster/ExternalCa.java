@@ -26,7 +26,7 @@ public record ExternalCa(
   }
 
   /** Returns a copy whose {@code caCert} defaults to {@code rootPem}. */
-  public ExternalCa orFor(String rootPem) {
+  public ExternalCa withDefaultRoot(String rootPem) {
     return new ExternalCa(
         protocol,
         url,

@@ -24,38 +24,38 @@ import java.util.function.LongSupplier;
  */
 public final class SharedPulls implements AutoCloseable {
   /** The delay of the first report, and how long a pull without tasks waits for a new task. */
-  public static final Duration MOMENT = Duration.ofSeconds(5);
+  public static final Duration TICK = Duration.ofSeconds(5);
 
   /** Each report costs the managers a log entry. */
-  private static final int MOMENTS_BETWEEN_REPORTS = 6;
+  private static final int TICKS_BETWEEN_REPORTS = 6;
 
   /** Doubles with each stall, so that a pull that is only silent on a slow disk can finish. */
-  private static final int MOMENTS_TO_STALL = 12;
+  private static final int TICKS_TO_STALL = 12;
 
   private static final String STALLED =
       "the pull has stalled and was started again: check the registry and the network to it";
 
   private final DockerHttpClient http;
-  private final Duration moment;
+  private final Duration tick;
   private final LongSupplier nanos;
   private final Map<WantedImage, Pull> pulls = new HashMap<>();
   private final Map<WantedImage, Demand> demands = new HashMap<>();
 
   /**
    * @param http a client without a read timeout
-   * @param moment {@link #MOMENT}; all other times are multiples of it
+   * @param tick {@link #TICK}; all other times are multiples of it
    */
-  public SharedPulls(DockerHttpClient http, Duration moment) {
-    this(http, moment, System::nanoTime);
+  public SharedPulls(DockerHttpClient http, Duration tick) {
+    this(http, tick, System::nanoTime);
   }
 
   /**
    * @param nanos the clock that measures the time without progress
    */
-  SharedPulls(DockerHttpClient http, Duration moment, LongSupplier nanos) {
+  SharedPulls(DockerHttpClient http, Duration tick, LongSupplier nanos) {
     this.nanos = nanos;
     this.http = http;
-    this.moment = moment;
+    this.tick = tick;
   }
 
   /**
@@ -90,7 +90,7 @@ public final class SharedPulls implements AutoCloseable {
 
   private synchronized void leave(WantedImage wanted, Demand demand) {
     Pull pull = pulls.get(wanted);
-    boolean silent = pull != null && pull.silence().compareTo(moment) > 0;
+    boolean silent = pull != null && pull.silence().compareTo(tick) > 0;
     if (--demand.tasks > 0) {
       if (pull != null && silent && demand.stalls > 0) {
         pull.cancel(); // so that update --force need not wait for the doubled stall timeout
@@ -104,7 +104,7 @@ public final class SharedPulls implements AutoCloseable {
     if (pull.error().isDone() || silent) {
       cancelUnwanted(wanted, pull);
     } else {
-      CompletableFuture.delayedExecutor(moment.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+      CompletableFuture.delayedExecutor(tick.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
           .execute(() -> cancelUnwanted(wanted, pull));
     }
   }
@@ -132,7 +132,7 @@ public final class SharedPulls implements AutoCloseable {
     Set<String> missing = stalled.layers().missing();
     stalled.cancel();
     pulls.values().stream()
-        .filter(other -> other.silence().compareTo(moment) > 0)
+        .filter(other -> other.silence().compareTo(tick) > 0)
         .filter(other -> !Collections.disjoint(other.layers().missing(), missing))
         .forEach(Pull::cancel);
   }
@@ -154,7 +154,7 @@ public final class SharedPulls implements AutoCloseable {
     private final Demand demand;
     private final Consumer<Progress> progress;
     private Optional<Progress> reported = Optional.empty();
-    private long moments;
+    private long ticks;
     private long reportAt = 1;
 
     Waiter(WantedImage wanted, Demand demand, Consumer<Progress> progress) {
@@ -167,20 +167,20 @@ public final class SharedPulls implements AutoCloseable {
       Pull pull = running(wanted);
       while (true) {
         try {
-          return pull.error().get(moment.toNanos(), TimeUnit.NANOSECONDS);
+          return pull.error().get(tick.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
           throw e.getCause() instanceof RuntimeException failure
               ? failure
               : new IllegalStateException(e.getCause());
         } catch (CancellationException e) {
           report(pull);
-          Thread.sleep(moment.toMillis() / 5); // for the engine to drop the stalled download
+          Thread.sleep(tick.toMillis() / 5); // for the engine to drop the stalled download
           pull = running(wanted);
         } catch (TimeoutException e) {
           if (pull.layers().hasNew()) {
             demand.outdated = true;
           }
-          Duration limit = moment.multipliedBy((long) MOMENTS_TO_STALL << demand.stalls);
+          Duration limit = tick.multipliedBy((long) TICKS_TO_STALL << demand.stalls);
           if (pull.silence().compareTo(limit) < 0) {
             reportIfDue(pull);
           } else if (!demand.outdated && isHere.getAsBoolean()) {
@@ -193,11 +193,11 @@ public final class SharedPulls implements AutoCloseable {
     }
 
     private void reportIfDue(Pull pull) {
-      if (pull.silence().compareTo(moment) <= 0) {
+      if (pull.silence().compareTo(tick) <= 0) {
         demand.stalledAt = demand.stalledAt.filter(pull.layers().summary()::equals);
       }
-      if (++moments >= reportAt) {
-        reportAt = moments + Math.min(moments, MOMENTS_BETWEEN_REPORTS);
+      if (++ticks >= reportAt) {
+        reportAt = ticks + Math.min(ticks, TICKS_BETWEEN_REPORTS);
         report(pull);
       }
     }

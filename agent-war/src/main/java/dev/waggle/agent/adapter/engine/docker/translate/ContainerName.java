@@ -67,7 +67,7 @@ public final class ContainerName {
   }
 
   /** Whether a container, as the engine lists it, is a task's. */
-  public static boolean isTasks(JsonNode listed) {
+  public static boolean isTaskContainer(JsonNode listed) {
     return TaskName.matches(
         listed.path("Names").valueStream().map(JsonNode::asText).toList(),
         listed.path("Labels").path(TaskName.LABEL).asText(""));

@@ -32,9 +32,9 @@ final class RunTranslator {
                 host,
                 field,
                 Optional.of("host").filter(any -> run.hostNamespaces().contains(namespace))));
-    some(run.deviceCgroupRules()).ifPresent(host::withDeviceCgroupRules);
+    nonEmpty(run.deviceCgroupRules()).ifPresent(host::withDeviceCgroupRules);
     List<String> ofSpec = Objects.requireNonNullElse(host.getSecurityOpts(), List.of());
-    some(Stream.concat(ofSpec.stream(), run.securityOpts().stream()).distinct().toList())
+    nonEmpty(Stream.concat(ofSpec.stream(), run.securityOpts().stream()).distinct().toList())
         .ifPresent(host::withSecurityOpts);
 
     List<Map<String, String>> files = new ArrayList<>();
@@ -58,9 +58,9 @@ final class RunTranslator {
       requests.add(
           Map.of("Count", -1, "Capabilities", List.of(List.of("gpu")), "Options", Map.of()));
     }
-    some(names).ifPresent(ids -> requests.add(Map.of("Driver", "cdi", "DeviceIDs", ids)));
-    MountTranslator.raw(host, "Devices", some(files));
-    MountTranslator.raw(host, "DeviceRequests", some(requests));
+    nonEmpty(names).ifPresent(ids -> requests.add(Map.of("Driver", "cdi", "DeviceIDs", ids)));
+    MountTranslator.raw(host, "Devices", nonEmpty(files));
+    MountTranslator.raw(host, "DeviceRequests", nonEmpty(requests));
   }
 
   private static List<RunDevice> devices(RunOptions run, List<GenericResource> given) {
@@ -72,7 +72,7 @@ final class RunTranslator {
     }
   }
 
-  private static <T> Optional<List<T>> some(List<T> values) {
+  private static <T> Optional<List<T>> nonEmpty(List<T> values) {
     return values.isEmpty() ? Optional.empty() : Optional.of(values);
   }
 }

@@ -33,10 +33,11 @@ final class SecurityTranslator {
         .credentialSpec()
         .ifPresent(
             credential -> {
-              said(credential.file()).ifPresent(f -> options.add("credentialspec=file://" + f));
-              said(credential.registry())
+              nonEmpty(credential.file()).ifPresent(f -> options.add("credentialspec=file://" + f));
+              nonEmpty(credential.registry())
                   .ifPresent(r -> options.add("credentialspec=registry://" + r));
-              said(credential.config()).ifPresent(c -> options.add("credentialspec=config://" + c));
+              nonEmpty(credential.config())
+                  .ifPresent(c -> options.add("credentialspec=config://" + c));
             });
     privileges.selinuxContext().ifPresent(context -> options.addAll(labels(context)));
     privileges.seccomp().flatMap(SecurityTranslator::seccomp).ifPresent(options::add);
@@ -56,16 +57,16 @@ final class SecurityTranslator {
       return List.of("label=disable");
     }
     List<String> labels = new ArrayList<>();
-    said(context.user()).ifPresent(user -> labels.add("label=user:" + user));
-    said(context.role()).ifPresent(role -> labels.add("label=role:" + role));
-    said(context.level()).ifPresent(level -> labels.add("label=level:" + level));
-    said(context.type()).ifPresent(type -> labels.add("label=type:" + type));
+    nonEmpty(context.user()).ifPresent(user -> labels.add("label=user:" + user));
+    nonEmpty(context.role()).ifPresent(role -> labels.add("label=role:" + role));
+    nonEmpty(context.level()).ifPresent(level -> labels.add("label=level:" + level));
+    nonEmpty(context.type()).ifPresent(type -> labels.add("label=type:" + type));
     return labels;
   }
 
   /** Treats an empty string as unset: Go clients send all fields of a struct. */
-  private static Optional<String> said(Optional<String> word) {
-    return word.filter(text -> !text.isEmpty());
+  private static Optional<String> nonEmpty(Optional<String> value) {
+    return value.filter(text -> !text.isEmpty());
   }
 
   private static Optional<String> seccomp(SeccompOptions seccomp) {

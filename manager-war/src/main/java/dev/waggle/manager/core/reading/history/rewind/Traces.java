@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public final class Traces {
   /** Twice what a history holds by default. */
-  public static final int MOST_ROWS = 200_000;
+  public static final int MAX_ROWS = 200_000;
 
   private static final Map<String, ObjectKind> KINDS =
       Map.of(
@@ -55,7 +55,7 @@ public final class Traces {
   public static Traces read(ClusterState now, Instant at, Iterator<HistoryRow> newestFirst) {
     Traces traces = new Traces(now, at);
     boolean more = true;
-    for (int read = 0; more && read < MOST_ROWS && newestFirst.hasNext(); read++) {
+    for (int read = 0; more && read < MAX_ROWS && newestFirst.hasNext(); read++) {
       more = traces.take(newestFirst.next());
     }
     return traces;
@@ -111,9 +111,9 @@ public final class Traces {
         oldest.get().minusNanos(1).truncatedTo(ChronoUnit.SECONDS).plusSeconds(1).toString();
     return Optional.of(
         Rejection.badParameter(
-            rowsSince == MOST_ROWS
+            rowsSince == MAX_ROWS
                 ? "more than "
-                    + MOST_ROWS
+                    + MAX_ROWS
                     + " changes have happened since then: use "
                     + first
                     + " or later"

@@ -15,13 +15,13 @@ import java.util.TreeMap;
  *
  * @param head the cause; if there is none, the newest task row of the changes
  */
-record Event(HistoryRow head, List<Move> moves) {
-  private static final Comparator<Move> LISTED =
-      Comparator.comparing(Move::outcome)
+record Event(HistoryRow head, List<SlotChange> moves) {
+  private static final Comparator<SlotChange> LISTED =
+      Comparator.comparing(SlotChange::outcome)
           .thenComparing(move -> NodeNameIndex.service(move.newest()))
-          .thenComparingLong(Move::slot);
+          .thenComparingLong(SlotChange::slot);
 
-  Story told(NodeNameIndex names) {
+  Story toStory(NodeNameIndex names) {
     boolean ofTasks = isOfTasks();
     boolean folds = moves.size() > (ofTasks ? 1 : 0);
     return new Story(
@@ -46,8 +46,8 @@ record Event(HistoryRow head, List<Move> moves) {
     if (!isOfTasks() || moves.isEmpty()) {
       return new Sentences(names).of(head);
     }
-    List<Move> failed =
-        moves.stream().filter(move -> move.outcome() == Move.Outcome.FAILED).toList();
+    List<SlotChange> failed =
+        moves.stream().filter(move -> move.outcome() == SlotChange.Outcome.FAILED).toList();
     if (failed.size() > 1) {
       return failed.size()
           + " tasks of "
@@ -61,12 +61,13 @@ record Event(HistoryRow head, List<Move> moves) {
     return moves.size() + " tasks of " + NodeNameIndex.service(head) + " changed";
   }
 
-  private static boolean isTrouble(Move move) {
-    return move.outcome() == Move.Outcome.FAILED || move.outcome() == Move.Outcome.WAITED;
+  private static boolean isTrouble(SlotChange move) {
+    return move.outcome() == SlotChange.Outcome.FAILED
+        || move.outcome() == SlotChange.Outcome.WAITED;
   }
 
   private Story.FoldedTasks folded(NodeNameIndex names) {
-    Map<Move.Outcome, Integer> counts = new TreeMap<>();
+    Map<SlotChange.Outcome, Integer> counts = new TreeMap<>();
     moves.forEach(move -> counts.merge(move.outcome(), 1, Integer::sum));
     List<String> words = new ArrayList<>();
     counts.forEach(

@@ -39,10 +39,10 @@ final class Folding {
 
   /** One service's slot changes whose cause has not been found yet. */
   private static final class Open {
-    private final Map<String, Move> moves = new LinkedHashMap<>();
+    private final Map<String, SlotChange> moves = new LinkedHashMap<>();
 
     /** Failures, each followed by what became of its slot. */
-    private final List<Move> failures = new ArrayList<>();
+    private final List<SlotChange> failures = new ArrayList<>();
 
     private final Set<String> failed = new HashSet<>();
     private Instant oldest = Instant.MAX;
@@ -110,14 +110,14 @@ final class Folding {
     Open service = Optional.ofNullable(open.remove(id)).orElseGet(Open::new);
     open.put(id, service);
     service.oldest = row.at();
-    Optional<Move> later = Optional.ofNullable(service.moves.get(Move.place(row)));
+    Optional<SlotChange> later = Optional.ofNullable(service.moves.get(SlotChange.place(row)));
     if (new PolicyRow(row).beginsMove()) {
-      service.moves.remove(Move.place(row));
+      service.moves.remove(SlotChange.place(row));
       closed.accept(new Event(row, later.stream().toList()));
     } else if (task.hasFailed()) {
       if (service.failed.add(row.id())) {
-        service.failures.add(new Move(task));
-        service.moves.remove(Move.place(row));
+        service.failures.add(new SlotChange(task));
+        service.moves.remove(SlotChange.place(row));
         later.ifPresent(service.failures::add);
       }
     } else if (service.failed.contains(row.id())) {
@@ -125,12 +125,12 @@ final class Folding {
     } else if (later.isPresent()) {
       later.get().add(task);
     } else {
-      service.moves.put(Move.place(row), new Move(task));
+      service.moves.put(SlotChange.place(row), new SlotChange(task));
     }
   }
 
-  private List<Move> causedBy(HistoryRow row) {
-    List<Move> caused = new ArrayList<>();
+  private List<SlotChange> causedBy(HistoryRow row) {
+    List<SlotChange> caused = new ArrayList<>();
     Open own = open.get(row.id());
     PolicyRow act = new PolicyRow(row);
     if (row.type().equals("node") && !act.leavesNodeAsItWas()) {
@@ -152,7 +152,7 @@ final class Folding {
     return caused;
   }
 
-  private static void take(Open service, Predicate<Move> fits, List<Move> into) {
+  private static void take(Open service, Predicate<SlotChange> fits, List<SlotChange> into) {
     service.moves.values().stream().filter(fits).forEach(into::add);
     service.moves.values().removeIf(fits);
   }
@@ -166,7 +166,7 @@ final class Folding {
 
   private void close(Open service) {
     closeFailures(service);
-    List<Move> moves = List.copyOf(service.moves.values());
+    List<SlotChange> moves = List.copyOf(service.moves.values());
     if (!moves.isEmpty()) {
       closed.accept(new Event(moves.get(0).newest(), moves));
     }

@@ -59,7 +59,7 @@ final class NodeNameIndex {
   /** Returns the client who made the change, such as "anna"; empty for a policy. */
   Optional<String> subject(HistoryRow row) {
     return who(row)
-        .filter(any -> row.wasAsked())
+        .filter(any -> row.isByClient())
         .map(who -> who.contains(" @ ") ? who.substring(0, who.lastIndexOf(" @ ")) : who);
   }
 

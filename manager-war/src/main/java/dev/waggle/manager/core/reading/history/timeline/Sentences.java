@@ -6,7 +6,7 @@ import dev.waggle.manager.core.reading.history.HistoryRows;
 import dev.waggle.manager.core.reading.history.PolicyRow;
 import dev.waggle.manager.core.reading.history.TaskRow;
 import dev.waggle.model.policy.Label;
-import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.ExitMessages;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +22,7 @@ record Sentences(NodeNameIndex names) {
       case HistoryRow.GAP_TYPE -> "The history has a gap" + because(row.facts().message());
       case "task" ->
           PolicySentences.task(new PolicyRow(row), names)
-              .orElseGet(() -> new Move(new TaskRow(row)).line(names));
+              .orElseGet(() -> new SlotChange(new TaskRow(row)).line(names));
       case "service" -> service(row, name);
       case "node" ->
           PolicySentences.node(new PolicyRow(row), names.of(row.id()))
@@ -42,7 +42,7 @@ record Sentences(NodeNameIndex names) {
   /** Whether the row records a problem. */
   static boolean isTrouble(HistoryRow row) {
     String state = row.facts().state().orElse("");
-    boolean ownDoing = !row.wasAsked() && !row.isRemoval();
+    boolean ownDoing = !row.isByClient() && !row.isRemoval();
     return switch (row.type()) {
       case "node" ->
           ownDoing
@@ -78,7 +78,7 @@ record Sentences(NodeNameIndex names) {
     PolicyRow act = new PolicyRow(row);
     Optional<String> ofPolicy = PolicySentences.service(act, name);
     if ((parts.isEmpty() || act.isBy(Label.AUTOSCALE)) && ofPolicy.isPresent()) {
-      return ExitWords.plain(ofPolicy.get());
+      return ExitMessages.plain(ofPolicy.get());
     }
     if (parts.isEmpty() && !state.isEmpty()) {
       return progress(row, name, state);
@@ -88,7 +88,7 @@ record Sentences(NodeNameIndex names) {
     }
     if (state.equals("rollback_started")) {
       return did(row, "rolled back", name, "service " + name)
-          + (row.wasAsked() ? parts(row) : cause(row));
+          + (row.isByClient() ? parts(row) : cause(row));
     }
     if (parts.size() == 1 && parts.get(0).name().equals(ChangedPart.REPLICAS)) {
       return did(row, "scaled", name, "service " + name) + " " + values(parts.get(0));
@@ -198,7 +198,9 @@ record Sentences(NodeNameIndex names) {
   }
 
   static String because(Optional<String> why) {
-    return why.filter(text -> !text.isEmpty()).map(text -> ": " + ExitWords.plain(text)).orElse("");
+    return why.filter(text -> !text.isEmpty())
+        .map(text -> ": " + ExitMessages.plain(text))
+        .orElse("");
   }
 
   private static String capital(String text) {

@@ -29,7 +29,7 @@ public record Stories(
     Optional<String> type,
     int limit) {
   /** A request reads no more rows than this, and the rest of the last entry. */
-  public static final int MOST_ROWS = 50_000;
+  public static final int MAX_ROWS = 50_000;
 
   /** How many events a page may exceed its limit by, to include the cause of its last tasks. */
   private static final int OVERRUN = 100;
@@ -50,7 +50,7 @@ public record Stories(
       if (matches(new Event(row, List.of()), names)) {
         found.add(row);
       }
-      if (found.size() == limit || read == MOST_ROWS) {
+      if (found.size() == limit || read == MAX_ROWS) {
         return new HistoryPage(found, Optional.of(row.key().cursor().text()));
       }
     }
@@ -65,7 +65,7 @@ public record Stories(
         new Folding(
             event -> {
               if (matches(event, names)) {
-                found.add(event.told(names));
+                found.add(event.toStory(names));
               }
             });
     List<HistoryRow> entry = new ArrayList<>();
@@ -76,7 +76,7 @@ public record Stories(
       if (!entry.isEmpty() && !isOfSameEntry(row.key(), entry.get(0).key())) {
         folding.add(entry);
         folding.reach(row.at());
-        if (read >= MOST_ROWS || found.size() >= limit + (folding.isOpen() ? OVERRUN : 0)) {
+        if (read >= MAX_ROWS || found.size() >= limit + (folding.isOpen() ? OVERRUN : 0)) {
           next = Optional.of(entry.get(entry.size() - 1).key().cursor().text());
         }
         entry.clear();

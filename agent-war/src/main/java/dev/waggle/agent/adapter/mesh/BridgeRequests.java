@@ -1,0 +1,236 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.Bridges;
+import dev.waggle.agent.core.network.Bridges.Kept;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.DnsClients;
+import dev.waggle.agent.core.network.PinnedName;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.node.Threads;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+
+/** Calls {@link Bridges} on its own thread, so that a hung engine cannot stall load balancing. */
+final class BridgeRequests {
+  private static final Logger LOG = System.getLogger(BridgeRequests.class.getName());
+
+  private static final Duration SETTLING = Duration.ofSeconds(10);
+
+  private final Bridges bridges;
+  private final AuditFile lastAudit;
+  private final ClientSurvey clients;
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(work -> Threads.daemon("waggle-bridges", work));
+
+  /** The newest queued request of each swarm. */
+  private final Map<ClusterId, Site> waiting = new ConcurrentHashMap<>();
+
+  private final AtomicBoolean devicesChanged = new AtomicBoolean();
+  private volatile Optional<Site> requested = Optional.empty();
+  private volatile BridgeOutcome outcome =
+      new BridgeOutcome(
+          Set.of(), List.of(), Kept.NOTHING, List.of(), Audit.CLEAN, Optional.empty());
+  private volatile Runnable changed = () -> {};
+  private final EngineRestart restart = new EngineRestart(() -> changed.run());
+
+  /** Accessed only on {@link #thread}. */
+  private boolean auditFailed;
+
+  /**
+   * The runtime's latest result.
+   *
+   * @param asked the networks that the result covers
+   * @param idle the networks that the request marked as idle
+   * @param fault the error, if a later request has failed
+   */
+  record BridgeOutcome(
+      Set<NetworkId> asked,
+      List<NetworkId> idle,
+      Kept kept,
+      List<MemberRow> standalone,
+      Audit audit,
+      Optional<String> fault) {}
+
+  BridgeRequests(Bridges bridges, Path directory) {
+    this.bridges = bridges;
+    this.lastAudit = new AuditFile(directory);
+    this.clients = new ClientSurvey(directory);
+  }
+
+  /** Sets the listener that is called when the result changes or the firewall needs a check. */
+  void watch(Runnable listener) {
+    changed = listener;
+    bridges.watch(this::again);
+    bridges.whenWatchBreaks(restart::streamBroke);
+  }
+
+  /** Queues a request and returns the last result. Waits only for the first audit since boot. */
+  BridgeOutcome request(Site site, boolean repair) {
+    boolean neverAudited = requested.isEmpty() && !lastAudit.exists();
+    if (requested.isEmpty()) {
+      clients.load();
+      outcome =
+          new BridgeOutcome(
+              Set.of(), List.of(), Kept.NOTHING, List.of(), lastAudit.read(), Optional.empty());
+    }
+    boolean known =
+        requested
+            .filter(
+                before ->
+                    before.swarm().equals(site.swarm())
+                        && before.idle().equals(site.idle())
+                        && before.table().localNetworks().equals(site.table().localNetworks())
+                        && before.table().networks().equals(site.table().networks()))
+            .isPresent();
+    requested = Optional.of(site);
+    if (repair || !known || !outcome.kept().unready().isEmpty()) {
+      again();
+    }
+    if (neverAudited) {
+      settle(); // rules without the host ports would cut docker-proxy off in an upgrade
+    }
+    return outcome;
+  }
+
+  /** Blocks until the runtime has dealt with all queued requests, for a few seconds at most. */
+  void settle() {
+    try {
+      thread.submit(() -> {}).get(SETTLING.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+      LOG.log(Level.DEBUG, "the engine has not answered in time", e);
+    }
+  }
+
+  void pinNames(Map<TaskId, List<PinnedName>> pins) {
+    bridges.pinNames(pins);
+  }
+
+  Optional<DnsClients> dnsClients() {
+    return clients.last();
+  }
+
+  /** Repeats the last request, and runs {@code done} when it has succeeded or failed. */
+  synchronized void refresh(Runnable done) {
+    again();
+    if (!thread.isShutdown()) {
+      thread.execute(done);
+    }
+  }
+
+  /** Whether a bridge was added or removed since the last call. A new one is not wired up yet. */
+  boolean takeChange() {
+    return devicesChanged.getAndSet(false);
+  }
+
+  /** Whether the engine may flush its iptables chains soon. If so, the listener is called again. */
+  boolean mayBeRestarting() {
+    return restart.poll();
+  }
+
+  /** Drops the last request, because another node of this machine now manages the bridges. */
+  void forget() {
+    requested = Optional.empty();
+  }
+
+  synchronized void close() {
+    thread.shutdownNow();
+    restart.close();
+    bridges.close();
+  }
+
+  private synchronized void again() {
+    requested
+        .filter(site -> !thread.isShutdown())
+        .ifPresent(
+            site -> {
+              if (waiting.put(site.swarm(), site) == null) {
+                thread.execute(
+                    () ->
+                        Optional.ofNullable(waiting.remove(site.swarm()))
+                            .ifPresent(newest -> bridges.withCachedLists(() -> execute(newest))));
+              }
+            });
+  }
+
+  private void execute(Site site) {
+    BridgeOutcome before = outcome;
+    Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
+    boolean otherClients = false;
+    try {
+      long breaks = restart.breaks();
+      Kept kept = bridges.keep(site);
+      restart.answered(breaks);
+      otherClients = clients.renew(bridges, kept);
+      Set<NetworkId> asked =
+          site.table().networks().stream()
+              .map(NetworkRow::id)
+              .filter(id -> !site.idle().contains(id) || kept.names().containsValue(id))
+              .collect(Collectors.toSet());
+      outcome =
+          new BridgeOutcome(
+              asked,
+              site.idle(),
+              kept,
+              bridges.standaloneContainers(site),
+              audit(site, kept, before.audit()),
+              Optional.empty());
+    } catch (RuntimeException e) {
+      outcome =
+          new BridgeOutcome(
+              before.asked(),
+              before.idle(),
+              before.kept(),
+              before.standalone(),
+              before.audit(),
+              Optional.of(String.valueOf(e.getMessage())));
+    }
+    // A bridge that was recreated has its old name.
+    boolean other =
+        !devices.equals(HostSurvey.devices(Devices.BRIDGES))
+            || !outcome.kept().ids().equals(before.kept().ids());
+    devicesChanged.compareAndSet(false, other);
+    if (other || otherClients || !outcome.equals(before)) {
+      changed.run();
+    }
+  }
+
+  /** Returns the previous audit if this one fails. The bridges remain usable. */
+  private Audit audit(Site site, Kept kept, Audit last) {
+    Audit audit = last;
+    try {
+      audit = bridges.audit(site, kept);
+      lastAudit.write(audit);
+      auditFailed = false;
+    } catch (RuntimeException e) {
+      LOG.log(
+          auditFailed ? Level.DEBUG : Level.WARNING,
+          "cannot check the addresses of running tasks; will retry: {0}",
+          String.valueOf(e.getMessage()));
+      auditFailed = true;
+    }
+    return audit;
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.sim.agent;
+
+import dev.waggle.agent.core.lease.AddressUse;
+import dev.waggle.agent.core.lease.AttachAnswer;
+import dev.waggle.agent.core.lease.LeaseBook;
+import dev.waggle.agent.core.network.IdleNetworks;
+import dev.waggle.agent.core.network.Site;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.LeaseClaims;
+import dev.waggle.protocol.network.Attach;
+import dev.waggle.protocol.network.Attach.Step;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.sim.world.SimHost;
+import dev.waggle.sim.world.Simulation;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** An agent's {@link LeaseBook}, with a client that creates standalone containers. */
+public final class SimStandaloneContainers {
+  private static final long POLL = 250;
+  private static final long CREATE_TAKES = 1_500;
+
+  private final Simulation world;
+  private final SimHost host;
+  private final Supplier<Optional<Site>> site;
+  private final LeaseBook book = new LeaseBook();
+
+  SimStandaloneContainers(Simulation world, SimHost host, Supplier<Optional<Site>> site) {
+    this.world = world;
+    this.host = host;
+    this.site = site;
+  }
+
+  /** Creates a container on the network. {@code ticket} must be unique in the simulation. */
+  public void create(String ticket, NetworkId network) {
+    book.open(ticket, new Attach(network.value(), Optional.empty(), Step.CREATE), world.now());
+    await(ticket, network);
+  }
+
+  private void await(String ticket, NetworkId network) {
+    AttachAnswer admission = book.decide(ticket, site.get(), true, world.now());
+    if (admission instanceof AttachAnswer.Granted granted) {
+      host.later(
+          CREATE_TAKES,
+          () -> {
+            granted
+                .ip()
+                .ifPresent(ip -> host.standaloneAddresses().add(MemberRow.Address.of(network, ip)));
+            book.done(ticket);
+          });
+    } else if (admission instanceof AttachAnswer.Waiting) {
+      host.later(POLL, () -> await(ticket, network));
+    }
+  }
+
+  Optional<LeaseClaims> claims() {
+    return site.get()
+        .flatMap(
+            told -> {
+              Map<NetworkId, AddressUse> found = new HashMap<>();
+              LeaseBook.networksOf(told).forEach(row -> found.put(row.id(), tenancy(row)));
+              book.listed(found, book.ending(world.now()));
+              return book.claims(IdleNetworks.marked(told, book.awaited()), Optional.of(told));
+            });
+  }
+
+  private AddressUse tenancy(NetworkRow row) {
+    return new AddressUse(
+        Optional.empty(),
+        host.standaloneAddresses().stream()
+            .filter(at -> at.network().equals(row.id()))
+            .map(at -> Optional.of(at.ip()))
+            .map(ip -> new AddressUse.StandaloneEndpoint(ip, ip, AddressUse.State.ACTIVE))
+            .toList());
+  }
+}

@@ -1,0 +1,118 @@
+package dev.waggle.manager.adapter.gate.listener;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.waggle.model.net.Ipv6;
+import io.netty.channel.Channel;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Limits the unauthenticated connections of a TCP port, in total and for each address. A node's
+ * connection counts only during its TLS handshake. Thread-safe.
+ *
+ * <p>At its address's limit, a new connection evicts the oldest one of that address. At the total
+ * limit, it evicts the oldest one of the address that has most. A connection younger than five
+ * seconds is evicted only if its address has at least two more than the new one's. Otherwise the
+ * new connection is refused.
+ *
+ * <p>After an election all agents dial at once. The managers' addresses then get a few connections
+ * beyond the total, or no follower could forward a write.
+ */
+final class UnauthenticatedLimit {
+  /**
+   * Long enough for a handshake on a busy machine, or each would be evicted before it completes.
+   */
+  private static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final int MAX_FAVOURED = 16;
+  private static final int CONNECTIONS_PER_FAVOURED = 16;
+
+  /** More concurrent handshakes than this delay an event loop noticeably. */
+  private static final int BURST = 16;
+
+  private record CountedConnection(Channel channel, String address, long since) {}
+
+  private final int inAll;
+  private final int perAddress;
+  private final List<CountedConnection> taken = new ArrayList<>();
+
+  /** The managers' addresses, the most recently seen one last. */
+  private final Set<String> favoured = new LinkedHashSet<>();
+
+  UnauthenticatedLimit(int inAll, int perAddress) {
+    this.inAll = inAll;
+    this.perAddress = perAddress;
+  }
+
+  /** Counts the connection until {@link #leave}; false if it is refused. */
+  boolean enter(Channel channel, String address) {
+    return enter(channel, address, System.nanoTime());
+  }
+
+  synchronized boolean enter(Channel channel, String source, long now) {
+    String address = countedAs(source);
+    Map<String, Long> held =
+        taken.stream().collect(groupingBy(CountedConnection::address, counting()));
+    long own = held.getOrDefault(address, 0L);
+    Optional<CountedConnection> inTheWay = Optional.empty();
+    if (own >= perAddress) {
+      inTheWay = oldest(connection -> connection.address().equals(address));
+    } else if (taken.size() >= inAll && !isFavoured(address, own + 1)) {
+      held.entrySet().removeIf(one -> isFavoured(one.getKey(), one.getValue()));
+      long max = held.values().stream().max(Long::compare).orElse(0L);
+      inTheWay = oldest(connection -> held.getOrDefault(connection.address(), 0L) == max);
+    }
+    if (inTheWay.isPresent()) {
+      CountedConnection connection = inTheWay.get();
+      boolean hasMore = held.getOrDefault(connection.address(), 0L) > own + 1;
+      if (!hasMore && now - connection.since() < MIN_AGE_NANOS) {
+        return false;
+      }
+      taken.remove(connection);
+      connection.channel().close();
+    }
+    taken.add(new CountedConnection(channel, address, now));
+    return true;
+  }
+
+  /** Groups IPv6 addresses by /64, because one client can use all of them. */
+  private String countedAs(String source) {
+    return Ipv6.is(source) && !favoured.contains(source)
+        ? Ipv6.parse(source).map(number -> number.shiftRight(64) + "/64").orElse(source)
+        : source;
+  }
+
+  private Optional<CountedConnection> oldest(Predicate<CountedConnection> which) {
+    return taken.stream().filter(which).findFirst();
+  }
+
+  synchronized void leave(Channel channel) {
+    taken.removeIf(connection -> connection.channel() == channel);
+  }
+
+  /** Records that a manager has authenticated from this address. */
+  synchronized void favour(String address) {
+    favoured.remove(address);
+    favoured.add(address);
+    if (favoured.size() > MAX_FAVOURED) {
+      favoured.remove(favoured.iterator().next());
+    }
+  }
+
+  private boolean isFavoured(String address, long connections) {
+    return favoured.contains(address) && connections <= CONNECTIONS_PER_FAVOURED;
+  }
+
+  /** Whether a handshake from this address is part of a burst, and may be queued. */
+  synchronized boolean isInBurst(String address) {
+    return taken.size() > BURST && !favoured.contains(address);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.waggle.manager.adapter.raft;
+
+import dev.waggle.manager.core.membership.raft.RaftMessage;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Tracks the members that are short of disk space. They add one byte to each append answer, so the
+ * leader knows it before its next write. Older versions ignore the byte. Thread-safe.
+ */
+final class LowDiskMembers {
+  private static final int ANSWER_BYTES =
+      RaftMessageCodec.encode(new RaftMessage.AppendAnswer(0, true, 0, 0)).length;
+  private static final byte SHORT = 1;
+
+  private final String self;
+  private final BooleanSupplier isShort;
+  private final Set<String> others = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param isShort whether this member is short of disk space; must not block
+   */
+  LowDiskMembers(String self, BooleanSupplier isShort) {
+    this.self = self;
+    this.isShort = isShort;
+  }
+
+  byte[] encode(RaftMessage message) {
+    byte[] body = RaftMessageCodec.encode(message);
+    if (!(message instanceof RaftMessage.AppendAnswer) || !isShort.getAsBoolean()) {
+      return body;
+    }
+    byte[] marked = Arrays.copyOf(body, ANSWER_BYTES + 1);
+    marked[ANSWER_BYTES] = SHORT;
+    return marked;
+  }
+
+  /** Records the sender's low-disk flag from the message's raw bytes. */
+  void received(String from, RaftMessage message, byte[] bytes, int offset, int length) {
+    if (!(message instanceof RaftMessage.AppendAnswer)) {
+      return;
+    }
+    if (length > ANSWER_BYTES && (bytes[offset + ANSWER_BYTES] & SHORT) != 0) {
+      others.add(from);
+    } else {
+      others.remove(from);
+    }
+  }
+
+  /** Whether the member is short of disk space. Only a leader knows this of other members. */
+  boolean includes(String raftId) {
+    return raftId.equals(self) ? isShort.getAsBoolean() : others.contains(raftId);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.waggle.manager.app.manager;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.core.agents.dispatch.ShownAnswer;
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.Threads;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+
+/**
+ * Caches on a follower the node statuses that only the leader knows, such as an unresponsive
+ * engine. Polls the leader once a second while console views are being read.
+ */
+final class LeaderStatusCache {
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+  private static final Duration VALID = Duration.ofSeconds(10);
+  private static final Duration LIMIT = Duration.ofSeconds(2);
+
+  /** A leader that hangs must not hold up the views: they are needed most then. */
+  private static final Duration FIRST_WAIT = Duration.ofMillis(300);
+
+  /** Queries a leader, and blocks. The result is empty if the query fails. */
+  interface Fetcher {
+    Optional<Map<NodeId, ShownStatus>> ask(ManagerAddress leader);
+  }
+
+  private record Cached(ManagerAddress leader, long atNanos, Map<NodeId, ShownStatus> nodes) {}
+
+  private final Fetcher fetcher;
+  private final LongSupplier nanos;
+
+  /** The thread exits when idle. */
+  private final Executor thread =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          5,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          task -> Threads.daemon("waggle-remarks", task));
+
+  private volatile Optional<Cached> cached = Optional.empty();
+  private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
+  private long askedNanos;
+
+  LeaderStatusCache(Fetcher fetcher, LongSupplier nanos) {
+    this.fetcher = fetcher;
+    this.nanos = nanos;
+    this.askedNanos = nanos.getAsLong() - PERIOD.toNanos();
+  }
+
+  static Fetcher over(PeerHttp peers) {
+    return leader -> {
+      try {
+        return peers
+            .ask(leader.addr(), Paths.SHOWN, LIMIT, HttpRequest.newBuilder())
+            .filter(answer -> answer.status() == 200)
+            .map(answer -> EngineJson.api().fromJson(answer.body(), ShownAnswer.class).nodes());
+      } catch (IOException | MalformedJsonException e) {
+        return Optional.empty();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return Optional.empty();
+      }
+    };
+  }
+
+  /** Returns the leader's last answer; empty if it has expired or the leader is too old. */
+  Map<NodeId, ShownStatus> of(ManagerAddress leader) {
+    Optional<CompletableFuture<?>> asked = askIfDue(leader);
+    if (asked.isPresent() && valid(leader).isEmpty()) {
+      try {
+        asked.get().get(FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+      } catch (ExecutionException | TimeoutException e) {
+        // Show the stored statuses until the leader answers.
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    return valid(leader).map(Cached::nodes).orElse(Map.of());
+  }
+
+  private Optional<Cached> valid(ManagerAddress leader) {
+    return cached.filter(
+        last ->
+            last.leader().equals(leader) && nanos.getAsLong() - last.atNanos() < VALID.toNanos());
+  }
+
+  private synchronized Optional<CompletableFuture<?>> askIfDue(ManagerAddress leader) {
+    long now = nanos.getAsLong();
+    if (!question.isDone() || now - askedNanos < PERIOD.toNanos()) {
+      return Optional.empty();
+    }
+    askedNanos = now;
+    question =
+        CompletableFuture.runAsync(
+            () ->
+                fetcher
+                    .ask(leader)
+                    .ifPresent(nodes -> cached = Optional.of(new Cached(leader, now, nodes))),
+            thread);
+    return Optional.of(question);
+  }
+}

@@ -1,0 +1,198 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import dev.waggle.manager.core.agents.nettable.Impairments;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.NodeFaults;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Tracks nodes whose machines are reachable but whose tasks are unusable. Confined to the control
+ * thread.
+ *
+ * <ul>
+ *   <li>Ready → Down: the engine is gone for {@code grace}, within one session
+ *   <li>Ready → Down: the engine is unresponsive for ten times as long; containers may still run
+ *   <li>Down → Ready: a heartbeat reports that the engine is back; the session never ended
+ *   <li>no session → Down: its tasks have missed a network change for ten times {@code grace}
+ * </ul>
+ */
+final class DegradedNodes implements Impairments.Presence {
+  /** This stored message tells any leader that a session alone does not make the node Ready. */
+  private static final String ENGINE_AWAY =
+      "the node's engine does not answer: start or restart it";
+
+  private static final long SHORTEST_PAUSE = 900;
+
+  /** While all nodes are healthy, the check only looks for a lag of 15 s, so it can be rare. */
+  private static final long CALM_CHECK_EVERY = 900;
+
+  private final Sessions sessions;
+  private final NodeLiveness liveness;
+  private final Impairments impairments = new Impairments(this);
+  private final Map<NodeId, NodeFaults> faults = new HashMap<>();
+  private final Map<NodeId, Long> changedMillis = new HashMap<>();
+  private final Map<NodeId, Long> engineAwaySince = new HashMap<>();
+  private final SortedMap<NodeId, String> lost = new TreeMap<>();
+  private final SortedSet<NodeId> back = new TreeSet<>();
+  private boolean settling;
+  private long nowMillis;
+  private long checkedMillis;
+
+  DegradedNodes(Sessions sessions, NodeLiveness liveness) {
+    this.sessions = sessions;
+    this.liveness = liveness;
+  }
+
+  Impairments impairments() {
+    return impairments;
+  }
+
+  static boolean lacksEngine(Node node) {
+    return node.status().state() == NodeState.DOWN
+        && node.status().message().filter(ENGINE_AWAY::equals).isPresent();
+  }
+
+  void newTerm(ClusterState state, long clusterMillis) {
+    faults.clear();
+    changedMillis.clear();
+    engineAwaySince.clear();
+    lost.clear();
+    back.clear();
+    settling = true;
+    impairments.newTerm(state, clusterMillis);
+  }
+
+  void opened(ClusterState state, Node node, long atMillis) {
+    faults.remove(node.id());
+    engineAwaySince.remove(node.id());
+    lost.remove(node.id());
+    impairments.opened(state, node, atMillis);
+  }
+
+  void onHeartbeat(NodeId node, NodeFaults reported, long atMillis) {
+    NodeFaults known = faults.get(node);
+    if (!reported.equals(known)) {
+      // Each change is a write, so accept one per heartbeat period, except for an engine failure.
+      boolean isUrgent = known == null || (reported.engineAway() && !known.engineAway());
+      if (!isUrgent && atMillis - changedMillis.getOrDefault(node, 0L) < SHORTEST_PAUSE) {
+        return;
+      }
+      faults.put(node, reported);
+      changedMillis.put(node, atMillis);
+      impairments.reported(node);
+      if (!reported.engineAway()) {
+        engineAwaySince.remove(node);
+        lost.remove(node);
+        back.add(node);
+      }
+    }
+    if (reported.engineAway()) {
+      back.remove(node);
+      HeartbeatTimeouts timeouts = liveness.timeouts();
+      long away = atMillis - engineAwaySince.computeIfAbsent(node, id -> atMillis);
+      if (away >= (reported.engineGone() ? timeouts.hungMillis() : timeouts.stoppedMillis())) {
+        lost.put(node, ENGINE_AWAY);
+      }
+    }
+  }
+
+  /**
+   * @param isSettling whether nodes may still be looking for this leader
+   * @param isCalm whether all nodes have sessions, and none is late
+   */
+  void tick(ClusterState state, boolean isSettling, boolean isCalm, long clusterMillis) {
+    settling = isSettling;
+    nowMillis = clusterMillis;
+    if (!isCalm || !liveness.isLarge() || clusterMillis - checkedMillis >= CALM_CHECK_EVERY) {
+      checkedMillis = clusterMillis;
+      impairments.tick(state, clusterMillis);
+    }
+    impairments.missed().forEach(this::expireIfAway);
+    lost.keySet().removeIf(id -> NodeStanding.isLost(state, id));
+    back.removeIf(id -> state.nodes().get(id).filter(DegradedNodes::lacksEngine).isEmpty());
+    if (changedMillis.size() > state.nodes().size()) {
+      for (Map<NodeId, ?> byNode : List.of(faults, changedMillis, engineAwaySince)) {
+        byNode.keySet().removeIf(id -> !state.nodes().contains(id));
+      }
+    }
+  }
+
+  private void expireIfAway(NodeId node, Impairments.Missed missed) {
+    // Count only the time without a session, although a connected node can miss changes, too.
+    long since = Math.max(missed.sinceMillis(), liveness.silentSince(node).orElse(nowMillis));
+    if (!sessions.has(node)
+        && !liveness.awaitsCa(nowMillis)
+        && nowMillis - since >= liveness.timeouts().stoppedMillis()) {
+      lost.put(node, "the node stayed away, and " + missed.text() + ": start or unlock it");
+    }
+  }
+
+  /** Describes what the node's tasks cannot reach, and when they will be replaced. */
+  Optional<String> remark(NodeId node) {
+    String end =
+        sessions.has(node) || liveness.awaitsCa(nowMillis)
+            ? ""
+            : "; they are replaced after "
+                + liveness.timeouts().stoppedMillis() / 1_000
+                + " s at most, unless the node is back";
+    return Optional.ofNullable(impairments.missed().get(node)).map(missed -> missed.text() + end);
+  }
+
+  boolean wantsRound() {
+    return !lost.isEmpty() || !back.isEmpty() || impairments.wantsRound();
+  }
+
+  void write(Draft draft, DecisionContext context) {
+    lost.forEach((id, reason) -> NodeDeparture.down(draft, id, reason, context));
+    lost.clear();
+    back.stream()
+        .flatMap(id -> draft.state().nodes().get(id).stream())
+        .filter(DegradedNodes::lacksEngine)
+        .forEach(node -> draft.put(ready(node).withUpdatedAt(context.wallClock())));
+    back.clear();
+    impairments.write(draft, context.clusterMillis());
+  }
+
+  private static Node ready(Node node) {
+    return node.withStatus(node.status().withState(NodeState.READY).withMessage(Optional.empty()))
+        .withBookkeeping(node.bookkeeping().withDownSinceMillis(OptionalLong.empty()));
+  }
+
+  @Override
+  public boolean hasSession(NodeId node) {
+    return sessions.has(node);
+  }
+
+  @Override
+  public OptionalLong awaySince(NodeId node) {
+    if (settling || sessions.has(node)) {
+      return OptionalLong.empty();
+    }
+    OptionalLong since = liveness.silentSince(node);
+    if (since.isEmpty()) {
+      return OptionalLong.of(nowMillis); // it is Down
+    }
+    return nowMillis - since.getAsLong() >= liveness.timeouts().late()
+        ? since
+        : OptionalLong.empty();
+  }
+
+  @Override
+  public Optional<NodeFaults> faults(NodeId node) {
+    return Optional.ofNullable(faults.get(node));
+  }
+}

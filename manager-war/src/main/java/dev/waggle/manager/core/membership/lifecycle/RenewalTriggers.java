@@ -1,0 +1,66 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
+import dev.waggle.model.object.Node;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RaftSeat;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Detects the need to renew at once: a new role, or a new epoch that may not list the current
+ * certificate. A manager sees both in its own state; any node learns them from its agent.
+ */
+final class RenewalTriggers {
+  private Optional<Fence> fence = Optional.empty();
+
+  /** The last epoch that agent and identity shared. On a way back, the agent's fence may lag. */
+  private long settledEpoch;
+
+  void agentHas(Optional<Fence> highest, NodeIdentity self) {
+    fence = highest.filter(held -> self.seat().isEmpty() && held.swarm().equals(self.clusterId()));
+    if (fence.filter(held -> held.epoch() <= self.epoch().count()).isPresent()) {
+      settledEpoch = self.epoch().count();
+    }
+  }
+
+  /** Returns a text that identifies the active triggers; empty if there are none. */
+  Optional<String> of(LocalNode node, Optional<RoleHint> roleHint) {
+    NodeIdentity self = node.self();
+    Optional<Node> listed =
+        node.facts().applied().flatMap(known -> known.nodes().get(self.nodeId()));
+    return Stream.of(
+            roleHint
+                .filter(hint -> hint.role() != self.role())
+                .map(hint -> "told " + hint.role() + " at " + hint.stamp()),
+            fence.filter(any -> followsLaterEpoch(self)).map(held -> "follows " + held.epoch()),
+            listed
+                .filter(seen -> differs(seen, self))
+                .map(seen -> "seen " + seen.role() + " " + seen.bookkeeping().raftId()),
+            listed
+                .filter(seen -> isUncertified(seen, self))
+                .map(seen -> "not certified in " + self.epoch().count()))
+        .flatMap(Optional::stream)
+        .reduce((one, another) -> one + ", " + another);
+  }
+
+  /** Whether this is a worker that has not renewed in the epoch that its agent follows. */
+  boolean followsLaterEpoch(NodeIdentity self) {
+    return fence
+        .filter(held -> held.epoch() > self.epoch().count() && held.epoch() != settledEpoch)
+        .isPresent();
+  }
+
+  private static boolean differs(Node seen, NodeIdentity self) {
+    Optional<String> claimed = seen.bookkeeping().raftId();
+    return seen.role() != self.role()
+        || (claimed.isPresent() && !claimed.equals(self.seat().map(RaftSeat::raftId)));
+  }
+
+  /** Only for the manager that began the epoch: the others got their certificates in it. */
+  private static boolean isUncertified(Node seen, NodeIdentity self) {
+    return self.seat().filter(RaftSeat::isAlone).isPresent()
+        && seen.bookkeeping().certifiedEpoch().orElse(1) < self.epoch().count();
+  }
+}

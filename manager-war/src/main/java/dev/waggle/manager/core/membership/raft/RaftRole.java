@@ -1,0 +1,330 @@
+package dev.waggle.manager.core.membership.raft;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Manages a member's Raft role: elections and, on the leader, heartbeats and the reads that they
+ * confirm. Tells the {@link Replicator} its role, and passes it the messages of the present term.
+ * Confined to the node's thread.
+ *
+ * <pre>
+ * follower  --no leader, may stand, time is up-->  pre-vote  --majority-->  candidate (term + 1)
+ * candidate --majority-->  leader  --its first entry applied-->  answers proposals and reads
+ * any       --higher term-->  follower        leader --majority silent, not reachable-->  follower
+ * </pre>
+ */
+final class RaftRole {
+  private final String me;
+  private final Replica replica;
+  private final RaftLog log;
+  private final RaftRules rules;
+  private final Replicator replicator;
+  private final Outbox outbox;
+  private final AdaptiveTimeout timeout;
+  private final AwakeClock clock;
+  private final SilenceMeter silences;
+  private final SlowLeaderDetector slowLeader;
+  private final Elections elections;
+  private final ReadRounds reads = new ReadRounds();
+  private final CaughtUpTracker informed = new CaughtUpTracker();
+
+  /** Present while this member leads. */
+  private Optional<Heartbeats> heartbeats = Optional.empty();
+
+  private long firstOfTerm;
+
+  /** When the leader's last message arrived, in real time. */
+  private long leaderHeardAt;
+
+  /** Real time, in the node's milliseconds. */
+  private long time;
+
+  /** The {@link AwakeClock}'s time, for elections and heartbeats. */
+  private long now;
+
+  RaftRole(Replica replica, Replicator replicator, Outbox outbox) {
+    this.me = replica.member().raftId();
+    this.replica = replica;
+    this.log = replica.log();
+    this.rules = replica.rules();
+    this.replicator = replicator;
+    this.outbox = outbox;
+    this.timeout = new AdaptiveTimeout(replica.member().tuning().silence().toMillis());
+    this.clock = new AwakeClock(timeout);
+    this.silences = new SilenceMeter(timeout);
+    this.slowLeader = new SlowLeaderDetector(replica.member().tuning());
+    ElectionTimer timer = new ElectionTimer(me, timeout, rules, () -> time);
+    this.elections =
+        new Elections(
+            replica,
+            outbox,
+            timeout,
+            timer,
+            new Elections.Consequences(this::lead, this::enterTerm));
+  }
+
+  void start(long time) {
+    clock.start(time);
+    at(time);
+    elections.vacant(now);
+  }
+
+  private void at(long time) {
+    this.time = time;
+    now = clock.at(time);
+  }
+
+  void view(long time, Set<String> reachable, boolean duplicate) {
+    at(time);
+    elections.view(now, reachable, duplicate);
+    reachabilityChanged();
+    silences.view(time, reachable);
+  }
+
+  private void reachabilityChanged() {
+    if (leads() && !elections.quorumIsReachable()) {
+      loseQuorum();
+    }
+    heartbeats.ifPresent(this::updateReachable);
+    elections.loseUnseenLeader(now);
+  }
+
+  private void updateReachable(Heartbeats mine) {
+    mine.setReachable(now, elections.others());
+    replicator.setReachable(time, elections.others());
+  }
+
+  void receive(long time, String from, RaftMessage message) {
+    at(time);
+    silences.onMessage(time, from);
+    if (elections.onMessage(now, from)) {
+      reachabilityChanged();
+    }
+    if (message instanceof RaftMessage.VoteRequest m) {
+      elections.requested(now, from, m);
+    } else if (message instanceof RaftMessage.VoteAnswer m) {
+      elections.answered(now, from, m);
+    } else if (message.term() >= log.currentTerm()) {
+      enterTerm(message.term(), Optional.empty());
+      receiveInTerm(from, message);
+    } else if (message instanceof RaftMessage.Append
+        || message instanceof RaftMessage.InstallSnapshot) {
+      // Tell the old leader of the new term, which jgroups-raft does not do.
+      outbox.send(
+          from, new RaftMessage.AppendAnswer(log.currentTerm(), false, log.lastAppended(), 0));
+    }
+  }
+
+  private void receiveInTerm(String from, RaftMessage message) {
+    if (message instanceof RaftMessage.Append m) {
+      follow(from, m);
+    } else if (message instanceof RaftMessage.InstallSnapshot m) {
+      onLeaderMessage(from, m.snapshot().index());
+      replicator.install(from, m.snapshot());
+    } else if (message instanceof RaftMessage.AppendAnswer m) {
+      heartbeats.filter(mine -> mine.isReachable(from)).ifPresent(mine -> answered(mine, from, m));
+    } else if (message instanceof RaftMessage.Unreached m) {
+      heartbeats.ifPresent(mine -> mine.reported(new Heartbeats.CutOff(m.voter(), from, now)));
+    } else if (message instanceof RaftMessage.Resigned
+        && elections.leader().equals(Optional.of(from))) {
+      elections.loseLeader(now);
+    }
+  }
+
+  private void onLeaderMessage(String leader, long commit) {
+    leaderHeardAt = time;
+    slowLeader.onLeaderMessage(log.currentTerm(), commit);
+    elections.follow(now, leader);
+    silences.anyOf(List.of(leader), time);
+  }
+
+  private void follow(String leader, RaftMessage.Append m) {
+    onLeaderMessage(leader, m.commit());
+    if (replicator.follow(leader, m)) {
+      elections.matched(m.prevIndex() + m.entries().size());
+    }
+    if (replica.applied() >= m.commit()) {
+      informed.note(time, clock.sinceTick(time));
+    }
+  }
+
+  private void answered(Heartbeats mine, String from, RaftMessage.AppendAnswer m) {
+    long before = mine.majorityAnsweredAt();
+    // Ignore a refusal's round: released versions echo it even for a heartbeat of an older term.
+    mine.answered(now, from, m.accepted() ? m.round() : 0);
+    if (mine.majorityAnsweredAt() > before) {
+      timeout.onMessageGap(time, now - before); // measure the majority, not one slow member
+    }
+    informed.answered(time, from);
+    replicator.answered(time, from, m);
+  }
+
+  void tick(long time) {
+    at(time);
+    timeout.expect(replica.pauseMillis());
+    long sinceTick = clock.sinceTick(time);
+    timeout.onOwnPause(time, sinceTick);
+    informed.onOwnPause(time, sinceTick);
+    clock.tick(time);
+    if (elections.updateReachable(now)) {
+      reachabilityChanged();
+    }
+    heartbeats.ifPresentOrElse(this::tickAsLeader, () -> tickAsFollower(sinceTick));
+  }
+
+  /** See {@link RaftNode#restsUntil}. A follower counts on a heartbeat to wake it before that. */
+  long restsUntil() {
+    if (heartbeats.isPresent()) {
+      return time + heartbeats.get().rest(now);
+    }
+    boolean idle = elections.leader().isPresent() && log.commitIndex() == log.lastAppended();
+    return idle
+        ? leaderHeardAt + replica.member().tuning().idleIntervalMillis() + ElectionTimer.TICK
+        : time;
+  }
+
+  private void tickAsFollower(long sinceTick) {
+    if (slowLeader.tick(sinceTick)
+        && elections.leader().filter(elections::hasQuorumWithout).isPresent()) {
+      elections.loseLeader(now);
+    }
+    elections.tick(now);
+  }
+
+  private void tickAsLeader(Heartbeats mine) {
+    replicator.resend(time);
+    mine.tick(now);
+    if (isServing()) {
+      informed.leads(time, replica);
+    }
+    if (rules.lostMajority(me, replica.voters(), mine.answeredAt(), now, timeout.limit())) {
+      loseQuorum();
+    } else if (mine.takeCutOff(now).filter(voter -> cedes(mine, voter)).isPresent()) {
+      resign(time);
+    } else if (!isServing() && mine.isOld(now) && elections.hasQuorumWithout(me)) {
+      resign(time); // the control plane's commit timeout starts only after the first commit
+    }
+  }
+
+  /**
+   * Returns whether to step down for a member that reaches the cut-off voter ({@link RaftRules}
+   * R18).
+   */
+  private boolean cedes(Heartbeats mine, Heartbeats.CutOff voter) {
+    return replica.voters().containsAll(List.of(voter.reportedBy(), voter.raftId()))
+        && replicator.held(voter.reportedBy()) >= log.commitIndex()
+        && isServing()
+        && rules.cedes(now, mine.answeredAt().get(voter.raftId()), timeout.limit());
+  }
+
+  /** Queues a read. Requires {@link #isServing}. */
+  void read(Callback<Long> done) {
+    reads.add(done);
+  }
+
+  /** Answers the reads that a quorum has confirmed, and starts one round for all that wait. */
+  void confirmReads(long time) {
+    at(time);
+    heartbeats.ifPresent(
+        mine -> {
+          endRoundIfConfirmed(mine);
+          reads.start(log.commitIndex(), () -> mine.startRound(now));
+          endRoundIfConfirmed(mine); // the only voter waits for nobody
+        });
+  }
+
+  private void endRoundIfConfirmed(Heartbeats mine) {
+    if (reads.onItsWay() && rules.confirmsRead(replica.voters(), mine.confirming(reads.round()))) {
+      reads.confirmed();
+    }
+  }
+
+  void resign(long time) {
+    at(time);
+    if (leads()) {
+      RaftMessage resigned = new RaftMessage.Resigned(log.currentTerm());
+      elections.others().forEach(id -> outbox.send(id, resigned));
+      standDown();
+      elections.resigned(now);
+    }
+  }
+
+  private void lead() {
+    elections.won();
+    Heartbeats mine = new Heartbeats(now, replica, outbox, replicator::held);
+    heartbeats = Optional.of(mine);
+    firstOfTerm = log.lastAppended() + 1;
+    replicator.lead();
+    append(time, List.of(VoterHistory.entry(log.currentTerm(), replica.voters())));
+    updateReachable(mine);
+  }
+
+  /** Updates the voters first, as jgroups-raft counts the leader's ack before appending (R9). */
+  void append(long time, List<LogEntry> own) {
+    replica.history().appended(log.lastAppended() + 1, own);
+    replicator.append(time, own);
+  }
+
+  private void loseQuorum() {
+    heartbeats.ifPresent(mine -> silences.anyOf(mine.missing(), time - mine.silence(now)));
+    standDown();
+    elections.quorumLost();
+  }
+
+  private void standDown() {
+    stopLeading();
+    elections.vacant(now);
+  }
+
+  void stopLeading() {
+    heartbeats = Optional.empty();
+    replicator.stepDown();
+    elections.forget();
+    reads.fail(this::notLeading);
+  }
+
+  private void enterTerm(long term, Optional<String> vote) {
+    if (term <= log.currentTerm()) {
+      return;
+    }
+    boolean led = leads();
+    stopLeading();
+    log.vote(term, vote);
+    if (led) {
+      elections.standNoEarlierThan(now); // the member that raised the term may be unable to win
+    }
+  }
+
+  boolean leads() {
+    return heartbeats.isPresent();
+  }
+
+  /** Returns whether this member leads and has applied the first entry of its term. */
+  boolean isServing() {
+    return leads() && replica.applied() >= firstOfTerm;
+  }
+
+  long firstOfTerm() {
+    return firstOfTerm;
+  }
+
+  Elections elections() {
+    return elections;
+  }
+
+  AdaptiveTimeout timeout() {
+    return timeout;
+  }
+
+  CaughtUpTracker informed() {
+    return informed;
+  }
+
+  NotLeaderException notLeading() {
+    Optional<String> leader = elections.leader();
+    String who = leader.map(l -> l + " is the leader").orElse("there is no leader at the moment");
+    return new NotLeaderException(me + " is not the leader in this term: " + who);
+  }
+}

@@ -1,0 +1,139 @@
+package dev.waggle.compose.project;
+
+import dev.waggle.compose.project.Inputs.Need;
+import dev.waggle.compose.tree.Budget;
+import dev.waggle.compose.tree.LoadException;
+import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.compose.tree.YamlReader;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.ProjectPaths;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The shared state of one load. It reads files and reports interpolation errors. */
+final class LoadContext {
+  static final int LARGEST_FILE = 1 << 20;
+  private static final int LONGEST_PATH = 4096;
+  static final Node NOWHERE = Node.at("", 0);
+
+  /** The minimum cost of a file: repeated includes read even tiny files exponentially often. */
+  private static final int COST_PER_FILE = 100;
+
+  final Budget budget = new Budget();
+  final Usage usage = new Usage();
+  final Dialect dialect;
+  final Inputs inputs;
+  final Notes notes;
+
+  private final Set<String> reported = new HashSet<>();
+
+  LoadContext(Dialect dialect, Inputs inputs, Notes notes) {
+    this.dialect = dialect;
+    this.inputs = inputs;
+    this.notes = notes;
+  }
+
+  boolean isDocker() {
+    return dialect == Dialect.DOCKER;
+  }
+
+  void warnDialectsDiffer(Node at, String docker, String compose) {
+    notes.warning(at, docker + ", as by docker stack deploy; dialect compose " + compose);
+  }
+
+  /** The documents of a Compose file; empty after an error. */
+  List<Node> yaml(Node at, String path) {
+    Optional<Payload> bytes = inputs.file(at, path, LARGEST_FILE, Need.REQUIRED);
+    if (bytes.isEmpty()) {
+      usage.incomplete = true;
+      return List.of();
+    }
+    usage.composeFiles.add(path);
+    budget.spend(at, COST_PER_FILE, bytes.get().size());
+    List<Node> documents =
+        YamlReader.read(path, text(path, bytes.get(), Need.REQUIRED), budget, notes);
+    if (isDocker() && documents.size() > 1) {
+      warnDialectsDiffer(documents.get(1), "only the first document is read", "merges them all");
+      return documents.subList(0, 1);
+    }
+    return documents;
+  }
+
+  Optional<EnvFile> envFile(Node at, String path, Need need, boolean raw) {
+    return inputs
+        .file(at, path, LARGEST_FILE, need)
+        .map(
+            bytes ->
+                usage
+                    .envFiles
+                    .computeIfAbsent(path, unused -> new HashMap<>())
+                    .computeIfAbsent(
+                        raw, unused -> new EnvFile(path, text(path, bytes, need), raw, budget)));
+  }
+
+  /** Returns an env file's entries, and charges them to the budget. */
+  List<EnvFile.Entry> entries(EnvFile file, Need need) {
+    if (need != Need.PROBE) {
+      file.mistake()
+          .ifPresent(
+              at ->
+                  notes.error(
+                      at, "write NAME=VALUE, with no space in the name and all quotes closed"));
+    }
+    for (EnvFile.Entry entry : file.entries) {
+      budget.spend(entry.value(), 1, entry.end() - entry.start());
+    }
+    return file.entries;
+  }
+
+  /** Resolves a path against {@code directory}, to a project-relative or absolute path. */
+  String path(Node at, String directory, String path) {
+    int length = directory.length() + path.length();
+    if (length > LONGEST_PATH) {
+      throw new LoadException(
+          at, "a path has more than " + LONGEST_PATH + " characters; shorten it");
+    }
+    budget.spend(at, 1, length);
+    return ProjectPaths.resolve(directory, path);
+  }
+
+  Template template(Node at, Function<String, Optional<String>> variables) {
+    return new Template(at, Dialect.COMPOSE, variables, budget);
+  }
+
+  /** Notes what is wrong with a template, and returns its text. */
+  String report(Node at, Template template) {
+    if (template.isMalformed()) {
+      notes.error(at, "write a variable as ${NAME} or ${NAME:-default}, and a plain $ as $$");
+    }
+    template.required.forEach((name, message) -> inputs.missingVariable(at, name, message));
+    for (String name : template.unset) {
+      // Aliases repeat a line under many keys.
+      if (reported.size() <= Notes.MAX_PER_LEVEL
+          && reported.add(name + ":" + at.line() + at.file())) {
+        notes.warning(
+            at,
+            name.isEmpty()
+                ? "the variable after $ is not set, so it is empty; set it, or write $$ for a $"
+                : "the variable " + name + " is not set, so it is empty; set it or give a default");
+      }
+    }
+    return template.text();
+  }
+
+  private String text(String path, Payload bytes, Need need) {
+    Decoded decoded = Decoded.of(bytes);
+    if (decoded.guessedAt() > 0 && need != Need.PROBE) {
+      notes.warning(
+          Node.at(path, decoded.guessedAt()),
+          "is not UTF-8 and is read as Windows-1252; save the file as UTF-8");
+    }
+    return decoded.text();
+  }
+}

@@ -1,0 +1,45 @@
+package dev.waggle.model.net;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The names that a network of the swarm may have in an engine. */
+public final class EngineNetworkNames {
+  private static final int ID_PREFIX_LENGTH = 12;
+  private static final Pattern MARKED = Pattern.compile("(.+)-waggle-([0-9a-z]{25})");
+
+  /** The swarm network's name and id, as parsed from a {@link #marked} name. */
+  public record Mark(String name, String id) {}
+
+  private EngineNetworkNames() {}
+
+  /**
+   * An engine before 28 looks for a container's host name in the order of its networks' names.
+   * Ingress must come last: tasks do not reach each other there.
+   */
+  public static String preferred(String name, boolean ingress) {
+    return ingress ? "zz-" + name : name;
+  }
+
+  /** The fallback name, used if the preferred name is taken on the engine. */
+  public static String second(String preferred, String id) {
+    return preferred + "-" + id.substring(0, Math.min(ID_PREFIX_LENGTH, id.length()));
+  }
+
+  /** A name that embeds the id, because an engine refuses labels with {@code ConfigFrom}. */
+  public static String marked(String name, String id) {
+    return name + "-waggle-" + id;
+  }
+
+  public static Optional<Mark> mark(String onEngine) {
+    Matcher name = MARKED.matcher(onEngine);
+    return name.matches() ? Optional.of(new Mark(name.group(1), name.group(2))) : Optional.empty();
+  }
+
+  public static List<String> all(String name, String id, boolean ingress) {
+    String preferred = preferred(name, ingress);
+    return List.of(preferred, second(preferred, id), marked(name, id));
+  }
+}

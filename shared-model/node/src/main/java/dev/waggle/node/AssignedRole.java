@@ -1,0 +1,53 @@
+package dev.waggle.node;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.model.spec.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * {@code <data>/agent/role.json}: the role that the managers last assigned to this node. The agent
+ * writes it, because it has the session. The manager WAR reads it, and renews the certificate. The
+ * file is only a trigger: the leader's answer to the renewal decides the role.
+ *
+ * @param format the version of the file format
+ * @param trust during a root rotation, the trust mark of the credentials to fetch
+ */
+public record AssignedRole(int format, Role role, Optional<String> trust) {
+  public static final String NAME = "role.json";
+  public static final int FORMAT = 1;
+
+  public AssignedRole(int format, Role role) {
+    this(format, role, Optional.empty());
+  }
+
+  public static Path file(Path data) {
+    return data.resolve("agent").resolve(NAME);
+  }
+
+  /** The file's content. The stamp changes with each write, even of the same role. */
+  public record Read(Role role, Optional<String> trust, String stamp) {}
+
+  /** Reads the file in the data directory. Returns empty if it is missing or unreadable. */
+  public static Optional<Read> read(Path data) {
+    return read(data, Optional.empty());
+  }
+
+  /** Like {@link #read(Path)}, but returns {@code before} if the file has not changed since. */
+  public static Optional<Read> read(Path data, Optional<Read> before) {
+    Path file = file(data);
+    try {
+      String stamp = FileStamp.of(file);
+      if (before.filter(read -> read.stamp().equals(stamp)).isPresent()) {
+        return before;
+      }
+      AssignedRole told = EngineJson.log().fromJson(Files.readAllBytes(file), AssignedRole.class);
+      return Optional.of(new Read(told.role(), told.trust(), stamp));
+    } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}
