@@ -210,7 +210,7 @@ public final class NetworkCoordinator {
               .orElse(NetworkTable.EMPTY);
       Site site =
           new Site(message.fence().swarm(), self, held.changed(message.put(), message.removed()));
-      want(desired.with().told(Optional.of(site)).index(message.fence().index()).build());
+      want(desired.with().fromLeader(Optional.of(site)).index(message.fence().index()).build());
     }
     return hasWhole;
   }
