@@ -25,11 +25,11 @@ final class EngineCalls {
   private long manySinceMillis;
   private String lastError = "";
   private long failedMillis;
-  private boolean lastCallFailed;
+
   private long trialUntilMillis = Long.MIN_VALUE;
 
-  /** Fault Tolerance shows the breaker's state only by rejecting a call. */
-  private boolean seenOpen;
+  /** Mirrors the breaker's count, because Fault Tolerance does not expose its state. */
+  private int failuresInARow;
 
   EngineCalls(Breaker breaker, LongSupplier millis) {
     this.breaker = breaker;
@@ -41,8 +41,7 @@ final class EngineCalls {
     long began = millis.getAsLong();
     boolean trial;
     synchronized (this) {
-      // Without a call during the delay, the breaker may have opened and half-opened unseen.
-      trial = seenOpen || (lastCallFailed && began >= failedMillis + Breaker.DELAY_MILLIS);
+      trial = isOpen();
       if (trial) {
         if (began < trialUntilMillis) {
           return StepOutcome.temporary(lastError);
@@ -75,27 +74,30 @@ final class EngineCalls {
           "it has not created or started any of " + pending + " pending containers for a minute");
     }
     boolean current = now < trialUntilMillis || now < failedMillis + 2 * Breaker.DELAY_MILLIS;
-    return seenOpen && current ? Optional.of(lastError) : Optional.empty();
+    return isOpen() && current ? Optional.of(lastError) : Optional.empty();
+  }
+
+  private boolean isOpen() {
+    return failuresInARow >= Breaker.FAILURES;
   }
 
   private synchronized void succeeded(boolean trial) {
     manySinceMillis = millis.getAsLong();
-    lastCallFailed = false;
-    if (trial) {
-      seenOpen = false; // a call from before the breaker opened does not close it
+    if (trial || !isOpen()) {
+      failuresInARow = 0; // a call from before the breaker opened does not close it
     }
   }
 
   private synchronized void failed(boolean trial, String error) {
-    failedMillis = millis.getAsLong();
-    lastCallFailed = true;
-    if (trial || !seenOpen) {
+    if (trial || !isOpen()) {
+      failuresInARow++;
+      failedMillis = millis.getAsLong();
       lastError = error;
     }
   }
 
   private synchronized StepOutcome rejected() {
-    seenOpen = true;
+    failuresInARow = Breaker.FAILURES; // concurrent calls may reach the two counts in any order
     return StepOutcome.temporary(lastError);
   }
 

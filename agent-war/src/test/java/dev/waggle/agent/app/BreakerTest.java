@@ -61,6 +61,38 @@ class BreakerTest {
   }
 
   @Test
+  void one_old_failure_holds_up_no_later_call() {
+    fail(1, "reset");
+    now += DELAY_MILLIS;
+    assertClosed();
+  }
+
+  @Test
+  void the_node_reports_an_open_breaker_before_it_rejects_a_call() {
+    fail(FAILURES, "no room");
+    assertThat(calls.trouble()).contains("no room");
+  }
+
+  @Test
+  void a_cancelled_call_between_failures_does_not_hide_them() {
+    fail(FAILURES - 1, "no room");
+    cancel();
+    fail(1, "no room");
+    assertThat(calls.trouble()).contains("no room");
+  }
+
+  @Test
+  void a_late_failure_does_not_renew_expired_trouble() {
+    calls.call(
+        () -> {
+          open();
+          now += 2 * DELAY_MILLIS;
+          throw EngineFailure.temporary("late");
+        });
+    assertThat(calls.trouble()).isEmpty();
+  }
+
+  @Test
   void a_failed_trial_opens_the_breaker_again() {
     open();
     now += DELAY_MILLIS;
@@ -74,13 +106,7 @@ class BreakerTest {
   void a_cancelled_trial_is_followed_by_another() {
     open();
     now += DELAY_MILLIS;
-    assertThatThrownBy(
-            () ->
-                calls.call(
-                    () -> {
-                      throw new CancellationException();
-                    }))
-        .isInstanceOf(CancellationException.class);
+    cancel();
     fail(1, "still none");
     assertRejected("still none");
   }
@@ -158,6 +184,16 @@ class BreakerTest {
             throw EngineFailure.temporary(error);
           });
     }
+  }
+
+  private void cancel() {
+    assertThatThrownBy(
+            () ->
+                calls.call(
+                    () -> {
+                      throw new CancellationException();
+                    }))
+        .isInstanceOf(CancellationException.class);
   }
 
   private void open() {
