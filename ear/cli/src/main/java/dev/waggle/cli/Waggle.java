@@ -25,6 +25,7 @@ import dev.waggle.cli.up.UpCommand;
 import dev.waggle.cli.volume.VolumeCommand;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.backup.BadBackup;
+import java.nio.file.InvalidPathException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,8 @@ public final class Waggle {
         return 0;
       }
       if (!commands.containsKey(name)) {
-        throw unknown(known ? two : one, known ? below(name) : Help.topics());
+        // An option's value may be a secret.
+        throw unknown((known ? two : one).split("=", 2)[0], known ? below(name) : Help.topics());
       }
       List<String> arguments = rest.subList(name.equals(one) ? 1 : 2, rest.size());
       return adapt.apply(new Parser(model(name)).parse(arguments)).run(call);
@@ -108,6 +110,8 @@ public final class Waggle {
       failure = e;
     } catch (MalformedJsonException e) {
       failure = Failure.of(e);
+    } catch (InvalidPathException e) {
+      failure = new Failure("this locale cannot encode a path: set LC_ALL=C.UTF-8");
     } catch (BadBackup e) {
       failure = new Failure(String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {

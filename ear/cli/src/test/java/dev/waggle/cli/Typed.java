@@ -36,9 +36,19 @@ public record Typed(int status, String out, String err) {
             false,
             false);
     List<String> words = List.of(line.replace("''", "").split(" ", -1));
-    Caller caller = new Caller(home, environment, home, home + "/docker");
+    Caller caller = caller(home, home, environment);
     int status = Waggle.run(new Invocation(Map.of(), words, caller, terminal), adapt);
     return new Typed(status, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  /** The user's data directory is {@code home}, and the system's is below it. */
+  public static Caller caller(Path directory, Path home, Map<String, String> environment) {
+    return new Caller(
+        directory.toString(),
+        environment,
+        home.toString(),
+        home.resolve("system"),
+        home + "/docker");
   }
 
   public void failed(int expected, String... parts) {

@@ -147,4 +147,9 @@ class WaggleTest {
   void the_client_says_what_needs_the_server(String line) {
     Typed.run(home, line).failed(1, "needs the server");
   }
+
+  @Test
+  void an_option_in_the_place_of_a_command_is_named_without_its_value() {
+    Typed.run(home, "stack --password=secret deploy").failed(2, "stack --password (");
+  }
 }

@@ -68,6 +68,8 @@ class ArchiveIT {
       user.until("docker service ls", "1/1");
       theTimersCommandKeepsSeveralBackups(user, data);
       theClientWorksWithACertificate(node.pid(), data);
+      assertThat(user.run("unset DOCKER_HOST; %s/waggle explain hello", directory))
+          .contains("hello: ");
       user.run("docker swarm leave --force");
     } finally {
       node.descendants().forEach(ProcessHandle::destroy);
@@ -97,7 +99,7 @@ class ArchiveIT {
     String typed =
         """
         cd %s; mkdir -p posix
-        for tool in busybox cat dirname env grep readlink; do ln -sf $(type -p busybox) posix/$tool; done
+        for tool in busybox cat dirname env grep id readlink; do ln -sf $(type -p busybox) posix/$tool; done
         export JAVA_HOME='%s' PATH=$PWD/posix root=nginx
         waggle() { %s waggle "$@"; }
         waggle version; waggle top --help

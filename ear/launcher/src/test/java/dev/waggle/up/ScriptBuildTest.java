@@ -67,7 +67,7 @@ class ScriptBuildTest {
     useJava(25);
     node();
     useJava(17);
-    assertThat(node(Map.of("WAGGLE_HOME", project.resolve("ear/target/node").toString())))
+    assertThat(waggle("node", Map.of("WAGGLE_HOME", project.resolve("ear/target/node").toString())))
         .isEqualTo(1);
     assertThat(project.resolve("said")).content().contains("needs Java 21 or newer", "JAVA_HOME");
   }
@@ -129,6 +129,16 @@ class ScriptBuildTest {
     assertThat(builds()).isEqualTo(2);
   }
 
+  /** With sudo, a build would leave root's files in the user's checkout. */
+  @Test
+  void a_command_for_a_running_node_builds_nothing() throws Exception {
+    Files.copy(
+        Path.of("../../docs/commands.md"),
+        Files.createDirectory(project.resolve("docs")).resolve("commands.md"));
+    assertThat(waggle("backup", Map.of())).isOne();
+    assertThat(project.resolve("builds")).doesNotExist();
+  }
+
   private Path script() {
     return project.resolve("bin/waggle");
   }
@@ -146,13 +156,13 @@ class ScriptBuildTest {
 
   /** A node whose Java ends at once. */
   private void node() throws Exception {
-    assertThat(node(Map.of())).as(Files.readString(project.resolve("said"))).isZero();
+    assertThat(waggle("node", Map.of())).as(Files.readString(project.resolve("said"))).isZero();
   }
 
-  private int node(Map<String, String> environment) throws Exception {
+  private int waggle(String command, Map<String, String> environment) throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(
-            script().toString(), "node", "--data-dir", project.resolve("d").toString());
+            script().toString(), command, "--data-dir", project.resolve("d").toString());
     builder.environment().keySet().removeIf(name -> name.startsWith("WAGGLE_"));
     builder.environment().put("JAVA_HOME", project.resolve("jdk").toString());
     builder.environment().putAll(environment);

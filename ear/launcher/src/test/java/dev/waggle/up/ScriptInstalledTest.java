@@ -80,12 +80,12 @@ class ScriptInstalledTest {
         typed(
             """
     mkdir waggle/lib/lib; touch waggle/lib/lib/{up,cli}.jar
-    echo 'echo "$root $data $java $LC_ALL"' >>jdk/bin/java
-    LC_ALL=C root=r data=d java=j waggle/bin/waggle stack config -c -
+    echo 'echo "$root $data $java $settings $LC_ALL"' >>jdk/bin/java
+    LC_ALL=C root=r data=d java=j settings=s waggle/bin/waggle stack config -c -
     """);
 
     assertThat(said)
-        .endsWith(" LC_ALL=C -- stack config -c -\nr d j C.UTF-8\n")
+        .endsWith(" LC_ALL=C -- stack config -c -\nr d j s C.UTF-8\n")
         .doesNotContain("stdin=", "stdout=");
   }
 

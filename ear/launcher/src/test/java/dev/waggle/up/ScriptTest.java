@@ -38,6 +38,7 @@ class ScriptTest {
     "--memory 1x, is not a size",
     "--heap 1m, needs at least 64m",
     "--frobnicate 1, unknown option: --frobnicate",
+    "--lisen 1, Did you mean --listen?",
     "--moved=yes, --moved takes no value",
     "--accept-cut=yes, is not the name of a damaged entry",
     "--listen, needs a value",

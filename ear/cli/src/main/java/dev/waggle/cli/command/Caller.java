@@ -5,13 +5,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where the command was typed.
+ * The environment of the user who typed the command. Paths stay text until they are needed, because
+ * Java rejects one that the locale cannot encode.
  *
- * @param nodeDirectory the user's default data directory
- * @param docker the program of that name
+ * @param userData the user's default data directory
+ * @param systemData the data directory of root and of the package
+ * @param docker the docker executable
  */
 public record Caller(
-    Path directory, Map<String, String> environment, Path nodeDirectory, String docker) {
+    String workingDirectory,
+    Map<String, String> environment,
+    String userData,
+    Path systemData,
+    String docker) {
+  public Path directory() {
+    return Path.of(workingDirectory).toAbsolutePath();
+  }
+
+  Path nodeDirectory() {
+    return Path.of(userData);
+  }
+
   /** As for {@code docker}, an empty variable is not set. */
   public Optional<String> setting(String name) {
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
@@ -23,6 +37,6 @@ public record Caller(
 
   @Override
   public String toString() {
-    return "Caller in " + directory;
+    return "Caller in " + workingDirectory;
   }
 }

@@ -16,6 +16,8 @@ import java.util.Map;
  */
 public record Invocation(
     Map<String, String> settings, List<String> words, Caller caller, Terminal terminal) {
+  private static final String SYSTEM_DATA = "/var/lib/waggle";
+
   /** Takes the script's settings, then {@code --} and the words that the user typed. */
   public static Invocation of(String[] arguments) {
     List<String> words = List.of(arguments);
@@ -31,9 +33,10 @@ public record Invocation(
     // As for Docker's tools, the working directory keeps the links by which it was entered.
     Caller caller =
         new Caller(
-            Path.of(settings.getOrDefault("directory", "")).toAbsolutePath(),
+            settings.getOrDefault("directory", ""),
             environment,
-            Path.of(settings.getOrDefault("node", Target.SYSTEM_DIRECTORY.toString())),
+            settings.getOrDefault("node", SYSTEM_DATA),
+            Path.of(SYSTEM_DATA),
             "docker");
     boolean toTerminal = settings.containsKey("stdout");
     // Some CI systems give a job a terminal, at which nobody answers.

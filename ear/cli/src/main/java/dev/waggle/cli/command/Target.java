@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 
 /** Finds the swarm, for all commands. It connects only at the first request. */
 public final class Target {
-  static final Path SYSTEM_DIRECTORY = Path.of("/var/lib/waggle");
+
   private static final String SOCKET = "waggle.sock";
 
   @Option(names = "--data-dir", paramLabel = "DIR")
@@ -29,7 +29,7 @@ public final class Target {
           .<Connection>map(Connection.Local::new)
           .orElseGet(() -> new DialStdio(caller, host.get()));
     }
-    Path socket = (hasLocalNode(caller) ? directory(caller) : SYSTEM_DIRECTORY).resolve(SOCKET);
+    Path socket = (hasLocalNode(caller) ? directory(caller) : caller.systemData()).resolve(SOCKET);
     String context = context(caller);
     // The default context is the engine, which does not know Waggle's swarm.
     return context.equals("default") && Files.exists(socket)
@@ -37,11 +37,16 @@ public final class Target {
         : new DialStdio(caller, "context " + context);
   }
 
-  /** This machine's node. Only a machine without one follows DOCKER_HOST or the context. */
+  /**
+   * This machine's node. Only a machine without a data directory follows DOCKER_HOST or the
+   * context: a stopped node or a forgotten sudo must not send a change to another swarm.
+   */
   public Connection localFirst(Invocation call) {
     Caller caller = call.caller();
     boolean remote =
-        !hasLocalNode(caller)
+        named(caller).isEmpty()
+            && !Files.exists(caller.nodeDirectory())
+            && !Files.exists(caller.systemData())
             && (caller.setting("DOCKER_HOST").isPresent() || !context(caller).equals("default"));
     return remote ? likeDocker(caller) : local(call);
   }
@@ -77,8 +82,8 @@ public final class Target {
     boolean system =
         named(caller).isEmpty()
             && !Files.exists(caller.nodeDirectory())
-            && Files.isDirectory(SYSTEM_DIRECTORY);
-    return real(system ? SYSTEM_DIRECTORY : localSocket(call).resolveSibling(""));
+            && Files.isDirectory(caller.systemData());
+    return real(system ? caller.systemData() : localSocket(call).resolveSibling(""));
   }
 
   private boolean hasLocalNode(Caller caller) {
@@ -86,7 +91,7 @@ public final class Target {
   }
 
   private Path directory(Caller caller) {
-    return named(caller).orElse(caller.nodeDirectory());
+    return named(caller).orElseGet(caller::nodeDirectory);
   }
 
   private Optional<Path> named(Caller caller) {

@@ -3,6 +3,7 @@ package dev.waggle.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.cli.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +23,10 @@ class ConnectionTest {
   private Connection connection(String host, String context) {
     return new Target()
         .likeDocker(
-            new Caller(
+            Typed.caller(
                 home,
-                Map.of("HOME", home.toString(), "DOCKER_HOST", host, "DOCKER_CONTEXT", context),
                 home,
-                home + "/docker"));
+                Map.of("HOME", home.toString(), "DOCKER_HOST", host, "DOCKER_CONTEXT", context)));
   }
 
   private Connection through(String script) throws IOException {

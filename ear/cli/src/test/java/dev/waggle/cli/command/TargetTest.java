@@ -1,11 +1,15 @@
 package dev.waggle.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.cli.Typed;
 import dev.waggle.testing.FakeNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,10 +24,10 @@ class TargetTest {
         home.resolve(socket), request -> FakeNode.json(400, "{\"message\":\"" + name + "\"}"));
   }
 
-  private Typed withOtherHost(String line) {
+  private Typed withOtherHost(Path data, String line) {
     try (FakeNode other = node("other.sock", "remote swarm")) {
       return Typed.run(
-          home, Map.of("DOCKER_HOST", "unix://" + other.socket()), line, command -> command);
+          data, Map.of("DOCKER_HOST", "unix://" + other.socket()), line, command -> command);
     }
   }
 
@@ -32,7 +36,7 @@ class TargetTest {
       strings = {"settings", "explain web", "console", "client ls", "rejoin a:1", "import --start"})
   void the_local_node_comes_first_and_another_docker_host_is_mentioned(String line) {
     try (FakeNode local = node("waggle.sock", "local swarm")) {
-      assertThat(withOtherHost(line).err()).contains("not DOCKER_HOST", "local swarm");
+      assertThat(withOtherHost(home, line).err()).contains("not DOCKER_HOST", "local swarm");
       Typed.run(home, line).failed(1, "local swarm");
       Typed.run(
               home,
@@ -53,6 +57,30 @@ class TargetTest {
     "rejoin a:1, no node answers"
   })
   void without_a_local_node_only_explain_and_settings_follow_docker(String line, String said) {
-    withOtherHost(line).failed(1, said);
+    withOtherHost(home.resolve("none"), line).failed(1, said);
+  }
+
+  @Test
+  void a_stopped_node_does_not_send_a_change_to_another_swarm() {
+    withOtherHost(home, "settings cleanup=on").failed(1, "no API socket");
+  }
+
+  @Test
+  void a_forgotten_sudo_does_not_send_a_change_to_another_swarm() {
+    Caller user =
+        new Caller("", Map.of("DOCKER_CONTEXT", "prod"), home + "/none", home, home + "/docker");
+    Terminal terminal = new Terminal(System.in, System.out, System.err, false, false);
+    assertThatThrownBy(
+            () -> new Target().localFirst(new Invocation(Map.of(), List.of(), user, terminal)))
+        .hasMessageContaining("no API socket");
+  }
+
+  @Test
+  void an_invalid_path_fails_only_a_command_that_needs_it() {
+    Target target = new Target();
+    target.dataDirectory = Optional.of(home.toString());
+    assertThat(target.localSocket(Invocation.of(new String[] {"directory=\0", "node=\0", "--"})))
+        .hasParentRaw(home);
+    Typed.run(home, "client ls --data-dir a\0").failed(1, "LC_ALL");
   }
 }

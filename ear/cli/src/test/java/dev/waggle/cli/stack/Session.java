@@ -2,8 +2,8 @@ package dev.waggle.cli.stack;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.cli.Typed;
 import dev.waggle.cli.Waggle;
-import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
@@ -80,7 +80,7 @@ final class Session {
               new Invocation(
                   Map.of(),
                   List.of(("stack " + line).split(" ")),
-                  new Caller(project, environment, home, home + "/docker"),
+                  Typed.caller(project, home, environment),
                   new Terminal(
                       new ByteArrayInputStream(input.getBytes(UTF_8)),
                       new PrintStream(printed, true, UTF_8),

@@ -3,6 +3,7 @@ package dev.waggle.cli.top;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.Typed;
 import dev.waggle.cli.Waggle;
 import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Invocation;
@@ -166,11 +167,8 @@ class TopCommandTest {
               return answers[asked.size() - 1];
             })) {
       Caller caller =
-          new Caller(
-              home,
-              Map.of("TERM", "xterm", "DOCKER_HOST", "unix://" + node.socket()),
-              home,
-              home + "/docker");
+          Typed.caller(
+              home, home, Map.of("TERM", "xterm", "DOCKER_HOST", "unix://" + node.socket()));
       Terminal terminal =
           new Terminal(
               InputStream.nullInputStream(),
