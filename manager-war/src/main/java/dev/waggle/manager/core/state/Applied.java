@@ -19,7 +19,6 @@ public record Applied(
     events = List.copyOf(events);
   }
 
-  /** Creates a result without a decision time. */
   public Applied(ClusterState state, Optional<String> voidReason, List<ClusterEvent> events) {
     this(state, voidReason, events, Optional.empty());
   }

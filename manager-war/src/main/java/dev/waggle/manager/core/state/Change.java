@@ -26,7 +26,6 @@ public sealed interface Change {
       requireVersion(priorVersion);
     }
 
-    /** Creates a change without an author. */
     public Put(StoredObject object, long priorVersion) {
       this(object, priorVersion, Optional.empty());
     }
@@ -44,7 +43,6 @@ public sealed interface Change {
       requireVersion(priorVersion);
     }
 
-    /** Creates a change without an author. */
     public Remove(ObjectKind kind, String key, long priorVersion) {
       this(kind, key, priorVersion, Optional.empty());
     }

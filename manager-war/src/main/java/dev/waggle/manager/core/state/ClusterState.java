@@ -264,7 +264,7 @@ public final class ClusterState {
     return List.copyOf(taskIndexes.delayed().values());
   }
 
-  /** The new tasks of the moves that are under way. */
+  /** The tasks that are starting on one node to replace a task that still runs on another. */
   public List<Task> movingTasks() {
     return List.copyOf(taskIndexes.moving().values());
   }

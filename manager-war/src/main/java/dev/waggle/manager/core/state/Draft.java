@@ -150,7 +150,6 @@ public final class Draft {
     }
   }
 
-  /** Returns the caller of the current decision. */
   public Optional<String> actor() {
     return actor;
   }
@@ -175,8 +174,8 @@ public final class Draft {
 
   /**
    * Whether a client that read {@code version} may change the object: it is the committed one and
-   * nothing in this round has changed the object yet. What only policies have changed does not
-   * count.
+   * nothing in this round has changed the object yet. Changes by policies, such as autoscaling, are
+   * ignored.
    */
   public boolean isCurrent(StoredObject object, long version) {
     ObjectRef ref = ObjectRef.of(object);
@@ -188,7 +187,6 @@ public final class Draft {
     return Change.versionOf(base.find(ref));
   }
 
-  /** Marks the service to be checked in this round. */
   public void markDirty(ServiceId service) {
     marks.add(service);
   }
@@ -211,7 +209,6 @@ public final class Draft {
     return dataHints.getOrDefault(service, DataHint.NONE);
   }
 
-  /** Marks the node to be checked in this round. */
   public void markDirty(NodeId node) {
     marks.add(node);
   }
@@ -240,7 +237,7 @@ public final class Draft {
     return !marks.services.isEmpty() || !marks.dirtyNodes.isEmpty();
   }
 
-  /** Returns whether {@link #markEverything} was called, so the events are incomplete. */
+  /** Whether deciders must check all objects, because the list of events is incomplete. */
   public boolean isAboutEverything() {
     return everything;
   }
@@ -259,7 +256,6 @@ public final class Draft {
     return hurried;
   }
 
-  /** Whether all slots of the service must be checked. */
   public boolean isWhollyDirty(ServiceId service) {
     return marks.wholeServices.contains(service);
   }
@@ -279,7 +275,7 @@ public final class Draft {
     return new TreeSet<>(marks.services.keySet());
   }
 
-  /** Ids of nodes that changed since the last round or in this one, also removed ones. */
+  /** Ids of nodes that changed, or whose tasks did, since the last round. Includes removed ones. */
   public SortedSet<NodeId> dirtyNodes() {
     return new TreeSet<>(marks.dirtyNodes);
   }

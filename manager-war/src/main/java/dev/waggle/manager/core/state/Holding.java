@@ -69,8 +69,8 @@ public record Holding(String space, long number) {
   }
 
   /**
-   * All that the object holds. A task holds its networks' subnets and VNIs, too: it may outlast
-   * them.
+   * Lists the object's numbers. A task also holds its networks' subnets and VNIs, because it may
+   * still run after a network is removed.
    */
   public static List<Holding> of(StoredObject object) {
     List<Holding> held = new ArrayList<>();

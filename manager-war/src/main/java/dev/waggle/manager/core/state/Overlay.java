@@ -89,7 +89,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
     return optionsOf(network).containsKey(ENCRYPTED);
   }
 
-  /** The address with the length of the subnet, as tasks and services hold it. */
+  /** Formats the address in CIDR notation, with the prefix length of its subnet. */
   public String cidr(long address) {
     return Ipv4.text(address) + "/" + subnetOf(address).length();
   }
@@ -110,7 +110,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
             .orElse(subnet);
   }
 
-  /** Why a host that uses the subnet cannot carry the network. */
+  /** Returns the error for a node whose host network overlaps the subnet. */
   public String clash() {
     return "network " + network.name() + ": " + subnet + " is this node's own network";
   }

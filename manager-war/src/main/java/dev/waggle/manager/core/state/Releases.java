@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class Releases {
   private static final int MAX = 16_384;
 
-  /** Longer than a leader needs to detect a lagging node and record its impairment. */
+  /** Longer than a leader needs to detect and record that a node's network table lags. */
   private static final long RECENT_MILLIS = 30_000;
 
   /** Oldest first. */
@@ -80,7 +80,7 @@ public final class Releases {
     newestIndex = 0;
   }
 
-  /** Returns the index that a new leader may assume all unimpaired nodes to have applied. */
+  /** Returns the log index that a new leader may assume all responsive nodes to have applied. */
   public long assumedIndex(ClusterState state) {
     return freed.values().stream()
         .filter(release -> release.millis() > lastEventMillis - RECENT_MILLIS)
@@ -93,7 +93,6 @@ public final class Releases {
     return index < newestIndex;
   }
 
-  /** What was freed after that index. */
   public Stream<Holding> after(long index) {
     return !hasAnyAfter(index)
         ? Stream.empty()
@@ -102,12 +101,12 @@ public final class Releases {
             .map(Map.Entry::getKey);
   }
 
-  /** Records that all nodes that follow the table have applied it up to the index. */
+  /** Records that all responsive nodes have applied the network table up to this log index. */
   public void confirmedUpTo(long index) {
     confirmedIndex = index;
   }
 
-  /** Whether a node that follows the table may still have the number. */
+  /** Whether a responsive node's network table may still contain the freed number. */
   public boolean isUnconfirmed(Holding free) {
     Release release = freed.get(free);
     return release != null && release.index() > confirmedIndex;

@@ -88,7 +88,7 @@ record ServiceIndexes(
     return service.map(s -> Math.min(Integer.MAX_VALUE, maxTasks(s)) * weight(s.spec())).orElse(0L);
   }
 
-  /** A task carries a copy of each of its networks, as large as itself. */
+  /** Returns a task's size in objects: 1, plus 1 for its copy of each network. */
   private static long weight(ServiceSpec spec) {
     return 1L
         + spec.networksInForce().size()

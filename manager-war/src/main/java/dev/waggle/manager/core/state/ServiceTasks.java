@@ -147,7 +147,7 @@ public final class ServiceTasks {
     return slot(slot).tasks;
   }
 
-  /** Whether the slot has a wanted task. */
+  /** Whether the slot has a wanted task: one that has not been asked to stop. */
   public boolean isOccupied(long slot) {
     return slot(slot).wanted > 0;
   }

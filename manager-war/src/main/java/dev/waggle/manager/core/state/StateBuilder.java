@@ -70,7 +70,6 @@ final class StateBuilder {
     }
   }
 
-  /** Updates the derived indexes. */
   private void index(
       StoredObject either, Optional<StoredObject> before, Optional<StoredObject> after) {
     holdings = holdings.moved(either, before, after);

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Applies committed entries. Total and deterministic: an entry is applied or void, the same on
- * every replica, and nothing is thrown for what an entry holds.
+ * Applies committed entries. Deterministic: every replica applies an entry, or every replica
+ * ignores it as stale (void). No content of an entry causes an exception.
  */
 public final class StateReducer {
   private StateReducer() {}

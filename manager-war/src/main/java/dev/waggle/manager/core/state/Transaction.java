@@ -26,7 +26,6 @@ public record Transaction(
     changes = List.copyOf(changes);
   }
 
-  /** Creates a transaction without a decision time. */
   public Transaction(
       long term, long clusterMillis, List<AnsweredRequest> answered, List<Change> changes) {
     this(term, clusterMillis, answered, changes, Optional.empty());

@@ -50,7 +50,6 @@ public final class NetworkCommands {
         .map(NetworkCommands::nameTaken);
   }
 
-  /** Docker's refusal of a second network with this name. */
   public static Rejection nameTaken(String name) {
     return new Rejection.ByEngine(
         Rejection.EngineKind.CONFLICT, "network with name " + name + " already exists");

@@ -35,9 +35,9 @@ public final class NodeCommands {
    * same entry. A worker is promoted once it is Ready.
    *
    * @param reference id, hostname or beginning of the id
-   * @param version that the client read
+   * @param version the version that the client read
    * @param sent the whole new spec
-   * @param log supplies the voters on the control thread, so that no demotion costs the quorum
+   * @param log supplies the current Raft voters, to refuse a demotion that would lose the quorum
    * @throws RejectedException if the role or the availability is unknown
    */
   public static Command<NodeId> update(
@@ -86,7 +86,7 @@ public final class NodeCommands {
   /**
    * Changes the availability and nothing else.
    *
-   * @param version that the client saw, if the change depends on it
+   * @param version the version that the client read, for a conditional change
    */
   public static Command<NodeId> setAvailability(
       String reference, Availability wanted, Optional<Long> version) {

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Takes a node out of the cluster, in one transaction with all that follows from it. */
+/** Removes a node, blocks its certificate and orphans its tasks, all in one transaction. */
 final class NodeRemoval {
   // As in Docker, a removed node stays blocked for this long after its certificate expires.
   private static final Duration REMEMBERED = Duration.ofDays(7);
@@ -63,7 +63,7 @@ final class NodeRemoval {
     return force ? Optional.empty() : pinned(node);
   }
 
-  /** Protects pinned volumes: the machine may have rejoined under a new id, with its data. */
+  /** Refuses if volumes are pinned to the node: it may have rejoined with them under a new id. */
   private static Optional<Rejection> pinned(Node node) {
     return Optional.of(Labels.pins(node.spec()))
         .filter(volumes -> !volumes.isEmpty())

@@ -48,7 +48,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     Function<ClusterState, List<T>> superseded,
     BiFunction<ClusterState, I, List<Service>> users) {
 
-  /** Stores a new payload. If its name is taken and both have the on-change label, replaces. */
+  /** Stores a new payload. Replaces one of the same name if both have the on-change label. */
   Verdict<I> create(Draft draft, T created, DecisionContext context) {
     Optional<T> holder = named.apply(draft.state(), created.name());
     Optional<Rejection> fault = labelFault(created.spec(), holder);
@@ -216,7 +216,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     return List.copyOf(found.values());
   }
 
-  /** Returns the services with a held update whose previous spec uses one of the payloads. */
+  /** Returns the services that use a payload while their update waits for its dependencies. */
   private List<Service> heldUsersOf(ClusterState state, List<T> objects) {
     List<String> ids = objects.stream().map(T::key).toList();
     return state.servicesWithPolicies().stream()

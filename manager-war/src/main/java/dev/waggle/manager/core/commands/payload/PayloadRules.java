@@ -33,7 +33,6 @@ final class PayloadRules {
         : Optional.empty();
   }
 
-  /** Rejects a removal if any services use the secret or config. */
   static Optional<Rejection> inUse(String kind, String name, List<Service> services) {
     String names = services.stream().map(Service::name).collect(Collectors.joining(", "));
     return services.isEmpty()

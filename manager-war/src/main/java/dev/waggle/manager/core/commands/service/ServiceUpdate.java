@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * A request to change a service.
  *
- * @param version that the client read
+ * @param version the version that the client read
  * @param spec the whole new spec
  * @param registryAuth credentials for pulling; without them those of {@code authFrom} stay
  */

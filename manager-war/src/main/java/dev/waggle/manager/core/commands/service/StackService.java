@@ -15,7 +15,7 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Optional;
 
-/** The writes of one service within a stack's deploy or rollback. Its spec has all ids. */
+/** Writes one service of a stack's deploy or rollback. The spec's references must be resolved. */
 public final class StackService {
   private StackService() {}
 
@@ -43,7 +43,7 @@ public final class StackService {
         .findFirst();
   }
 
-  /** Tries a failed service again. A held service ignores earlier failures of its dependencies. */
+  /** Retries a failed service. If it waits for dependencies, their past failures are ignored. */
   public static void retry(Draft draft, Service service, DecisionContext context) {
     if (service.hold().isPresent()) {
       Hold hold = service.hold().get().withWrittenAtMillis(context.clusterMillis());

@@ -51,7 +51,7 @@ record UpdateDecision(
               "service " + service.id() + " does not have a previous spec"));
     }
     RegistryLogin sent = new RegistryLogin(request.spec(), request.registryAuth());
-    // A stale version is the last error. The draft of a refused command is dropped.
+    // The version error comes last. Writing before it is safe: a refusal discards the draft.
     Optional<Rejection> stale = staleVersion();
     return SpecWrite.ofPrevious(
             Cause.ROLLBACK, draft, context, service, sent.forRollbackOf(service))

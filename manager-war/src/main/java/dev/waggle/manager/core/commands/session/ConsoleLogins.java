@@ -17,12 +17,11 @@ public interface ConsoleLogins {
     }
   }
 
-  /** Creates a link, and opens this manager's listener for it. */
+  /** Creates a login link, and opens the console's port on this manager. */
   LinkGrant link(LinkRequest request);
 
   Opened open(SignIn request);
 
-  /** The caller's session. */
   SessionSummary own();
 
   /** All links and sessions that this manager knows, the newest first. */

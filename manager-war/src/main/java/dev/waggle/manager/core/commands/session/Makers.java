@@ -14,7 +14,6 @@ import java.util.stream.Stream;
  * creators ("makers"), so the chain survives when sessions in the middle end.
  */
 public final class Makers {
-  /** The maximum length of a chain of makers. */
   static final int MAX = 16;
 
   /** The width of the history's actor column. */
@@ -39,8 +38,8 @@ public final class Makers {
   }
 
   /**
-   * The links and sessions that end with a session. A session whose makers are not all known ends
-   * with each administrator's session that may have made it.
+   * Returns the links and sessions that must end when the session {@code id} ends: those that it
+   * made, and, to be safe, those with unknown makers that it could have made.
    *
    * @param maker the session with that id, unless it is gone
    */
@@ -70,9 +69,9 @@ public final class Makers {
   }
 
   /**
-   * Formats a console user for the history: {@code bob (by anna) @ host1}, and further down {@code
-   * carl (by anna via bob) @ host1}. The first maker always stays, because only the API socket
-   * chose that name.
+   * Formats a console user for the history: {@code bob (by anna) @ host1}, or, for a longer chain,
+   * {@code carl (by anna via bob) @ host1}. The first maker is always shown, because it is the only
+   * name that no console user chose.
    *
    * @param actor the user's name and host, from the gate
    */

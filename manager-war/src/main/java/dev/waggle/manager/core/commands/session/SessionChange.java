@@ -11,7 +11,6 @@ public sealed interface SessionChange {
   /** The body of the request. */
   record Sent(SessionChange change) {}
 
-  /** A new link. */
   record Link(ConsoleSessionId id, LinkTerms terms, String codeHash, Asker asker)
       implements SessionChange {}
 

@@ -131,7 +131,6 @@ public final class SessionCommands {
     return DONE;
   }
 
-  /** The refusal of a link beyond {@link #MAX}. */
   public static Rejection full() {
     return new Rejection.ByEngine(
         Rejection.EngineKind.CONFLICT,
@@ -173,7 +172,7 @@ public final class SessionCommands {
     return Stream.concat(named.stream(), made.stream()).toList();
   }
 
-  /** Checked here again: the manager that serves the person may not know that the session ended. */
+  /** Returns the caller's administrator session. The forwarding manager's check may be stale. */
   private static Optional<ConsoleSession> administrator(
       Asker asker, Draft draft, DecisionContext context) {
     return asker

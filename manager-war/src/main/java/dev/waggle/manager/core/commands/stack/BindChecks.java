@@ -44,8 +44,8 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
       }
       return spec;
     }
-    // A pinned task waits for unresponsive nodes. Any other might start empty although such a node
-    // has the data.
+    // An unresponsive node may have the path. A pinned task waits for that node's answer, but an
+    // unpinned one would start with an empty directory.
     boolean isNew = seen.isNowhere() || (missing && pinned);
     if (keepsData && bind.creates() && running.map(BindChecks::creates).orElse(isNew)) {
       BindOptions options =

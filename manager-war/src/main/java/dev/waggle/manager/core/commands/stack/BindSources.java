@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** Keeps a relative bind mount's source when the stack is deployed from another directory. */
 final class BindSources {
-  /** Limit on remembered paths that left the file. A profile or rollback may bring them back. */
+  /** Limits paths kept after they left the Compose file. A profile or rollback may need them. */
   private static final int MAX_REMEMBERED = 100;
 
   private final Stack stack;
@@ -126,7 +126,7 @@ final class BindSources {
     return homes;
   }
 
-  /** Merges two memories. The entries of {@code later} take precedence. */
+  /** Merges the stored directories and volumes of two deploys. {@code later} takes precedence. */
   static StackMemory after(StackMemory earlier, StackMemory later) {
     return new StackMemory(
         later.rules(),

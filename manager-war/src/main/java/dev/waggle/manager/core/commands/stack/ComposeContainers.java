@@ -107,7 +107,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
               + Label.VOLUMES_ANONYMOUS.key()
               + "=keep");
     }
-    // Most images have no VOLUME, and one node that is away must not stop each new stack.
+    // No node reported the image. Only warn, because most images declare no VOLUME.
     if (ofImage.isEmpty()) {
       notes.add(
           Note.warning(
@@ -209,7 +209,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                     .isPresent()));
   }
 
-  /** Suggests {@code stop} if there are anonymous volumes: only the container identifies them. */
+  /** Suggests {@code stop} if {@code down} would remove the only link to anonymous volumes. */
   private static String stop(DataReport report, String project) {
     return report.containers().stream()
             .filter(one -> one.isOfCompose() && one.project().equals(project))

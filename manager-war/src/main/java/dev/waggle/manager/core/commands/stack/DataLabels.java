@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds the labels that keep services with their data. A pinned service stays pinned. */
+/** Adds the labels that pin a service to the node with its data. A pinned service stays pinned. */
 final class DataLabels {
   private final Stack stack;
   private final DataSurvey survey;
@@ -29,7 +29,7 @@ final class DataLabels {
   private final Set<String> written;
   private final List<ServiceSpec> all;
 
-  /** The sources of each service that can be pinned. */
+  /** The mounted volumes and host paths, by service name, of the services that can be pinned. */
   private final Map<String, Set<String>> sources = new HashMap<>();
 
   DataLabels(Stack stack, DataSurvey survey, List<ServiceSpec> all) {
@@ -56,7 +56,7 @@ final class DataLabels {
         && !policies.volumeRules().perNode();
   }
 
-  /** Adds the label that keeps anonymous volumes, unless it costs replicas their start-first. */
+  /** Adds the label that keeps anonymous volumes, unless several replicas update start-first. */
   static ServiceSpec keepingAnonymous(Stack stack, DataSurvey survey, ServiceSpec spec) {
     Optional<String> before =
         stack
@@ -119,7 +119,7 @@ final class DataLabels {
       return false;
     }
     if (Specs.overlaps(written, data.source())) {
-      // Data that was shared stays unpinned if a node is away, or a new node lacks it.
+      // Data once found on shared storage stays unpinned, even if a node is down or lacks it.
       boolean wasShared =
           judgedBefore
               && (seen.filled().size() > seen.copies()

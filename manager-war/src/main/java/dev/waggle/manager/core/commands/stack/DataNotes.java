@@ -12,7 +12,7 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 
-/** The notes of a plan about data. All are {@code info}, so that {@code --strict} passes. */
+/** A deploy plan's notes about volumes. All are {@code info}, so that {@code --strict} passes. */
 record DataNotes(Stack after, Wanted wanted, List<Note> all) {
   /** Adds a note if a volume that the user probably expects to exist starts empty. */
   void missing(LocalData data, Service user) {

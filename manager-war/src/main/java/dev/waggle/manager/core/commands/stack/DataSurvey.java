@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A deploy's query for local data, and the nodes' answers.
+ * A deploy's query for the volumes and host paths on the nodes, with their answers.
  *
  * @param project the project name that Compose would derive from the directory; may be empty
  */

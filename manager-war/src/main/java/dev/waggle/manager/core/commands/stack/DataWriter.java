@@ -34,9 +34,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The part of {@link StackWriter} that pins the data which the nodes reported. */
+/** The part of {@link StackWriter} that pins each volume or host path to the node that has it. */
 record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wanted) {
-  /** Releases the pins of removed data. Must run before the written services use them again. */
+  /** Unpins deleted data. Must run before services are written, as pins in use are kept. */
   void prepare() {
     if (wanted.memory().keepsData()) {
       Features.require(draft, context, Feature.LOCAL_DATA)
@@ -49,7 +49,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
         .release(draft, context.wallClock(), wanted.survey().query(), wanted.survey().inventory());
   }
 
-  /** Pins the data, and returns by key why some must wait. Refuses if the user must decide. */
+  /** Pins the data. Returns why data stays unpinned, by its key. Throws if the user must act. */
   Map<String, String> pin(List<StackPlan.Change> changes) {
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
@@ -88,7 +88,8 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
   }
 
   private void store(VolumePins pins, Service service, Location location) {
-    // A task cannot wait for anonymous volumes: only their pins tie it to them.
+    // A task can wait for an unresponsive node, unless it has unpinned anonymous volumes: without a
+    // pin, it does not know of them.
     if (location instanceof Location.Undecided open
         && (!open.isTransient() || !pins.withoutNode(kept(service, 1)).isEmpty())) {
       refuse(

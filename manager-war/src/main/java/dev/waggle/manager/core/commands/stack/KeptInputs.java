@@ -28,7 +28,7 @@ public final class KeptInputs {
   private KeptInputs() {}
 
   /**
-   * @param secrets inputs restored from secrets; separate, since a plan shows values in specs
+   * @param secrets inputs restored from secrets; kept apart, so that no plan can show them
    */
   public record Completed(StackSource source, Map<Input, Payload> secrets) {}
 
@@ -73,7 +73,7 @@ public final class KeptInputs {
       if (supply.secret() && data.isPresent()) {
         secrets.put(input, data.get());
       } else if (input.kind() == Input.Kind.FILE) {
-        // Only some lines of an env file are stored. They must not replace a missing full file.
+        // If the config is gone, drop the file too: the stored copy may have only some lines.
         files.compute(input.name(), (path, lines) -> data.orElse(null));
       }
     }

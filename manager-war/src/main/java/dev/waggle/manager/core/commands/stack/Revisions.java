@@ -64,7 +64,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     return number;
   }
 
-  /** Whether a removed service is recreated, as for a mode change. That gap gets no revision. */
+  /** Whether this deploy recreates a removed service. The state in between gets no revision. */
   private boolean isRecreated(StackPlan.Change drift) {
     return drift.action() == StackPlan.Action.REMOVE
         && draft.state().serviceNamed(drift.name()).isPresent();

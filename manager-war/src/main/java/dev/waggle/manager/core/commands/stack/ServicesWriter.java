@@ -46,7 +46,7 @@ record ServicesWriter(
     Wanted wanted,
     List<Change> changes,
     List<Note> notes) {
-  /** Removes services that left the file, if pruning. Otherwise returns their names. */
+  /** Removes services that left the Compose file, if pruning. Otherwise returns their names. */
   List<String> prune() {
     List<String> leftOver = new ArrayList<>();
     Set<String> named =
@@ -84,7 +84,7 @@ record ServicesWriter(
             .toList();
     boolean changed =
         !changes.isEmpty() || steps.stream().anyMatch(step -> !step.fields().isEmpty());
-    // Two services may swap their ports or their start order: only the result must be valid.
+    // Release old ports and dependencies first, because two services may swap them.
     steps.stream()
         .filter(step -> !step.fields().isEmpty())
         .forEach(step -> step.running().ifPresent(old -> SpecWrite.suspendClaims(draft, old)));
@@ -92,7 +92,7 @@ record ServicesWriter(
     for (Step step : steps) {
       step.running().ifPresent(draft::put);
       action(step, changed).ifPresent(action -> write(step, action));
-      // The deploy is complete, so no start order waits for the rest of it.
+      // Mark unchanged services too, so that their dependents do not wait for a later write.
       step.running().ifPresent(service -> draft.markWritten(service.id()));
     }
     return steps.size() - (changes.size() - earlier);
@@ -155,7 +155,7 @@ record ServicesWriter(
         && rollout != Rollout.CONVERGED) {
       draft.put(PolicyRules.closeRun(draft, service, context));
     }
-    // A run that is under way goes on: it may be a migration.
+    // A job that is still running is not restarted, because it may be a database migration.
     boolean runs = rollout == Rollout.FAILED || (changed && rollout == Rollout.CONVERGED);
     return Optional.of(Action.RUN).filter(any -> runs && wanted.target().isEmpty());
   }

@@ -55,12 +55,10 @@ final class Specs {
     return spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
   }
 
-  /** Whether both have the same image, in whatever version. */
   static boolean haveSameRepository(ServiceSpec one, ServiceSpec other) {
     return ImageReference.repository(image(one)).equals(ImageReference.repository(image(other)));
   }
 
-  /** The sources to which one of the services writes. */
   static Set<String> written(List<ServiceSpec> services) {
     return services.stream()
         .flatMap(spec -> DataClaims.mounted(spec).stream())

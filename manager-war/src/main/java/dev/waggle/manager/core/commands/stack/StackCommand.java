@@ -121,11 +121,11 @@ public final class StackCommand implements Command<StackCommand.Done> {
 
   private Done carryOut(Draft draft, DecisionContext context) {
     if (!draft.state().hasStack(name)) {
-      draft.state().revisionsOf(name).forEach(draft::remove); // it was removed in this round
+      draft.state().revisionsOf(name).forEach(draft::remove); // stack removed in this round
     }
     Stack before = Stack.named(draft.state(), name).orThrow();
-    // Check hashes appear in CI logs. Without the key, anyone could test password guesses against
-    // them.
+    // Hash with a secret key: plan hashes appear in CI logs, where anyone could otherwise test
+    // guesses of the stack's passwords against them.
     String key = draft.state().cluster().orElseThrow().bookkeeping().managerToken();
     String asked = codec.hash(List.of(key, requestHash));
     if (before

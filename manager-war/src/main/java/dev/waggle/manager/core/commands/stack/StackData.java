@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** Adapts the loaded specs so that services find their data. Runs on the request thread. */
 public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
   /**
-   * Asks the nodes, which may take seconds.
+   * Returns the adapted stack. Queries the nodes for their data, which may take seconds.
    *
    * @throws RejectedException while Compose still writes the data
    */

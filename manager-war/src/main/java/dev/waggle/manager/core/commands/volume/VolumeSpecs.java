@@ -84,7 +84,7 @@ final class VolumeSpecs {
     return new CapacityRange(Optional.of(required), Optional.of(limit), Extra.NONE);
   }
 
-  /** Validates a keyword, defaulting to the first. Docker also uses the default for a typo. */
+  /** Validates a keyword; the first is the default. Unlike Docker, refuses an unknown one. */
   private static Optional<String> word(String field, Optional<String> sent, List<String> known) {
     String word = text(sent).orElse(known.get(0));
     require(known.contains(word), field + " must be one of " + String.join(", ", known));

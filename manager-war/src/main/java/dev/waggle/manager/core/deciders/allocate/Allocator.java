@@ -54,7 +54,7 @@ public final class Allocator implements Decider {
   private final Map<NetworkId, String> unsettledNetworks = new HashMap<>();
   private final Set<NodeId> unsettledNodes = new HashSet<>();
 
-  /** The number spaces in which a service or its tasks wait for a free number. */
+  /** For each waiting service, the exhausted number spaces (address or port pools) it needs. */
   private final Map<ServiceId, Set<String>> unsettledServices = new HashMap<>();
 
   private final Map<NodeId, List<String>> usedByNode = new HashMap<>();
@@ -70,7 +70,6 @@ public final class Allocator implements Decider {
     this.quarantine = new Quarantine(releases);
   }
 
-  /** Whether the task must not get a node yet. */
   public static boolean holdsBack(Task task) {
     return WAITING.equals(task.status().message().orElse(""));
   }
@@ -86,7 +85,7 @@ public final class Allocator implements Decider {
     Set<String> freed = quarantine.update(draft, context.clusterMillis());
     List<String> ingress = ingressSpaces(draft.state());
     if (!Collections.disjoint(freed, ingress)) {
-      freed.addAll(ingress); // a waiter can use any ingress network
+      freed.addAll(ingress); // a waiting task or service can use any ingress network
     }
     Pools pools = new Pools(draft, quarantine);
     Map<NetworkId, String> reasons = Map.copyOf(unsettledNetworks);
@@ -209,7 +208,6 @@ public final class Allocator implements Decider {
     }
   }
 
-  /** Returns the services whose tasks must all be checked. */
   private Set<ServiceId> due(Draft draft, Set<String> freed, boolean hasOtherReasons) {
     ClusterState state = draft.state();
     Set<NetworkId> networks = draft.changedNetworks();
@@ -220,7 +218,8 @@ public final class Allocator implements Decider {
     networks.stream()
         .flatMap(state.holdings()::tasksOn)
         .forEach(id -> state.tasks().get(id).flatMap(Task::serviceId).ifPresent(due::add));
-    // Removing a node or a standalone container frees addresses outside the tasks' number space.
+    // A removed node or standalone container frees addresses that tasks can use, but these are
+    // recorded in other number spaces than the tasks wait for. So retry every service.
     boolean anyMayHelp =
         hasOtherReasons
             || !networks.isEmpty()

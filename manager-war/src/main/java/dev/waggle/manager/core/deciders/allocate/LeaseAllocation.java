@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reconciles a node's address leases with its claims, as far as addresses are free. Must run before
+ * Grants the addresses that a node claims for its standalone containers, as leases. Must run before
  * any other address is taken in the round, because a {@link NumberPool} prefetches its next number.
  */
 record LeaseAllocation(Draft draft, Pools pools) {
@@ -59,7 +59,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
       if (requests.contains(lease.request()) || part.reported().leases().isEmpty()) {
         leases.put(address, lease);
       } else if (chosen.containsKey(address)) {
-        // A node accepts a lease that it has released only if it carries the new request's id.
+        // Use the new request's id: the node ignores a lease whose request it has released.
         String request = chosen.get(address);
         leases.put(
             address, request.isEmpty() ? lease : new Lease(lease.network(), lease.ip(), request));

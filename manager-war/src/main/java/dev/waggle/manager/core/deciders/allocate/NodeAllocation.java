@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Allocates a node's number, its ingress address and its slices of attachable networks. */
+/**
+ * Allocates a node's number and its shares: its ingress address, and a slice (a block of addresses
+ * for standalone containers) of each attachable network.
+ */
 record NodeAllocation(Draft draft, Pools pools) {
   /** Allocates for the node. Returns true if nothing is missing or waits to be released. */
   boolean settle(Node node) {
@@ -76,8 +79,8 @@ record NodeAllocation(Draft draft, Pools pools) {
   }
 
   /**
-   * Whether the recall of a slice continues. It ends only after the node has seen the slice
-   * removed, so that a stale report cannot free the node's next slice.
+   * Whether the leader must keep asking the node to give its slice back. The recall lasts until the
+   * node has seen the slice removed, so that a stale report cannot free the node's next slice.
    */
   static boolean isRecallNeeded(Holdings holdings, NodeNetwork part, NetworkId id) {
     return holdings

@@ -14,9 +14,9 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
- * The free numbers of one space during one round. Quarantined numbers come last, oldest first, so
- * nothing waits while a number is free and not {@linkplain Pins pinned}. Candidates are scanned
- * once.
+ * The free numbers of one space, such as a network's addresses, during one round. Recently freed
+ * (quarantined) numbers are handed out last, oldest first. {@linkplain Pins Pinned} numbers, to
+ * which a node may still route, go only to the service that last owned them.
  */
 final class NumberPool {
   private final String space;
@@ -44,7 +44,6 @@ final class NumberPool {
     this.quarantine = quarantine;
   }
 
-  /** Sets the pool to fall back on when even the quarantined numbers are taken. */
   NumberPool withFallback(NumberPool other) {
     reserve = Optional.of(other);
     return this;
@@ -83,7 +82,7 @@ final class NumberPool {
         || reserve.filter(other -> other.hasNext(service)).isPresent();
   }
 
-  /** Takes a number. The service's pinned ones come last: an absent node cannot reach them. */
+  /** Takes a number. Pinned ones come last: an absent node routes them to their old location. */
   Optional<Long> take(ServiceId service) {
     return take()
         .or(() -> pinnedOf(service).filter(pinned::remove))

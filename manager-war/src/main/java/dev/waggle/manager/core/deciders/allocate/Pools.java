@@ -27,7 +27,7 @@ final class Pools {
   private static final long FIRST_VNI = 4_096;
   private static final long LAST_NODE = 65_534;
 
-  /** Slice limit for a /24 or smaller. These slices reserve a quarter of a /24. */
+  /** Limits the slices (per-node address blocks) of a /24 or smaller: a quarter of a /24. */
   private static final int FEW_SLICES = 8;
 
   private static final int SMALL = 24;
@@ -97,7 +97,7 @@ final class Pools {
    * Takes a slice whose addresses are all unused, since the engine may assign any of them. The top
    * of the range comes last, because users choose their static addresses there.
    *
-   * @param few whether a small network keeps most of its addresses for leases
+   * @param few whether to limit a small network's slices, as nodes can lease addresses
    */
   Optional<Subnet> takeSlice(Overlay overlay, boolean few) {
     String space = Holding.slices(overlay.id());

@@ -91,7 +91,7 @@ record ServiceAllocation(Draft draft, Pools pools) {
             });
   }
 
-  /** Also true for a duplicate: an older manager lets users claim an allocated dynamic port. */
+  /** Whether the port has no number, or a duplicate, which an older manager may have allowed. */
   private boolean needsNumber(PortConfig port) {
     return Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)
         && (port.isDynamic()

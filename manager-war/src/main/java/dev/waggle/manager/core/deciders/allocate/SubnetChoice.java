@@ -45,9 +45,9 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
   }
 
   /**
-   * Like {@link #freeFor}, but ignores workers' host subnets if nothing else is free, largest
-   * report first. So one worker can neither block new networks nor push them onto another host's
-   * subnet.
+   * Like {@link #freeFor}, but if nothing is free, ignores workers' host subnets, starting with the
+   * worker that reports the most addresses. So one worker can neither block new networks nor push
+   * them onto another host's subnet.
    */
   Optional<Subnet> freeDespiteWorkers(Network network) {
     return freeFor(network)
@@ -95,7 +95,7 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
     return usedBy(node).mapToLong(subnet -> subnet.last() - subnet.first() + 1).sum();
   }
 
-  /** Returns a free subnet. An attachable network gets a larger one, with room for slices. */
+  /** Returns a free subnet. An attachable one is larger, to hold an address block per node. */
   Optional<Subnet> freeFor(Network network) {
     return Overlay.isExtension(network) ? forExtension() : ofUsualSize(network);
   }
@@ -166,7 +166,6 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
     return quarantined.values().stream().findFirst();
   }
 
-  /** Returns an overlapping subnet of another network, if any. */
   Optional<Subnet> taken(Subnet subnet) {
     return draft
         .state()
@@ -175,7 +174,6 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
         .or(() -> draft.base().holdings().overlapping(subnet));
   }
 
-  /** Returns an overlapping subnet of a host, if any. */
   Optional<Subnet> ofHosts(Subnet subnet) {
     return used.stream().filter(subnet::overlaps).findFirst();
   }

@@ -43,7 +43,7 @@ final class NodePlugins {
                 place -> here.entrySet().containsAll(place.segments().orElse(Map.of()).entrySet()));
   }
 
-  /** Only managers qualify: a controller gets all volumes' secrets and is trusted. */
+  /** Whether the node may run the CSI controller. Only managers may, as it gets the secrets. */
   static boolean mayControl(Node node, Volume volume) {
     return node.role() == Role.MANAGER
         && node.description()

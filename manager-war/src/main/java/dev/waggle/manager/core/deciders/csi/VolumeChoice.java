@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the cluster volumes for a new task on a node. It reads publications, never tasks, because
- * the managers may consider a task ended while its container still runs.
+ * Chooses the cluster volumes for a new task on a node. Usage is read from a volume's publications
+ * (attachments to nodes), because a task may count as ended while its container still runs.
  */
 public final class VolumeChoice {
   private final ClusterState state;
@@ -46,7 +46,7 @@ public final class VolumeChoice {
     }
   }
 
-  /** Returns why a volume is unavailable. Redacted: it may quote a plugin, and viewers see it. */
+  /** Returns why a volume is unavailable, without credentials that a plugin's error may quote. */
   public Optional<String> obstacle() {
     return obstacle.map(Credentials::without);
   }

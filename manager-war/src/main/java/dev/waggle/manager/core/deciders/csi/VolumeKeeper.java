@@ -29,8 +29,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Drains cluster volumes, releases unused ones, and assigns their controllers. It runs after the
- * scheduler, so that a replacement task finds the volume still on its node.
+ * Drains cluster volumes, releases unused ones, and chooses the manager that makes a volume's CSI
+ * controller calls. It runs after the scheduler, so that a replacement task finds the volume still
+ * on its node.
  *
  * <p>A volume that may be mounted is never freed by a timeout alone. Its node must confirm the
  * unmount, or be removed.
@@ -179,8 +180,8 @@ public final class VolumeKeeper implements Decider {
   }
 
   /**
-   * Reattaches the volume in a new epoch: log entries may be lost, so it may have moved. If it has
-   * a single writer, all other nodes must release it first.
+   * Reattaches the volume after a restore of the swarm (a new epoch), because the stored state may
+   * be outdated. If it has a single writer, all other nodes must release it first.
    */
   private static Volume reattached(ClusterState state, Volume volume, DecisionContext context) {
     boolean oneWriter = volume.spec().sharing() == Sharing.ONEWRITER;

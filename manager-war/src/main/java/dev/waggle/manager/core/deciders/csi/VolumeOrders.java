@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class VolumeOrders {
   private VolumeOrders() {}
 
-  /** An order, and the publication that it is about. */
+  /** An order, its id ({@code ticket}), and the volume's attachment to a node, if it has one. */
   record Work(Action action, String ticket, Optional<Publication> publication) {
     Work(Action action, Publication one) {
       this(action, one.ticket(), Optional.of(one));
@@ -88,7 +88,7 @@ public final class VolumeOrders {
     };
   }
 
-  /** Returns a conflicting publication that must end first. Occurs only after an epoch change. */
+  /** Returns another node's attachment that must end first. Occurs only after a swarm restore. */
   private static Optional<Publication> conflict(Volume volume, Publication one) {
     boolean single = volume.spec().isSingleNode();
     return !single && one.holder().isEmpty()

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Warnings about a service's pinned data, each with a remedy. */
+/** Warnings about a service's volumes and host paths that are pinned to a node, with remedies. */
 public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   public static final String PER_NODE = Label.VOLUMES.key() + "=" + VolumeRules.PER_NODE;
   private static final int MAX_SLOTS = 50;

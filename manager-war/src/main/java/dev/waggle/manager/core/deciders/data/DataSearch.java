@@ -116,7 +116,6 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
         List.of());
   }
 
-  /** Whether the query includes this data. */
   public static boolean covers(DataQuery query, LocalData data) {
     return data.path()
         .map(query.paths()::contains)

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the nodes found a group's unpinned data. Ambiguity is never resolved by guessing. */
+/** Where the nodes found volumes and host paths that must share a node. Never a guess. */
 public sealed interface Location {
   /** No node has any of the data. */
   record Nowhere() implements Location {}

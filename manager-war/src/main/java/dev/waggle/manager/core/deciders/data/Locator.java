@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Finds the {@link Location} of one group of data. */
+/** Decides from the nodes' reports which node has a group of volumes and host paths. */
 public final class Locator {
   private final ClusterState state;
   private final VolumePins pins;

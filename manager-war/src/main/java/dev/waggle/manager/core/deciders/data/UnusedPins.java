@@ -19,7 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds pins that no service needs, and removes them once their node reports the data gone. */
+/**
+ * Finds the pins (node labels that tie a volume or path to a node) that no service needs, and
+ * removes them once the node reports the data gone.
+ */
 public final class UnusedPins {
   private final ClusterState state;
   private final Set<String> mounted = new HashSet<>();

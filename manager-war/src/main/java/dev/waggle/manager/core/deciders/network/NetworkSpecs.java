@@ -30,7 +30,7 @@ public final class NetworkSpecs {
   private static final Set<String> HOST_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
   private static final Set<String> NETWORK_MODES = Set.of("container", "default", "none");
 
-  /** Each task carries a copy of its networks' labels and options. */
+  /** Limits a network's labels and options, because each task carries a copy of them. */
   private static final int MAX_TEXT = 4_096;
 
   private NetworkSpecs() {}

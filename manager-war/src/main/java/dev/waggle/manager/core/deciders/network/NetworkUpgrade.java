@@ -11,8 +11,8 @@ import dev.waggle.model.object.Cluster;
 import java.util.function.Predicate;
 
 /**
- * Enables {@link Feature#OVERLAY_NETWORKS} in a swarm of format 1, and creates its ingress network.
- * Afterwards a missing ingress means that a user has removed it.
+ * Enables {@link Feature#OVERLAY_NETWORKS} in a swarm whose stored state still has format 1, and
+ * creates its ingress network. Afterwards a missing ingress means that a user has removed it.
  */
 public final class NetworkUpgrade {
   private NetworkUpgrade() {}

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** Stores a new network, for a client or for the allocator that extends ingress. */
 public final class NewNetworks {
-  /** Limits users' networks in one swarm: a gate holds their list in memory to merge it. */
+  /** The most user networks. The API proxy buffers their list to merge it with the engine's. */
   public static final int MAX = 1_000;
 
   private NewNetworks() {}

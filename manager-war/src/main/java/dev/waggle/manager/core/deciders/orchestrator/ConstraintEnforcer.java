@@ -72,7 +72,7 @@ public final class ConstraintEnforcer implements Decider {
         .forEach(id -> enforceConstraints(draft, context, DirtyPlaces.tasks(draft, id)));
   }
 
-  /** Whether a spec of the service could cause an eviction. Saves work after an election. */
+  /** Whether a spec of the service has constraints, reservations or run options to enforce. */
   private static boolean hasNodeRequirements(ClusterState state, ServiceId id) {
     return state
             .services()
@@ -100,7 +100,7 @@ public final class ConstraintEnforcer implements Decider {
         state
             .specOf(task)
             .flatMap(spec -> RunFilter.refusal(node, spec.policiesOrNone()))
-            // For a global service, a rejected task would count as a failed attempt on this node.
+            // Shut a global task down instead: a rejection would count as a failed restart.
             .map(
                 why ->
                     isOnNodes(state, task)

@@ -23,7 +23,6 @@ final class EligibleNodes {
   private final Optional<RunOptions> run;
 
   enum Eligibility {
-    /** The node should have a task. */
     OPEN,
     /** The node is paused: it keeps its task, but gets no new one. */
     CLOSED,
@@ -31,7 +30,6 @@ final class EligibleNodes {
     MISFIT,
     /** The node must have no task: it is drained, Down, or fails the constraints. */
     UNFIT,
-    /** The node was removed. */
     GONE
   }
 

@@ -24,7 +24,6 @@ record NodePlace(List<Task> all, List<Task> attempts) {
     return new NodePlace(List.copyOf(there), SlotView.oldestFirst(ofThisRun));
   }
 
-  /** Reloads the tasks from the given state. */
   NodePlace asIn(ClusterState state) {
     return new NodePlace(asIn(state, all), asIn(state, attempts));
   }
@@ -37,7 +36,6 @@ record NodePlace(List<Task> all, List<Task> attempts) {
     return attempts.stream().filter(DesiredState::isWanted).toList();
   }
 
-  /** Tasks of earlier runs. */
   List<Task> ofEarlierRuns() {
     return all.stream().filter(task -> !attempts.contains(task)).toList();
   }

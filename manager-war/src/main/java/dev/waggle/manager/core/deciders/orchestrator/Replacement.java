@@ -135,7 +135,7 @@ final class Replacement {
     return waits ? condition.applyTo(created) : created;
   }
 
-  /** Passes an open monitor period on to the replacement, unless the task ended by itself. */
+  /** Passes an update's pending monitoring on to the new task, unless the old ended by itself. */
   private static Optional<Trial> inherited(Task old) {
     return old.state().isTerminal() && !RestartRule.wasEvicted(old)
         ? Optional.empty()

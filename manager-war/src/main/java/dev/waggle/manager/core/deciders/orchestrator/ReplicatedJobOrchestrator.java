@@ -49,7 +49,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
     }
   }
 
-  /** Stops the tasks of earlier runs, and retries in slots that have completed meanwhile. */
+  /** Stops the tasks of earlier runs, and the retry tasks of slots that have since completed. */
   private static void cancelObsolete(Draft draft, DecisionContext context, Service service) {
     if (!(service.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob)) {
       return;

@@ -46,7 +46,7 @@ public final class ReplicatedOrchestrator implements Decider {
     }
   }
 
-  /** A shortcut that avoids reading the old tasks of slots that were scaled away. */
+  /** Whether no slot needs filling or removing, checked without reading the task history. */
   private static boolean isStillFull(Draft draft, Service service) {
     ServiceTasks slots = draft.state().slotsOf(service.id());
     return !draft.isWhollyDirty(service.id())

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * One slot of a replicated service, or of one run of a replicated job, with its attempts, oldest
- * first. Never without a task.
+ * first. Each attempt is a task, and there is at least one.
  */
 record SlotView(long number, List<Task> attempts) {
   private static final Comparator<Task> BY_AGE =

@@ -77,7 +77,7 @@ public final class StrandedTasks implements Decider {
     }
   }
 
-  /** Requires the task's network error. Otherwise it may be running, awaiting a health check. */
+  /** Whether the task reports that it waits for a broken network, not for a health check. */
   private static boolean isStranded(ClusterState state, Task task) {
     Impairment node =
         task.nodeId().flatMap(state.nodes()::get).map(Impairment::of).orElse(Impairment.NONE);
@@ -105,7 +105,7 @@ public final class StrandedTasks implements Decider {
         .anyMatch(Optional::isEmpty);
   }
 
-  /** Excludes the new task of a move: it has its own timeout, and the old task still serves. */
+  /** Excludes a task that is moving in from another node, because a move has its own timeout. */
   private static boolean isDue(Service service, Task task) {
     return !Place.isOnNodes(service)
         && task.desiredState() == DesiredState.of(service)

@@ -54,7 +54,7 @@ public final class TaskFactory {
         Task.Bookkeeping.of(service.bookkeeping().specVersion(), context.clusterMillis()));
   }
 
-  /** The new task of a move, not added to the draft. It starts while the old one runs. */
+  /** Creates a task to replace {@code old} start-first on another node. Does not store it. */
   public static Task beside(
       Draft draft,
       DecisionContext context,
@@ -71,7 +71,10 @@ public final class TaskFactory {
         next.bookkeeping().withMove(Optional.of(new TaskMove(old.id(), drain, true))));
   }
 
-  /** Returns the service to create tasks from: with its previous spec while an update is held. */
+  /**
+   * Returns the service to create tasks from. While an update is held, which means that it waits
+   * for the service's dependencies, that is the service with its previous spec.
+   */
   public static Service inForce(Service service) {
     return service.previousSpecServes() ? lastReleased(service) : service;
   }
@@ -92,7 +95,7 @@ public final class TaskFactory {
             policy -> policy.withPolicies(Labels.policies(previous)).withHold(Optional.empty()));
   }
 
-  /** Makes the new task younger than the old, even in the same millisecond: age orders a slot. */
+  /** Dates the new task after the old, because a slot's tasks are ordered by creation time. */
   Task after(Task old, Task created) {
     Task.Bookkeeping b = created.bookkeeping();
     long createdAt = Math.max(b.createdAtMillis(), old.bookkeeping().createdAtMillis() + 1);

@@ -89,7 +89,6 @@ public final class Autoscaler implements Decider {
     return nextMillis;
   }
 
-  /** Returns why autoscaling of the service is suspended, if it is. */
   public static Optional<String> pause(ClusterState state, Service service) {
     if (service.spec().replicas() == 0) {
       return Optional.of("it is scaled to 0");
@@ -103,7 +102,7 @@ public final class Autoscaler implements Decider {
         .or(() -> service.bookkeeping().updateRun().map(any -> "it is being updated"));
   }
 
-  /** Whether a paused update left outdated tasks. It stays paused even if all tasks recovered. */
+  /** Whether a paused update left outdated tasks. The status stays paused even if none are. */
   public static boolean isHalfUpdated(ClusterState state, Service service) {
     return UpdateFailure.hasPaused(service)
         && state.tasksOf(service.id()).stream()
@@ -169,7 +168,7 @@ public final class Autoscaler implements Decider {
             .filter(step -> now - step.atMillis() < COOLDOWN_MILLIS);
     List<Task> tasks = state.tasksOf(service.id());
     if (tasks.stream().anyMatch(state::isMovingAway)) {
-      return present; // a slot has two tasks
+      return present; // wait while a task moves to another node
     }
     if (need.exceeds(present)) {
       boolean waits =

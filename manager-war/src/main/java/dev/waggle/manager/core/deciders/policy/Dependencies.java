@@ -50,7 +50,7 @@ public record Dependencies(
     }
   }
 
-  /** Returns the dependency that a held spec or run waits for, preferring a failed one. */
+  /** Returns the dependency that a deferred (held) spec or job run waits for; failed ones first. */
   public Optional<Unready> ofHeld(Service service) {
     List<String> unwritten = service.hold().map(Hold::unwritten).orElse(List.of());
     return service.policies().dependsOn().stream()
@@ -160,7 +160,7 @@ public record Dependencies(
         && task.nodeId().filter(takesTasks).isPresent();
   }
 
-  /** Returns the dependency that a task created after the hold briefly waits for; never a job. */
+  /** Returns the unready service, never a job, that a restarted or added task briefly waits for. */
   Optional<Unready> ofLater(Service service) {
     return service.policies().dependsOn().stream()
         .flatMap(name -> state.serviceNamed(name).stream())

@@ -59,7 +59,7 @@ public record Mobility(ClusterState state, Service service) {
     if (Label.REBALANCE.is(service.spec().labelsOrEmpty(), "never")) {
       return Optional.of("its label " + Label.REBALANCE.key() + " says never");
     }
-    // The label accepts only the loss of data that the spec shows.
+    // The rebalance label accepts the loss of the spec's mounts, but not of an image's VOLUME.
     if (!policies.volumeRules().perNode()
         && wantedTasks().anyMatch(data -> data.hasVolumeBeyond(service.spec()))) {
       return Optional.of("it has data in its image's VOLUME");
@@ -102,7 +102,6 @@ public record Mobility(ClusterState state, Service service) {
     return Optional.of("it has one replica and updates stop-first").filter(any -> alone);
   }
 
-  /** Returns why the service's tasks cannot move at the moment. */
   public Optional<String> busy() {
     if (service.bookkeeping().updateRun().isPresent() || UpdateFailure.hasPaused(service)) {
       return Optional.of("its update is under way or paused");

@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Completes or cancels task moves, and starts the moves of a drain. It runs before the
- * orchestrators, which would restart a failed new task and stop the old task at once.
+ * Completes or cancels moves, which replace a task start-first on another node, and starts them for
+ * drained nodes. It runs before the orchestrators, which would restart a failed new task and stop
+ * the old task at once.
  */
 public final class MoveSupervisor implements Decider {
   /** The time within which the new task of a rebalancing move must be running. */

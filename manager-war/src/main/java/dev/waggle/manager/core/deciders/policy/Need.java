@@ -75,7 +75,7 @@ public record Need(double min, double max, String figures) {
         Math.max(
             used.getMax(),
             (double) Math.max(target, measure.share(service.spec().taskTemplateOrEmpty())));
-    // Throttled tasks cannot show the load that they take over from a slot that fails or is dead.
+    // Tasks at their CPU limit hide the load of failing slots, so add a replica per such slot.
     long limit = measure.limit(service.spec().taskTemplateOrEmpty());
     boolean throttled =
         measure == Measure.CPU && limit > 0 && used.getAverage() >= limit * Measure.NEAR_LIMIT;

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Starts task moves that spread services more evenly, within rate limits. Only the nodes' steady
- * times and the unchecked services are kept in memory, so a leader change merely delays moves.
+ * Starts task moves that spread services more evenly, within rate limits. Only the nodes' uptimes
+ * and the unchecked services are kept in memory, so a leader change merely delays moves.
  */
 public final class Rebalancer implements Decider {
   /** How long a target node must be ready and active, and a task must run, before a move. */

@@ -20,8 +20,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Keeps tasks from the scheduler until their dependencies are ready. Tasks of a held spec or run
- * wait indefinitely. Tasks created later wait a minute at most, so that outages do not cascade.
+ * Keeps tasks from the scheduler until their service's dependencies are ready. The first tasks of a
+ * new spec or job run wait indefinitely. Later tasks, such as restarts, wait a minute at most, so
+ * that outages do not cascade.
  */
 public final class StartGate implements Decider {
   private static final long LATER_MILLIS = 60_000;

@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Releases a held spec or run once its dependencies are ready, and reports the wait. */
+/**
+ * Lets a deferred (held) spec or job run start once the service's dependencies are ready. Until
+ * then, reports the wait in the service's update status.
+ */
 public final class StartOrder implements Decider {
   private final Predicate<NodeId> takesTasks;
   private final Deploys deploys = new Deploys();
@@ -126,7 +129,9 @@ public final class StartOrder implements Decider {
     Optional<Dependencies.Unready> unready = dependencies.ofHeld(service);
     if (service.cron().isPresent() && !CronRuns.isAwaited(service)) {
       draft.put(
-          unready.isEmpty() ? Holds.released(service) : service); // the status shows the schedule
+          unready.isEmpty()
+              ? Holds.released(service)
+              : service); // a cron job's status keeps showing its schedule
     } else if (unready.isEmpty()) {
       draft.put(Holds.released(service).withoutUpdateStatus());
     } else if (unready.get().failed()) {

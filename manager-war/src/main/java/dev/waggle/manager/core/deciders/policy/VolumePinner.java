@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Pins data by labelling the first node on which a task may have written it. */
+/** Pins a volume or host path by labelling the first node on which a task may have written it. */
 public final class VolumePinner implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
@@ -129,7 +129,7 @@ public final class VolumePinner implements Decider {
     }
     List<LocalData> claimed = own.claimed();
     for (LocalData data : own.mounted()) {
-      // A task without the label pins only what it has created for a pinned service.
+      // An unpinned service's task pins only data that it creates and a pinned service mounts.
       boolean counts =
           claimed.contains(data)
               || NodePins.has(node, data.key())

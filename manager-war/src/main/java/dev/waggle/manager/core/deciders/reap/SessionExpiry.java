@@ -8,7 +8,6 @@ import java.util.stream.LongStream;
 
 /** Removes expired login links and console sessions. */
 public final class SessionExpiry implements Decider {
-  /** Returns the session's deadline, at which this decider must run. */
   public static LongStream instants(ConsoleSession session) {
     return LongStream.of(session.expiresMillis());
   }

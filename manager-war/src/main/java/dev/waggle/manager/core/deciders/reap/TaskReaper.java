@@ -67,7 +67,7 @@ public final class TaskReaper implements Decider {
     return task.state().isBefore(TaskState.ASSIGNED);
   }
 
-  /** An evicted task counts as ended at once, but its successor waits for its container. */
+  /** Whether the container is gone, too: an evicted task is terminal while its container runs. */
   private static boolean hasEnded(ClusterState state, Task task, long now) {
     return task.state().isTerminal() && !Orphaning.mayHaveContainer(state, task, now);
   }

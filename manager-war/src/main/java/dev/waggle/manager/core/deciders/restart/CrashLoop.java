@@ -102,7 +102,7 @@ public final class CrashLoop implements Decider {
       return Optional.empty();
     }
     String why = completed ? EXITED : Printable.cut(shown.get(), LONGEST_ERROR);
-    // Require twice the last run time, or a task that leaks memory would mostly look healthy.
+    // Recovery takes twice the last run time, or a task that leaks memory would look healthy.
     long steady = Math.min(2 * lasted, Failures.LONGEST_STEADY_MILLIS);
     return Optional.of(
         before

@@ -72,7 +72,7 @@ public final class DelayedStart implements Decider {
   private static Task overdue(Task old, Task successor, DecisionContext context) {
     String why = "did not report in time that it stopped: task " + successor.id() + " replaces it";
     TaskStatus status = old.status().withErr(why);
-    // A newer stamp would count as an evicted task's end, and free its addresses.
+    // Keep an evicted task's status time: a newer one means "stopped", and frees its addresses.
     return RestartRule.wasEvicted(old)
         ? old.withStatus(status)
         : Stamps.observed(old, status, context);

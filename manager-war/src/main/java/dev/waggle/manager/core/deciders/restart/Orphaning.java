@@ -18,7 +18,6 @@ import java.util.stream.LongStream;
  * time counts from when the node was marked Down, across leader changes.
  */
 public final class Orphaning implements Decider {
-  /** How long a node may be Down before its tasks are orphaned. */
   public static final Duration TIMEOUT = Duration.ofHours(24);
 
   @Override

@@ -72,7 +72,6 @@ public final class RestartRule {
     return asked == 0 && scheduled ? CRON_ATTEMPTS : asked;
   }
 
-  /** Whether the task belongs to a cron job. */
   public static boolean isScheduled(ClusterState state, Task task) {
     return task.serviceId()
         .flatMap(state.servicesWithPolicies()::get)

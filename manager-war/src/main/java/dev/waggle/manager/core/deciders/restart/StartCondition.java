@@ -14,7 +14,6 @@ import java.util.OptionalLong;
  */
 public record StartCondition(long startAtMillis, Optional<TaskId> awaits, long awaitUntilMillis) {
 
-  /** Whether nothing has to be waited for. */
   public boolean isMet(long nowMillis) {
     return awaits.isEmpty() && startAtMillis <= nowMillis;
   }

@@ -86,7 +86,6 @@ final class Arrivals {
     return true;
   }
 
-  /** Records that a task of the service was assigned to the node. */
   void took(NodeId node, ServiceId service) {
     Set<ServiceId> taken = arrived.get(node);
     if (taken != null) {

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /**
  * Finds a move that would spread a service better, by the scheduler's filters and its order: first
  * the branches of the spread preferences, then the tasks of the service, then all replicated tasks.
- * Each move lowers the sum of squares on the first level that it changes, so moves come to an end.
+ * Rebalancing terminates, because each move lowers the sum of the squared task counts on the first
+ * level that it changes.
  */
 public final class Balance {
   private final ClusterState state;
@@ -135,7 +136,7 @@ public final class Balance {
     return 0;
   }
 
-  /** Returns the best node of each leaf branch. If it gains nothing, no other there will. */
+  /** Returns the best node of each leaf branch. If no move helps there, none in the branch does. */
   private static List<Spot> firstOfEachBranch(
       List<Spot> spots, Comparator<Spot> order, Predicate<Spot> counts) {
     Map<List<List<String>>, Spot> first = new LinkedHashMap<>();
@@ -158,7 +159,7 @@ public final class Balance {
                 .count());
   }
 
-  /** A move that is under way counts as done. */
+  /** Whether the task adds to its node's load. One that is moving away no longer does. */
   private boolean stays(Task task) {
     return NodeView.isActive(task) && !state.isMovingAway(task);
   }

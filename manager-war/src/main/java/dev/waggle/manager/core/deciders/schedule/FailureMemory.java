@@ -69,7 +69,6 @@ final class FailureMemory {
     }
   }
 
-  /** Remembers the task if it has failed lately. */
   private void note(Task task, long nowMillis) {
     long failedAt = task.bookkeeping().statusAppliedAtMillis();
     boolean isFailure =

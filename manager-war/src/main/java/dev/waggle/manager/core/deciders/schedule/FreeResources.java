@@ -49,7 +49,6 @@ public final class FreeResources {
     return memoryBytes;
   }
 
-  /** Whether enough CPU and memory is free. */
   public boolean hasCpuAndMemory(Resources wanted) {
     return wanted.nanoCpusOrZero() <= nanoCpus && wanted.memoryBytesOrZero() <= memoryBytes;
   }

@@ -40,7 +40,7 @@ record LastNode(ClusterState state, Task task) {
             .isPresent();
   }
 
-  /** Whether the service has other replicas. A sole one stays with its data, even if crashing. */
+  /** A service's only replica stays with its data, even if it keeps crashing there. */
   boolean hasPeers() {
     return new TaskData(state, task)
         .service()

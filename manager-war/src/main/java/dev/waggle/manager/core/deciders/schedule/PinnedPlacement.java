@@ -163,7 +163,7 @@ final class PinnedPlacement {
       return !DesiredState.isWanted(old)
           && earlier.service().filter(own -> VolumePins.isSingle(own.spec())).isPresent();
     }
-    // A task that is only prepared waits for its slot later, before it starts.
+    // A task with desired state READY may be assigned: DelayedStart makes it wait for the old.
     return DesiredState.isWanted(old)
         ? earlier.isSoleWriter()
         : task.desiredState() != TaskState.READY;

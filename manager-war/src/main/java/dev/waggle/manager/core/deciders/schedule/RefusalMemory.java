@@ -115,7 +115,6 @@ final class RefusalMemory {
       return hints.getOrDefault(node, "");
     }
 
-    /** Whether the node is known to refuse. */
     boolean isRefusedBy(NodeId node) {
       return refusals.containsKey(node);
     }

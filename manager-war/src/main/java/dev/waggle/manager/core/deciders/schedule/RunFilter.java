@@ -31,7 +31,7 @@ public record RunFilter(
     return policies.run().flatMap(run -> ability(node, run).or(() -> consent(node, run)));
   }
 
-  /** An older agent would start the container without the options. */
+  /** Returns why the node cannot apply the options. An older agent would ignore them. */
   private static Optional<String> ability(Node node, RunOptions run) {
     if (!node.supports(Feature.POLICIES)) {
       return Optional.of("needs a newer Waggle on the node");

@@ -98,7 +98,7 @@ final class SchedulingRound {
   private List<Task> dueTasks() {
     List<Task> tasks = new ArrayList<>();
     draft.changedTasks().forEach(id -> before.tasks().get(id).ifPresent(tasks::add));
-    // A pin depends on other nodes than the one that refuses.
+    // Always recheck tasks with local data, because a change of any node can affect them.
     memory.groups().stream()
         .filter(Group::isTiedToData)
         .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.demand().service())));
@@ -312,7 +312,7 @@ final class SchedulingRound {
     return SpreadRanker.rank(candidates(demand), demand.placement().preferencesOrEmpty());
   }
 
-  /** Whether no node is left; found without ranking all of them when only a few have changed. */
+  /** Whether all nodes refuse the group. Returns false if too many nodes have no cached result. */
   private boolean isRefusedByAll(Group group) {
     List<NodeId> unknown =
         before.nodes().keys().filter(node -> !group.isRefusedBy(node)).limit(FEW + 1).toList();

@@ -29,7 +29,6 @@ record WaitingTask(
           .thenComparingLong(WaitingTask::slot)
           .thenComparing(first -> first.origin.service.map(ServiceId::value).orElse(""));
 
-  /** The scheduler's action for the task. */
   enum Turn {
     /** Mark the task as shut down: it should stop, and no agent can report its end. */
     END,

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Remembers how removed stacks were interpreted, so that a redeploy finds the same data. */
+/** Remembers removed stacks' Compose dialect and paths, so that a redeploy finds the same data. */
 final class RemovedStacks {
   static final int MAX_STACKS = 200;
 

@@ -145,7 +145,10 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             .isEmpty();
   }
 
-  /** Judges a global service without nodes: fine, unless this deploy or Down nodes caused it. */
+  /**
+   * A global service with no eligible node has converged, unless its nodes are Down (progressing)
+   * or this deploy stopped its tasks (failed).
+   */
   private Part withoutNodes() {
     List<String> down =
         ConstraintParser.parseAll(

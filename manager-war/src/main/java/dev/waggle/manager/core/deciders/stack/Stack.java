@@ -97,7 +97,7 @@ public record Stack(ClusterState state, String name) {
                             .formatted(name, number, name))));
   }
 
-  /** Returns the stack's dialect. An existing stack without revisions was deployed by Docker. */
+  /** Returns how the Compose file is read. A stack without revisions was deployed by Docker. */
   public Dialect dialect() {
     return newest()
         .map(revision -> revision.summary().dialect())
@@ -116,7 +116,10 @@ public record Stack(ClusterState state, String name) {
         .orElse(StackMemory.NONE);
   }
 
-  /** Returns the revision's memory. If an older version stored none, assumes relative binds. */
+  /**
+   * Returns the base directories and volume names stored with the revision. An older version stored
+   * none, so its bind mounts are taken as relative to the project directory.
+   */
   public static StackMemory memoryOf(StackRevision revision) {
     return revision
         .memory()
@@ -144,7 +147,7 @@ public record Stack(ClusterState state, String name) {
     return !state.hasStack(name) && removed().isEmpty();
   }
 
-  /** Returns the rules version for a deploy in this dialect without {@code --rules}. */
+  /** Returns the default for {@code --rules}, which decides whether services are pinned to data. */
   public int rules(Dialect dialect) {
 
     // The only manager runs this code, though it may not have reported its version yet.

@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A stack's status and history, derived from its services. There is no pending state and no lock.
- */
+/** Derives a stack's status and history from its services and revisions. */
 public final class StackReport {
   private StackReport() {}
 
@@ -68,7 +66,6 @@ public final class StackReport {
     return parts.stream().map(Part::state).max(Comparator.naturalOrder()).orElse(Rollout.CONVERGED);
   }
 
-  /** The services for which a rollout waits. */
   static Stream<String> awaited(StackRevision revision) {
     return revision.content().services().stream()
         .map(ServiceSpec::nameOrEmpty)

@@ -55,7 +55,7 @@ public final class TaskErrors {
 
   private TaskErrors() {}
 
-  /** Redacts a message by row type. A service's message may end with a task's error. */
+  /** Redacts a history message by object type. A service's may end with a task's error. */
   public static String unquoted(String type, String message) {
     return switch (type) {
       case "task" -> unquoted(message);
@@ -207,7 +207,7 @@ public final class TaskErrors {
             container.labels().orElse(Map.of()).values().stream(),
             spec.serviceLabels().values().stream())
         .flatMap(Function.identity())
-        // The engine gets a template expanded, and the leader stores each error as one line.
+        // Also hide the text between template actions, since the engine quotes expanded values.
         .flatMap(value -> Stream.concat(Stream.of(value), ACTION.splitAsStream(value)).distinct())
         .map(Printable::line)
         // Runs of spaces are collapsed in a health check's output.

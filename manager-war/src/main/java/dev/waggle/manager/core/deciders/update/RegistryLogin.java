@@ -26,7 +26,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   private static final Pattern REFUSED =
       Pattern.compile("(?i)unauthorized|denied|forbidden|authenticat|authorization");
 
-  /** What separates the parts of an image's name, also in a URL. */
+  /** Matches what separates the parts of an image's name, even if URL-encoded. */
   private static final Pattern BETWEEN_WORDS = Pattern.compile("%\\p{XDigit}{2}|[^\\w.-]");
 
   /** Like {@link #forPrevious}, but uses the older credentials if the newest were refused. */

@@ -97,9 +97,8 @@ public final class RollingUpdater implements Decider {
         .forEach(draft::put);
   }
 
-  // Undecided tasks of a superseded run are adopted, or no run would count their failures. A slot
-  // that just had two tasks counts even if none needs replacing: as in Docker, stopping one of them
-  // is an update.
+  // Adopt the still-starting tasks of a superseded run, or no run would count their failures. A
+  // slot whose extra task was just stopped counts as updated, as in Docker.
   private void begin(
       Draft draft,
       DecisionContext context,

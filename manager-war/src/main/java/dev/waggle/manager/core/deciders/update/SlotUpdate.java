@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /**
  * Updates one slot of a service, or one node of a global service. A task is <em>clean</em> if it
- * matches the service's spec.
+ * matches the service's spec. A <em>run</em> is one rolling update.
  *
  * @param standing the slot's current tasks: those desired to run, or else the newest, which ended
  *     and may not be restarted
@@ -140,7 +140,7 @@ record SlotUpdate(
         .isPresent();
   }
 
-  /** Whether only the replica count changed. An earlier failure must not pause or undo that. */
+  /** Whether only the replica count changed. An earlier failure must not pause or undo scaling. */
   private boolean isScaled() {
     return service
         .previousSpec()

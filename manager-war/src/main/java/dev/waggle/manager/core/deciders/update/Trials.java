@@ -71,7 +71,6 @@ record Trials(
     return Stream.concat(starting, delayed).map(task -> Place.of(service, task)).distinct().count();
   }
 
-  /** Whether the scheduler has tried and failed to place the task. */
   private static boolean isWithoutNode(Task task) {
     return task.state().isBefore(TaskState.ASSIGNED) && task.status().err().isPresent();
   }

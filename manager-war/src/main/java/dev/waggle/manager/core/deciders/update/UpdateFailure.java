@@ -75,7 +75,7 @@ public final class UpdateFailure {
         .isPresent();
   }
 
-  /** Whether the last update failed and was undone. A rollback on request keeps a previous spec. */
+  /** Whether a failed update was rolled back. Only a manual rollback keeps a previous spec. */
   public static boolean wasRolledBack(Service service) {
     return service.previousSpec().isEmpty()
         && service

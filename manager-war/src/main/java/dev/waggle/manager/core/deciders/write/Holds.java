@@ -14,14 +14,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides which writes wait for a service's dependencies. {@code StartOrder} releases them. */
+/**
+ * Defers (holds) a new spec or job run until the service's dependencies are ready. {@code
+ * StartOrder} releases the hold.
+ */
 public final class Holds {
   private Holds() {}
 
   /**
    * Notes a client's write, and holds the service if it has a new spec or run.
    *
-   * @param rollback a return to a spec that has run is not held
+   * @param rollback whether this is a rollback, which need not wait if its spec has run before
    */
   static Service written(Draft draft, Service after, boolean rollback, DecisionContext context) {
     draft.markWritten(after.id());
@@ -53,7 +56,7 @@ public final class Holds {
           context);
     }
     dropOutdated(draft, context, after);
-    // A second rollback must not start what was held.
+    // Drop the held spec, or a second rollback would start it without its dependencies.
     return released(rollback && previous.isPresent() ? SpecRules.withoutPrevious(after) : after);
   }
 

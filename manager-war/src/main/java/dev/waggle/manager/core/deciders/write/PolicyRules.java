@@ -15,7 +15,7 @@ import java.util.Optional;
 public final class PolicyRules {
   private PolicyRules() {}
 
-  /** Refuses labels that the swarm cannot follow. Only a whole spec brings new ones. */
+  /** Refuses policy labels that the swarm cannot apply. Partial changes add no labels. */
   static Verdict<Service> admission(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case CREATE, UPDATE, STACK_ROLLBACK ->
@@ -29,7 +29,7 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, STACK_ROLLBACK ->
           withPolicies(next, write.origin().spec().replicas());
-        // The failed update may have changed the count, so the one before it returns.
+      // The failed update may have changed the replicas, so restore the previous spec's count.
       case AUTO_ROLLBACK -> withPolicies(next, next.spec().replicas());
       case AUTOSCALE -> next;
     };
@@ -52,7 +52,7 @@ public final class PolicyRules {
                     .withCron(kept.cron().filter(any -> policies.cron().isPresent())));
   }
 
-  /** The spec as it is stored over a service that has {@code present} replicas. */
+  /** Lets an autoscaled service keep its {@code present} replicas when the spec is written. */
   public static ServiceSpec keepReplicas(ServiceSpec spec, long present) {
     return Labels.policies(spec).autoscale().map(auto -> auto.written(spec, present)).orElse(spec);
   }
@@ -63,7 +63,7 @@ public final class PolicyRules {
     return service.previousSpec().map(spec -> withPolicies(service.withSpec(spec), present).spec());
   }
 
-  /** A write that starts from the committed service keeps this round's job run and policy state. */
+  /** Restores this round's job and policy state: partial changes start from the committed one. */
   static Service sameRound(SpecWrite write, Service next) {
     Service before = write.before();
     return switch (write.cause()) {
@@ -76,7 +76,7 @@ public final class PolicyRules {
     };
   }
 
-  /** Only a client that sends a spec without the label may separate a task from its data. */
+  /** Keeps a service pinned to its data's node, unless a client's update drops the label. */
   static Service keepPin(SpecWrite write, Service next) {
     Policies pinned = next.policies().withPinned(true).withAutoscale(Optional.empty());
     return switch (write.cause()) {
@@ -88,14 +88,14 @@ public final class PolicyRules {
     };
   }
 
-  /** A job runs with each write of a client. One with a schedule runs only if it is forced. */
+  /** Starts a job's next run on each client write. A cron job starts only with --force. */
   static Service jobRun(SpecWrite write, Service next) {
-    // Clients that do not know the counter send 0.
+    // Clients that do not know ForceUpdate send 0, which is no request for a run.
     boolean forced = force(next) != 0 && force(next) != force(write.before());
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST -> run(write, next, forced);
       case ROLLBACK -> run(write, next, false);
-        // An old migration must not run again.
+      // A stack rollback starts no job, because it may be an old database migration.
       case STACK_ROLLBACK ->
           isUnscheduledJob(next)
               ? closeRun(
@@ -120,10 +120,7 @@ public final class PolicyRules {
     return service.spec().isJob() && service.policies().cron().isEmpty();
   }
 
-  /**
-   * Closes the job's run, so that no further task starts. A running one may be a migration, and
-   * stays.
-   */
+  /** Ends the job's run, so no more tasks start. Running ones stay, as they may be migrations. */
   public static Service closeRun(Draft draft, Service job, DecisionContext context) {
     draft.state().tasksOf(job.id()).stream()
         .filter(task -> task.state().isBefore(TaskState.STARTING))

@@ -19,7 +19,7 @@ final class SpecRules {
   static Service previousSpec(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case CREATE, AUTOSCALE -> next;
-      // A held spec has never run, so no rollback may lead to it.
+      // Skip a spec that still waits for its dependencies, because it has never run.
       case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
           write.isNew() ? next : withPrevious(next, TaskFactory.lastReleased(write.origin()));
       // As in Docker, a second rollback undoes the first.
@@ -56,7 +56,7 @@ final class SpecRules {
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET ->
           write.isNew() ? updated : updated.withoutUpdateStatus();
       case ROLLBACK -> Statuses.rollbackRequested(updated, write.context());
-      // With this status a failure pauses, and does not return to the bad spec.
+      // Mark it as a rollback, so that a failure pauses instead of restoring the bad spec.
       case STACK_ROLLBACK ->
           rolls
               ? Statuses.rollbackRequested(updated, write.context())
@@ -65,14 +65,14 @@ final class SpecRules {
     };
   }
 
-  /** A new spec takes the service's version, because its own log index is not known yet. */
+  /** Numbers a new spec with the service's current version, as its log index is not known yet. */
   static Service specVersion(SpecWrite write, Service next) {
     Service.Bookkeeping old = write.origin().bookkeeping();
     long fresh = next.version().index();
     long version =
         switch (write.cause()) {
           case CREATE, AUTOSCALE -> old.specVersion();
-          // Tasks do not see the replicas, so scaling stores no copy of the spec.
+          // Keep the version if nothing that tasks use has changed, as when scaling.
           case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
               TaskFactory.retainedSpec(next).equals(TaskFactory.retainedSpec(write.origin()))
                   ? old.specVersion()
@@ -90,7 +90,7 @@ final class SpecRules {
     ClusterState state = write.draft().state();
     Optional<Rejection> refusal =
         switch (write.cause()) {
-          // Commands check a whole spec in Docker's order. A partial change claims nothing new.
+          // The command has checked a full spec, and a partial change adds no port or network.
           case CREATE, UPDATE, STACK_ROLLBACK, ADJUST, REPLACE_SECRET, AUTOSCALE ->
               Optional.empty();
           case ROLLBACK ->
@@ -99,7 +99,7 @@ final class SpecRules {
                       () ->
                           PolicyAdmission.conflict(
                               state, write.before(), next.spec(), next.policies()));
-          // Nobody is there to resolve a policy conflict. A refusal would keep the failed release.
+          // Ignore policy conflicts, because a refusal would leave the failed spec running.
           case AUTO_ROLLBACK -> unavailable(state, next);
         };
     return Verdict.of(next, refusal);

@@ -42,7 +42,7 @@ public record SpecWrite(
           change(PolicyRules::sameRound),
           change(PolicyRules::keepPin),
           SpecRules::rollbackConflicts,
-          // The rest may change tasks, and must not refuse: a decider's draft is never dropped.
+          // These rules change tasks, so they must not refuse: only commands' changes are undone.
           change(PolicyRules::jobRun),
           change(PolicyRules::startOrder));
 
@@ -99,8 +99,9 @@ public record SpecWrite(
   }
 
   /**
-   * The service from which the write starts. Partial changes in one round are one update from the
-   * committed spec: two would share a spec version, and a rollback would stop half-way.
+   * Returns the service that the write modifies. Partial changes start from the committed service,
+   * so that several in one round form one update. As separate updates they would share a spec
+   * version, and a rollback would undo only the last.
    */
   Service origin() {
     return switch (cause) {
@@ -126,7 +127,7 @@ public record SpecWrite(
         : Optional.empty();
   }
 
-  /** Frees the service's ports and dependencies during a deploy, which must put it back. */
+  /** Clears the service's ports and dependencies in a deploy. The caller must restore them. */
   public static void suspendClaims(Draft draft, Service service) {
     Service free =
         service

@@ -30,7 +30,7 @@ public final class Statuses {
             message));
   }
 
-  /** A job has no tasks to replace, so its rollback is complete at once. */
+  /** Sets the status of a manual rollback. A job's completes at once, as no task is replaced. */
   public static Service rollbackRequested(Service service, DecisionContext context) {
     Optional<Instant> now = Optional.of(context.wallClock());
     return service.withUpdateStatus(

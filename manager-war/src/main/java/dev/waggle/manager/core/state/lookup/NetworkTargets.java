@@ -90,7 +90,6 @@ public final class NetworkTargets {
         : Optional.empty();
   }
 
-  /** Whether the target is a network that every engine has. */
   public static boolean isBuiltIn(NetworkAttachmentConfig config) {
     return config.target().filter(BUILT_IN::contains).isPresent();
   }

@@ -23,7 +23,6 @@ public final class PayloadReferences {
   /** A well-formed id that matches no object. It lets a spec pass validation. */
   private static final String UNKNOWN = "0".repeat(Ids.LENGTH);
 
-  /** Computes the new id of a reference. */
   private interface NewId {
     Optional<String> of(Optional<String> id, String name);
   }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The data that the specs of pinned services name, whether or not it has a node yet. */
+/** The volumes and host paths that services pin to one node, even if no node is chosen yet. */
 public final class DataClaims {
   /** The pinned data that one slot mounts. */
   private record Claim(Service service, List<LocalData> data) {}

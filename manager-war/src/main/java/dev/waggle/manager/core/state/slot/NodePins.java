@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Reads and writes a node's pins. A pin is a label that ties data to the node, plus a note. */
+/**
+ * Reads and writes a node's pins. A pin is a label that ties a volume or host path to the node. Its
+ * {@link PinNote} records whether the data is known to exist ("written").
+ */
 public final class NodePins {
   private NodePins() {}
 

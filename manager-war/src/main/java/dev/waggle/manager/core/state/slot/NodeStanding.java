@@ -23,7 +23,7 @@ public final class NodeStanding {
    */
   public static final String LEFT = "the node has left the swarm";
 
-  /** Status message that shows any leader that the wait for the node's restart has begun. */
+  /** Status message of a restarting node. It tells a new leader that the grace period has begun. */
   public static final String STARTING = "the node is starting, its tasks run on";
 
   /** Status message of a node that has had no session since a restore from a backup. */
@@ -41,7 +41,7 @@ public final class NodeStanding {
 
   /**
    * Whether the node has not rejoined since the swarm was restored. A Down node counts as rejoined
-   * if its certificate is from this epoch.
+   * if its certificate was issued after the restore.
    */
   public static boolean missesRestore(ClusterState state, Node node) {
     Optional<Cluster.Bookkeeping> restored =

@@ -33,7 +33,7 @@ public record Place(long slot, Optional<NodeId> node) implements Comparable<Plac
     return new Place(0, Optional.of(node));
   }
 
-  /** Whether the service is global, so that its places are nodes. */
+  /** Whether the service is a global service or a global job. */
   public static boolean isOnNodes(Service service) {
     return service.spec().modeOrDefault().runsOnEachNode();
   }

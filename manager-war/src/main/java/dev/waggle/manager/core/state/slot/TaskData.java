@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The local data of one task, derived from its spec and its own node only. */
+/** The volumes and host paths of one task. Pinned data ties its tasks to the node that has it. */
 public record TaskData(ClusterState state, Task task) {
   /** Returns the service's current policies, which also apply to its older tasks. */
   public Policies policies() {
@@ -154,7 +154,7 @@ public record TaskData(ClusterState state, Task task) {
         > mountsOf(spec.taskTemplateOrEmpty()).filter(AnonymousVolumes::isAnonymous).count();
   }
 
-  /** Data that is not pinned yet counts, too: the task may start and write at any moment. */
+  /** Whether data keeps the task on its node, including data that it is about to write and pin. */
   public boolean isTiedToNode(VolumePins pins) {
     boolean single = service().map(Service::spec).filter(VolumePins::isSingle).isPresent();
     return !pins.ties(task).isEmpty()

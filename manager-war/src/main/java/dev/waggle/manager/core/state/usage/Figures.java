@@ -42,7 +42,7 @@ public record Figures(
     return task.nodeId().flatMap(this::newest).map(sample -> sample.use(task)).orElse(Use.UNKNOWN);
   }
 
-  /** The mean of an autoscaled task's fresh samples since then. */
+  /** The mean of an autoscaled task's fresh samples since {@code sinceMillis}. */
   public OptionalDouble mean(Task task, Measure measure, long sinceMillis) {
     return task.nodeId().flatMap(samples::get).orElse(List.of()).stream()
         .filter(sample -> isFresh(sample) && sample.atMillis() >= sinceMillis)

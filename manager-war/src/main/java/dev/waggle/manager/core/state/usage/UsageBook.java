@@ -119,7 +119,7 @@ public final class UsageBook {
         : OptionalLong.empty();
   }
 
-  /** Marks the deployments, scaling and restarts of an entry. */
+  /** Adds chart marks for the deployments, scaling and restarts in a log entry. */
   public void applied(Applied entry) {
     long nowMillis = entry.state().clusterMillis();
     for (ClusterEvent event : entry.events()) {
