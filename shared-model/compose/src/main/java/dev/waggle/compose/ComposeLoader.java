@@ -45,7 +45,7 @@ public final class ComposeLoader {
   }
 
   /**
-   * @param bound relative paths that earlier deploys bind-mounted. Writable ones stay binds
+   * @param bound relative bind sources of earlier deploys; writable ones stay bind mounts
    */
   public static Loaded load(
       String name, Dialect dialect, StackSource request, Sources sources, Set<String> bound) {

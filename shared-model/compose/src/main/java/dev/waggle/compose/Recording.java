@@ -86,7 +86,10 @@ final class Recording implements Inputs {
     return file(at, path, maxBytes, Need.PROBE);
   }
 
-  /** A manager cannot see symlinks: it would turn any mounted file it receives into a config. */
+  /**
+   * Rejects a bind source that links out of the project if the file is also sent to the manager.
+   * The manager cannot see the symlink, so it would turn the file into a config.
+   */
   void refuseSentLinks() {
     linkedOut.keySet().retainAll(files.keySet());
     for (Node bind : linkedOut.values()) {

@@ -8,7 +8,6 @@ import java.util.Optional;
 
 /** The loader's files and variables. Paths are normalized, and project-relative or absolute. */
 public interface Sources {
-  /** The result of reading a path. */
   sealed interface Entry {}
 
   /** A file within the size that was asked for. */
@@ -26,7 +25,7 @@ public interface Sources {
 
   Optional<String> variable(String name);
 
-  /** An input that was restored from a secret. It may supply a secret and nothing else. */
+  /** Returns an input recovered from a stored secret. Use it only as the data of a secret. */
   default Optional<Payload> secret(Input input) {
     return Optional.empty();
   }

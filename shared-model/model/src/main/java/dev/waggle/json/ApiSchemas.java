@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The schemas (OpenAPI 3.0) of what {@link EngineJson#api} reads and writes, derived from the
- * codec's own forms. Not thread-safe.
+ * codec's serializers ({@link Form}). Not thread-safe.
  */
 public final class ApiSchemas {
   private static final Map<Class<?>, Map<String, Object>> SCALARS =

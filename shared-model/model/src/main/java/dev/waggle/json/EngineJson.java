@@ -137,7 +137,6 @@ public final class EngineJson {
     return bound <= SMALL_BYTES ? bound : cborLength(value, as);
   }
 
-  /** How many bytes {@link #toCbor(Object, Class)} gives. */
   public <T> long cborLength(T value, Class<? super T> as) {
     return length(out -> forms.of(as).write(value, out));
   }

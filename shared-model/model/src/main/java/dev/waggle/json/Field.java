@@ -50,7 +50,7 @@ final class Field {
     return nullWhenAbsent;
   }
 
-  /** Whether every answer has this field, if only as null. */
+  /** Whether every API response has this field, even if only as null. */
   boolean isAlwaysAnswered() {
     boolean optional =
         declared.getType() == Optional.class || declared.getType() == OptionalLong.class;

@@ -5,7 +5,6 @@ import java.util.Set;
 
 /** Derives the API's field names and encoding rules from the names of record components. */
 final class FieldNames {
-  /** Words that are not simply capitalised. */
   private static final Map<String, String> WORDS =
       Map.ofEntries(
           Map.entry("id", "ID"),

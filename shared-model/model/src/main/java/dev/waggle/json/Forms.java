@@ -33,7 +33,6 @@ final class Forms {
     return log;
   }
 
-  /** Returns the form of a class without type arguments. */
   Form of(Class<?> type) {
     Form known = byClass.get(type);
     if (known != null) {

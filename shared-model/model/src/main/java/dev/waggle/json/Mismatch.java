@@ -28,7 +28,6 @@ final class Mismatch extends RuntimeException {
     return new Mismatch("number " + in.getText(), goType);
   }
 
-  /** Prepends an enclosing field to the path. */
   Mismatch in(String outerStruct, String field) {
     if (struct == null) {
       struct = outerStruct;

@@ -25,8 +25,8 @@ final class RecordForm implements Form {
   private static final String BOOKKEEPING = "bookkeeping";
 
   /**
-   * dockerode repeats a request's query in its body, and makes the next query from the spec that it
-   * has read. If stored, they would override what its caller asks for the next time.
+   * Unknown fields that are dropped. dockerode copies query parameters into the body, and builds
+   * its next query from the spec it reads back, so stored values would override its caller's.
    */
   private static final Set<String> QUERY_PARAMETERS =
       Set.of(
@@ -75,7 +75,6 @@ final class RecordForm implements Form {
     return fields;
   }
 
-  /** The fields that are written under their own names. */
   List<Field> named() {
     return written.stream().filter(field -> !isFlat(field)).toList();
   }

@@ -145,7 +145,7 @@ final class ScalarForms {
     }
   }
 
-  /** Clients want {@code 0}, not {@code 0.0}, and no exponent. */
+  /** Writes a double as clients expect it: {@code 0}, not {@code 0.0}, and without exponent. */
   private static final class Real implements Form {
     @Override
     public void write(Object value, JsonGenerator out) throws IOException {

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An upper bound of a value's CBOR, found without encoding it. A repeated string counts in full,
- * though it is written as a reference.
+ * Computes an upper bound of a value's CBOR size without encoding it. A repeated string counts in
+ * full, though it is written as a reference.
  */
 final class SizeBound {
-  /** A decimal fraction, or a pair of seconds and nanoseconds. */
+  /** The size of the largest scalars: a decimal fraction, or seconds plus nanoseconds. */
   private static final int LONGEST_SCALAR = 15;
 
   private SizeBound() {}

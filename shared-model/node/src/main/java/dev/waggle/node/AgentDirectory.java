@@ -23,18 +23,18 @@ public final class AgentDirectory {
   public static final String REMOVAL = "removal.json";
   public static final String NETWORKS = "network.json";
 
-  /** The glob of the delta files of a large table: rows that differ from {@link #NETWORKS}. */
+  /** Matches the files with the rows of a large network table that changed since its last save. */
   public static final String NETWORK_CHANGES = "network-changes*.json";
 
   /** The directory with a file for each task. */
   public static final String TASKS = "assigned";
 
-  /** A second copy of the fence: an agent without one might obey a long-deposed leader. */
+  /** A backup of the fence (fencing token), without which an agent might obey a deposed leader. */
   public static final String FENCE_COPY = "fence.copy.json";
 
   /**
-   * One line of text, {@code <node id> <host>:<port>}: where the managers probe this node. The next
-   * start announces itself there, before it has a JSON parser. Damage costs only that announcement.
+   * One line, {@code <node id> <host>:<port>}: where the managers probe this node. The launcher
+   * listens there to announce a restart. Plain text, because the launcher has no JSON parser.
    */
   public static final String PROBE = "probe";
 
@@ -94,7 +94,7 @@ public final class AgentDirectory {
     }
   }
 
-  /** Whether the agent has tasks or networks. It forgets each after it is gone from the host. */
+  /** Whether the agent still has tasks or networks that it has not removed from the host. */
   public boolean holdsAnything() {
     try (DirectoryStream<Path> tasks =
         Files.newDirectoryStream(directory.resolve(TASKS), "*.json")) {

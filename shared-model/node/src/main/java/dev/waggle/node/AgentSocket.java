@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The unix socket at which the gate queries the agent of its own node: a POST with JSON for each
- * connection. Both ends always have the same version.
+ * The unix socket at which the gate (the node's API proxy) queries the local agent: one POST with
+ * JSON per connection. Both ends always have the same version.
  */
 public final class AgentSocket {
   /** Returns the node's network table. */
@@ -31,10 +31,10 @@ public final class AgentSocket {
    */
   public static final String STARTING = "/starting";
 
-  /** Takes the {@link Starting} when the engine has answered the request to start it. */
+  /** Ends a {@link Starting}, once the engine has answered the start request. */
   public static final String STARTED = "/started";
 
-  /** Takes the {@link Attached} when the engine has answered the client's request. */
+  /** Releases an {@link Attached} reservation, once the engine has answered the client. */
   public static final String DONE = "/done";
 
   /** Takes a {@link Provide}. The answer is 404 if the node does not know the network. */

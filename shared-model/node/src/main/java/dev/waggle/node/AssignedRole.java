@@ -14,7 +14,7 @@ import java.util.Optional;
  * file is only a trigger: the leader's answer to the renewal decides the role.
  *
  * @param format the version of the file format
- * @param trust during a root rotation, the trust mark of the credentials to fetch
+ * @param trust during a root rotation, the digest of the CA certificates to switch to
  */
 public record AssignedRole(int format, Role role, Optional<String> trust) {
   public static final String NAME = "role.json";

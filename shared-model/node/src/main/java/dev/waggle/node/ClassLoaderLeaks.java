@@ -116,8 +116,8 @@ public final class ClassLoaderLeaks {
   }
 
   /**
-   * Java 17 keeps the types of the last record for which it has generated each of these methods.
-   * Generating them for a class of the JDK replaces ours.
+   * Java 17 caches the types of the last record whose equals, hashCode or toString it generated,
+   * which retains our class loader. Generating them for a JDK class overwrites the cache.
    */
   private static void evictRecords() {
     try {
@@ -134,7 +134,7 @@ public final class ClassLoaderLeaks {
 
   /** H2 and PostgreSQL's driver register themselves with the JDK when they are loaded. */
   private static void deregisterDrivers() {
-    // Twice: listing the drivers loads ours where the server has one of the same name.
+    // List twice: the first listing loads our driver if the server has one of the same name.
     DriverManager.getDrivers();
     for (Driver driver : DriverManager.drivers().toList()) {
       if (ClassLoaderLeaks.class.getClassLoader().equals(driver.getClass().getClassLoader())) {

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 
 /** Finds the socket of a plugin that the host's engine manages ({@code docker plugin ls}). */
 public final class EnginePlugins {
-  /** The same for every {@code --exec-root}, because the path of a socket must be short. */
+  /** Docker uses this path for any {@code --exec-root}, because socket paths must be short. */
   private static final Path SOCKETS = Path.of("/run/docker/plugins");
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** A user chooses the name, and it becomes part of a request to the engine. */
+  /** Valid plugin names. They are user input, and become part of a request path to the engine. */
   private static final Pattern NAME = Pattern.compile("(?!.*/[./])\\w[\\w.:/@-]{0,511}");
 
   private final Path engineSocket;

@@ -48,8 +48,8 @@ public final class Hosting {
   }
 
   /**
-   * Whether the manager holds the data directory, which the agent must not touch before. The node's
-   * own server starts the agent after the manager, and ends if the manager fails.
+   * Whether the manager has locked the data directory, so that the agent may use it. Always true on
+   * the node's own server, which starts the agent only after the manager.
    */
   public static boolean hasManager() {
     return OF_EAR.map(values -> values.containsKey(STARTED)).orElse(true);

@@ -27,13 +27,13 @@ import javax.net.ssl.SSLParameters;
  * The shared setup of the JDK's HTTP client: HTTP/1.1, TLS 1.3, no proxy, no redirects.
  * Thread-safe.
  *
- * <p>The JDK's timeout ends with the head of a response; a limit here covers the body, too. And the
- * result of {@link HttpClient#sendAsync} passes through the common pool, which another application
- * of the server may block. So answers are taken from the body's subscriber. A blocked pool delays
- * only the report of a failed connection, until the limit.
+ * <p>Unlike the JDK's timeout, {@code limit} also covers the response body. Responses are taken
+ * from the body's subscriber, because the result of {@link HttpClient#sendAsync} passes through the
+ * common pool, which another application of the server may block. A blocked pool then delays only
+ * the report of a failed connection, until the limit.
  */
 public final class HttpCalls {
-  /** The limit of a body, for a peer that is trusted. */
+  /** The size limit of a response body from a trusted peer. */
   public static final int MAX_BYTES = 16 << 20;
 
   private final HttpClient client;
@@ -126,7 +126,7 @@ public final class HttpCalls {
     return () -> exchange.cancel(true);
   }
 
-  /** If the result fails, by whatever cause, the request is cancelled. */
+  /** Sends the request, and cancels it if the returned future fails for any reason. */
   @SuppressWarnings("FutureReturnValueIgnored")
   private CompletableFuture<Response> start(HttpRequest request) {
     CompletableFuture<Response> response = new CompletableFuture<>();

@@ -79,7 +79,6 @@ public final class LocalHttp {
         limit);
   }
 
-  /** The bytes of a request. */
   public static byte[] request(String method, String path, String json, Stream<String> headers) {
     byte[] body = json.getBytes(UTF_8);
     String head =

@@ -81,7 +81,7 @@ public final class LocalHttpExchange implements AutoCloseable {
       left = number(line().split(";", 2)[0], 16);
       moreChunks = left > 0;
       if (!moreChunks) {
-        line(); // a server that cannot write its last line would log an error
+        line(); // read the final CRLF, or the server would log a write error
       }
     }
     int wanted = (int) Math.min(left, PART_BYTES);

@@ -20,8 +20,8 @@ import java.util.TreeMap;
  * because missing files prove nothing.
  *
  * @param format the version of the file format
- * @param certain whether the membership began or ended in a checksummed file. Data that was
- *     migrated from format 1 may already have been damaged
+ * @param certain whether the join or leave was recorded with a checksum. False for data migrated
+ *     from format 1, which may already have been damaged
  * @param files the contents of the other files, by name
  */
 public record MembershipFile(int format, boolean certain, Map<String, Payload> files) {

@@ -20,18 +20,17 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * Compresses single messages. Each node gets every row of a shared network, so the leader
- * compresses a message once and sends the same bytes to all. Compressing the stream would cost that
- * for each node.
+ * Compresses the leader's network table messages one by one. Many nodes get the same message, so it
+ * is compressed only once, while stream compression would repeat the work for each node.
  */
 public final class Packing {
   /** The query parameter by which an agent says which {@link Form} of tables it reads. */
   public static final String PARAMETER = "packed";
 
-  /** Asks for the lean form. Older managers treat any value as {@link Form#PACKED}. */
+  /** Requests the lean (columnar) encoding. Older managers answer with {@link Form#PACKED}. */
   public static final String QUERY = "?" + PARAMETER + "=2";
 
-  /** The base64 text of a part must stay below what an agent reads as one string. */
+  /** The size limit of a payload, so that its base64 fits the agent's JSON string limit. */
   public static final int MAX_BYTES = 8 << 20;
 
   /** The table encodings. An agent that reads one also reads those listed before it. */

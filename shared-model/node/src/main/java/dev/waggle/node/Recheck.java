@@ -19,7 +19,7 @@ public final class Recheck implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * @param check returns whether it is settled
+   * @param check returns true if it is settled, false if it must be retried soon
    */
   public Recheck(String name, BooleanSupplier check) {
     this(name, check, Duration.ofSeconds(1), Duration.ofSeconds(30));

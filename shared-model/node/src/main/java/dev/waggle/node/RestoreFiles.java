@@ -19,7 +19,7 @@ public final class RestoreFiles {
         .orElseGet(() -> RefusedRestores.none(self));
   }
 
-  /** The restored manager that has contacted this node, until the node follows its epoch. */
+  /** Returns the restored manager that contacted this node, unless the node already follows it. */
   public static Optional<RestoredManager> called(Path data, NodeId self, Optional<Fence> held) {
     return calledFile(data).read().filter(called -> called.isPending(self, held));
   }
@@ -28,7 +28,7 @@ public final class RestoreFiles {
     refusedFile(data).writeDurably(refused);
   }
 
-  /** Writes without fsync: the manager calls again until the node has a session. */
+  /** Writes without fsync, because the manager repeats its call until the node has a session. */
   public static void write(Path data, RestoredManager called) throws IOException {
     calledFile(data).write(called);
   }

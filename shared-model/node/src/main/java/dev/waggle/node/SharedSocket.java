@@ -44,8 +44,8 @@ public record SharedSocket(Path data, Path engine) {
   }
 
   /**
-   * Whether a container that mounts this path of the host asks for the engine's socket. A tool that
-   * passes its socket to another container may name its symlink's target or mount source.
+   * Whether this mount source means the engine's socket. The paths of the node's socket count too,
+   * because a container may pass its own socket on to another container.
    */
   public boolean isAskedFor(String source) {
     return isOffered(source)

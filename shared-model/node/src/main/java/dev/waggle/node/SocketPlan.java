@@ -60,7 +60,7 @@ public record SocketPlan(List<String> dropped, List<Bind> added, List<String> li
    */
   public static SocketPlan of(
       SharedSocket socket, List<Bind> mounts, boolean readOnly, boolean onlyLinks) {
-    // A mount point for the links' directory could end up in the host's /run.
+    // No symlinks if the host's /run is mounted: their mount point could be created on the host.
     boolean linkable = !readOnly && mounts.stream().allMatch(m -> within(socket, m).isEmpty());
     List<String> dropped = new ArrayList<>();
     List<String> links = new ArrayList<>();

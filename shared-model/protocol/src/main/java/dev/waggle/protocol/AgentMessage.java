@@ -25,8 +25,8 @@ public sealed interface AgentMessage {
    * @param processId random, generated at each start of the agent's process
    * @param bootId the kernel's boot id, if it has one
    * @param probeAddress host and port where the node's kernel accepts or refuses a TCP connect
-   * @param life the only epoch whose managers the agent follows now; empty if it follows any
-   * @param trust the trust mark of the credentials on the node's disk
+   * @param life the only {@link Epoch} whose managers the agent follows now; empty for any
+   * @param trust the digest of the CA certificates on the node's disk, for root rotations
    * @param readsFormat the newest state format that the node's version reads
    * @param table the digest of the network table that the agent holds; empty to get the whole table
    */
@@ -65,7 +65,6 @@ public sealed interface AgentMessage {
           Optional.empty());
     }
 
-    /** Returns a copy for an agent that follows only the given epoch. */
     public Hello following(OptionalLong only) {
       return withLife(only);
     }
@@ -99,7 +98,7 @@ public sealed interface AgentMessage {
       Optional<Duration> patience,
       Optional<List<VolumeOutcome>> volumes)
       implements AgentMessage {
-    /** The size limit. A manager parses heartbeats on a thread that other connections share. */
+    /** Limits the size, because a manager parses heartbeats on a thread shared by connections. */
     public static final int MAX_BYTES = 256 << 10;
 
     public Heartbeat {

@@ -42,7 +42,6 @@ public record AssignedTask(
     }
   }
 
-  /** A task of a service without labels. */
   public AssignedTask(
       Task task, String serviceName, List<PortConfig> ports, Optional<String> registryAuth) {
     this(task, serviceName, Map.of(), ports, registryAuth, Optional.empty(), Optional.empty());

@@ -33,7 +33,6 @@ public record AssignmentChange(
     removedConfigs = Copies.of(removedConfigs);
   }
 
-  /** A change of tasks only. */
   public static AssignmentChange ofTasks(
       Fence fence, long sequence, List<AssignedTask> tasks, List<TaskId> removed) {
     return new AssignmentChange(

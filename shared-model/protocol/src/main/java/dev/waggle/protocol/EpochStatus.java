@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A manager's answer to a node that asks for its epoch. Older versions send and read only the first
- * two components, which are the {@link Epoch}.
+ * A manager's answer to a node that asks for its epoch (the swarm's generation). Older versions
+ * send and read only the first two components, which are the {@link Epoch}.
  *
  * @param led whether the manager has a leader; empty from an older version, which may have one
  * @param lastTerm the term of its last log entry; 0 if it is not a Raft member
@@ -34,9 +34,9 @@ public record EpochStatus(
   public record LogFault(boolean setAside, Optional<LostEntry> lost) {}
 
   /**
-   * A last entry that cannot be read.
+   * The last entry of the Raft log, which cannot be read.
    *
-   * @param name the value for {@code --accept-cut}
+   * @param name the value for {@code --accept-cut}, by which an operator agrees to drop it
    */
   public record LostEntry(String name, long term, long index) {}
 

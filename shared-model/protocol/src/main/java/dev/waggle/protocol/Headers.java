@@ -1,8 +1,8 @@
 package dev.waggle.protocol;
 
 /**
- * The internal HTTP headers of gates, servers and nodes. A gate strips those that its caller may
- * not set: the first group always, the second unless the caller is a manager.
+ * Waggle's internal HTTP headers. A gate is the proxy in front of a node's application server. It
+ * strips the first group from all requests, and the second unless the caller is a manager.
  */
 public final class Headers {
   // From a gate to the server behind it.
@@ -13,7 +13,7 @@ public final class Headers {
   /** The caller as the gate knows it, by its certificate or the local socket. */
   public static final String CALLER = "X-Waggle-Caller";
 
-  /** The builder that the host's engine has; only on a ping. */
+  /** The builder version of the host's engine. Set only on {@code /_ping}. */
   public static final String BUILDER = "X-Waggle-Builder-Version";
 
   // From a manager's gate to the leader's, and from there to the server.
@@ -52,7 +52,10 @@ public final class Headers {
   /** Tells the console's page that its session has lost the right to write. */
   public static final String VIEW_ONLY = "X-Waggle-View-Only";
 
-  /** Below a context root, tells the gate that the manager answered, not the app server. */
+  /**
+   * Marks the manager's responses on a shared application server, so that the gate can distinguish
+   * them from those of the server itself or of another application.
+   */
   public static final String SERVED = "X-Waggle-Served";
 
   /** This manager did not execute the request, so it may be retried at the next leader. */
@@ -64,7 +67,10 @@ public final class Headers {
   /** The index of the state that a stale read shows. */
   public static final String INDEX = "X-Waggle-Index";
 
-  /** The logs that a gate must stream. On a request: the forwarding gate will stream them. */
+  /**
+   * On a response: JSON that tells the gate which task logs to stream. On a forwarded request: the
+   * first gate will stream them, so the leader's gate passes the response back unchanged.
+   */
   public static final String LOGS = "X-Waggle-Logs";
 
   private Headers() {}

@@ -55,8 +55,8 @@ public sealed interface ManagerMessage {
    *
    * @param whole whether {@code put} replaces the node's entire table
    * @param removed ids of rows
-   * @param kept buckets that a whole table leaves out, because the digest in the session's {@link
-   *     AgentMessage.Hello} shows that the node has them; only in the session's first table
+   * @param kept hash buckets of rows that a whole table omits, because the digest in the session's
+   *     {@link AgentMessage.Hello} shows that the node has them; only in the session's first table
    * @param unhurried whether the node may take a second to confirm; false from older versions
    */
   record Networks(
@@ -80,14 +80,14 @@ public sealed interface ManagerMessage {
     /**
      * Returns a copy that includes the rows of the omitted buckets.
      *
-     * @param offered the table whose digest opened the session
+     * @param offered the table whose digest the agent sent when it opened the session
      */
     public Networks completedFrom(NetworkTable offered) {
       NetworkTable all = TableDigest.rowsIn(offered, kept).changed(put, List.of());
       return new Networks(fence, whole, all, removed, List.of(), unhurried);
     }
 
-    /** Returns the updated table. If buckets are omitted, {@code held} is the offered table. */
+    /** Returns the updated table. Omitted buckets keep the rows that they have in {@code held}. */
     public NetworkTable appliedTo(NetworkTable held) {
       return (whole ? TableDigest.rowsIn(held, kept) : held).changed(put, removed);
     }
@@ -121,7 +121,7 @@ public sealed interface ManagerMessage {
   /**
    * The node's current role. A node whose certificate does not match renews it.
    *
-   * @param trust during a root rotation, the trust mark of the credentials to fetch now
+   * @param trust during a root rotation, the digest of the CA certificates to switch to
    */
   record RoleAssigned(Role role, Optional<String> trust) implements ManagerMessage {}
 

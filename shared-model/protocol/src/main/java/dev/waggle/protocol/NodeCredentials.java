@@ -13,7 +13,6 @@ public record NodeCredentials(String certificate, String key, String root) {
 
   private static final String END = "-----END CERTIFICATE-----";
 
-  /** The {@link TrustMark} of these credentials. */
   public String trust() {
     int own = certificate.indexOf(END);
     return TrustMark.of(root, own < 0 ? "" : certificate.substring(own + END.length()));

@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param format the version of the file format
  * @param managers the managers to contact; may be stale, but one of them usually answers
  * @param seat a manager's Raft membership; empty for a worker
- * @param notOurs rival epochs, which started while this one had a leader. The node never switches
- *     to them. Absent in files of older versions
+ * @param notOurs rival {@link Epoch}s, which started while this one had a leader. The node never
+ *     switches to them. Absent in files of older versions
  * @param rehearsal whether the swarm is a rehearsal of a restore, in which the agent is idle
  */
 @RecordBuilder
@@ -62,9 +62,9 @@ public record NodeIdentity(
    * @param advertise the advertised address of the cluster port
    * @param raft the advertised address of the Raft port
    * @param dataPath the host for container traffic; empty if it is the advertised host
-   * @param asked the address or interface to advertise whenever this machine has it: the operator's
-   *     choice, or else where the address was detected. Absent in files of older versions
-   * @param elsewhere whether the advertised address was never local: another machine forwards it
+   * @param asked the value of {@code --advertise-addr}, or else the auto-detected interface or
+   *     address. It is resolved again if the host's addresses change. Absent in older files
+   * @param elsewhere whether the advertised address belongs to another machine, as with NAT
    */
   public record Listeners(
       String listen,
@@ -125,7 +125,6 @@ public record NodeIdentity(
         false);
   }
 
-  /** The managers known to this node, without itself. */
   public List<ManagerAddress> otherManagers() {
     return managers.stream().filter(manager -> !manager.nodeId().equals(nodeId)).toList();
   }

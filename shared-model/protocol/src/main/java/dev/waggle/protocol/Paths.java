@@ -1,7 +1,7 @@
 package dev.waggle.protocol;
 
 /**
- * The API paths that Waggle adds to Docker's, for nodes and operators. The gate's route table
+ * The API paths that Waggle adds to Docker's, for nodes and operators. The API proxy's route table
  * defines who may call each one, and which manager answers.
  */
 public final class Paths {
@@ -25,7 +25,7 @@ public final class Paths {
   /** Gets the value of a secret from its driver, for a task that is about to start. */
   public static final String SECRET_VALUE = AGENT + "/secret";
 
-  /** Offers the connection to a manager, which may call the agent on it. */
+  /** Opens an idle connection on which a manager can later call the agent, for logs or exec. */
   public static final String CALL = AGENT + "/call";
 
   // Requests between managers.
@@ -59,7 +59,7 @@ public final class Paths {
   public static final String RESTORE = V1 + "/local/restore";
   public static final String RESTORE_PARTS = RESTORE + "/parts";
 
-  /** A path, not a field: an older node would ignore a field, and run a real restore. */
+  /** A test restore. Not a request field: an older node would ignore that, and really restore. */
   public static final String REHEARSE = RESTORE + "/rehearsal";
 
   public static final String REJOIN = V1 + "/local/rejoin";

@@ -4,7 +4,7 @@ import dev.waggle.model.meta.Copies;
 import java.util.List;
 
 /**
- * {@code GET /waggle/v1/raft/probe}, between managers.
+ * The answer to {@code GET /waggle/v1/raft/probe}, by which one manager has another probe a node.
  *
  * @param answered whether the machine answers the manager that was asked
  * @param also the results for the request's other machines; empty from an older manager

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * {@code <data>/refused.json}: the restores that this node follows only after {@code waggle
- * rejoin}. The manager WAR writes it, the agent reads it.
+ * {@code <data>/refused.json}: the restored swarms that this node refuses to join until {@code
+ * waggle rejoin} is run. The manager WAR writes it, the agent reads it.
  *
  * @param node the node that has refused; the file may outlast its membership
  * @param refusals the oldest first
@@ -25,10 +25,10 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
   private static final Duration SHOWN = Duration.ofDays(1);
 
   /**
-   * One restore.
+   * A refused restore.
    *
    * @param addr host and port of its manager
-   * @param back present if the node had followed it, and was told to go back
+   * @param back present if the node had joined it, and left by {@code waggle rejoin --back}
    */
   public record Refusal(long epoch, String addr, Instant at, Optional<WayBack> back) {}
 

@@ -5,11 +5,11 @@ import java.util.Optional;
 
 /**
  * {@code <data>/restored.json}: the address of a manager that was restored from a backup. The
- * manager WAR writes it when that manager calls. The agent tries it like any other manager, so the
- * rules of epochs decide whether the node follows it.
+ * manager WAR writes it when that manager calls. The agent tries it like any other manager, and
+ * follows it only under the usual conditions for a later {@link Epoch}.
  *
  * @param node the node that was called; the file may outlast its membership
- * @param epoch the restored manager's
+ * @param epoch the restored manager's epoch
  * @param asked whether the operator has named it, with {@code waggle rejoin}
  */
 public record RestoredManager(

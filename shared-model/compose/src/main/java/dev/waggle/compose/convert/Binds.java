@@ -15,7 +15,7 @@ final class Binds {
   private final List<WrittenBind> all = new ArrayList<>();
 
   /**
-   * @param bound the relative paths that earlier deploys have bound
+   * @param bound the relative paths that earlier deploys bind-mounted
    */
   Binds(Conversion stack, Set<String> bound) {
     written =

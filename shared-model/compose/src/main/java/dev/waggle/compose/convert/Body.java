@@ -14,7 +14,7 @@ final class Body {
     return new Body().put(path, value);
   }
 
-  /** Null, an empty text and an empty list change nothing. Two bodies at one path are merged. */
+  /** Sets the value at a dotted path, unless it is null or empty. Nested bodies are merged. */
   Body put(String path, @Nullable Object value) {
     if (value == null || "".equals(value) || List.of().equals(value)) {
       return this;

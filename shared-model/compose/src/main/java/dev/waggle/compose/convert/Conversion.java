@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** The shared state of one conversion: the validated tree, names, notes and size budget. */
 final class Conversion {
-  /** Twice a deploy's limit. Below this, the manager's more detailed error takes over. */
+  /** Twice the manager's deploy limit, so that its more detailed error usually comes first. */
   private static final long MAX_BYTES = 4 << 20;
 
   private static final int MAX_OBJECTS = 500;
@@ -75,7 +75,7 @@ final class Conversion {
     tree.children().forEach(this::spend);
   }
 
-  /** Charges a text's size. JSON escapes control characters, and {@link RunLabel} quotes. */
+  /** Charges a text's size after escaping by JSON and by the quoting of {@link RunLabel}. */
   void spend(Node at, String text) {
     spend(at, text.chars().map(c -> c < ' ' || c == '\'' ? 6 : c < 128 ? 1 : 3).sum());
   }

@@ -78,7 +78,7 @@ final class Dependencies {
     }
   }
 
-  /** The limit on services bounds the depth. */
+  /** Searches depth-first for a cycle. The limit on services bounds the recursion. */
   private void visit(String key, List<String> path, Set<String> seen) {
     Value service = services.get(key);
     if (service != null && path.contains(key)) {

@@ -9,16 +9,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Each key of the Compose specification that a project can have.
+ * The table of all Compose keys, with their types and API fields.
  *
  * <p>An entry is {@code NAMES TYPE [FIELD]}. The field is where the value goes in the API's body;
- * {@code =} is the key's own name. A key without a field is read by code. {@code docker stack
- * deploy} accepts and drops the names with {@code ~}.
+ * {@code =} is the key's own name. A key without a field has its own conversion code. {@code docker
+ * stack deploy} ignores the keys marked with {@code ~}.
  *
  * <p>A type is a section, a {@link Scalar}, words with {@code |}, {@code pairs} ({@code KEY=VALUE}
  * or a mapping), {@code idle} (no effect, a warning) or {@code refused}. {@code T*} is a list,
  * {@code T+} a list or one item, and {@code T#} a mapping by names. {@code A/B} is B for a mapping,
- * else A. {@link ValueReader#read} has three more.
+ * else A. {@link ValueReader#read} also defines the types {@code command}, {@code hosts} and {@code
+ * any}.
  */
 final class Keys {
   private static final String TABLE =

@@ -63,9 +63,7 @@ final class Payloads {
     return List.copyOf(supplies);
   }
 
-  /**
-   * @param kind {@code Secret} or {@code Config}
-   */
+  /** Returns a service's references of one kind: {@code Secret} or {@code Config}. */
   List<Body> references(String kind, Value service, List<Body> mounted) {
     String kinds = kind.toLowerCase(Locale.ROOT) + "s";
     List<Body> references = new ArrayList<>(mounted);

@@ -39,7 +39,7 @@ record Ports(Conversion stack) {
     if (EVERYWHERE.contains(port.text("host_ip"))) {
       return true;
     }
-    // Docker refuses an address in the long form.
+    // Docker ignores the host address in the short syntax, and rejects it in the long one.
     boolean opened = stack.isDocker() && port.node().isScalar();
     stack.warning(
         port,

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reports a manager's validation errors at their lines, reworded if they may quote values. */
+/**
+ * Runs the manager's validation, and reports each error at its line in the Compose file. Messages
+ * that quote a value are replaced, because the value may be a password.
+ */
 record Refusals(Conversion stack) {
   private static final String TEMPLATE =
       "a swarm reads {{ as a Go template, and this one is wrong: for two braces write {{\"{{\"}}";
@@ -48,7 +51,7 @@ record Refusals(Conversion stack) {
   void service(Value service, ServiceSpec spec) {
     stack.countSteps(service, SpecValidator.templateSteps(spec));
     ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
-    // The image is checked already, and the manager fills in the ids.
+    // Use placeholders: the image is already checked, and the manager fills in the ids later.
     Optional<String> id = Optional.of("id");
     ContainerSpec whole =
         container

@@ -31,7 +31,7 @@ final class RunLabel {
     this.stack = stack;
   }
 
-  /** The file's own label comes last, so it wins. */
+  /** Adds the options to the label. Options that the label already has come last, and so win. */
   void label(Value service, Map<String, String> labels) {
     if (service.get("privileged").is(true)) {
       add(service.get("privileged"), "--privileged", "");

@@ -97,7 +97,10 @@ record ValueReader(Notes notes, Dialect dialect) {
     return whole ? section : Value.absent(node);
   }
 
-  /** An unset variable leaves an empty text. That must not lift a limit or turn a flag off. */
+  /**
+   * Whether the key counts as unset. An unset variable expands to "", which is accepted only for
+   * some types, so that it cannot silently lift a limit or turn a flag off.
+   */
   private static boolean isUnset(Node entry, String type) {
     boolean isEmpty = entry.isScalar() && entry.raw().isEmpty();
     return entry.isNull() || (isEmpty && type.matches("text|name|image|cpus|ports|.*\\|.*"));

@@ -81,7 +81,6 @@ public final class ComposeExport {
     return head(dialect, again, lost) + yaml;
   }
 
-  /** Removes the empty objects that {@code docker service create} leaves. */
   private static void tidy(Object service) {
     ApiTree.at(service, "deploy.resources").ifPresent(ApiTree::sparse);
     for (String path : List.of("deploy", ".")) {
@@ -90,7 +89,7 @@ public final class ComposeExport {
     }
   }
 
-  /** Clients differ in which defaults and empty objects they send, and loading sorts lists. */
+  /** Makes specs comparable: fills in defaults, drops empty objects and sorts lists. */
   private static Object effective(ServiceSpec spec) {
     ServiceSpec filled = SpecDefaults.service(SpecNormalizer.service(spec, () -> ""));
     return ApiTree.unordered(ApiTree.sparse(ApiTree.of(filled)));

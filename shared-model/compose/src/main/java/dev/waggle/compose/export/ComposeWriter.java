@@ -47,7 +47,7 @@ final class ComposeWriter {
   static Object tree(String stack, Dialect dialect, StackSpecs specs) {
     ComposeWriter writer = new ComposeWriter(stack, dialect);
     specs.networks().forEach(own -> writer.ownNetworks.put(own.name().orElse(""), ApiTree.of(own)));
-    // A service that has only the stack's label must not take the key of another.
+    // Services with the stack's prefix go first, so that they get their usual keys.
     specs.services().stream()
         .sorted(Comparator.comparing(spec -> !spec.nameOrEmpty().startsWith(writer.prefix)))
         .forEach(
@@ -148,7 +148,7 @@ final class ComposeWriter {
     Map<String, Object> keys = new TreeMap<>();
     Map<String, Object> byKey = new LinkedHashMap<>();
     for (Object attachment : (List<?>) at(service, "TaskTemplate.Networks").orElse(List.of())) {
-      // Loading appends the service's key, and then its container_name.
+      // Drop the aliases that loading adds back: the service's key, then its container_name.
       List<?> aliases = (List<?>) at(attachment, "Aliases").orElse(List.of());
       int own = aliases.lastIndexOf(unscoped(text(service, "Name")));
       if (own >= 0) {
@@ -236,7 +236,7 @@ final class ComposeWriter {
     return name.startsWith(prefix) && !name.equals(prefix) ? name.substring(prefix.length()) : name;
   }
 
-  /** Variables are expanded in values, but not in keys. */
+  /** Escapes {@code $} in values only, because Compose does not interpolate keys. */
   private static Object escaped(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Map<Object, Object> copy = new LinkedHashMap<>(map);

@@ -53,7 +53,6 @@ final class EnvFile {
     }
   }
 
-  /** The position of the first malformed line, if any. */
   Optional<Node> mistake() {
     return position < text.length() ? Optional.of(Node.at(file, line)) : Optional.empty();
   }

@@ -27,7 +27,7 @@ final class Forms {
     return map.get(key).map(Node::text).orElse("");
   }
 
-  /** A list's items, or the one value. */
+  /** Returns a list's items, or a single value as a list of one. */
   static List<Node> items(Node node) {
     return node.isList() || node.isNull() || isReset(node) ? node.items() : List.of(node);
   }

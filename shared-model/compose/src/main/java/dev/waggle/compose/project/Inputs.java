@@ -20,10 +20,10 @@ public interface Inputs {
 
   Optional<String> variable(String name);
 
-  /** Returns an input that was restored from a secret. It may only supply a secret. */
+  /** Returns an input recovered from a stored secret. Use it only as the data of a secret. */
   Optional<Payload> secret(Input.Kind kind, String name);
 
-  /** Probes the source of a bind, unless it links out of the project. */
+  /** Reads a bind mount's source file, unless it links out of the project. Reports no error. */
   Optional<Payload> mounted(Node at, String path, int maxBytes);
 
   void missingVariable(Node at, String name, String advice);

@@ -114,7 +114,7 @@ final class LoadContext {
     }
     template.required.forEach((name, message) -> inputs.missingVariable(at, name, message));
     for (String name : template.unset) {
-      // Aliases repeat a line under many keys.
+      // Warn once per line, because YAML aliases can repeat a line under many keys.
       if (reported.size() <= Notes.MAX_PER_LEVEL
           && reported.add(name + ":" + at.line() + at.file())) {
         notes.warning(

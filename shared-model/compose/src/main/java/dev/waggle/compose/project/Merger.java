@@ -70,7 +70,6 @@ final class Merger {
     return base;
   }
 
-  /** Removes duplicate items from a service's lists. */
   void distinct(Node service) {
     for (Node list : service.entries()) {
       if (list.isList() && Items.identity(list.name(), rules).isPresent()) {
@@ -109,7 +108,7 @@ final class Merger {
         && path.equals(SERVICE + "/depends_on")
         && base.isList()
         && over.isList()) {
-      // It stays a list, because Docker drops only that form.
+      // Keep it a list, because Docker ignores depends_on only in the list syntax.
       return joined(over, base.items(), over.items());
     } else if (NAMES.matcher(path).matches()) {
       return into(names(base), names(over), path);

@@ -14,12 +14,13 @@ import java.util.Optional;
  *   <li>The root is a mapping. So are {@code services} and each service, and {@code networks},
  *       {@code volumes}, {@code secrets} and {@code configs} if they are there. No other type is
  *       checked. A number or boolean may be text, because a variable gave it.
- *   <li>Gone are {@code name}, {@code version}, {@code include} and {@code x-} keys of the root;
- *       {@code extends}, {@code profiles}, {@code env_file} and {@code label_file} of a service;
- *       and services of inactive profiles, in dialect compose with the secrets and configs that
- *       only they use.
- *   <li>A service's {@code environment} is a mapping of scalars. A key without a value has got that
- *       of its variable, or is null. Rewritten values, such as {@code 1.10}, have their warning.
+ *   <li>These are removed: {@code name}, {@code version}, {@code include} and {@code x-} keys of
+ *       the root; {@code extends}, {@code profiles}, {@code env_file} and {@code label_file} of a
+ *       service; and services of inactive profiles, in dialect compose with the secrets and configs
+ *       that only they use.
+ *   <li>A service's {@code environment} is a mapping of scalars. A key without a value takes the
+ *       variable's value, or is null. Values that YAML alters, such as {@code 1.10}, were already
+ *       warned about.
  *   <li><b>All other keys can have each short and long form of the specification.</b> Merging may
  *       turn a list of {@code KEY=VALUE} or of names into a mapping, and a text into a list.
  *   <li>The {@code file} of a secret or config is a path for {@link Reader}. The source of a bind,

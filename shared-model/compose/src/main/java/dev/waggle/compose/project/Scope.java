@@ -72,7 +72,7 @@ record Scope(LoadContext reading, String directory, Variables variables) {
     }
   }
 
-  /** Docker sends an absolute source as it is written, and another spelling restarts tasks. */
+  /** Resolves a bind source. An absolute one stays as written, or a deploy would restart tasks. */
   private String source(Node at, String path) {
     String written = reading.isDocker() ? withHome(at, path) : path;
     String source = ProjectPaths.isAbsolute(written) ? written : resolve(at, written);

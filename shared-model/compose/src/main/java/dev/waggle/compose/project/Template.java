@@ -80,7 +80,7 @@ final class Template {
     out.append(text, from, text.length());
   }
 
-  /** As Compose: skips the character after an opening brace; falls back to the last closer. */
+  /** Finds the matching brace, else the last. Like Compose, skips a character after each opener. */
   private int closingBrace(String text, int from) {
     int open = 1;
     int last = -1;

@@ -24,22 +24,22 @@ final class Usage {
   /** Each env file by its path, and by whether it was read raw. */
   final Map<String, Map<Boolean, EnvFile>> envFiles = new HashMap<>();
 
-  /** Files that give variables, such as {@code .env}. */
+  /** Files that define variables for interpolation, such as {@code .env}. */
   final Set<String> variableFiles = new HashSet<>();
 
-  /** Files whose lines all reach a spec. */
+  /** The services' {@code env_file} and {@code label_file} files, which are stored in full. */
   final Set<String> serviceFiles = new HashSet<>();
 
-  /** Variables that may reach a spec. */
+  /** Variables whose values may end up in a spec. */
   final Set<String> open = new HashSet<>();
 
-  /** Variables that a secret names. */
+  /** Variables from which a secret takes its data. */
   final Set<String> secret = new HashSet<>();
 
-  /** The values that each variable supplied. Included projects can disagree. */
+  /** The values that each variable gave to secrets or configs. Included projects can differ. */
   final Map<String, Set<String>> supplied = new HashMap<>();
 
-  /** The variables that a variable's line refers to. */
+  /** For each variable of an env file, the variables that its value refers to. */
   final Map<String, Set<String>> madeOf = new HashMap<>();
 
   /** Variables in {@code x-} extensions. Those are dropped, but can still require a variable. */
@@ -85,7 +85,10 @@ final class Usage {
         supplies.stream().filter(supply -> restores(supply.input(), hidden)).toList());
   }
 
-  /** A restored variable overrides all env files, so it must be secret-only and unambiguous. */
+  /**
+   * Whether a later load may recover the input from its secret or config. A recovered variable
+   * overrides all env files, so only secrets may use it, and all with the same value.
+   */
   private boolean restores(Input input, Set<String> hidden) {
     return input.kind() == Input.Kind.FILE
         || (hidden.contains(input.name())

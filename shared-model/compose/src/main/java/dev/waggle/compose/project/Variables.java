@@ -78,7 +78,7 @@ final class Variables {
     return outer.apply(name).or(() -> Optional.ofNullable(own.get(name)));
   }
 
-  /** What dialect compose would see. Only an unset variable makes it read {@code .env}. */
+  /** Looks up a variable as the compose dialect would. Reads {@code .env} only if it is unset. */
   Optional<String> asCompose(String name) {
     Optional<String> value = stack.filter(unused -> name.equals(PROJECT_NAME)).or(() -> peek(name));
     if (value.isPresent() || !reading.usage.variableFiles.isEmpty()) {
@@ -91,7 +91,7 @@ final class Variables {
     return withDotEnv.peek(name);
   }
 
-  /** Adds an env file. A probe leaves no notes and is not kept. */
+  /** Loads an env file. With {@code PROBE}, reports no errors and does not record its use. */
   void read(Node at, String path, Need need) {
     Optional<EnvFile> file = reading.envFile(at, path, need, false);
     if (file.isEmpty()) {

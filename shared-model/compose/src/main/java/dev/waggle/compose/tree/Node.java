@@ -73,7 +73,6 @@ public final class Node {
     return kind == Kind.NULL;
   }
 
-  /** Neither mapping, list nor null. */
   public boolean isScalar() {
     return !isMap() && !isList() && !isNull();
   }
@@ -162,7 +161,7 @@ public final class Node {
     text = newText;
   }
 
-  /** As {@link #rewrite}, with a text whose variables are replaced. */
+  /** Sets the interpolated text, and keeps the original as the {@link #template}. */
   public void interpolate(String newText) {
     template = text;
     rewrite(newText);
@@ -200,14 +199,12 @@ public final class Node {
     return value;
   }
 
-  /** Removes this value from its mapping. */
   public void detach() {
     if (parent != null) {
       parent.remove(name);
     }
   }
 
-  /** Changes the tag in place. */
   public Node tagged(String newTag) {
     tag = newTag;
     return this;

@@ -63,7 +63,7 @@ public final class Notes {
     return List.copyOf(all);
   }
 
-  /** Notes reach terminals, which obey control characters. */
+  /** Truncates the text and replaces control characters, because notes are shown in terminals. */
   private static String shown(String text) {
     String cut = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
     return CONTROL.matcher(cut).replaceAll("?");

@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Unquoted values as Go's YAML library types them and as Go prints them. */
+/** Infers the type of an unquoted YAML value and formats it, both as Go's YAML library does. */
 final class Scalars {
-  /** Longer digits overflow a float, and so are text. */
+  /** A longer number overflows a float, so it is read as text. */
   private static final int LONGEST = 400;
 
   private static final Pattern INTEGER =

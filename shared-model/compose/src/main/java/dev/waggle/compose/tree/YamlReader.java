@@ -60,7 +60,7 @@ public final class YamlReader {
     this.notes = notes;
   }
 
-  /** The documents that are not empty. Lines end with a line feed. */
+  /** Returns the non-empty YAML documents of a text with LF line ends. */
   public static List<Node> read(String file, String text, Budget budget, Notes notes) {
     int line = 1;
     for (char c : text.toCharArray()) {

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** A client as it is listed. */
+/** One entry in the list of API clients that have a certificate. */
 public record ClientSummary(
     String name, State state, Instant createdAt, Instant expiresAt, List<String> hosts) {
   /** The state of the client's certificate. */

@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The local volumes and pinned paths of all nodes.
+ * The local volumes and pinned paths of all nodes. A pin ties data to the node that has it.
  *
  * @param rows sorted by name and node
- * @param moreRows the number of omitted rows; rows with advice, a pin or a service go last
+ * @param moreRows the number of omitted rows; those with advice, pin or service are kept first
  * @param unusedAnonymous the number of unused anonymous volumes, which get no row
  * @param silent each node that did not answer, and why: {@code host2 is Down}
  */

@@ -8,7 +8,6 @@ public final class Printable {
   public static final Pattern CONTROL =
       Pattern.compile("[\\p{Cc}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069]");
 
-  /** Ends a text that was cut. */
   public static final String MORE = "…";
 
   private Printable() {}

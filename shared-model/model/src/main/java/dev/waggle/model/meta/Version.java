@@ -2,7 +2,6 @@ package dev.waggle.model.meta;
 
 /** Log index of an object's last change; 0 for an object that is not stored yet. */
 public record Version(long index) implements Comparable<Version> {
-  /** The version of an object that is not stored yet. */
   public static final Version NONE = new Version(0);
 
   public Version {

@@ -16,8 +16,8 @@ public final class EngineNetworkNames {
   private EngineNetworkNames() {}
 
   /**
-   * An engine before 28 looks for a container's host name in the order of its networks' names.
-   * Ingress must come last: tasks do not reach each other there.
+   * Returns the default name. Ingress must sort last, because engines before 28 resolve a
+   * container's name in the order of its networks' names, and tasks cannot connect over ingress.
    */
   public static String preferred(String name, boolean ingress) {
     return ingress ? "zz-" + name : name;

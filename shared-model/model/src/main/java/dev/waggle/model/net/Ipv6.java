@@ -64,7 +64,6 @@ public final class Ipv6 {
     return host.indexOf(':') < 0 ? host : parse(host).map(Ipv6::text).orElse(host);
   }
 
-  /** Whether a valid address or subnet is IPv6. */
   public static boolean is(String text) {
     return text.indexOf(':') >= 0;
   }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The IPv6 pool of an overlay network. IPv6 addresses are derived, not allocated: the n-th IPv4
- * address of the span maps to the n-th IPv6 address of the range.
+ * address of {@code span}, which covers all its IPv4 subnets, maps to the n-th of the range.
  */
 public record Ipv6Pool(
     IpPrefix prefix, IpPrefix range, Optional<String> chosenGateway, Subnet span) {
@@ -14,7 +14,6 @@ public record Ipv6Pool(
   /** The smallest MTU that IPv6 allows. */
   public static final int MIN_MTU = 1_280;
 
-  /** Whether the IPv4 address maps to an address of this pool. */
   public boolean maps(String ipv4) {
     return span.contains(Ipv4.number(ipv4));
   }

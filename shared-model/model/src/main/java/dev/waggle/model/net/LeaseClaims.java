@@ -9,9 +9,9 @@ import java.util.Optional;
  * them ends, so a lost message or a crash leaks nothing.
  *
  * @param kept the addresses that its containers have, running or not
- * @param returned the networks whose recalled slices it will never use
- * @param serial counts the changes in one process: a heartbeat that timed out may arrive after the
- *     next, and must not end its leases. It is not stored
+ * @param returned the networks whose slice (its own address block) it gives back to the leader
+ * @param serial orders the claims of one agent process, so that a delayed heartbeat cannot end
+ *     newer leases. It is not stored
  */
 public record LeaseClaims(
     List<Kept> kept, List<Request> requests, List<NetworkId> returned, long serial) {

@@ -9,8 +9,8 @@ import java.util.zip.CRC32;
 
 /**
  * The second and third nameserver of a container. The engine queries only three servers, and the
- * gateway is one of them, so a relay on the host replaces these two. They are listed after the
- * relay in {@code Dns}, where the engine ignores them and the node can read them back.
+ * swarm's resolver takes one place. So one relay address on the host forwards to both. They stay in
+ * {@code Dns} after the relay, where the engine ignores them and the node can read them back.
  */
 public record ServerPair(String second, String third) {
   private static final long FIRST_ADDRESS = Ipv4.number("169.254.192.0");

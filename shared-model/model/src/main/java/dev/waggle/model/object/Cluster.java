@@ -50,7 +50,7 @@ public record Cluster(
         .orElse(this);
   }
 
-  /** Whether {@code waggle restore --rehearse} has made this swarm. */
+  /** Whether this swarm is a test restore, made by {@code waggle restore --rehearse}. */
   public boolean rehearses() {
     return bookkeeping.restoration().filter(Restoration::rehearsal).isPresent();
   }
@@ -60,7 +60,8 @@ public record Cluster(
   }
 
   /**
-   * The managers' internal state of the cluster. {@code toString} shows no secret.
+   * The managers' internal state of the cluster. {@code toString} shows no secret. An "older
+   * leader" runs an earlier version, and drops the fields that it does not know.
    *
    * @param caKeyPem key of the certificate authority; empty with an external one
    * @param caCertPem certificates of the authority
@@ -81,7 +82,7 @@ public record Cluster(
    * @param earlierBackupAt present until the client of that request reports its file as written:
    *     the time of the last completed backup, or 1970. An older leader drops it
    * @param restoration present if the swarm was restored from a backup
-   * @param removedStacks the newest first. An older leader drops them, and they count as new
+   * @param removedStacks the newest first. An older leader drops them, so they redeploy as new
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -137,7 +138,6 @@ public record Cluster(
       return rootRotation.map(next -> next.crossSignedCertPem() + next.bridgeCertPem()).orElse("");
     }
 
-    /** The {@link TrustMark} of credentials that are issued now. */
     public String trust() {
       return TrustMark.of(caCertPem, links());
     }
@@ -199,7 +199,7 @@ public record Cluster(
   }
 
   /**
-   * The last restore. No manager of an older version can lead during it, unless one is promoted.
+   * The last restore from a backup. Meanwhile an older version can lead only after a promotion.
    *
    * @param takenAt when the backup was taken
    * @param restoredAt empty until the restored manager first leads; a later {@code
@@ -238,7 +238,7 @@ public record Cluster(
       cleanupAfter = cleanupAfter.isZero() ? WEEK : cleanupAfter; // older versions store none
     }
 
-    /** Whether an older leader would ignore or drop a policy. */
+    /** Whether a rebalance or cleanup setting is in use, which older versions would ignore. */
     public boolean needPolicies() {
       return rebalance || cleanup || !cleanupAfter.equals(WEEK);
     }

@@ -19,7 +19,6 @@ public enum ConsoleRole {
     return apiName;
   }
 
-  /** Whether this role may do all that the other may. */
   public boolean includes(ConsoleRole other) {
     return compareTo(other) >= 0;
   }

@@ -23,7 +23,6 @@ public sealed interface PayloadObject<T extends PayloadObject<T>> permits Secret
     return spec().nameOrEmpty();
   }
 
-  /** Returns a copy with new labels. */
   T labelled(Map<String, String> labels, Instant updatedAt);
 
   /** Returns a copy whose name the object with the id {@code successor} has taken over. */

@@ -39,7 +39,6 @@ public record RetainedSpec(
     return key(serviceId, specVersion);
   }
 
-  /** Key of a version of a service's spec. */
   public static String key(ServiceId serviceId, long specVersion) {
     return serviceId.value() + "." + specVersion;
   }

@@ -152,8 +152,8 @@ public record Service(
   }
 
   /**
-   * Whether the service has policies, and its spec is unchanged since version {@code seen}. Writes
-   * by policies must not make a client's version stale.
+   * Whether the service has policies, and its spec is unchanged since version {@code seen}. This
+   * lets a client's update succeed although a policy, such as cron, has raised the version.
    */
   public boolean hasSpecOfVersion(long seen) {
     return seen <= version.index()

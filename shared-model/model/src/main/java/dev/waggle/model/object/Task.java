@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One attempt to fill a slot; never moved, never revived. The spec is empty in the replicated
- * state, where {@link Bookkeeping#specVersion()} names it, and filled in for answers and
- * assignments. The slot is 0 for tasks of global services.
+ * One attempt to run a replica. A task is never moved or restarted. The spec is empty in the
+ * replicated state, where {@link Bookkeeping#specVersion()} names it, and filled in for API
+ * responses and for agents. The slot is 0 for tasks of global services.
  */
 @RecordBuilder
 public record Task(

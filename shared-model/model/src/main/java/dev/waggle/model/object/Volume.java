@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** A cluster volume. Its publish status is filled in for answers only. */
+/** A cluster volume. Its publish status is computed for API responses, and not stored. */
 @RecordBuilder
 public record Volume(
     VolumeId id,

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * The names under which a slot keeps its anonymous volumes and its image's {@code VOLUME}s, such as
- * {@code shop_db.1.data-0a1b2c3d4e5f}. A manager cannot inspect images, so it finds a slot's pins
- * by their prefix.
+ * {@code shop_db.1.data-0a1b2c3d4e5f}. A manager cannot inspect images, so it uses the name prefix
+ * to find the node labels (pins) that record where a slot's volumes are.
  */
 public final class AnonymousVolumes {
   private static final Pattern NAME = Pattern.compile("([\\w-]+)\\.\\d+\\.[\\w-]*-\\p{XDigit}{12}");

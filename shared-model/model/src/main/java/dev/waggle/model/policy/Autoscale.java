@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * A service's autoscaling policy: the range of replicas, and the target usage per task.
  *
- * @param target CPU and memory; a resource without a target is unknown
+ * @param target CPU and memory per task; empty for a resource without a target
  * @param downAfter how long fewer tasks must have sufficed before the service scales down
  */
 public record Autoscale(long min, long max, Use target, Duration downAfter) {
@@ -22,7 +22,7 @@ public record Autoscale(long min, long max, Use target, Duration downAfter) {
     return Math.max(min, Math.min(max, replicas));
   }
 
-  /** Returns the spec with the replicas to store. A client can only scale to and from 0. */
+  /** Keeps the autoscaler's replica count in a client's spec, unless it scales to or from 0. */
   public ServiceSpec written(ServiceSpec sent, long present) {
     return sent.replicas() == 0
         ? sent

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads {@code dev.waggle.autoscale} and the labels below it: all of them, or none. */
+/** Parses the {@code dev.waggle.autoscale} labels. One invalid label disables autoscaling. */
 record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
   private static final int MAX_REPLICAS = 1_000;
   private static final int MAX_PERCENT = 1_000;

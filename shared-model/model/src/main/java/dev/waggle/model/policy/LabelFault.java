@@ -2,7 +2,7 @@ package dev.waggle.model.policy;
 
 import dev.waggle.model.meta.Printable;
 
-/** An error in one label. The value is never shown; it distinguishes old errors from new. */
+/** An error in one label. {@code value} is never shown; it reveals whether an error is new. */
 public record LabelFault(String key, String value, String reason, Label meant) {
   private static final int LONGEST_KEY = 100;
 

@@ -67,7 +67,6 @@ final class LabelReader {
     }
   }
 
-  /** Refuses the label if it is there. */
   void forbid(Label label, String reason) {
     if (has(label)) {
       fault(label.key(), reason, label);

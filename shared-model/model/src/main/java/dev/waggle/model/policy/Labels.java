@@ -84,7 +84,7 @@ public final class Labels {
     BadValue.unless(
         spec.driverName().isEmpty(),
         "the secret cannot have a driver: give it the password itself");
-    // An update of the labels comes without bytes.
+    // An update that changes only labels has no data to check.
     spec.data().filter(data -> data.size() > 0).ifPresent(RegistryAccount::of);
     return prefix;
   }

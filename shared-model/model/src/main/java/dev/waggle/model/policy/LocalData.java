@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /**
  * A named local volume or a bind, as a task mounts it.
  *
- * @param key the suffix of its pin label: the volume's name, or a name derived from the path
+ * @param key the suffix of the node label that pins it: the volume's name, or one from the path
  * @param source the volume's name, or the bind's path
  * @param path the host path of a bind, or of a volume whose options bind a directory
  */

@@ -34,7 +34,6 @@ public final class LocalVolumes {
     return !ELSEWHERE.matcher(type).matches();
   }
 
-  /** Whether a volume plugin is used. Only it knows where the data is and who may mount it. */
   public static boolean isOfPlugin(Mount mount) {
     return isVolume(mount)
         && !List.of("", "local").contains(driver(mount).flatMap(Driver::name).orElse(""));

@@ -15,7 +15,7 @@ public final class RegistryAccount {
   /** The login is sent with each task. The longest cloud registry tokens are half this size. */
   private static final int MAX_BYTES = 8_192;
 
-  /** A password may have colons and several lines, as a key in JSON has. */
+  /** A password may contain colons and line breaks, because it can be a JSON key file. */
   private static final Pattern LOGIN =
       Pattern.compile("(?s)\\x{FEFF}?+([^:\\s\"\\p{Cntrl}]++):(.*[^\r\n])[\r\n]*");
 
@@ -31,7 +31,7 @@ public final class RegistryAccount {
   public static RegistryAccount of(Payload data) {
     BadValue.unless(data.size() <= MAX_BYTES, "the secret must hold USER:PASSWORD in 8 KB at most");
     byte[] bytes = data.bytes();
-    // Windows PowerShell writes UTF-16. No UTF-8 has the bytes of its BOM.
+    // Windows PowerShell writes UTF-16. Its BOM bytes never occur in UTF-8.
     boolean wide = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
     Matcher login = LOGIN.matcher(new String(bytes, wide ? UTF_16 : UTF_8));
     BadValue.unless(login.matches(), "the secret must hold USER:PASSWORD");

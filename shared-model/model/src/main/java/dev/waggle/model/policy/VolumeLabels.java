@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads {@code dev.waggle.volumes} and the labels below it. */
+/** Parses the {@code dev.waggle.volumes} labels, which pin tasks to the node with their data. */
 final class VolumeLabels {
   private final ServiceSpec spec;
   private final Optional<String> anonymous;
@@ -59,7 +59,7 @@ final class VolumeLabels {
     return targets;
   }
 
-  /** If a service has no named volume, the label can only mean its writable binds. */
+  /** Returns the binds to pin by default: all writable ones, if there is no named volume. */
   private List<String> impliedBinds() {
     List<LocalData> all = LocalData.of("service", spec.taskTemplateOrEmpty(), 1);
     return all.stream().allMatch(LocalData::isBind)
@@ -74,7 +74,7 @@ final class VolumeLabels {
       BadValue.unless(
           spec.isReplicated() || spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob,
           ServiceLabels.needsMode(spec, "replicated or replicated-job"));
-      // The overlap may be meant for the image's volumes, which only a node knows.
+      // pinned-overlap needs no mount: it may refer to the image's VOLUMEs, unknown to managers.
       LocalVolumes.check(
           spec,
           !binds.isEmpty() || keepsAnonymous().orElse(false) || said.equals(VolumeRules.OVERLAP));

@@ -13,14 +13,14 @@ public sealed interface PayloadSpec permits SecretSpec, ConfigSpec {
 
   Optional<Driver> templating();
 
-  /** The plugin that gives each task the value, in place of the data. */
+  /** The secret driver: a plugin that supplies the value for each task, in place of stored data. */
   default Optional<String> driverName() {
     return this instanceof SecretSpec secret
         ? secret.driver().flatMap(Driver::name)
         : Optional.empty();
   }
 
-  /** Whether tasks would get the same file. */
+  /** Whether both specs would give a task the same file content. */
   default boolean hasContentOf(PayloadSpec other) {
     return data().equals(other.data())
         && templating().equals(other.templating())

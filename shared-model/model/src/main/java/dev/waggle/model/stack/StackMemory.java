@@ -14,10 +14,10 @@ import java.util.Map;
 @RecordBuilder
 public record StackMemory(int rules, Map<String, String> directories, Map<String, String> volumes)
     implements StackMemoryBuilder.With {
-  /** Only the file's own labels pin data. */
+  /** Rules version 1: only labels in the Compose file keep a service on its data's node. */
   public static final int AS_WRITTEN = 1;
 
-  /** A deploy adds the labels that keep services with their data. */
+  /** Rules version 2: a deploy adds those labels automatically. */
   public static final int DATA_STAYS = 2;
 
   public static final StackMemory NONE = new StackMemory(AS_WRITTEN, Map.of(), Map.of());

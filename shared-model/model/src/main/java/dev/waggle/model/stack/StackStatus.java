@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stack as a viewer may see it.
+ * A stack's rollout status. It holds no secret, so read-only users may see it.
  *
  * @param revision the newest one; 0 if only {@code docker stack deploy} has written the stack
  * @param services those of the newest revision, or all if there is none

@@ -26,7 +26,6 @@ public final class Credentials {
     return PASSWORD.matcher(withoutUnnamed(error)).replaceAll("$1=" + Printable.MORE);
   }
 
-  /** The error without mount options and a URL's login. */
   public static String withoutUnnamed(String error) {
     String text = MOUNT_DATA.matcher(error).replaceFirst("$1" + Printable.MORE + "$2");
     return URL_USER.matcher(text).replaceAll("$1" + Printable.MORE + "$2");

@@ -9,7 +9,7 @@ public final class ExitMessages {
 
   private static final String EXIT = "task: non-zero exit \\((-?\\d+)\\)";
 
-  /** The status of a killed container only names the signal. */
+  /** Matches the exit status of a killed container, which is dropped: it only names the signal. */
   private static final Pattern KILLED =
       Pattern.compile(EXIT + ": (?=out of memory|" + UNHEALTHY + ")");
 

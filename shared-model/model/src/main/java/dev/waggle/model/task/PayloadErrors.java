@@ -14,7 +14,7 @@ public final class PayloadErrors {
       Pattern.compile(
           "failed to expand templated (?:secret|config) \\w+: template: expansion:(?:\\d+:){0,2} ?");
 
-  /** A fixed sentence for the errors that have these words. */
+  /** The fixed sentence that replaces each error containing {@code words}. */
   private record Reason(String words, String sentence) {}
 
   private static final List<Reason> REASONS =

@@ -2,7 +2,7 @@ package dev.waggle.model.task;
 
 import java.util.List;
 
-/** Lets the agent and the gate recognize the containers of tasks. */
+/** Recognizes the containers of tasks among an engine's containers. */
 public final class TaskName {
   public static final String LABEL = "com.docker.swarm.task.name";
 

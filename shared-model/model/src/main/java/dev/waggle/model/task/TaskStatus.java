@@ -14,7 +14,6 @@ public record TaskStatus(
     Optional<ContainerStatus> containerStatus,
     PortStatus portStatus)
     implements TaskStatusBuilder.With {
-  /** A status without container. */
   public static TaskStatus of(Instant timestamp, TaskState state, String message) {
     return new TaskStatus(
         timestamp,

@@ -46,7 +46,7 @@ final class Comparisons {
       throw new IllegalArgumentException(
           Printf.of("non-comparable type %v: %[1]T", List.of(b), work));
     }
-    return a.goType().equals(b.goType()); // a scope has one value of each such type
+    return a.goType().equals(b.goType()); // the context has only one value per type
   }
 
   static int order(Value a, Value b) {

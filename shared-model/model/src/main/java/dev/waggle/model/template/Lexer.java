@@ -107,7 +107,6 @@ final class Lexer {
     at = end + CLOSE.length();
   }
 
-  /** Consumes the action's closing delimiter, if it comes next. */
   private boolean closes() {
     boolean trims = isSpace(at) && input.startsWith("-" + CLOSE, at + 1);
     if (!trims && !input.startsWith(CLOSE, at)) {

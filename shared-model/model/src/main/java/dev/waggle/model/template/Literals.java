@@ -78,7 +78,7 @@ final class Literals {
     };
   }
 
-  /** The closing quote is no digit, so this never reads beyond it. */
+  /** Reads an escape's digits. Needs no bounds check, because the closing quote is not a digit. */
   private int digits(int count, int radix) {
     long number = 0;
     for (int n = 0; n < count; n++) {

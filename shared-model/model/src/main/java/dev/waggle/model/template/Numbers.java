@@ -41,7 +41,7 @@ final class Numbers {
         sign + (verb.letter() == 'O' ? "0o" : "") + verb.cased(prefix + digits), " ");
   }
 
-  /** No template can make an infinity or a NaN. */
+  /** Formats a finite float. A template cannot produce an infinity or a NaN. */
   static String real(double number, Verb verb) {
     double size = Math.abs(number);
     int decimals = verb.precision() < 0 ? DEFAULT_PRECISION : verb.precision();
@@ -119,7 +119,7 @@ final class Numbers {
         + signed(exponent + carry, 2);
   }
 
-  /** The flag {@code #}: always a point, and zeros up to so many significant digits. */
+  /** Applies the flag {@code #}: forces a decimal point, and pads to the significant digits. */
   private static String withPoint(String number, int significant) {
     int mark = number.indexOf(number.startsWith("0x") ? 'p' : 'e');
     String head = mark < 0 ? number : number.substring(0, mark);

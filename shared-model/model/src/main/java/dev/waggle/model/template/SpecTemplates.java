@@ -25,7 +25,6 @@ public final class SpecTemplates {
     this.scope = scope;
   }
 
-  /** Whether there is anything to expand. */
   public static boolean areIn(ContainerSpec container) {
     return texts(container).anyMatch(Template::isNeeded);
   }

@@ -11,7 +11,6 @@ public final class Template {
 
   private Template() {}
 
-  /** Whether the text contains a template action. */
   public static boolean isNeeded(String text) {
     return text.contains("{{");
   }

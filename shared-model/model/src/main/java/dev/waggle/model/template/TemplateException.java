@@ -32,7 +32,6 @@ public final class TemplateException extends RuntimeException {
     return new TemplateException(words + text(), limit);
   }
 
-  /** The message, never null. */
   public String text() {
     return String.valueOf(getMessage());
   }

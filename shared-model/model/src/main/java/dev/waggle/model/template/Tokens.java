@@ -52,7 +52,6 @@ final class Tokens {
     return take();
   }
 
-  /** Consumes the keyword, if it comes next. */
   boolean takes(String keyword) {
     boolean comes = peekWord().kind() == Kind.KEYWORD && peek().text().equals(keyword);
     if (comes) {
@@ -61,7 +60,6 @@ final class Tokens {
     return comes;
   }
 
-  /** Returns the error for an unexpected next token. */
   TemplateException unexpected(String context) {
     Token token = peek();
     int line = Position.line(input, token.at());

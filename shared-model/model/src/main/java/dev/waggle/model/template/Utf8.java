@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.stream.IntStream;
 
-/** Converts between text and the byte strings of this package. */
+/** Converts between text and Go byte strings, which are held as one char per UTF-8 byte. */
 final class Utf8 {
   /** Stands for a byte that begins no valid sequence. */
   static final int INVALID = -1;

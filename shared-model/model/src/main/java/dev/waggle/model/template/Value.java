@@ -125,7 +125,7 @@ sealed interface Value {
   }
 
   record Struct(String goType, List<String> names, List<Value> values) implements Value {
-    /** Also finds the fields of the embedded {@code Context}. */
+    /** Looks up a field, also in the embedded {@code Context}. */
     Optional<Value> field(String name) {
       if (names.contains(name)) {
         return Optional.of(values.get(names.indexOf(name)));

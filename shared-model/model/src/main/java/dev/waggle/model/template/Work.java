@@ -1,13 +1,13 @@
 package dev.waggle.model.template;
 
-/** Limits the work of one spec's or payload's templates, whose loops could stall the leader. */
+/** A work budget for the templates of one spec or file, so that loops cannot stall the leader. */
 final class Work {
   static final int MAX_STEPS = 500_000;
 
-  /** The depth of a block or a called template. */
+  /** What a block or a called template adds to the nesting depth. */
   static final int BLOCK = 1;
 
-  /** The depth of a pipeline, whose compiled frames take 4 KB of stack. */
+  /** What a pipeline adds to the nesting depth: more, because it takes 4 KB of Java stack. */
   static final int PIPELINE = 4;
 
   private static final int BYTES_PER_STEP = 32;

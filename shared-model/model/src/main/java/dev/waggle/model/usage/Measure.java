@@ -12,7 +12,7 @@ public enum Measure {
   CPU,
   MEMORY;
 
-  /** From this share of its limit on, a task is throttled or about to be killed. */
+  /** The fraction of its limit above which a task is throttled or about to be killed. */
   public static final double NEAR_LIMIT = 0.9;
 
   public OptionalLong of(Use use) {

@@ -79,7 +79,7 @@ public final class OlderApi {
             stored.extra());
   }
 
-  /** The oldest version for which {@link #answer} gives the same as for this one. */
+  /** The oldest API version for which {@link #answer} returns the same as for {@code minor}. */
   public static int answerVersion(int minor) {
     return Math.min(minor, ONLY_TOP_LEVEL_NETWORKS + 1);
   }

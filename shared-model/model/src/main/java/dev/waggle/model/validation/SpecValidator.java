@@ -40,7 +40,7 @@ public final class SpecValidator {
     return first(() -> ServiceConversion.fault(spec), () -> ServiceRules.fault(spec));
   }
 
-  /** The steps that {@link #service} spends on templates. */
+  /** Returns how many evaluation steps the spec's Go templates cost during validation. */
   public static long templateSteps(ServiceSpec spec) {
     return ContainerRules.templateSteps(spec.taskTemplateOrEmpty().containerOrEmpty());
   }
@@ -56,7 +56,6 @@ public final class SpecValidator {
                 () -> bad("invalid Availability: " + GoText.quoted(availability))));
   }
 
-  /** Validates a new secret. */
   public static Optional<Violation> secret(SecretSpec spec) {
     return first(
         () -> Names.file(spec.nameOrEmpty()),
@@ -69,7 +68,6 @@ public final class SpecValidator {
         driver.name().orElse("").isEmpty(), () -> invalid("secret driver must have a name"));
   }
 
-  /** Validates a new config. */
   public static Optional<Violation> config(ConfigSpec spec) {
     return first(
         () -> Names.file(spec.nameOrEmpty()),

@@ -26,10 +26,9 @@ public record BackupHeader(boolean byUnlockKey, int iterations, Payload salt, In
 
   private static final int ITERATIONS = 210_000;
 
-  /** A file must not keep a node busy for hours. */
+  /** Limits key derivation, so that a crafted file cannot keep a node busy for hours. */
   private static final int MAX_ITERATIONS = 10_000_000;
 
-  /** The header of a new file. */
   public static BackupHeader create(boolean byUnlockKey, Instant takenAt) {
     byte[] salt = new byte[SALT];
     new SecureRandom().nextBytes(salt);

@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /**
  * The engine's DNS settings for a container on overlay networks. The engine tries its servers in
- * order. The first is a gateway, which answers the swarm's names and refuses all others.
+ * order. The first is an overlay's gateway, which resolves only the swarm's names.
  *
  * @param servers for {@code Dns}
  * @param options for {@code DnsOptions}
- * @param resolvConf the text to mount at {@code /etc/resolv.conf}, if the engine's would not do
+ * @param resolvConf the text to mount at {@code /etc/resolv.conf}, if the engine's lacks ndots
  */
 public record ContainerDns(
     List<String> servers, List<String> options, Optional<String> resolvConf) {
@@ -48,8 +48,8 @@ public record ContainerDns(
     if (whole.options().stream().noneMatch(option -> option.startsWith(NDOTS))) {
       return new ContainerDns(servers, asked.options(), Optional.empty());
     }
-    // With any ndots the engine forwards no name without a dot. Without options it takes the
-    // host's.
+    // Remove ndots, because with it the engine forwards no single-label name. Keep at least one
+    // option, or the engine would use the host's options.
     List<String> others = whole.options().stream().filter(one -> !one.startsWith(NDOTS)).toList();
     boolean asTheEngines =
         whole.options().stream().allMatch(one -> others.contains(one) || one.equals(NDOTS + 0));
@@ -72,7 +72,10 @@ public record ContainerDns(
     return all;
   }
 
-  /** The host's servers. A relay replaces any that only the host can reach, and the third. */
+  /**
+   * Returns the host's nameservers. A relay address on the host replaces a server that containers
+   * cannot reach, and combines the servers after the first if there are more than two.
+   */
   private static List<String> ofHost(
       HostDns machine, List<Overlay> overlays, boolean otherNetworks) {
     List<String> named = machine.host().servers();

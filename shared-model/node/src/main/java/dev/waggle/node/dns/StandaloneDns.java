@@ -20,8 +20,8 @@ public final class StandaloneDns {
   public static final String LABEL = "dev.waggle.dns";
 
   /**
-   * The label's field that lists the nameservers given to the engine. A committed image inherits
-   * the label, but not the nameservers.
+   * The label's field that lists the nameservers given to the engine. The label alone proves
+   * nothing, because {@code docker commit} copies it into an image without the nameservers.
    */
   public static final String FILLED = "Filled";
 
@@ -81,7 +81,10 @@ public final class StandaloneDns {
                 .anyMatch(one -> one instanceof Map<?, ?> m && TARGET.equals(m.get("Target"))));
   }
 
-  /** Stores a shared file named by its content: the node cannot tell when it becomes unused. */
+  /**
+   * Stores the text in a file named by its hash. Containers share the file, because the node cannot
+   * tell when to delete one.
+   */
   private static synchronized Path stored(Path data, String text) {
     Path directory = data.toAbsolutePath().resolve("resolv");
     Path file =

@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Detects sandboxes that keep even root from setting up overlays, for the agent and the doctor.
+ * Detects sandboxes (user namespaces, AppArmor) that keep even root from setting up overlays.
  *
  * @param read the text of a file, by its path without the first slash; empty if it cannot be read
  */
@@ -16,8 +16,8 @@ public record Confinement(UnaryOperator<String> read) {
           + " apparmor_parser -r /etc/apparmor.d/usr.sbin.dnsmasq";
 
   /**
-   * Why the kernel has refused the rules, if a user namespace explains it. Only some kernels forbid
-   * changing a packet's headers there, so the namespace alone says nothing.
+   * Why the kernel has refused the nftables rules, if a user namespace is the cause. Only some
+   * kernels forbid changing a packet's headers there, so the namespace alone says nothing.
    *
    * @param refusal the trial command's error output, in English
    */

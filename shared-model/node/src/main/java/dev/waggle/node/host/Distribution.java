@@ -37,7 +37,7 @@ public enum Distribution {
     String packages =
         programs.stream().map(this::packageOf).distinct().collect(Collectors.joining(" "));
     return switch (this) {
-      // WireGuard's packages recommend a kernel.
+      // Skip recommended packages, because WireGuard's would install a kernel.
       case DEBIAN, DEBIAN_13 ->
           "apt-get install "
               + (packages.contains("wireguard") ? "--no-install-recommends " : "")

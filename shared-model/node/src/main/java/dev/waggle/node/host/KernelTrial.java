@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A command that shows whether the kernel has something that the mesh needs: no list of modules
- * says what is built in or forbidden. The agent and the doctor run the same trials.
+ * A command that tests a kernel feature for overlay networks, because module lists do not show what
+ * is built in or forbidden. The agent and {@code waggle doctor} run the same trials.
  *
  * @param subject what the agent's message calls it
  * @param module what to load if the command fails
@@ -33,7 +33,7 @@ public record KernelTrial(String subject, String module, String words, String in
 
   public static final KernelTrial WIREGUARD = device("WireGuard", "wireguard", "");
 
-  /** Needs no module. If it fails, the others prove nothing. */
+  /** Tests only that a network namespace can be created, which all other trials need. */
   public static final KernelTrial NAMESPACE = new KernelTrial("namespaces", "", "ip link", "");
 
   /**

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The programs that the mesh needs. Both the agent and the doctor check this list. */
+/** The programs that overlay networks need. The agent and {@code waggle doctor} check them. */
 public record MeshPrograms(List<String> programs) {
   public static final MeshPrograms ALL =
       new MeshPrograms(List.of("ip", "bridge", "nft", "conntrack", "dnsmasq"));

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decodes one message from a {@link LeanTable}. Each row consumes an id or a row of the held table,
- * so a short message cannot expand to many rows.
+ * Decodes a network table message from its compact form, a {@link LeanTable}. Each row consumes an
+ * id or an existing row, so a short message cannot expand to many rows.
  */
 public final class LeanReader {
   private final List<NodeId> nodes;
@@ -37,7 +37,7 @@ public final class LeanReader {
   }
 
   /**
-   * @param held the table after the stream's earlier messages; before the first, the offered one
+   * @param held the agent's table; at the start of a session, the one whose digest it sent
    * @throws IllegalArgumentException if the message is malformed, or was made for another table
    */
   public static Networks read(LeanTable table, Payload random, NetworkTable held) {

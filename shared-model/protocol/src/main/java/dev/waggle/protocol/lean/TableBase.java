@@ -9,7 +9,7 @@ import java.util.Map;
  * The part of the receiver's table that a {@link LeanTable} can refer to.
  *
  * @param nodes the nodes of the table after the message, sorted by id
- * @param members the rows that the message replaces, by id; their duties are ignored
+ * @param members the rows that the message replaces, by id; their {@code duty} is ignored
  */
 public record TableBase(List<NodeId> nodes, Map<String, MemberRow> members) {
   public static final TableBase NONE = new TableBase(List.of(), Map.of());

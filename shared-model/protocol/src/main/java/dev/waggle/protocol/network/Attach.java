@@ -4,7 +4,7 @@ import dev.waggle.model.id.NetworkId;
 import java.util.Optional;
 
 /**
- * The gate's notice to its agent that a standalone container is about to join a network.
+ * Notifies the local agent that a standalone container is about to join a network.
  *
  * @param ip the address that it has or asks for
  */

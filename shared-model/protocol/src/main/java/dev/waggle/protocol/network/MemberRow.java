@@ -68,8 +68,9 @@ public record MemberRow(
   }
 
   /**
-   * Returns the row of an address lease without a running container. As a member, it gets routes on
-   * nodes of every version. It is {@code LEAVING}, so its node learns when all nodes have them.
+   * Returns a placeholder row for a leased address without a running container, so that nodes of
+   * any version add routes to it. The row is {@code LEAVING}, because the leader then reports
+   * {@code DRAINED} to its node once all nodes have applied it.
    */
   public static MemberRow of(NodeId node, Lease lease) {
     return new MemberRow(
@@ -83,12 +84,10 @@ public record MemberRow(
         List.of());
   }
 
-  /** Whether this row stands for a lease, and not for a container. */
   public boolean isLease() {
     return id.startsWith(LEASE);
   }
 
-  /** Whether this row is the lease that was granted for the request. */
   public boolean answers(String request) {
     return isLease() && id.endsWith(":" + request);
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's network status, sent with each heartbeat. An agent that sends it can read the table.
+ * A node's network status, sent with each heartbeat. Only its senders get network tables.
  *
  * @param form empty if the node cannot run overlay networks
  * @param lack why it cannot, and the command that fixes it; empty if it can

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /**
  * A 4 KB digest of a network table, so that a new session carries only what the node lacks. Rows
  * are hashed into buckets by their ids, and each bucket has the sum of its rows' hashes. It depends
- * on no index and no leader: rows that another version would write differently just differ.
+ * only on the rows' content, so it stays valid when the leader changes.
  *
  * <p>The number of buckets and both hashes are part of the protocol.
  *
@@ -37,7 +37,6 @@ public record TableDigest(Payload sums) {
     return new TableDigest(Payload.owning(bytes.array()));
   }
 
-  /** The bucket of the row with this id. */
   public static int bucket(String id) {
     int hash = id.hashCode();
     return (hash ^ hash >>> 16) & (BUCKETS - 1);

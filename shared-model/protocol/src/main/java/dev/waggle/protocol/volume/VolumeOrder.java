@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An order to an agent about a cluster volume. The agent retries until it is withdrawn.
+ * An order to an agent about a cluster volume. The agent retries while the order stands.
  *
- * @param ticket names the order in its outcome
+ * @param ticket the order's id, which its {@link VolumeOutcome} repeats
  * @param storageNode the plugin's id of the node that the order is about, if any
  * @param holder the only task that may use the volume, or write to it
  * @param failure the last failure that the leader knows of
@@ -23,7 +23,7 @@ public record VolumeOrder(
     Map<String, String> publishContext,
     Optional<TaskId> holder,
     Optional<String> failure) {
-  /** An agent starts a controller call only within this time after its last leader contact. */
+  /** An agent starts a CSI controller call only within this time of its last leader contact. */
   public static final Duration LEASE = Duration.ofSeconds(10);
 
   /** The deadline of a controller call. */

@@ -13,7 +13,6 @@ public record VolumeOutcome(
     Optional<String> failure,
     Optional<VolumeDetails> created,
     Map<String, String> publishContext) {
-  /** The limit on outcomes in one heartbeat. */
   public static final int MAX_PER_HEARTBEAT = 16;
 
   public static VolumeOutcome done(VolumeOrder order) {

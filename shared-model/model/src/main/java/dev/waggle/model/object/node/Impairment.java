@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param blind whether the node's engine does not answer, so that task exits go unnoticed
  * @param broken the networks that the node reports as not working
- * @param lastTable present while the node lags behind the network table
+ * @param lastTable present while the node has not applied the leader's latest network table
  */
 @RecordBuilder
 public record Impairment(boolean blind, List<NetworkId> broken, Optional<LastTable> lastTable)
@@ -30,8 +30,8 @@ public record Impairment(boolean blind, List<NetworkId> broken, Optional<LastTab
    *
    * @param index the log index at which the node was found to lag
    * @param sinceMillis cluster time at which the node was last known to be up to date
-   * @param sealed false once the node is sent tables again, and so may learn further numbers
-   * @param numbers ranges of addresses and VNIs, by number space
+   * @param sealed false once the node is sent tables again, and so may learn more addresses
+   * @param numbers ranges of addresses and VNIs, by the pool that they were allocated from
    */
   @RecordBuilder
   public record LastTable(long index, long sinceMillis, boolean sealed, Map<String, String> numbers)

@@ -43,7 +43,7 @@ public record NodeNetwork(
    *
    * @param carries whether the node can run tasks on overlay networks now
    * @param lack why it cannot, and the command that fixes it
-   * @param local whether the node is in local mode
+   * @param local whether overlay networks are plain bridges there, with no link to other nodes
    * @param address its data path address
    * @param mtu the MTU of that link, in bytes
    * @param used subnets that the host uses for other purposes

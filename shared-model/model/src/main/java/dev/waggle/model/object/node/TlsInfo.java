@@ -11,7 +11,6 @@ public record TlsInfo(
   public static final TlsInfo EMPTY =
       new TlsInfo(Optional.empty(), Optional.empty(), Optional.empty());
 
-  /** Returns a copy with another trust root. */
   public TlsInfo trusting(String rootPem) {
     return new TlsInfo(Optional.of(rootPem), certIssuerSubject, certIssuerPublicKey);
   }

@@ -33,11 +33,11 @@ public record CronState(
   }
 
   /**
-   * The run that is under way.
+   * The run in progress.
    *
-   * @param awaited a client has forced it, and may be waiting for its end
-   * @param nodes those that a global job runs on
-   * @param restored it began before the backup and may have ended since, so it gets no new task
+   * @param awaited whether a client forced the run, and may be waiting for its end
+   * @param nodes the nodes that a global job runs on
+   * @param restored whether it comes from a backup; it may have ended since, so it gets no new task
    */
   @RecordBuilder
   public record Run(Instant due, boolean awaited, List<NodeId> nodes, boolean restored)
@@ -47,9 +47,7 @@ public record CronState(
     }
   }
 
-  /**
-   * @param why empty text for a run that has completed
-   */
+  /** A past run. {@code why} explains the result, and is empty if the run completed. */
   public record Past(Instant due, Instant endedAt, Result result, String why) {
     public String text(Schedule schedule) {
       boolean ran = result == Result.COMPLETED || result == Result.FAILED;

@@ -18,13 +18,13 @@ public record Hold(Previous previous, Instant since, List<String> unwritten, lon
     unwritten = Copies.of(unwritten);
   }
 
-  /** The previous spec's role during a hold. Unless it serves, new tasks are not scheduled. */
+  /** The state of the previous spec during a hold. Only with SERVES are new tasks scheduled. */
   public enum Previous {
-    /** No spec was ever released from a hold, or the service is a job. */
+    /** The service has been held since it was created, or is a job. */
     NONE,
-    /** The previous spec is the last one released, and has no tasks. */
+    /** The previous spec was in effect before the hold, and has no tasks. */
     STOPPED,
-    /** The previous spec is the last one released, and tasks are still created from it. */
+    /** The previous spec stays in effect, and new tasks are created from it. */
     SERVES
   }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The policies in force for a service, and what they have done. A service that an older version has
- * stored has none, whatever its labels say.
+ * A service's policies (cron, autoscaling and others, set by labels) and their progress. A service
+ * stored by an older version has none, whatever its labels say.
  *
  * @param writtenOver the service's version just before its spec was last written
  * @param moves the rebalancer's finished moves, oldest first

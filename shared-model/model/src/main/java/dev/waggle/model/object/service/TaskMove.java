@@ -3,7 +3,7 @@ package dev.waggle.model.object.service;
 import dev.waggle.model.id.TaskId;
 
 /**
- * Marks a task that replaces the task {@code from} of its slot, which runs until the takeover.
+ * Marks a task that moves a replica to another node. The old task {@code from} runs meanwhile.
  *
  * @param drain whether the old task's node was drained. An older leader drops the move and stops
  *     the old task at once, so drains need no new state format

@@ -15,7 +15,6 @@ import java.util.OptionalLong;
 @RecordBuilder
 public record UpdateRun(long number, OptionalLong slots, OptionalLong begunAtMillis)
     implements UpdateRunBuilder.With {
-  /** A run that has not begun. */
   public static UpdateRun over(long version) {
     return new UpdateRun(version, OptionalLong.empty(), OptionalLong.empty());
   }

@@ -36,7 +36,7 @@ public record Publication(
   /** The phases of a publication, in order. */
   public enum Phase {
     ATTACHING,
-    /** Attaching again in a new epoch. Unlike in ATTACHING, the volume may be mounted. */
+    /** Attaching again after a restore or forced new cluster. The volume may still be mounted. */
     REATTACHING,
     PUBLISHED,
     UNMOUNTING,

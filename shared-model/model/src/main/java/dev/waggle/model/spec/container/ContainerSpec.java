@@ -64,7 +64,6 @@ public record ContainerSpec(
   public static final ContainerSpec EMPTY =
       ContainerSpecBuilder.builder().extra(Extra.NONE).build();
 
-  /** A container of an image, with the command of the image. */
   public static ContainerSpec of(String image) {
     return EMPTY.withImage(image);
   }

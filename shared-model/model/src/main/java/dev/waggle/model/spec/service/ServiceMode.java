@@ -13,7 +13,6 @@ public sealed interface ServiceMode {
     return 0;
   }
 
-  /** Whether it is a global service or a global job. */
   default boolean runsOnEachNode() {
     return this instanceof Global || this instanceof GlobalJob;
   }

@@ -27,7 +27,6 @@ public record ServiceSpec(
     networks = networks.map(Copies::of);
   }
 
-  /** Creates a minimal spec. */
   public static ServiceSpec of(String name, TaskSpec task, ServiceMode mode) {
     return new ServiceSpec(
         Optional.of(name),
@@ -114,7 +113,7 @@ public record ServiceSpec(
     return withEndpointSpec(Optional.of(endpointSpec));
   }
 
-  /** The task template's networks. Those that older clients send in the spec were moved there. */
+  /** The task template's networks, which include those that old clients send at the top level. */
   public List<NetworkAttachmentConfig> networksInForce() {
     return taskTemplateOrEmpty().networksOrEmpty();
   }

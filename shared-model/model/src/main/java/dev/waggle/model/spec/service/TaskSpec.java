@@ -32,7 +32,6 @@ public record TaskSpec(
 
   public static final TaskSpec EMPTY = TaskSpecBuilder.builder().extra(Extra.NONE).build();
 
-  /** A task of one container. */
   public static TaskSpec of(ContainerSpec container) {
     return EMPTY.withContainerSpec(container);
   }
