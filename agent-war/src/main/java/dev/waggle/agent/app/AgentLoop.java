@@ -56,7 +56,7 @@ final class AgentLoop
   /** The interval between steps while there are no events and no deadlines. */
   private static final long IDLE_MILLIS = 1_000;
 
-  /** How long close waits for the loop. It exceeds the timeout of the farewell. */
+  /** Longer than the timeout of the farewell, the last report that says that the node stops. */
   private static final Duration END = Duration.ofSeconds(12);
 
   /** How long the node's status reports that the previous loop has failed. */
@@ -157,7 +157,7 @@ final class AgentLoop
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the agent stops");
     } catch (RuntimeException | Error e) {
-      // The interrupt of a stop closes the file that is being read or written.
+      // Ignore errors after close(), because its interrupt aborts any file I/O in progress.
       fault = closed ? Optional.empty() : Optional.of(e);
     }
     boolean stops = fault.isEmpty();
@@ -253,7 +253,7 @@ final class AgentLoop
         && now.filter(member.get()::isSameNode)
             .filter(m -> m.credentials().isEmpty())
             .isPresent()) {
-      return; // the key is being sealed, or the process is exiting: keep the session
+      return; // the key is being encrypted, or the process is exiting: keep the session
     }
     if (now.isPresent() && !now.equals(member)) {
       now.get().credentials().ifPresent(shown -> dial(now.get(), shown));
@@ -350,7 +350,7 @@ final class AgentLoop
 
   private Optional<String> remarks() {
     return Stream.of(
-            epochs.remark().stream(), // first: the leader reads it, and cuts a long text
+            epochs.remark().stream(), // first, because the leader parses it and truncates
             disks.warnings(engineDirectories(), nowMillis()).stream(),
             images.sweeper().warning().stream(),
             volumes.warning().stream(),

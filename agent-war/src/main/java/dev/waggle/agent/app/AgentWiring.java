@@ -91,7 +91,7 @@ public class AgentWiring {
       EngineBreaker breaker,
       GuardedManagers managers,
       AgentCondition condition) {
-    // Not the beans, whose calls the server would intercept: see Guards.
+    // On a shared app server Guards applies the annotations, so bypass the intercepted beans.
     this.engine = Hosting.shared() ? new GuardedEngine() : engine;
     this.breaker = Hosting.shared() ? new EngineBreaker() : breaker;
     this.managers = Hosting.shared() ? new GuardedManagers() : managers;

@@ -29,7 +29,7 @@ final class Circuit {
       return result;
     } catch (RuntimeException | Error e) {
       boolean failure = Guards.isAny(e, rule.failOn()) && !Guards.isAny(e, rule.skipOn());
-      if (failure || !halfOpen) { // as on Payara, no exception closes the breaker
+      if (failure || !halfOpen) { // as on Payara, only a normal return closes the breaker
         count(halfOpen, failure);
       }
       throw e;

@@ -23,7 +23,7 @@ final class DataCalls implements Standby.Callee {
   private static final Logger LOG = System.getLogger(DataCalls.class.getName());
   private static final int TIMEOUT_MILLIS = 5_000;
 
-  /** A frozen engine holds no more threads than this. */
+  /** Limits the threads that a hung engine can block. */
   private static final int MAX_AT_ONCE = 4;
 
   private final Semaphore turns = new Semaphore(MAX_AT_ONCE, true);

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Warns before the disk of the data directory, or one of the engine's, is full. A warning has no
- * current figure, so it stays the same while the disk fills. Confined to the loop's thread.
+ * Warns before the disk of the data directory, or one of the engine's, is full. A warning omits the
+ * free space, so that its text is stable while the disk fills. Confined to the loop's thread.
  */
 final class DiskWatch {
   private static final Logger LOG = System.getLogger(DiskWatch.class.getName());
@@ -43,7 +43,6 @@ final class DiskWatch {
         : Optional.of(new Space(free.getAsLong(), directory.toFile().getTotalSpace()));
   }
 
-  /** Returns the warnings for the node's status. */
   List<String> warnings(List<Path> ofEngine, long nowMillis) {
     if (nowMillis >= checkAtMillis) {
       checkAtMillis = nowMillis + EVERY_MILLIS;

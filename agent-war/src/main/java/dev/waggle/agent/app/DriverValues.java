@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /** Fetches the values of a task's secrets that have a driver. It keeps none. Thread-safe. */
 final class DriverValues {
-  /** Each call takes one of the node's connections to the leader, which its session needs, too. */
+  /** Limited, because each call takes a connection to the leader, which the session needs too. */
   private static final int MAX_OF_DRIVER = 16;
 
   private static final int MAX_OF_SECRET = 4;
@@ -27,7 +27,7 @@ final class DriverValues {
   }
 
   /**
-   * Returns the supply plus the driver secrets for one start of the task. Blocks.
+   * Returns {@code supply} with the fetched values added, for one start of the task. Blocks.
    *
    * @throws ContentFault if a driver gives no value
    */

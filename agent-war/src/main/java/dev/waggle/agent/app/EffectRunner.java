@@ -47,9 +47,6 @@ final class EffectRunner {
     void finished(TaskId task, TaskAction action, StepOutcome outcome);
   }
 
-  /**
-   * @param kept the tasks that the store has
-   */
   EffectRunner(
       LocalTaskStore store,
       Collection<LocalTask> kept,

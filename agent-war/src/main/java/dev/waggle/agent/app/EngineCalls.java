@@ -66,7 +66,7 @@ final class EngineCalls {
     }
   }
 
-  /** Why the node should take no new task. It expires: a node without tasks makes no trial call. */
+  /** Why the node should take no new task. Expires, because only a new task can test the engine. */
   synchronized Optional<String> trouble() {
     long now = millis.getAsLong();
     if (pending >= Breaker.FAILURES && now - manySinceMillis >= STUCK_MILLIS) {

@@ -32,7 +32,7 @@ final class EngineLink implements AutoCloseable {
   private static final long DESCRIBE_MILLIS = 20_000;
   private static final long RETRY_MILLIS = 1_000;
 
-  /** Short, because requests are lost meanwhile. A false alarm only shifts traffic briefly. */
+  /** Short, because clients are sent to dead tasks meanwhile. A false alarm only shifts traffic. */
   private static final Duration SUSPECT_AFTER = Duration.ofMillis(250);
 
   private static final Duration AWAY_AFTER = Duration.ofSeconds(5);
@@ -118,7 +118,6 @@ final class EngineLink implements AutoCloseable {
     return absence;
   }
 
-  /** Whether the engine was asked and gave no answer, ever. */
   boolean neverAnswered() {
     return asked && facts.isEmpty();
   }

@@ -134,7 +134,6 @@ final class EngineRunner implements AutoCloseable {
     Optional.ofNullable(underWay.get(task)).ifPresent(Operation::cancel);
   }
 
-  /** Runs a short engine call on the pool for changes. */
   void ask(Runnable question) {
     changes.execute(question);
   }
@@ -149,7 +148,7 @@ final class EngineRunner implements AutoCloseable {
     waits.execute(question);
   }
 
-  /** Why the engine is spared now; empty if it is not. */
+  /** Returns why the node should take no new task: engine calls keep failing or hang. */
   Optional<String> trouble() {
     return calls.trouble().map("the engine fails again and again: "::concat);
   }
@@ -175,7 +174,7 @@ final class EngineRunner implements AutoCloseable {
         });
   }
 
-  /** A slow secret driver must not hold a permit of the {@link StartLimiter}. */
+  /** Fetches secrets first, so that a slow driver holds no {@link StartLimiter} permit. */
   private void start(AssignedTask task, NodeSupply now, Operation operation) {
     AtomicReference<NodeSupply> own = new AtomicReference<>(now);
     Runnable start =
@@ -276,7 +275,7 @@ final class EngineRunner implements AutoCloseable {
     try {
       return work.get();
     } catch (EngineFailure.Missing gone) {
-      return StepOutcome.done(); // the stepper decides whether it is created again
+      return StepOutcome.done(); // TaskStepper decides whether to recreate the container
     } catch (EngineFailure failure) {
       return failure.isTemporary()
           ? StepOutcome.temporary(failure.text())
@@ -286,7 +285,7 @@ final class EngineRunner implements AutoCloseable {
           ? StepOutcome.temporary(fault.text())
           : StepOutcome.fatal(fault.text());
     } catch (RuntimeException e) {
-      // A limit of Fault Tolerance, or a fault of ours: neither says anything about the task.
+      // A Fault Tolerance limit or a bug of ours. The task is not at fault, so retry it.
       return StepOutcome.temporary(GuardedEngine.words(e));
     } catch (Error fault) {
       LOG.log(Level.ERROR, "internal error on this node: retrying the task", fault);
@@ -374,7 +373,6 @@ final class EngineRunner implements AutoCloseable {
     return pool(name, max, max, new LinkedBlockingQueue<>());
   }
 
-  /** Returns an unbounded pool for blocking calls. */
   private static ExecutorService waiting(String name) {
     return pool(name, 0, Integer.MAX_VALUE, new SynchronousQueue<>());
   }

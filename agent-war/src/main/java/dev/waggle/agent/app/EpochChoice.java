@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Connects {@link EpochSteering} to the disk and the session. Confined to the loop's thread. */
+/**
+ * Connects {@link EpochSteering} to the disk and the session. A new epoch begins when the swarm is
+ * restored or recreated. Confined to the loop's thread.
+ */
 final class EpochChoice {
   private static final Logger LOG = System.getLogger(EpochChoice.class.getName());
 
@@ -35,7 +38,6 @@ final class EpochChoice {
     this.steering = new EpochSteering(tasks);
   }
 
-  /** Records that a manager of a later epoch has answered. */
   void offered(long epoch, ManagerAddress by, Tick now) {
     steering.offered(epoch, by, now);
   }
@@ -45,7 +47,6 @@ final class EpochChoice {
     return steering.rejects(message, () -> RestoreFiles.refused(data, self));
   }
 
-  /** Records a message from the session's leader. */
   void onLeaderMessage(NodeId self, Tick now) {
     OptionalLong epoch = steering.onLeaderMessage(now);
     if (epoch.isPresent()) {

@@ -34,7 +34,7 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 public class GuardedEngine implements Engine {
   private static final long QUERY_MILLIS = 35_000;
 
-  /** After that a task may be stopped, though the engine goes on with its start. */
+  /** The start timeout. The engine continues the start, but the task can then be stopped. */
   private static final long START_MILLIS = 65_000;
 
   /** What an engine needs to end or delete a container after the grace period. */
@@ -53,7 +53,7 @@ public class GuardedEngine implements Engine {
     this.afterGrace = afterGrace;
   }
 
-  /** Why a call failed, for people: guards wrap what they break off, and name its class. */
+  /** Returns a readable message. Fault Tolerance's own timeout message names a Java class. */
   static String words(RuntimeException thrown) {
     if (thrown instanceof EngineFailure failure) {
       return failure.text();
@@ -127,7 +127,7 @@ public class GuardedEngine implements Engine {
     return limited(rule, "stopped", () -> engine().stop(task, rule));
   }
 
-  /** The grace period and a minute: whose container hangs is told so, and it is tried again. */
+  /** Limits the call to the grace period plus a minute. A timeout is reported and retried. */
   private <T> T limited(StopRule rule, String done, Supplier<T> call) {
     Duration max = rule.graceOrDefault().plus(afterGrace);
     return limit.within(

@@ -29,7 +29,7 @@ public class GuardedManagers implements ManagerClient {
   private static final long BEAT_MILLIS = 5_000;
   private static final long REPORT_MILLIS = 12_000 + SessionStepper.LONGEST_LEEWAY_MILLIS;
 
-  /** Room for the current report, the farewell, and hung reports of earlier sessions. */
+  /** Room for the current report, the last one at a stop, and hung ones of earlier sessions. */
   private static final int REPORTS = 8;
 
   private volatile Optional<ManagerClient> managers = Optional.empty();
@@ -86,7 +86,7 @@ public class GuardedManagers implements ManagerClient {
     managers().assignments(session, sink);
   }
 
-  /** No {@code @Timeout}: Payara scans its libraries on each such call. The request has its own. */
+  /** Relies on the HTTP timeout, because Payara scans its libraries at each {@code @Timeout}. */
   @Override
   @Retry(
       maxRetries = 1,

@@ -38,7 +38,7 @@ final class Guards implements InvocationHandler {
     this.millis = millis;
   }
 
-  /** The target behind what its methods are annotated with. */
+  /** Returns a proxy that applies the annotations on the target's methods. */
   static <T> T around(Class<T> type, T target) {
     return around(type, target, Guards::nowMillis);
   }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Holds up the end of the process while the loop does the {@link Handover}. Thread-safe. */
+/** Delays the process's exit while the node's tasks move to other nodes. Thread-safe. */
 final class MachineShutdown {
   private static final Logger LOG = System.getLogger(MachineShutdown.class.getName());
 

@@ -73,7 +73,7 @@ final class Membership {
   }
 
   /**
-   * A node is a member from when its join is done until it begins to leave. In a rehearsal of a
+   * A node is a member from when its join is done until it begins to leave. In a trial run of a
    * restore it is not a member, so that its containers, ports and network rules stay as they are.
    */
   private Optional<Member> member() {

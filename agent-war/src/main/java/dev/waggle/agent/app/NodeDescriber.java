@@ -12,7 +12,7 @@ import java.util.Optional;
 final class NodeDescriber {
   private NodeDescriber() {}
 
-  /** The engine's facts, cut down to this node's share of it. */
+  /** Describes the engine, with CPUs and memory capped at this node's configured share. */
   static NodeDescription describe(EngineFacts facts, AgentConfig config, TlsInfo tls) {
     return new NodeDescription(
         Optional.of(hostname(facts, config)),

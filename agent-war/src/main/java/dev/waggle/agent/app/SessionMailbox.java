@@ -22,7 +22,7 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
   private final SwarmLink link;
   private final Executor loop;
 
-  /** The node's state as frozen by close. The session still needs it to send its farewell. */
+  /** The node's state at close. The session still needs it to report that it stops or leaves. */
   private volatile Optional<FrozenState> last = Optional.empty();
 
   private record FrozenState(

@@ -4,7 +4,7 @@ import dev.waggle.node.Hosting;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Ends a node that cannot start: the server itself would live on without it. */
+/** Exits the JVM if the node cannot start, because the app server would keep running without it. */
 final class StartFailure {
   private static final Logger LOG = System.getLogger(StartFailure.class.getName());
   private static final int CANNOT_START = 1;

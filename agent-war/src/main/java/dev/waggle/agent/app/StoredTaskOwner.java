@@ -36,7 +36,7 @@ enum StoredTaskOwner {
       return OURS;
     }
     boolean ended = nodes.stream().allMatch(node -> hasEnded.test(Optional.of(node)));
-    return ended || now.isEmpty() ? former(ended) : OURS; // other tasks are damaged files
+    return ended || now.isEmpty() ? former(ended) : OURS; // another node id means corrupt files
   }
 
   private static StoredTaskOwner former(boolean ended) {

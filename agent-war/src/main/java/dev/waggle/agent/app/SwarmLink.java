@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 final class SwarmLink implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SwarmLink.class.getName());
 
-  /** The farewell timeout at a stop. It allows for an election if the leader stops, too. */
+  /** The timeout of the farewell, the node's last report. It allows for a leader election. */
   private static final Duration STOPPING = Duration.ofSeconds(8);
 
   /** How long the farewell of a leaving node may delay stopping its tasks. */
@@ -93,7 +93,7 @@ final class SwarmLink implements AutoCloseable {
 
     void onMessage(ManagerMessage message);
 
-    /** Called when a manager of a later epoch refuses the session. */
+    /** Called when a manager of a restored swarm, which has a later epoch, refuses the session. */
     void refusedByLaterEpoch(long epoch, ManagerAddress by);
 
     /** The managers say that this node is no longer part of the swarm. */
@@ -129,7 +129,7 @@ final class SwarmLink implements AutoCloseable {
   void follow(Member member, ManagerClient reached) {
     List<ManagerAddress> remembered = rememberedManagers();
     Set<ManagerAddress> all = new LinkedHashSet<>();
-    // A manager of an earlier epoch that runs again would keep this node in a useless session.
+    // Skip managers from before a restore: one that runs again would offer a useless session.
     if (remembered.isEmpty() || !isOutdated(member.identity())) {
       all.addAll(member.identity().managers());
     }
@@ -157,7 +157,7 @@ final class SwarmLink implements AutoCloseable {
     fresh.start();
   }
 
-  /** A worker's identity keeps its epoch and managers until the next renewal. */
+  /** Whether a worker's identity predates a swarm restore. Only its next renewal updates it. */
   private boolean isOutdated(NodeIdentity identity) {
     return identity.seat().isEmpty()
         && store
@@ -223,7 +223,6 @@ final class SwarmLink implements AutoCloseable {
     ended.ifPresent(ManagerSession::close);
   }
 
-  /** Whether the swarm has a manager other than this node. */
   private boolean hasOtherManager() {
     Optional<NodeId> self = hello.map(Hello::nodeId);
     return known.stream().anyMatch(manager -> !self.equals(Optional.of(manager.nodeId())));
@@ -248,12 +247,11 @@ final class SwarmLink implements AutoCloseable {
     return ended;
   }
 
-  /** Sets the highest accepted fence. */
   void setHighestFence(Optional<Fence> fence) {
     highest = fence;
   }
 
-  /** Whether a message with this fence is neither stale nor of a refused epoch; any thread. */
+  /** Whether a message is neither from a deposed leader nor from a refused restore; any thread. */
   boolean isCurrent(Optional<Fence> from) {
     return from.map(
             offered -> AssignmentReducer.isAdmitted(highest, offered) && !isRefused(offered))
@@ -272,7 +270,7 @@ final class SwarmLink implements AutoCloseable {
             || !beat.faults().equals(heartbeat.faults())
             || beat.volumes().isPresent() && !beat.volumes().equals(heartbeat.volumes());
     boolean confirms = !applied(beat).equals(applied(heartbeat));
-    // A query for unused images may expire before a long heartbeat period ends.
+    // Send an image query early, because it may expire before a long heartbeat period ends.
     boolean asks = beat.images().isPresent() && !beat.images().equals(heartbeat.images());
     heartbeat = beat;
     if (awaited) {
@@ -285,7 +283,7 @@ final class SwarmLink implements AutoCloseable {
     }
   }
 
-  /** In a large swarm a change of the table must not cost the leader a heartbeat of each node. */
+  /** Omits the applied index in a large swarm, so that a new table causes no heartbeat storm. */
   private Optional<NetworkReport> urgent(Heartbeat beat) {
     return beat.network().map(report -> unhurried ? report.withApplied(0) : report);
   }
@@ -346,7 +344,7 @@ final class SwarmLink implements AutoCloseable {
     }
   }
 
-  /** Asks the session's leader, and blocks; any thread but the loop's. */
+  /** Fetches a secret's value from the leader. Blocks, so never call it on the loop's thread. */
   SecretValue secretValue(SecretValue.Wanted wanted) {
     try {
       return current
@@ -405,7 +403,6 @@ final class SwarmLink implements AutoCloseable {
         .toList();
   }
 
-  /** Handles a new session, which was opened with the given hello. */
   void opened(
       ManagerClient.Session open, ManagerMessage.SessionStarted started, Optional<Hello> sent) {
     LOG.log(
@@ -467,12 +464,12 @@ final class SwarmLink implements AutoCloseable {
     listener.removed();
   }
 
-  /** For {@code docker info}, which the node's manager part answers. */
+  /** Saved for {@code docker info}, which this node's manager WAR answers. */
   void noteRemoval(NodeId self) {
     files.write("that this node was removed", () -> store.putRemoval(self));
   }
 
-  /** For {@code docker info}, which the node's manager part answers. */
+  /** Saved for {@code docker info}, which this node's manager WAR answers. */
   void noteUnlisted(boolean refused) {
     Optional<NodeId> self = hello.map(Hello::nodeId);
     files.write(

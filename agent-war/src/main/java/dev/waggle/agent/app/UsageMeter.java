@@ -33,8 +33,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Takes a sample each period, on threads of its own. A call that hangs costs its own figures and
- * one thread of a fixed number. The tasks' {@link Breaker} never learns of it.
+ * Samples CPU, memory and disk usage periodically, on its own threads. A hung call loses only its
+ * own figures and blocks one pool thread. It does not count towards the {@link Breaker}.
  */
 final class UsageMeter implements AutoCloseable {
   /** Engine 20.10 takes a second per stats request, however many run in parallel. */
@@ -128,7 +128,7 @@ final class UsageMeter implements AutoCloseable {
     return machine.isPresent() ? report.withSize(new HostGauges(Path.of("/")).size()) : report;
   }
 
-  /** Queries the tasks not read yet. Returns them in reverse, so a cancel starts no queued call. */
+  /** Queries the unread tasks. Returns the last call first, so cancelling starts no queued one. */
   private Map<TaskId, Future<Optional<Counters>>> askForOthers(
       Map<TaskId, ContainerStatus> running, Set<TaskId> read) {
     samples.incrementAndGet();

@@ -97,7 +97,7 @@ final class VolumeRunner {
     }
   }
 
-  /** A plugin that fails later keeps its description: a task then says what is wrong. */
+  /** A failing plugin keeps its last description, so that its error shows in a task's status. */
   private void listed(Storage own, List<Plugin> all) {
     hasUnsavedPlugins |= !Set.copyOf(all).equals(Set.copyOf(plugins));
     plugins = all;
@@ -114,7 +114,6 @@ final class VolumeRunner {
     }
   }
 
-  /** Returns the hello with the CSI plugins added to the node's description. */
   Hello completed(Hello hello) {
     if (plugins.isEmpty()) {
       return hello;

@@ -116,7 +116,7 @@ public final class Programs {
     List<String> found = new ArrayList<>(command);
     found.set(0, path(program));
     ProcessBuilder builder = new ProcessBuilder(found).directory(new File("/"));
-    // Some programs outlive the node and must not hold a join token. Output must be English.
+    // Clear the environment: it may hold a join token, or a locale that translates the output.
     builder.environment().keySet().retainAll(Set.of("PATH"));
     try {
       return ended(program, builder.start(), input);

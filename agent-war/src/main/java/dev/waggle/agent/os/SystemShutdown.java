@@ -46,7 +46,7 @@ public final class SystemShutdown {
     }
   }
 
-  /** Reads the output, since a failed unit also gives status 1. As root this needs no D-Bus. */
+  /** Checks the output, because the exit status is ambiguous. As root this needs no D-Bus. */
   private static boolean isUnderWay() {
     try {
       return Programs.run("systemctl is-system-running").out().strip().equals("stopping");

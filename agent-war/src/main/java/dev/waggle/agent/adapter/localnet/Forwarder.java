@@ -25,16 +25,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proxy for published ports. It binds those that no other node of the machine holds, and tries
- * the others again four times a second. One thread, begun with the first port, moves all bytes.
- * Shared between threads.
+ * The proxy for published ports. Several nodes may share a machine, so it binds the ports on which
+ * no other node has a {@link PortClaim}, and retries the others four times a second. One thread,
+ * started with the first port, moves all bytes. Thread-safe.
  */
 final class Forwarder {
   private static final Logger LOG = System.getLogger(Forwarder.class.getName());
   private static final Duration TICK = Duration.ofMillis(250);
   private static final int MAX_CLIENTS = 1024;
 
-  /** A node binds a port right after claiming it. An older claim may be an unrelated socket. */
+  /** Nodes bind a port right after claiming it, so an older claim without a listener is void. */
   private static final Duration CLAIM_TRUSTED = Duration.ofSeconds(2);
 
   private record Held(@Nullable DatagramChannel claim, SelectorHandler port) {
@@ -85,7 +85,6 @@ final class Forwarder {
     return troubles;
   }
 
-  /** Calls {@code changed} again at the next tick. */
   synchronized void remind() {
     reminding = true;
   }
@@ -210,7 +209,7 @@ final class Forwarder {
     }
   }
 
-  /** A claim without a listener must not keep a port closed. */
+  /** Binds a port despite another's claim, if the claim is old and nothing listens on the port. */
   private void openIfUnserved(Selector own, Entrance entrance) throws IOException {
     long now = System.nanoTime();
     if (now - claimedSince.computeIfAbsent(entrance, first -> now) < CLAIM_TRUSTED.toNanos()) {

@@ -45,13 +45,13 @@ public final class LocalPlane implements DataPlane {
   private Map<NetworkId, String> unready = Map.of();
   private List<MemberRow> standalone = List.of();
 
-  /** Ingress, if this host has its bridge. Otherwise its addresses may reach unrelated hosts. */
+  /** The ingress networks with a bridge on this host. Other addresses may reach foreign hosts. */
   private List<NetworkId> reachedIngress = List.of();
 
   /** Serving tasks with no pending reconnect. Only these get clients. */
   private Set<String> admitted = Set.of();
 
-  /** Other nodes' reconnects pending at the last repair. This node does them at the next one. */
+  /** Reconnects left to other nodes at the last repair. If still pending, this node does them. */
   private List<Reconnect> waiting = List.of();
 
   public LocalPlane(Bridges bridges, TaskAliases aliases) {
@@ -169,7 +169,7 @@ public final class LocalPlane implements DataPlane {
     if (repair) {
       waiting = open;
     }
-    // Without a leader only the engine tells that the task of another node has ended.
+    // Filter by the engine's list, because without a leader the table keeps ended tasks.
     admit(tasks.stream().filter(task -> running.containsKey(task.id())).toList(), open);
     return troubles;
   }

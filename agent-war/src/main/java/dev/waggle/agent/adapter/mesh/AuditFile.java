@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The last {@link Audit}. Only the engine knows these facts, and it may not respond when the next
- * node takes the mesh over.
+ * Stores the last {@link Audit}, the engine's container and bridge facts. The engine may be down
+ * when another agent process takes over this machine's mesh and needs them.
  */
 final class AuditFile {
   private final Path file;

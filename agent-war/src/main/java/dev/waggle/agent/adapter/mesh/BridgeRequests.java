@@ -85,7 +85,7 @@ final class BridgeRequests {
     bridges.whenWatchBreaks(restart::streamBroke);
   }
 
-  /** Queues a request and returns the last result. Waits only for the first audit since boot. */
+  /** Queues a request and returns the last result. Blocks only if no {@link Audit} is saved yet. */
   BridgeOutcome request(Site site, boolean repair) {
     boolean neverAudited = requested.isEmpty() && !lastAudit.exists();
     if (requested.isEmpty()) {
@@ -108,7 +108,7 @@ final class BridgeRequests {
       again();
     }
     if (neverAudited) {
-      settle(); // rules without the host ports would cut docker-proxy off in an upgrade
+      settle(); // the rules need the audit's host ports, or they would block docker-proxy
     }
     return outcome;
   }

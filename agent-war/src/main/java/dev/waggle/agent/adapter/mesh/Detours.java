@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The {@link Detour}s in the containers of this machine. A detour ends with its container. A file
- * lists the installed ones, so that the agent finds them after a restart.
+ * Installs the {@link Detour}s: rules inside a container that redirect its DNS to the swarm's
+ * resolver. A file lists the installed ones, so that the agent finds them after a restart.
  */
 final class Detours {
   /** 127.0.0.11, as the kernel lists the address of a socket. */
@@ -26,9 +26,9 @@ final class Detours {
       ByteOrder.nativeOrder().equals(ByteOrder.BIG_ENDIAN) ? "7F00000B:" : "0B00007F:";
 
   /**
-   * Takes the container's address and a value for {@code route_localnet}, which the rules need and
-   * guard. A pid may be another program's by now: only a namespace with the address gets rules.
-   * Open sockets would stay with their resolver, so their flows are deleted.
+   * Runs in the container's namespace. Its arguments are the container's address and the value for
+   * {@code route_localnet}. Pids are reused, so only a namespace with that address gets rules. It
+   * deletes conntrack's DNS entries, because open sockets would keep using the old resolver.
    */
   private static final String CHANGE =
       """
@@ -45,7 +45,7 @@ final class Detours {
   private final List<Installed> installed = new ArrayList<>();
 
   /**
-   * @param udp the engine's port; it changes when the engine restarts under a running container
+   * @param udp the port of the engine's resolver; it changes when the engine restarts
    */
   record Installed(Detour detour, String namespace, int udp) {}
 
@@ -69,7 +69,7 @@ final class Detours {
     return installed.stream().map(Installed::detour).collect(Collectors.toSet());
   }
 
-  /** Removes all other detours. Call it before their resolvers are stopped. */
+  /** Removes the detours that are not wanted. Call it before their resolvers are stopped. */
   void retain(Set<Detour> wanted) {
     for (Installed one : List.copyOf(installed)) {
       if (!wanted.contains(one.detour())) {

@@ -74,8 +74,8 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
             ? List.of("--filter-rr=AAAA,MX", "--cache-size=0")
             : List.of("--cache-size=10000"));
     if (outside > 1) {
-      // As in Docker. Else the fastest server is used, which may not know private names. With this
-      // option the last server's refusal does not reach a client without EDNS.
+      // Try servers in order, as Docker does, because the fastest may not know private names. Side
+      // effect: the last server's refusal does not reach a client without EDNS.
       options.add("--strict-order");
       if (canRefuse) {
         // Else only a client's retry reaches the next server, and the engine gives up after 4 s.

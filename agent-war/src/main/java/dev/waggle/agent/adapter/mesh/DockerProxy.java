@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record DockerProxy(Path program, int uid) {
   private static final String NAME = "docker-proxy";
 
-  /** Each sender holds one of the host's UDP ports for 90 s, and the host's DNS needs some, too. */
+  /** Caps the proxy's sockets: each sender holds a UDP port for 90 s, and DNS needs ports too. */
   private static final int UDP_SOCKETS = 4_096;
 
   /**
@@ -42,8 +42,8 @@ record DockerProxy(Path program, int uid) {
   }
 
   /**
-   * Starts the proxy, and returns once it listens. Its target is not loopback: without the mesh's
-   * rules, that would expose whatever program listens there.
+   * Starts the proxy, and returns once it listens. It forwards to {@link Wiring#HOST}, because a
+   * loopback target would expose local programs whenever the mesh's rules are missing.
    */
   ProcessHandle start(HostPort port, Path pidFile) {
     String rights =

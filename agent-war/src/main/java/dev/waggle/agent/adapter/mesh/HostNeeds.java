@@ -62,7 +62,7 @@ final class HostNeeds {
                 "overlay networks need " + it.names() + ": " + distribution.install(it.programs()));
   }
 
-  /** Not every distribution has wireguard-go, so it is named only where it is needed. */
+  /** Suggests wireguard-go only if the kernel lacks WireGuard, since some distributions lack it. */
   static String lackOfWireGuard(boolean inKernel) {
     return "encrypted networks need WireGuard: "
         + DISTRIBUTION.install(inKernel ? List.of("wg") : List.of("wg", "wireguard-go"));
@@ -91,7 +91,7 @@ final class HostNeeds {
     }
   }
 
-  /** Returns the trial's error. Empty also if it cannot run: the first network will then fail. */
+  /** Tests a kernel feature and returns the error. Empty on success, or if the test cannot run. */
   private static Optional<String> refusal(KernelTrial trial) {
     if (!hasCapability(SYS_ADMIN) || Programs.find("unshare").isEmpty()) {
       return Optional.empty();

@@ -14,8 +14,8 @@ final class HostSettings {
     HostFiles.set("ip_forward", "1");
     // A task replies by its default route, which may differ from the path of the request.
     set("docker0", "rp_filter", "2");
-    // The gateway is no address of the host. Of a device's value and that of "all" the larger one
-    // counts, and 4 is reserved: it ignores nothing.
+    // The host must answer ARP for the gateway, an address that it does not own. The kernel uses
+    // the larger of the device's value and that of "all"; the reserved value 4 ignores nothing.
     String ignore = HostFiles.setting("conf/all/arp_ignore").equals("0") ? "0" : "4";
     spreadArpFilter();
     for (String bridge : bridges) {

@@ -51,7 +51,7 @@ final class IpListings {
   /**
    * Runs all queries in one batch. If that fails, each runs alone later and reports its own error.
    *
-   * @param withNeighbours false if they may be many
+   * @param withNeighbours whether to list neighbour entries too, which is slow for a large table
    */
   static IpListings ofAll(boolean withNeighbours) {
     List<Query> queries =

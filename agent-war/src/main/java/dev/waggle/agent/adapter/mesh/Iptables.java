@@ -32,7 +32,7 @@ final class Iptables {
     boolean engineHasRules =
         change(lines -> lines.keep(projects)).filter(FirewallLines::hasEngine).isPresent();
     engineHadRules |= engineHasRules;
-    // An engine that creates a network takes its jump out for a moment.
+    // Warn only at the second miss: the engine briefly removes its jump when it creates a network.
     misses = engineHasRules ? 0 : Math.min(misses + 1, 2);
     return engineHadRules && misses == 2 && !withoutEngine
         ? Optional.of(
@@ -63,7 +63,7 @@ final class Iptables {
     return Optional.of(found);
   }
 
-  /** One transaction: a rule that moves is never missing. */
+  /** Runs the commands in one transaction, so that a rule that moves is never missing. */
   private Programs.Ended commit(List<String> commands) {
     return Programs.run(
         program + "-restore -w 5 --noflush",

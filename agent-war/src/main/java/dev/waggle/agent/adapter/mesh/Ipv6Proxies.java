@@ -29,7 +29,7 @@ final class Ipv6Proxies {
   private static final Pattern PID_FILE = Pattern.compile("ipv6-(TCP|UDP|SCTP)-([0-9]{1,5})\\.pid");
   private static final String OR_OFF = ", or run \"waggle settings ipv6=off\" on a manager";
 
-  /** Limits how long load balancer updates wait. The rest follows at the next reconciliation. */
+  /** The time limit for one pass, which delays load balancer updates. The next pass continues. */
   private static final Duration LONGEST_PASS = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(10);
@@ -37,7 +37,7 @@ final class Ipv6Proxies {
   private final Path directory;
   private final Map<HostPort, ProcessHandle> running = new HashMap<>();
 
-  /** The errors of proxies that failed to start. They are retried after the next inspection. */
+  /** The errors of proxies that failed to start. They are retried after the next rescan. */
   private final Map<HostPort, String> failed = new LinkedHashMap<>();
 
   Ipv6Proxies(Path directory) {
@@ -75,7 +75,7 @@ final class Ipv6Proxies {
     ending.keySet().forEach(port -> HostFiles.delete(pidFile(port)));
     long began = System.nanoTime();
     while (ending.values().stream().anyMatch(ProcessHandle::isAlive) && hasTime(began)) {
-      LockSupport.parkNanos(POLL.toNanos()); // the node binds their ports next
+      LockSupport.parkNanos(POLL.toNanos()); // await their exit, so that their ports are free
     }
   }
 

@@ -90,9 +90,7 @@ final class KernelIpv6 {
     return fault;
   }
 
-  /**
-   * Whether ingress has IPv6 and the kernel would refuse its rules, and with them those of IPv4.
-   */
+  /** Whether ingress has IPv6 but nft modules are missing, which would fail the IPv4 rules too. */
   boolean lacksPortModules(MeshPlan plan, boolean repair) {
     if (plan.dualStacks().stream().noneMatch(network -> network.row().ingress())) {
       return false;
@@ -230,7 +228,7 @@ final class KernelIpv6 {
     return HostFiles.read(SETTINGS.resolve(device).resolve(setting)).strip();
   }
 
-  /** Not noted for {@code waggle clean}: the engine may come to rely on forwarding. */
+  /** Sets a sysctl. {@code waggle clean} does not undo it, since the engine may come to need it. */
   private static void set(String device, String setting, String value) {
     try {
       if (!get(device, setting).equals(value)) {

@@ -26,7 +26,6 @@ final class KernelLock {
 
   private Optional<FileChannel> held = Optional.empty();
 
-  /** Tries to acquire the lock. Returns whether this node holds it. */
   boolean take() {
     if (held.isPresent()) {
       return true;

@@ -54,7 +54,7 @@ final class KernelRoutes {
         adopt(network, bridge);
       }
     }
-    // A bridge may be gone by now, with its routes.
+    // On failure, reread the routes and retry: a bridge may have been removed meanwhile.
     Optional<String> fault =
         change(found, wanted, ip).flatMap(first -> change(find(wanted, ip), wanted, ip));
     held = Optional.of(wanted).filter(all -> fault.isEmpty());
@@ -86,7 +86,7 @@ final class KernelRoutes {
         .or(() -> ip.change("ip", wanted.deletionsFrom(found)));
   }
 
-  /** Other bridges keep their gateway address: they may be those of a swarm in local mode. */
+  /** Reads the kernel's state. Skips other bridges' gateways, which may serve local mode. */
   private static HostRoutes find(HostRoutes wanted, IpListings ip) {
     Set<At> addresses = new HashSet<>();
     String own = Wiring.HOST + "/32";

@@ -21,7 +21,7 @@ final class LeftoverPorts {
    *
    * @param directory the mesh's runtime directory
    * @param own the swarm of this node
-   * @param abandoned whether the rules are there and no node keeps them; asked only if it matters
+   * @param abandoned whether the rules exist and no running node manages them
    */
   static Optional<String> advice(
       Path directory, Optional<ClusterId> own, BooleanSupplier abandoned) {

@@ -44,7 +44,7 @@ final class Links {
         before
             .flatMap(old -> withoutListing(old, wanted, repair, ip))
             .orElseGet(() -> new Rewiring(scan(ip, hasIpv6(wanted)), wanted.whole()));
-    // An engine may take a bridge away between the check and the step.
+    // On failure, rescan and retry: the engine may have removed a bridge meanwhile.
     Optional<String> fault =
         rewire(steps, ip)
             .flatMap(first -> rewire(new Rewiring(scan(ip, hasIpv6(wanted)), wanted.whole()), ip));
@@ -63,12 +63,12 @@ final class Links {
     }
   }
 
-  /** Whether the kernel is known to have few neighbours of the mesh. */
+  /** Whether the mesh is known to have so few neighbour entries that listing them is cheap. */
   boolean isSmall() {
     return made.filter(wiring -> !wiring.isLarge()).isPresent();
   }
 
-  /** Lets each container get its own frames back: a task may be picked for its own connection. */
+  /** Enables hairpin mode, because the load balancer may send a task's connection back to it. */
   static void hairpin(IpListings ip) {
     List<String> steps = new ArrayList<>();
     for (JsonNode link : ip.of(Query.VETHS)) {
@@ -138,7 +138,7 @@ final class Links {
       }
     }
     Map<String, Wiring.Vxlan> vxlans = new HashMap<>();
-    for (JsonNode link : Programs.run("ip -j link show").json()) { // never -d: see Wiring.Shape
+    for (JsonNode link : Programs.run("ip -j link show").json()) { // -d can crash: see Wiring.Shape
       String name = link.path("ifname").asText();
       if (Devices.is(Devices.VXLANS, name)) {
         vxlans.put(

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The kernel's side of the mesh. It applies a site in an order that loses no packet. Confined to
- * one thread.
+ * Applies a {@link Site}, the node's desired network state, to the kernel, in an order that loses
+ * no packet. Confined to one thread.
  */
 final class MeshKernel {
   private final boolean withoutEngine;
@@ -147,8 +147,8 @@ final class MeshKernel {
   }
 
   /**
-   * The engine removes an idle bridge on another thread, so steps for it may fail. Another pass
-   * follows without that network, and reports what still fails.
+   * Whether all planned bridges exist. If not, failed steps are not reported: the engine has just
+   * removed an idle bridge, and another pass follows without that network.
    */
   static boolean hasBridges(List<NetworkRow> planned, Set<String> devices) {
     return planned.stream().map(NetworkRow::id).map(Devices::bridge).allMatch(devices::contains);
@@ -178,14 +178,14 @@ final class MeshKernel {
     ports.release();
   }
 
-  /** Starts a proxy only once the port was bound in both families, so no program is displaced. */
+  /** Binds each port before its IPv6 proxy starts, so that no proxy displaces another program. */
   private HeldPorts.Taken holdPorts(ClusterId swarm, MeshPlan asked, boolean inspects) {
     Set<MeshPlan.HostPort> wanted =
         asked.published().stream().map(MeshPlan.Published::port).collect(Collectors.toSet());
     proxies.retain(asked.ipv6Ports(), inspects);
     HeldPorts.Taken taken = ports.keep(swarm, wanted, proxies.ports());
     List<MeshPlan.HostPort> own = asked.without(taken.yielded()).ipv6Ports();
-    proxies.retain(own, false); // a leftover proxy on a yielded port would expose its program
+    proxies.retain(own, false); // a proxy on another program's port would expose that program
     boolean released = proxies.start(own, ports::release);
     return released ? ports.keep(swarm, wanted, proxies.ports()) : taken;
   }
@@ -212,7 +212,7 @@ final class MeshKernel {
 
   private List<String> keepFirewall(List<String> projects, boolean engineRestarts) {
     List<String> troubles = new ArrayList<>();
-    // An engine that restarts is without its rules for a moment: that needs no advice.
+    // Do not warn during an engine restart, when its rules are briefly missing.
     runOrReport(
         troubles,
         () ->

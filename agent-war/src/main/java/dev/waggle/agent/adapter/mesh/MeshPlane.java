@@ -96,7 +96,7 @@ public final class MeshPlane implements DataPlane {
       if (site.idle().contains(id)) {
         continue;
       }
-      // While it was idle the engine may have been told to remove it.
+      // If the last request marked the network as idle, the engine may be removing its bridge.
       if (absent.contains(id) || outcome.idle().contains(id)) {
         unready.put(id, outcome.fault().orElse(UNDER_WAY));
       }
@@ -104,10 +104,10 @@ public final class MeshPlane implements DataPlane {
     }
     List<MemberRow> own = Machine.members(site);
     List<MemberRow> fromLeader = site.with(site.table().withMembers(own)).standaloneContainers();
-    // The engine knows the local standalone containers earlier than the leader, and without one.
+    // Prefer the engine's list of standalone containers: it is newer, and needs no leader.
     List<MemberRow> standalone = outcome.asked().isEmpty() ? fromLeader : outcome.standalone();
     NetworkTable table = TableCorrections.without(site.table(), absent);
-    // This machine's leases are not containers: only other machines act on them.
+    // Drop this machine's address leases: they only tell other machines where to route.
     List<String> leases = own.stream().filter(MemberRow::isLease).map(MemberRow::id).toList();
     table = table.changed(NetworkTable.EMPTY, leases);
     if (!standalone.equals(fromLeader)) {

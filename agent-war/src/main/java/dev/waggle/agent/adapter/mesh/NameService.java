@@ -38,7 +38,6 @@ final class NameService {
   private boolean namesPending;
   private final StartingContainers starting = new StartingContainers();
 
-  /** The views computed by the last {@link #start}. */
   private Optional<Views> planned = Optional.empty();
 
   private Map<NameView, Integer> ports = Map.of();
@@ -116,7 +115,7 @@ final class NameService {
     return starting;
   }
 
-  /** Call it after the detours are installed, because they replace the first-lookup rules. */
+  /** Updates the DNS rules for containers without a {@link Detour}. Install the detours first. */
   private void catchFirstLookups(Views views) {
     Set<Long> detoured = detours.inEffect().stream().map(Detour::pid).collect(Collectors.toSet());
     views.starting(starting.expected()).keySet().stream()
@@ -130,7 +129,6 @@ final class NameService {
     return namesPending;
   }
 
-  /** Drops the cached catalog, so that the next names are built from the whole table. */
   void forget() {
     catalog = Catalog.EMPTY;
   }

@@ -53,7 +53,7 @@ final class Nftables {
     boolean whole = false;
     Optional<Map<String, NftListing>> ruleset = repair ? ruleset() : Optional.empty();
     for (RuleTable table : tables) {
-      // After a start the kernel may well hold just what is wanted.
+      // After an agent restart, assume the wanted table; the check below finds any difference.
       RuleTable before = written.getOrDefault(table.family(), table);
       Optional<Found> other =
           repair || written.isEmpty() ? damage(before, ruleset) : Optional.empty();
@@ -85,7 +85,6 @@ final class Nftables {
     return whole || refused.isPresent();
   }
 
-  /** The tables that were written last. */
   List<RuleTable> last() {
     return List.copyOf(written.values());
   }

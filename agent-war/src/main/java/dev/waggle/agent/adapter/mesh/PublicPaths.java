@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Sets up a {@link WideLink} for each container on a low-MTU overlay. Confined to one thread. */
+/** Raises the link MTU of containers on low-MTU overlays: see {@link WideLink}. Not thread-safe. */
 final class PublicPaths {
   private static final Logger LOG = System.getLogger(PublicPaths.class.getName());
 
-  /** Limits how long load balancer updates wait. The rest follows at the next pass. */
+  /** The time limit for one pass, which delays load balancer updates. The next pass continues. */
   private static final Duration LONGEST_PASS = Duration.ofSeconds(1);
 
   /** The links already handled. The value is empty if the link keeps its low MTU. */

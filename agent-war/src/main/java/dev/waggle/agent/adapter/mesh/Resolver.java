@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** One running {@code dnsmasq} and the content that it has loaded. Confined to one thread. */
 final class Resolver {
-  /** For this long after an update, a busy shared resolver is assumed to be loading it. */
+  /** For this long after an update, a busy resolver that views share is assumed to be loading. */
   private static final Duration LOADING = Duration.ofSeconds(10);
 
   private final ResolverFiles files;
@@ -57,7 +57,7 @@ final class Resolver {
     return !loaded.equals(Optional.of(content)) && process.isAlive();
   }
 
-  /** Updates must wait meanwhile: they would queue up, and dnsmasq answers nothing until done. */
+  /** Whether dnsmasq still loads an update. More updates would queue up and block its answers. */
   boolean isLoading() {
     return loaded.filter(content -> content.role().shared()).isPresent()
         && System.nanoTime() - loadedNanos < LOADING.toNanos()
@@ -86,7 +86,6 @@ final class Resolver {
     loadedNanos = System.nanoTime();
   }
 
-  /** Writes the files with which a resolver starts. */
   static void writeFirst(Dnsmasq program, Content content, ResolverFiles to) {
     writeAll(
         program,

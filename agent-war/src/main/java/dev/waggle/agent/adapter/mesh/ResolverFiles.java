@@ -36,7 +36,7 @@ final class ResolverFiles {
   private final Path hosts;
   private final Path servers;
 
-  /** A link to each part. The resolver watches this directory, and not that of the parts. */
+  /** A symlink to each part of the hosts list. dnsmasq watches only this directory. */
   private final Path links;
 
   private final Path parts;
@@ -109,7 +109,7 @@ final class ResolverFiles {
     List.of(links, parts, hosts, servers).forEach(HostFiles::delete);
   }
 
-  /** A link that is renamed wakes the resolver, one that is created does not. */
+  /** With {@code wake}, renames each link into place, because dnsmasq reacts only to renames. */
   private void writeParts(Map<Integer, String> texts, int owner, boolean wake) {
     try {
       for (Path directory : List.of(parts, links)) {

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Replaces the resolvers that run an outdated {@code dnsmasq}. A role has two names for its files,
- * so the new resolver listens before the old one loses its queries. Confined to one thread.
+ * Replaces the resolvers that run an outdated {@code dnsmasq}. Each alternates between two file
+ * names, so that the new process can start before the old one stops. Confined to one thread.
  */
 final class ResolverUpgrades {
-  /** Each start delays the other changes of the mesh. */
+  /** Limits the replacements per check, because each start delays other changes of the mesh. */
   private static final int MAX_PER_CHECK = 8;
 
   private final Map<String, Resolver> running;
@@ -66,7 +66,7 @@ final class ResolverUpgrades {
       replaced.add(best);
       return successor;
     } catch (NetworkFailure e) {
-      // Only shared resolvers need a watch, so the others can still be replaced.
+      // Only the shared resolvers of large networks need inotify, so others can still be replaced.
       broken = !e.text().equals(Resolvers.NO_WATCH);
       trouble =
           Optional.of(

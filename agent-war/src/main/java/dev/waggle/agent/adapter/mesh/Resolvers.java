@@ -29,8 +29,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One {@code dnsmasq} for each view, and behind them one for the names of large networks. They
- * outlive the JVM, so names are answered while a node restarts, and are found again by their files.
+ * Runs one {@code dnsmasq} per view, the names that a group of containers can resolve. For large
+ * networks they forward to a shared one. The processes outlive the JVM, so that DNS works while the
+ * node restarts, and are found again by their pid files.
  */
 final class Resolvers {
   /** Above the kernel's ephemeral port range. */
@@ -54,7 +55,7 @@ final class Resolvers {
   private final Set<String> troubles = new TreeSet<>();
   private Set<Resolver> usedBefore = new HashSet<>();
 
-  /** Remembered, since each attempt would delay all changes by {@link #WATCH_TIMEOUT}. */
+  /** Whether inotify has failed. Not retried: each try blocks for {@link #WATCH_TIMEOUT}. */
   private boolean lacksWatches;
 
   Resolvers(Path directory) {
@@ -111,7 +112,7 @@ final class Resolvers {
    * @return whether a resolver was still loading, so that the call must be repeated soon
    */
   boolean update(Dnsmasq program, Catalog catalog, boolean repair) {
-    // Views first: their stack's names must shadow equal names that a shared resolver learns.
+    // Shared resolvers go last, so that a stack's own names already override their new ones.
     boolean postponed = updateEach(program, catalog, role -> !role.shared());
     postponed |= updateEach(program, catalog, Role::shared);
     if (repair) {
@@ -157,7 +158,7 @@ final class Resolvers {
 
   private Optional<Resolver> use(Dnsmasq program, Role role, Catalog catalog, String orElse) {
     List<String> options = program.options(role.view().outside().size());
-    // Other options make another name, so the resolvers of an older version are replaced.
+    // The file name depends on the options, so an older version's resolvers get replaced.
     String kind = role.toString() + options + (role.shared() ? "parts by address" : "");
 
     try {

@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The standalone containers that are about to start, and their {@link FirstLookups}. */
+/** Tracks starting standalone containers, and installs DNS rules for their first lookups. */
 final class StartingContainers {
   private static final Logger LOG = System.getLogger(StartingContainers.class.getName());
 
   /** An expected start expires, because the end of a restart is not reported and it may fail. */
   private static final Duration LONGEST = Duration.ofMinutes(1);
 
-  /** Table "default" is last, so the route hides none. {@link KernelRoutes} owns protocol 187. */
+  /** Uses the last table, so that it shadows no route, and its own protocol number for flushes. */
   private static final String ROUTE = " dev lo table default proto 188";
 
   private final Map<String, Start> starts = new ConcurrentHashMap<>();
@@ -36,7 +36,7 @@ final class StartingContainers {
     starts.put(container, new Start(pidBefore, System.nanoTime() + LONGEST.toNanos()));
   }
 
-  /** Thread-safe. */
+  /** Cancels {@link #expect}. Thread-safe. */
   void forget(String container) {
     starts.remove(container);
   }
@@ -46,7 +46,7 @@ final class StartingContainers {
     return Set.copyOf(starts.keySet());
   }
 
-  /** Records that the process has its detour. A new pid means that the restart is complete. */
+  /** Records that the container has its own DNS rules. A new pid completes an expected restart. */
   void detoured(String container, long pid) {
     starts.computeIfPresent(
         container,

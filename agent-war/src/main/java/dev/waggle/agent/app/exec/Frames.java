@@ -10,9 +10,7 @@ import java.net.ProtocolException;
 import java.net.Socket;
 import java.util.Optional;
 
-/**
- * The agent's end of a call about a container. One thread reads; any may write. All calls block.
- */
+/** Reads and writes the frames of a manager's exec request. One thread reads; any may write. */
 final class Frames {
   /** A manager sends a frame every second. After this long it is frozen or has lost power. */
   private static final int SILENCE_MILLIS = 60_000;

@@ -42,7 +42,7 @@ record RelayedRequest(String head, long length, OptionalInt hijackStatus) {
     head.append(upgrade ? "Connection: Upgrade\r\n" : "Connection: close\r\n");
     head.append(
         asked.length() < 0 ? "Transfer-Encoding: chunked" : "Content-Length: " + asked.length());
-    // Without an upgrade a 200 may be a plain answer, too: after that the engine closes.
+    // A 200 may also be an ordinary response. That is safe, because the engine then closes.
     return new RelayedRequest(
         head + "\r\n\r\n",
         asked.length(),

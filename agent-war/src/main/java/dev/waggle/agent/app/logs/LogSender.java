@@ -33,7 +33,7 @@ public final class LogSender implements Standby.Callee {
   /** The limit across all calls. Each reader holds a socket or two files, and 8 KB. */
   private static final int MAX_READERS = 4_000;
 
-  /** Open readers per call, not counting those that follow. */
+  /** The limit on open readers per call, not counting those for {@code --follow}. */
   private static final int AT_ONCE = 8;
 
   /** Open readers per sorted call. Further logs are opened as these end. */
@@ -99,7 +99,7 @@ public final class LogSender implements Standby.Callee {
       this.out = new BufferedOutputStream(call.getOutputStream(), LogPiece.TEXT_BYTES);
     }
 
-    /** The wait between turns doubles while nothing is busy, up to the period of quiet readers. */
+    /** The pause between polls doubles while no reader is busy, up to the quiet period. */
     void run() throws IOException {
       int pause = 1;
       while (listen(pause)) {

@@ -70,7 +70,7 @@ final class SortedLines {
    * Reads the logs with no buffered line, and sends the lines whose order is certain.
    *
    * @param betweenReads runs after each read, which may have blocked
-   * @return whether anything moved
+   * @return whether anything was read or sent
    */
   boolean step(Runnable betweenReads) {
     if (!complete) {

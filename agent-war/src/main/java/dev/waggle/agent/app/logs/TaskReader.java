@@ -76,7 +76,7 @@ final class TaskReader {
     return !hadSome && !isBusy();
   }
 
-  /** Sends some lines, or the end. */
+  /** Sends the available lines, or the end marker once the log has ended. */
   Flow step() {
     String fault = "";
     try {

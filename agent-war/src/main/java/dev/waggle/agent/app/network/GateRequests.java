@@ -22,13 +22,13 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * The agent's answers to the gate of its node.
+ * Answers the network requests of the gate, this node's Docker API proxy.
  *
  * @param provider creates a network with a local driver; throws {@link EngineFailure}
  */
 public record GateRequests(
     NetworkCoordinator coordinator, LeaseKeeper leases, Consumer<Network> provider) {
-  /** Docker waits as long for an attachment. */
+  /** The same as Docker's timeout for a network attachment. */
   private static final Duration BRIDGE = Duration.ofSeconds(20);
 
   /** The longest that an unresponsive node may delay a container's start. */

@@ -57,7 +57,7 @@ public final class LeaseKeeper implements AutoCloseable {
     Threads.end(FAST_POLL, thread);
   }
 
-  /** Blocks until the ticket is granted or refused. A granted one must be {@link #done}. */
+  /** Blocks until the attachment is granted or refused. After a grant, call {@link #done}. */
   AttachAnswer admit(String ticket, Attach attach) throws InterruptedException {
     list();
     synchronized (book) {

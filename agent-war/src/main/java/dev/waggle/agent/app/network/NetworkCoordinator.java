@@ -60,7 +60,7 @@ public final class NetworkCoordinator {
   private volatile Runnable reported = () -> {};
   private volatile Optional<DataPlane> plane = Optional.empty();
 
-  /** The {@link Desired#hints} of the last desired state that the keeper has acted on. */
+  /** The {@link Desired#hints} count that the keeper has handled last. */
   private long hintsTaken;
 
   /** This node's id and data path address. */
@@ -79,7 +79,7 @@ public final class NetworkCoordinator {
    * The desired state, which is the keeper's whole input.
    *
    * @param fromLeader the leader's table; empty until this process has received one
-   * @param index the log index of that table's fence
+   * @param index the Raft log index of that table
    * @param left whether the node is in no swarm, and its last task is gone
    * @param ended ids of this node's tasks that no longer run
    * @param stopping ids of the tasks that are about to get their stop signal
@@ -270,7 +270,6 @@ public final class NetworkCoordinator {
     want(desired.with().reach(reach).closed(closed).build());
   }
 
-  /** For how long the node has had no session. */
   synchronized Duration timeWithoutSession() {
     return inSession ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - sessionLostNanos);
   }
@@ -331,7 +330,6 @@ public final class NetworkCoordinator {
         timeout);
   }
 
-  /** Returns the table saved on disk. */
   synchronized Optional<Site> kept() {
     return kept;
   }

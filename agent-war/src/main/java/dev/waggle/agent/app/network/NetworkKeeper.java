@@ -137,7 +137,7 @@ public final class NetworkKeeper implements AutoCloseable {
     return behind ? AGAIN : Duration.ofNanos(repairAtNanos - System.nanoTime());
   }
 
-  /** A host that lacks root or a package is inspected at the usual pace, not every second. */
+  /** False on a host that lacks root or a package, so that it is not inspected every second. */
   private boolean awaitsFirstApply() {
     return held.isPresent() && applied.isEmpty() && (host.supportsNetworks() || fault.isPresent());
   }
@@ -186,7 +186,7 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   /**
-   * Removes what belongs to an earlier membership: after its tasks, or when the next one begins.
+   * Removes a former swarm's networks once its tasks are gone, or the node has joined again.
    *
    * @return whether a membership has ended or begun
    */
@@ -211,7 +211,7 @@ public final class NetworkKeeper implements AutoCloseable {
     return begins || over.isPresent();
   }
 
-  /** A member that has no table yet cannot tell its own rules from those of others. */
+  /** Skipped while a member has no table, since it cannot tell its own rules from leftovers. */
   private void findLeftovers(Desired desired) {
     leftovers =
         host.supportsNetworks() && (held.isPresent() || desired.left())

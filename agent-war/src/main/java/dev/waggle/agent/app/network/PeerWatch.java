@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** The thread that does the {@link PeerChecks}: each second without a leader, else every third. */
+/** Probes other machines with {@link PeerChecks}: every 3 s, or every second without a leader. */
 final class PeerWatch implements AutoCloseable {
   private static final Logger LOG = System.getLogger(PeerWatch.class.getName());
   private static final Duration ROUND = Duration.ofSeconds(1);

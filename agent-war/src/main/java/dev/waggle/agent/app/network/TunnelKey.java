@@ -8,7 +8,7 @@ import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 
-/** The node's key for encrypted networks. It lasts for one membership. Confined to one thread. */
+/** The node's WireGuard key. It is deleted when the node leaves its swarm. Not thread-safe. */
 final class TunnelKey {
   private final DataPlane plane;
   private final NetworkFile file;

@@ -17,9 +17,9 @@ import java.util.TreeMap;
 /**
  * The tasks, secrets and configs that the managers have assigned to this node.
  *
- * @param highest the fence of the newest accepted message; lower ones are refused
+ * @param highest the fence (epoch, term, index) of the newest message; lower ones are refused
  * @param sequence that message's number in its session; empty while the session has sent none
- * @param complete whether this process has received a complete set
+ * @param complete whether this process has received the full list of its tasks
  * @param secrets kept in memory only
  */
 public record AssignedWork(

@@ -70,7 +70,7 @@ public final class AssignmentReducer {
     return new Reduction.Taken(next, changed, withdrawn);
   }
 
-  /** Whether the fence is of the same swarm and not below the highest accepted one. */
+  /** Rejects deposed leaders: the fence must be of this swarm and not below the highest so far. */
   public static boolean isAdmitted(AssignedWork work, Fence offered) {
     return isAdmitted(work.highest(), offered);
   }

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Decides which epoch of the swarm this node follows. A manager that was merely partitioned may
- * have started a later epoch while the current managers still run. So the node switches only after
- * a minute without a leader of its own epoch, and never switches back. The minute starts when a
- * manager of the later epoch answers, because until then the node itself may be cut off. Confined
- * to the thread of its owner.
+ * Decides which epoch this node follows. Each restore or recreation of the swarm starts one. A
+ * manager that was merely partitioned may have started a later epoch while the current managers
+ * still run. So the node switches only after a minute without a leader of its own epoch, and never
+ * switches back. The minute starts when a manager of the later epoch answers, because until then
+ * the node itself may be cut off. Confined to the thread of its owner.
  */
 public final class FollowedEpoch {
   /** Longer than any change of leaders takes. */

@@ -16,7 +16,7 @@ public sealed interface Reduction {
   record Taken(AssignedWork work, SortedSet<TaskId> changed, SortedSet<TaskId> withdrawn)
       implements Reduction {}
 
-  /** The message's fence is stale, so nothing changed. The heartbeat reports the held fence. */
+  /** The message is from a deposed leader and was ignored. The heartbeat reports {@code held}. */
   record Refused(Fence offered, Fence held) implements Reduction {}
 
   /** An earlier message is missing, so nothing changed. A new session brings a complete set. */

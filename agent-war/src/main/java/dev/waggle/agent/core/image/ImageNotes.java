@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * The state that image clean-up saves on the node's disk.
  *
- * @param users the image of each live task's container: its tag may mean another image by now
+ * @param users the image id of each live task, because its tag may have moved since
  */
 public record ImageNotes(List<Note> images, Map<TaskId, String> users, RemovedImages removed) {
   public static final ImageNotes NONE = new ImageNotes(List.of(), Map.of(), RemovedImages.NONE);

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * then removes those that the leader confirms, one at a time. Confined to the thread of its owner.
  */
 public final class ImageSweeper {
-  /** The query interval. Also an answer's lifetime from its query, and the minimum idle time. */
+  /** The query interval. Also how long an answer stays valid, and an image's minimum idle time. */
   public static final long ASK_MILLIS = 60_000;
 
   private static final long PRESSURE_IDLE_MILLIS = 600_000;
@@ -77,7 +77,7 @@ public final class ImageSweeper {
     return question;
   }
 
-  /** Accepts the leader's answer to the open query, unless its fence is stale. */
+  /** Accepts the answer to the open query, unless it comes from a deposed leader. */
   public void answered(ManagerMessage.UnusedImages answer, AssignedWork work) {
     if (question.isEmpty()
         || answer.number() != questions
@@ -150,7 +150,7 @@ public final class ImageSweeper {
     removed = RemovedImages.NONE;
   }
 
-  /** The notes, if it is time to save them. */
+  /** Returns the state to write to disk, if it has changed or a periodic save is due. */
   public Optional<ImageNotes> takeUnsaved(long nowMillis) {
     if (!images.takeChanged() && nowMillis < saveAtMillis) {
       return Optional.empty();
@@ -175,7 +175,7 @@ public final class ImageSweeper {
             : Optional.empty();
   }
 
-  /** Rotates the candidates: images that specs name stay due forever, and would starve others. */
+  /** Rotates the candidates, because the leader never releases images that a service names. */
   private List<ImageQuestion.Image> inTurn(long nowMillis) {
     List<Image> due =
         images.all().stream()

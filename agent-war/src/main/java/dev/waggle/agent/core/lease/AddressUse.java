@@ -24,8 +24,8 @@ public record AddressUse(Optional<Subnet> range, List<StandaloneEndpoint> contai
    *
    * @param fixed the address that it gets at each start; empty if the engine chooses
    * @param current its address while it runs
-   * @param manual whether it is known to have no restart policy. A restart by the engine would
-   *     bypass the gate.
+   * @param manual whether it is known to have no restart policy. Otherwise the engine may restart
+   *     it without asking the agent for its address.
    */
   public record StandaloneEndpoint(
       Optional<String> fixed, Optional<String> current, State state, boolean manual) {
@@ -72,7 +72,6 @@ public record AddressUse(Optional<Subnet> range, List<StandaloneEndpoint> contai
         .count();
   }
 
-  /** How many addresses lie unused in containers that do not run. */
   long abandoned() {
     return containers.stream()
         .filter(one -> one.state() != State.ACTIVE && one.fixed().isPresent())

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Who has which address of one attachable network, as far as this node knows. */
 record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
-  /** Returns the slice from which the engine assigns addresses, or will once it has the network. */
+  /** Returns this machine's slice of the subnet, from which the engine assigns addresses itself. */
   Optional<Subnet> slice() {
     return addressUse.range().isPresent()
         ? addressUse.range().filter(Slices.here(site, row)::contains)
@@ -38,7 +38,7 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
     return row.pools().map(pools -> pools.hasHost(number)).orElse(subnet.hasHost(number));
   }
 
-  /** Whether the address lies in a slice of this machine, even one that the leader recalled. */
+  /** Whether the address lies in a slice of this machine, even one that the leader wants back. */
   boolean isInSlice(String ip) {
     return Slices.here(site, row).stream().anyMatch(slice -> slice.contains(Ipv4.number(ip)));
   }
@@ -55,7 +55,7 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
     return member.addressOn(row.id()).equals(Optional.of(ip));
   }
 
-  /** The gateway, service or task that has the address: waiting does not free it. */
+  /** Names the gateway, service or task that has the address. These never give it up on request. */
   Optional<String> lastingHolder(String ip) {
     if (ip.equals(row.gateway())) {
       return Optional.of("the gateway");

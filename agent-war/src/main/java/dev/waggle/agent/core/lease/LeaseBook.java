@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * attachments. The engine is the source of truth, so a crash loses nothing. Not thread-safe.
  */
 public final class LeaseBook {
-  /** The expiry of a ticket that the gate never completes. Exceeds the gate's engine timeout. */
+  /** The expiry of a ticket that is never completed. Exceeds the API proxy's engine timeout. */
   static final long TICKET_MILLIS = 11 * 60_000;
 
   private final Map<String, Ticket> tickets = new LinkedHashMap<>();
@@ -111,7 +111,7 @@ public final class LeaseBook {
         at -> found.getOrDefault(at.network(), AddressUse.NONE).fixed().noneMatch(at.ip()::equals));
   }
 
-  /** The networks that must not be idle. */
+  /** Returns the networks with a pending attachment, which therefore need their bridge. */
   public Set<NetworkId> awaited() {
     return tickets.values().stream().map(Ticket::network).collect(Collectors.toSet());
   }
@@ -156,7 +156,7 @@ public final class LeaseBook {
     return Optional.of(last);
   }
 
-  /** Nodes that share an engine see the same containers, and one lease is enough for all. */
+  /** Returns the leases to keep, except those that another node on the same engine holds. */
   private List<String> toKeep(Addresses network) {
     Set<String> beside =
         network
@@ -177,7 +177,7 @@ public final class LeaseBook {
         .toList();
   }
 
-  /** As in Docker, a user can give the address of a stopped container to one on another machine. */
+  /** Returns the addresses of stopped containers that another machine wants, as Docker allows. */
   private Set<String> yields(Addresses network) {
     return network.row().leasing().stream()
         .flatMap(leasing -> leasing.wanted().stream())
@@ -187,7 +187,10 @@ public final class LeaseBook {
         .collect(Collectors.toSet());
   }
 
-  /** The recall must be on disk first: after a crash an older table would offer the slice again. */
+  /**
+   * Whether this node can give back its slice of the subnet, which the leader has recalled. The
+   * recall must be on disk first, or after a crash the older table would offer the slice again.
+   */
   private boolean returns(Addresses network, Optional<Site> stored) {
     Site site = network.site();
     NetworkRow row = network.row();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The port that lists the runtime's standalone containers. Calls block. */
+/** Lists the addresses of the runtime's standalone containers. Calls block. */
 @FunctionalInterface
 public interface StandaloneAddresses {
   /** For a runtime that runs only tasks. */

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * A container's pending attachment. It holds the address until the engine lists the container.
  *
  * <pre>
- * waiting → granted   by a lease, by this machine's slice, or because the machine has the address
+ * waiting → granted   by a lease, from this machine's IP range, or as the machine has the address
  * waiting → refused   the address is taken, or none is free and the container is about to run
  * </pre>
  */
@@ -26,7 +26,7 @@ final class Ticket {
   /** The extra wait after a refusal, in which other nodes may release unused addresses. */
   static final long RETURN_MILLIS = 4_000;
 
-  /** With this many stopped containers, as a cron job leaves them, a create takes no lease. */
+  /** A create takes no lease once this many stopped containers hold one, as after cron jobs. */
   static final int MAX_ABANDONED = 16;
 
   private final String id;
@@ -159,7 +159,6 @@ final class Ticket {
     return openedMillis;
   }
 
-  /** Returns the granted address, if any. */
   Optional<String> held() {
     return granted.flatMap(Granted::ip);
   }

@@ -38,7 +38,7 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
   public record Target(String ip, int port) {}
 
   /**
-   * All ports that can be forwarded. A swarm on loopback opens them there only.
+   * Returns all ports to forward. A node with a loopback address binds them on 127.0.0.1 only.
    *
    * @param admitted ids of the tasks that have finished connecting to their networks
    */

@@ -45,7 +45,7 @@ final class Balancer {
           "meta l4proto { tcp, udp, sctp } dnat ip addr . port to");
 
   /**
-   * @param longLived the rule that lets a connection be idle for long
+   * @param longLived the rule that sets the conntrack timeouts, if the kernel supports it
    */
   Balancer(RuleTable ip, Kind kind, Optional<String> longLived) {
     this.ip = ip;

@@ -20,13 +20,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The part of a plan that grows with the members: neighbours, and the tasks of each load balancer.
- * Immutable. {@link #next} updates it incrementally from the added and removed members.
+ * The part of a {@link MeshPlan} that grows with the members (tasks and standalone containers):
+ * neighbour entries and load balancer targets. Immutable; {@link #next} applies only the changes.
  */
 public final class Endpoints {
   private static final Comparator<MemberRow> BY_ID = Comparator.comparing(MemberRow::id);
 
-  /** Among neighbours with the same address the last wins, so a machine beats a member. */
+  /** The last entry for an address wins. A machine's MAC sorts after a container's, so it wins. */
   private static final Comparator<Neighbour> NEIGHBOURS =
       Comparator.comparing(Neighbour::ip)
           .thenComparing(Neighbour::network)
@@ -137,7 +137,6 @@ public final class Endpoints {
     return layout;
   }
 
-  /** The members on this machine. */
   List<MemberRow> own() {
     return own;
   }

@@ -85,7 +85,7 @@ public record FirewallLines(List<String> found) {
     List<String> commands = new ArrayList<>();
     List<String> engine = engineChains();
     for (String chain : engine) {
-      // The engine inserts the rules of each new network at the head.
+      // Move ours back to the head, where the engine inserts the rules of each new network.
       commands.addAll(table().place(chain, 0, lines(chain, CROSSING, "RETURN")));
     }
     commands.addAll(forward(projects));
@@ -132,9 +132,8 @@ public record FirewallLines(List<String> found) {
   }
 
   /**
-   * An engine deletes its jump to {@code DOCKER-USER} before it inserts it again. So published
-   * ports take our own jump first, and are accepted at once: a rate limit must not count them
-   * twice.
+   * Adds our own jump to {@code DOCKER-USER} for published ports, because the engine briefly
+   * deletes its jump at times. An ACCEPT follows, so that a rate limit counts no packet twice.
    */
   private void guardPorts(List<String> wanted, int behindJumps) {
     int user = wanted.indexOf(TO_USER);
@@ -153,14 +152,14 @@ public record FirewallLines(List<String> found) {
 
   private List<String> crossing() {
     List<String> rules = lines(FORWARD, CROSSING, "ACCEPT");
-    // A flush of FORWARD has taken the engine's jump, and left the operator's rules.
+    // If a flush of FORWARD removed the jump to the operator's DOCKER-USER rules, add our own.
     if (found.stream().noneMatch(FirewallLines::entersUser) && hasUserRules()) {
       rules.addAll(0, lines(FORWARD, List.of(TO_BRIDGES, FROM_BRIDGES + " ! " + TO_BRIDGES), USER));
     }
     return rules;
   }
 
-  /** Isolates the engine's bridges itself: a restored ruleset lacks rules for newer networks. */
+  /** Also blocks the engine's bridges, because a restored ruleset may not isolate newer ones. */
   private List<String> fromTasks(List<String> projects) {
     List<String> isolated =
         projects.stream()

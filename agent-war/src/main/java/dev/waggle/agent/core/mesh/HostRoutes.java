@@ -85,7 +85,6 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
         .toList();
   }
 
-  /** Returns the union. */
   public HostRoutes and(HostRoutes other) {
     HostRoutes both = new HostRoutes(new HashSet<>(addresses), new HashSet<>(routes));
     both.addresses.addAll(other.addresses);

@@ -36,7 +36,7 @@ final class HostRules {
    */
   void gateways(RuleTable arp, Optional<String> source) {
     String type = "type ifname : ipv4_addr";
-    // Not "gateway": nft reads that as a keyword in a saved file that rejects with ICMPv6 earlier.
+    // The map is not named "gateway", which nft may parse as a keyword in a saved ruleset.
     BiConsumer<String, String> gateway =
         ip.map("gateways", type).andThen(arp.map("gateways", type));
     Consumer<String> gates = ip.set("gates", "type ifname . ipv4_addr");
@@ -84,8 +84,8 @@ final class HostRules {
         untranslated + "meta skuid 0 ip daddr . meta l4proto . th dport @proxied " + allow,
         untranslated + "ip saddr " + HOST + " ip daddr @peers " + allow,
         "ct direction original " + Marks.has(Marks.HOST) + " " + ENTER);
-    // A socket that is bound to a bridge needs no route. Drop, not reject: docker-proxy may connect
-    // just before its rule exists, and its next SYN then passes.
+    // Also block sockets bound to a bridge, which need no route. Drop rather than reject, because
+    // docker-proxy may connect just before its rule exists, and its next SYN then passes.
     ip.rules(
         "leave",
         "oifname @bridges ct state new ct status & dnat == 0 " + Marks.lacks(Marks.HOST) + " drop");
@@ -113,7 +113,7 @@ final class HostRules {
   /** Filters what containers send to their host. DNS and virtual addresses are handled earlier. */
   void input(RuleTable ip6) {
     for (NetworkRow network : plan.networks()) {
-      // The reverse path filter of a bridge is loose. A machine has one address for all of ingress.
+      // rp_filter is loose, so check sources here. A machine's ingress address fits any ingress.
       List<NetworkRow> sources = network.ingress() ? plan.ingresses() : List.of(network);
       String own = MeshPlan.any(sources.stream().flatMap(row -> row.subnets().stream()).toList());
       ip.rules("forged", "iifname " + device(network.id()) + " ip saddr != " + own + " drop");

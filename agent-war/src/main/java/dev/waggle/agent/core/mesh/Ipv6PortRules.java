@@ -46,8 +46,8 @@ final class Ipv6PortRules {
       return;
     }
     ports();
-    // The client may be this machine, whose IPv6 addresses the entry machine does not know. A reply
-    // to a local address cannot be routed away, but a copy of it can be sent.
+    // Replies must return through the machine that the client connected to, even if the client is
+    // this machine. A packet to a local address cannot be routed away, so send a copy there.
     ip6.rules(
         "steer",
         "meta mark & 0xffff0000 == %s iifname @bridges %s drop".formatted(Marks.RELAYED, COPY));

@@ -13,13 +13,13 @@ import java.util.Set;
 
 /**
  * The host's IPv6 addresses and routes on the bridges, in the syntax of {@code ip -6}: as they
- * should be, or as they were found. An engine puts each subnet into the host's main table. So the
- * dead-end table comes first, and as on IPv4 only a marked packet enters a network.
+ * should be, or as they were found. An engine puts each subnet into the host's main table. So a
+ * table of dead-end routes comes first, and as on IPv4 only a marked packet enters a network.
  */
 public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
   public static final Ipv6Routes NOTHING = new Ipv6Routes(Set.of(), Set.of());
 
-  /** A discard address (RFC 6666) that routes replies back to the client's entry machine. */
+  /** A discard address (RFC 6666) that routes replies to the machine that the client called. */
   static final String ENTRY_MACHINE = "100::187";
 
   private static final String RETURN_HOP = "fe80::187:1";

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** A site's machines and networks. Derives each member's neighbours and load balancer entries. */
+/** The machines and networks. Derives each container's neighbour and load balancer entries. */
 final class Layout {
   private final NodeId self;
   private final List<NodeRow> nodes;
@@ -99,7 +99,7 @@ final class Layout {
   /** Returns the neighbours that do not depend on any member. */
   List<Neighbour> fixedNeighbours() {
     List<Neighbour> all = new ArrayList<>();
-    // Add whole slices up front, so a new standalone container is reachable without a manager.
+    // Add each node's slice of the subnet, so that new containers are reachable without a manager.
     for (NetworkRow network : rows) {
       network
           .slices()

@@ -17,7 +17,7 @@ final class Marks {
   /** A connection that the host itself may open into an overlay. */
   static final String HOST = "0x10000000";
 
-  /** A packet that a VXLAN device has built around a frame, which no program's socket can mark. */
+  /** A packet that a VXLAN device has encapsulated, as opposed to one that a program forged. */
   static final String FRAME = "0x08000000";
 
   private Marks() {}

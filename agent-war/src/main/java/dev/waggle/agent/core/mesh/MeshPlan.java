@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Where packets go on one machine.
+ * The routing plan of one machine: its networks, virtual IPs and published ports.
  *
- * @param own the members on this machine
+ * @param own the tasks and standalone containers on this machine
  * @param endpoints with all addresses on other machines: nothing is flooded or learned
  * @param troubles warnings about parts of the table that cannot be implemented
  */
@@ -119,7 +119,7 @@ public record MeshPlan(
     return dualStacks().stream().map(DualStack::pool).toList();
   }
 
-  /** The first ingress network, and then its extensions. */
+  /** Returns the first ingress network, and then those that were added for more addresses. */
   List<NetworkRow> ingresses() {
     return networks.stream()
         .filter(NetworkRow::ingress)

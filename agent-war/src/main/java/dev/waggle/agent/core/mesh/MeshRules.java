@@ -137,7 +137,7 @@ public final class MeshRules {
     return List.of(rules.ip, rules.ip6, rules.bridge, rules.arp);
   }
 
-  /** The command that marks the connections which a subnet has opened under an older version. */
+  /** Returns the command that marks a subnet's connections from before an upgrade as overlay. */
   public static String adoption(String subnet) {
     return "conntrack -U -s %1$s --mark %2$s/%2$s".formatted(subnet, Marks.OVERLAY);
   }

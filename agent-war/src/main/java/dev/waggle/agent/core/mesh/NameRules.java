@@ -13,12 +13,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The rules that take a container's DNS queries to the resolver of its view. Resolvers listen at
+ * The nftables rules that send each container's DNS queries to its resolver. Resolvers listen at
  * {@link Wiring#HOST}, and the maps' values are their ports. Nobody else can query them.
  *
  * @param unknownSenders for all other senders on a network; {@code from} is unused
  * @param detours for the queries that a container's own namespace has redirected
- * @param relays by the address that containers send to
+ * @param relays the resolvers that only forward, by the address that containers send to
  * @param running all resolvers, with those that only other resolvers query
  * @param user the id of the resolvers' user
  */
@@ -35,7 +35,7 @@ public record NameRules(
   /** Marks a redirected query, unlike one that the engine forwards. A DSCP for local use. */
   public static final int DETOUR_DSCP = 59;
 
-  /** The port on which a container with a detour exposes the engine's resolver to its gateway. */
+  /** The port on which a container with redirected DNS exposes the engine's resolver. */
   public static final int ENGINE_PORT = 61052;
 
   private static final String QUERY = "meta l4proto { tcp, udp } th dport 53 ";

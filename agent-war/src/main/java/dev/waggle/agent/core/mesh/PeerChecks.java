@@ -31,7 +31,7 @@ public final class PeerChecks {
   /** A machine counts as unreachable after this many unanswered probes in a row. */
   private static final int MAX_MISSES = 3;
 
-  /** The most healthy probes repeated per round while a leader monitors all machines. */
+  /** Limits the healthy probes per round while there is a leader, which monitors all machines. */
   private static final int AT_ONCE = 16;
 
   /** Any port will do: the rules of the other machine refuse them all. */
@@ -97,7 +97,6 @@ public final class PeerChecks {
     return due;
   }
 
-  /** Records the results of a round. */
   public void answered(List<Check> asked, Set<Check> answered) {
     for (Check check : asked) {
       int before = misses.getOrDefault(check, 0);
@@ -147,7 +146,7 @@ public final class PeerChecks {
             .filter(NetworkRow::encrypted)
             .map(NetworkRow::id)
             .collect(Collectors.toSet());
-    // Only a machine with a member is sure to have its networks in effect.
+    // Probe only machines with a container, because only they surely have their networks set up.
     Map<NodeId, Boolean> nodes = new LinkedHashMap<>();
     for (MemberRow member : table.members()) {
       nodes.merge(
@@ -175,7 +174,7 @@ public final class PeerChecks {
                   network ->
                       other
                           .ingressAddress()
-                          // A broken ingress network would say nothing about the others.
+                          // Skip a broken ingress: its failure says nothing about other networks.
                           .filter(
                               ip ->
                                   hasWorkingIngress(table, other, ip)

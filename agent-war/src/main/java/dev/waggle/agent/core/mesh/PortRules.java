@@ -229,7 +229,7 @@ final class PortRules {
     // Identity NAT, or the engine would masquerade its own networks' containers as the gateway,
     // whose address is the same on every machine.
     ip.rules("post", translated + "snat to ip saddr");
-    // The entry machine may not know the task's other networks.
+    // Repeat the subnet check here, since the entry machine may not know the task's networks.
     ip.rules(
         "post",
         to

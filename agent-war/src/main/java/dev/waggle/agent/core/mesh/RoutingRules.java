@@ -31,7 +31,7 @@ public record RoutingRules(List<Rule> found) {
     }
   }
 
-  /** Lines for {@code ip -batch}. A rule that moves is never missing. */
+  /** Returns lines for {@code ip -batch}. They add before they delete, to leave no gap. */
   public List<String> keep(List<NetworkRow> networks, HostAddresses host) {
     List<Rule> wanted = ofMarks();
     wanted.add(new Rule(BEHIND_THE_HOSTS, "", HostRoutes.DEAD_ENDS, true));

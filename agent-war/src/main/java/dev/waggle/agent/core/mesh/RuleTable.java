@@ -73,7 +73,6 @@ public final class RuleTable {
     return family.equals("ip6");
   }
 
-  /** Whether an address or subnet has this table's family. */
   boolean takes(String address) {
     return Ipv6.is(address) == isIpv6();
   }

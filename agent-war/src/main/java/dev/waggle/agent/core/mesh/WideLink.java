@@ -27,7 +27,7 @@ public record WideLink(NetworkRow network, String device, String ip, int mtu) {
     return network.mtu() < USUAL_MTU && !network.internal();
   }
 
-  /** Only for TCP: datagram replies from ingress take the default route but cross the overlay. */
+  /** Requires TCP-only ports, since UDP replies would cross the overlay with the larger MTU. */
   public boolean isAllowedIn(MeshPlan plan) {
     return plan.own().stream()
         .filter(member -> member.addressOn(network.id()).filter(ip::equals).isPresent())
@@ -41,7 +41,7 @@ public record WideLink(NetworkRow network, String device, String ip, int mtu) {
     steps.add(
         "route change %s dev %s proto kernel scope link src %s mtu %s"
             .formatted(network.subnet(), device, ip, network.mtu()));
-    // Ahead of the kernel's own route. Without the lock it would follow the link.
+    // The metric beats the kernel's route. Without the lock its MTU would follow the link's.
     network
         .ipv6()
         .ifPresent(

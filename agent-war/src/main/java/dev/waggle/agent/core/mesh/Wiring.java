@@ -38,7 +38,7 @@ public record Wiring(
   /** The host's only address on the bridges. Connections to a gateway are translated to it. */
   public static final String HOST = "169.254.187.2";
 
-  /** A placeholder next hop. A bridge rule replaces its MAC with that of the entry machine. */
+  /** A placeholder next hop for replies. A rule sets the MAC of the machine the client called. */
   public static final String RETURN_HOP = "169.254.187.1";
 
   public static final String RETURN_MAC = "02:57:ff:ff:ff:ff";

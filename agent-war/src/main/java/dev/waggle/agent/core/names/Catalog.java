@@ -133,8 +133,8 @@ public final class Catalog {
   }
 
   /**
-   * The view of only the large networks, which many views can share; empty if there are none. A
-   * view that forwards shares nothing: over TCP dnsmasq tries no second server after a refusal.
+   * Returns a view of only the large networks, so that many views can share one resolver for them.
+   * Empty if there are none, or if the view forwards: over TCP dnsmasq stops at the first refusal.
    */
   public Optional<NameView> shared(NameView view) {
     List<NetworkId> large =

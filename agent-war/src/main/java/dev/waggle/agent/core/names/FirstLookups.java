@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Rules for the moment in which a container runs and has no {@link Detour} yet. Its engine forwards
- * its queries to the host's nameservers, from the host or from one of its own bridges. The source
- * no longer identifies the container, so the rules match the queried name.
+ * DNS rules for a container that has just started and has no redirect ({@link Detour}) yet. Its
+ * engine forwards its queries to the host's nameservers, from the host or from one of its own
+ * bridges. The source no longer identifies the container, so the rules match the queried name.
  *
  * @param ports the port of the resolver for each name
  * @param senders the starting containers' overlay addresses; on overlays only they are matched
@@ -72,7 +72,6 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
     return name.matches("(tasks\\.)?[a-z0-9_-]{1,63}") && !name.matches("[0-9a-f]{12}");
   }
 
-  /** A script for {@code nft}. */
   public String rules() {
     if (ports.isEmpty()) {
       return REMOVAL;

@@ -69,8 +69,8 @@ final class HiddenNames {
   }
 
   /**
-   * Whether a container on these networks would miss some addresses of a name, or a service.
-   * Standalone containers keep each other's names: they may be one Compose project.
+   * Whether a container on these networks would miss some addresses of a name, or a service. Among
+   * standalone containers the engine's answer stands, since they may be one Compose project.
    */
   boolean isIncomplete(Set<NetworkId> networks, Zone zone, boolean task) {
     return contests(networks, zone)
@@ -107,7 +107,7 @@ final class HiddenNames {
           List<Claim> winners = zone.winners(name);
           Set<String> groups = winners.stream().map(Claim::group).collect(Collectors.toSet());
           List<String> addresses = zone.addresses(name);
-          // A replica will do in place of its own service's virtual address.
+          // A single address is never incomplete: a replica can stand in for its virtual IP.
           boolean more = addresses.size() > 1 && !ofHolders(members).containsAll(addresses);
           for (MemberRow holder : members) {
             String group = holder.service().map(ServiceId::value).orElse(holder.id());

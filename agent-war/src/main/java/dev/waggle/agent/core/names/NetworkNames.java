@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 final class NetworkNames {
   /**
-   * The addresses that fit a DNS message. The time that dnsmasq needs to load a name grows with
-   * their square.
+   * The most addresses per name that fit a DNS message. It also bounds dnsmasq's load time, which
+   * is quadratic in that number.
    */
   static final int MAX_ADDRESSES = 4_000;
 
@@ -84,7 +84,6 @@ final class NetworkNames {
   private final Bag<Entry> entries;
   private final Bag<Line> lines;
 
-  /** Creates an empty set of names. */
   NetworkNames(NetworkRow network) {
     this.network = network;
     services = Map.of();
@@ -135,7 +134,7 @@ final class NetworkNames {
     return entries.size();
   }
 
-  /** A name comes once for each claim. */
+  /** Returns each name once per claim. */
   Stream<String> names() {
     return entries.items().map(Entry::name);
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The relays of one machine's {@link ServerPair}s. Different pairs can have the same address. */
+/** The resolvers that forward to a {@link ServerPair} of nameservers. Their addresses may clash. */
 final class PairRelays {
   private final Map<String, Set<ServerPair>> pairs = new TreeMap<>();
   private final Map<QuerySource, NameView> senders = new LinkedHashMap<>();

@@ -28,16 +28,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Assigns a DNS view to each container of one machine. A view refuses outside names, so that the
- * engine asks its next server. It forwards them only for a client that has no next server: a plain
- * process, or a container that an older version created.
+ * Assigns each container of one machine a view: the DNS names that it can resolve. A view refuses
+ * other names, so that the engine tries its next server. It forwards them only for a client without
+ * a next server: a plain process, or a container that an older version created. Where the engine
+ * would answer wrongly, a {@link Detour} sends the container's queries to the view first.
  */
 public final class Views {
   /** Validates nameservers, so that user input cannot inject resolver options. */
   private static final Pattern IPV6 =
       Pattern.compile("[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}(%[\\w.-]+)?");
 
-  /** Each detour costs a resolver. Beyond this number, merely incomplete answers get none. */
+  /** Each detour costs a process. Beyond this number, incomplete answers no longer justify one. */
   private static final int MAX_DETOURS = 64;
 
   private final Map<NetworkId, NetworkRow> networks = new LinkedHashMap<>();
@@ -99,7 +100,6 @@ public final class Views {
     knownSenders.putAll(pairs.bySender());
   }
 
-  /** The views of known senders. */
   public Map<QuerySource, NameView> knownSenders() {
     return knownSenders;
   }

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The names of one view with their addresses. If several owners claim a name, the client's own
- * stack wins, even while its service has no task. Ties share the name. Equal zones answer alike.
+ * The DNS records of one {@link NameView}. If several owners claim a name, the client's own stack
+ * wins, even while its service has no task. Ties share the name. Equal zones answer alike.
  */
 public final class Zone {
   private final NameView view;
@@ -75,9 +75,9 @@ public final class Zone {
   }
 
   /**
-   * The names on large networks for which a zone's own stack overrides the shared zone.
+   * The names that a zone's own stack must answer differently from the shared zone.
    *
-   * @param shared has some of that zone's networks
+   * @param shared the zone of the large networks, whose resolver many views use
    */
   public record Overrides(Zone zone, Zone shared, Set<String> names) {
     /** Returns the names that the view's resolver answers itself, ahead of the shared one. */

@@ -9,10 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The runtime's side of overlay networks: for each one a bridge that tasks can join. It is named by
- * {@link Devices#bridge}. In mesh mode it has no address: the mesh is its gateway. Calls block,
- * come from one thread, may be repeated, and throw {@link NetworkFailure} if the runtime does not
- * answer.
+ * Creates a bridge for each overlay network in the container runtime. It is named by {@link
+ * Devices#bridge}. In mesh mode it has no address: the mesh is its gateway. Calls block, come from
+ * one thread, may be repeated, and throw {@link NetworkFailure} if the runtime does not answer.
  */
 public interface Bridges {
   /**

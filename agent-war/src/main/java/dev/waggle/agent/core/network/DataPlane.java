@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The port that applies the network table to this host, in local or mesh mode. Calls block and come
- * from one thread.
+ * Applies a {@link Site}, the node's desired network state, to this host in local or mesh mode.
+ * Calls block and come from one thread.
  */
 public interface DataPlane {
   /** The reason given for a network that is not ready yet though nothing is wrong. */

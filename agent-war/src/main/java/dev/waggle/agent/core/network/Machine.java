@@ -25,7 +25,7 @@ public final class Machine {
         .toList();
   }
 
-  /** Returns the members on this machine. */
+  /** Returns the tasks and standalone containers on this machine. */
   public static List<MemberRow> members(Site site) {
     Set<NodeId> here = new HashSet<>(nodes(site));
     List<MemberRow> own = new ArrayList<>();
@@ -37,7 +37,6 @@ public final class Machine {
     return own;
   }
 
-  /** Returns the members on this machine that are tasks, not standalone containers. */
   public static List<MemberRow> tasks(Site site) {
     return members(site).stream().filter(member -> member.service().isPresent()).toList();
   }

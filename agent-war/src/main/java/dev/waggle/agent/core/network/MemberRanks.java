@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Ranks each service's members on each network by how reliably this node can reach them. */
+/** Ranks each service's tasks on each network by how reliably this node can reach them. */
 final class MemberRanks {
   private final Map<NodeId, NodeRow> nodes = new HashMap<>();
   private final Map<NetworkId, NetworkRow> networks = new HashMap<>();
@@ -27,7 +27,7 @@ final class MemberRanks {
   private final boolean blind;
   private final Reach reach;
 
-  /** Best first. */
+  /** Best first. DOUBTED means that nobody can confirm that the task still runs. */
   private enum Rank {
     VOUCHED_FOR,
     DOUBTED,

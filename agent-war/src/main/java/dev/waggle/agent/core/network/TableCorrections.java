@@ -54,8 +54,8 @@ public final class TableCorrections {
 
   /**
    * Returns the table in which only a service's best-ranked members serve, per network. So its last
-   * tasks keep serving even if doubted or unreachable, since the probe itself may be at fault. A
-   * member that serves on only some of its networks gets a second row for the others.
+   * tasks keep serving even if they seem dead or unreachable, since the probe itself may be at
+   * fault. A member that serves on only some of its networks gets a second row for the others.
    *
    * @param ended ids of this node's ended tasks, which never serve
    * @param blind whether this node's engine does not answer

@@ -12,7 +12,6 @@ import java.util.Optional;
  * any later effect starts. {@link PendingEffects} decides what may proceed while the disk fails.
  */
 public sealed interface Effect {
-  /** Whether this effect changes the task store on disk. */
   default boolean isKept() {
     return this instanceof Store || this instanceof Forget || this instanceof StoreFence;
   }
@@ -23,7 +22,7 @@ public sealed interface Effect {
   /** Delete a task from the disk. */
   record Forget(TaskId task) implements Effect {}
 
-  /** Keep the highest fence on disk; none after leaving a swarm. */
+  /** Save the highest fence, by which deposed leaders are detected; none after leaving a swarm. */
   record StoreFence(Optional<Fence> fence) implements Effect {}
 
   /** Run an action on the engine, and report its outcome to {@link NodeTasks#finished}. */

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Which epoch the agent follows, given what the node's manager part has decided about restores.
- * Confined to the thread of its owner.
+ * Decides which epoch the agent follows. Each restore or recreation of the swarm starts an epoch,
+ * and this node's manager WAR records on disk which restores it refuses. Not thread-safe.
  */
 public final class EpochSteering {
   private static final long READ_MILLIS = 1_000;
@@ -58,7 +58,6 @@ public final class EpochSteering {
     this.tasks = tasks;
   }
 
-  /** Records that a manager of a later epoch has answered. */
   public void offered(long epoch, ManagerAddress by, Tick now) {
     offers.put(by.addr(), epoch);
     if (refusal(epoch).isEmpty()) {
@@ -112,9 +111,7 @@ public final class EpochSteering {
     return new Choice(follows, back.map(WayBack::manager), effects);
   }
 
-  /**
-   * A refused restore may answer at any known address, so each manager must first say its epoch.
-   */
+  /** If a later epoch was refused, accepts a later one only from managers known to have another. */
   private Follows unlimited(long ownEpoch) {
     long held = tasks.work().highest().map(Fence::epoch).orElse(ownEpoch);
     if (refused.stream().flatMap(all -> all.epochs().stream()).noneMatch(epoch -> epoch > held)) {
@@ -161,7 +158,7 @@ public final class EpochSteering {
     return madeHere ? OptionalLong.empty() : only;
   }
 
-  /** A restored manager that has seen the original swarm takes only nodes that name its epoch. */
+  /** The pending restore's epoch, if its manager saw the original swarm and so requires it. */
   private OptionalLong named() {
     return called.filter(RestoredManager::asked).stream()
         .mapToLong(RestoredManager::epoch)

@@ -45,7 +45,7 @@ public final class NodeTasks {
   private final SortedMap<TaskId, TaskRunner> runners = new TreeMap<>();
   private final Set<TaskId> strays = new TreeSet<>();
 
-  /** Tasks of an earlier epoch that the present one does not know. */
+  /** Tasks from before a restore of the swarm (an earlier epoch) that the restored swarm lacks. */
   private final Set<TaskId> ofEarlierEpoch = new TreeSet<>();
 
   private final Orphans orphans = new Orphans();
@@ -54,7 +54,7 @@ public final class NodeTasks {
   private AssignedWork work;
   private Optional<Fence> refused = Optional.empty();
 
-  /** Starts from the highest fence and the tasks that the previous process has saved. */
+  /** Starts from the saved tasks and the highest fence, by which deposed leaders are detected. */
   public NodeTasks(Optional<Fence> highest, Collection<LocalTask> kept) {
     Map<TaskId, AssignedTask> assigned = new TreeMap<>();
     for (LocalTask task : kept) {
@@ -128,7 +128,6 @@ public final class NodeTasks {
     return effects;
   }
 
-  /** Applies an incremental change. */
   public List<Effect> assigned(AssignmentChange change, Tick now) {
     return reduced(AssignmentReducer.apply(work, change), now);
   }
@@ -237,14 +236,12 @@ public final class NodeTasks {
         .min();
   }
 
-  /** Records a message from the session's leader. */
   public void onLeaderMessage() {
     if (work.sequence().isPresent()) {
       followed.onLeaderMessage();
     }
   }
 
-  /** Records that a manager of a later epoch has refused the session. */
   public void refusedByLaterEpoch(Tick now) {
     followed.refused(now.millis());
   }
@@ -267,7 +264,7 @@ public final class NodeTasks {
     return followed.only(work.highest(), now.millis());
   }
 
-  /** Refuses tasks while an earlier epoch's still run: their addresses and ports may be reused. */
+  /** Refuses new tasks while an earlier epoch's still run, as addresses and ports may clash. */
   public Optional<String> whyNotReady() {
     return ofEarlierEpoch.stream().anyMatch(runners::containsKey)
         ? Optional.of("the node is stopping containers that the restored swarm does not know")

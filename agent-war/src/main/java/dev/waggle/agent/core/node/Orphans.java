@@ -42,7 +42,7 @@ final class Orphans {
     return List.copyOf(byNode.keySet());
   }
 
-  /** A node that is gone from one swarm may be part of another. */
+  /** Forgets which nodes are gone, because they may be members of the next swarm. */
   void forgetSwarm() {
     gone.clear();
   }

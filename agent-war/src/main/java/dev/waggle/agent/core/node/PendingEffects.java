@@ -62,7 +62,6 @@ public final class PendingEffects {
     return fresh.isEmpty() && held.isEmpty() && !wantsDisk();
   }
 
-  /** Whether any write is pending. */
   public boolean wantsDisk() {
     return fence.isPresent() || !tasks.isEmpty();
   }

@@ -69,7 +69,7 @@ final class TaskRunner {
     boolean preparing = underWay.filter(TaskAction.Prepare.class::isInstance).isPresent();
     outdated |= preparing && !assigned.registryAuth().equals(task.assigned().registryAuth());
     boolean mustStop = !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
-    // Cancel the prepare, or it would create the container under the old data guard.
+    // Cancel the prepare, or it would check the task's local data against outdated settings.
     boolean newGuard = preparing && !assigned.data().equals(task.assigned().data());
     change(task.withAssigned(assigned), mustStop || newGuard, now, effects, outbox);
   }

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 public final class StatusOutbox {
   private final Map<TaskId, Waiting> newest = new TreeMap<>();
 
-  /** A queued status and the deadline for sending it. */
   private record Waiting(TaskStatus status, long dueMillis) {}
 
   /**

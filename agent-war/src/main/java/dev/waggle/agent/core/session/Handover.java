@@ -17,7 +17,7 @@ import java.util.Set;
  * Confined to the thread of its owner.
  */
 public final class Handover {
-  /** The engine's stop timeout in systemd. TimeoutStopSec in waggle.service must be longer. */
+  /** The longest delay, as for docker.service. TimeoutStopSec in waggle.service must be longer. */
   public static final long LIMIT_MILLIS = 90_000;
 
   /** Time for the leader's orders to arrive, and for all load balancers to follow. */
@@ -45,7 +45,7 @@ public final class Handover {
     busyMillis = nowMillis;
   }
 
-  /** To be called with each change, and each second. Empty while the node must stay. */
+  /** Returns the outcome, or empty while the node must wait. Call on each change and second. */
   public Optional<End> step(
       NodeTasks tasks,
       NodeVolumes volumes,

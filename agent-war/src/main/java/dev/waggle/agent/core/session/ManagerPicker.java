@@ -73,7 +73,6 @@ final class ManagerPicker {
     }
   }
 
-  /** {@code route} led to a session. */
   void succeeded(LeaderRoute route) {
     waiting.clear();
     last = route.relay() ? Optional.empty() : Optional.of(route.manager());
@@ -86,7 +85,6 @@ final class ManagerPicker {
     suspect = route.relay() ? suspect : Optional.of(route.manager());
   }
 
-  /** {@code route} is to be tried once more. */
   void again(LeaderRoute route) {
     waiting.add(0, route);
   }

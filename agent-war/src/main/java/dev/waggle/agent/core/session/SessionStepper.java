@@ -18,8 +18,8 @@ import java.util.function.LongBinaryOperator;
  * a manager is asked                                   Await its answer
  * session open                    a beat is under way  Await its answer
  *                                 the period is over   Beat
- *                                 hurry() was called   Beat, 50 ms after the last one
- *                                 confirm() was called Beat, 1 s after the last one
+ *                                 urgent beat wanted   Beat, 50 ms after the last one
+ *                                 early beat requested Beat, 1 s after the last one
  *
  * how the last attempt ended      pause before the next one
  * redirected to the leader        none
@@ -34,16 +34,15 @@ public final class SessionStepper {
   /** The read timeout of a session's stream, which carries a message every second. */
   public static final Duration SILENCE = Duration.ofSeconds(3);
 
-  /** A heartbeat without an answer is given up after this time. */
   public static final Duration BEAT_LIMIT = Duration.ofSeconds(2);
 
-  /** The interval at which the farewell is retried until a leader has committed it. */
+  /** The retry interval of the farewell, the last report that says the node stops or leaves. */
   public static final long FAREWELL_AGAIN_MILLIS = 50;
 
-  /** The next manager of a small swarm is asked after this time at the latest. */
+  /** The longest pause between connection attempts in a small swarm. */
   public static final long LONGEST_PAUSE_MILLIS = 1_000;
 
-  /** See {@link #leeway}. */
+  /** The cap on the {@link #leeway}, the extra time that a large swarm adds to timeouts. */
   public static final long LONGEST_LEEWAY_MILLIS = 8_000;
 
   /** Allows for one SYN retransmission, which comes after one second. */
@@ -54,7 +53,7 @@ public final class SessionStepper {
 
   private static final long FIRST_PAUSE_MILLIS = 100;
 
-  /** A leader's time for one session's handshakes. Faster reconnects would only time out. */
+  /** The leader's handshake time per agent. Reconnects are spread so that it can keep up. */
   private static final long MILLIS_PER_NODE = 5;
 
   /** After an election all agents reconnect within this multiple of the {@link #leeway}. */
@@ -63,10 +62,12 @@ public final class SessionStepper {
   private static final long HURRIED_MILLIS = 50;
   private static final long ALIGNING_MILLIS = 100;
 
-  /** The longest delay of a confirmation. The leader's timeouts do not grow with the period. */
+  /**
+   * The longest delay of a heartbeat that confirms a network table. The leader waits a fixed time
+   * for that confirmation, so it cannot be left to the heartbeat period, which may be long.
+   */
   private static final long UNHURRIED_MILLIS = 1_000;
 
-  /** The consecutive failures after which {@link #managersAreGone} is true. */
   private static final int GONE = 6;
 
   private final LongBinaryOperator random;
@@ -193,8 +194,8 @@ public final class SessionStepper {
   }
 
   /**
-   * Whether heartbeats may go on their stream yet. Its handshake must not delay other nodes'
-   * sessions.
+   * Whether heartbeats may switch from single requests to a streaming connection. A large swarm
+   * delays that, so that the extra handshake does not slow down agents that are still reconnecting.
    */
   public boolean mayStream(long nowMillis) {
     return nowMillis >= streamAtMillis;
@@ -224,7 +225,7 @@ public final class SessionStepper {
     return Optional.of(leeway(nodes)).filter(more -> !more.isZero()).map(SILENCE::plus);
   }
 
-  /** Returns the connect and handshake timeout. An abandoned handshake still costs the manager. */
+  /** Longer in a large swarm, because a handshake that times out still costs the manager CPU. */
   public static Duration connectLimit(Duration leeway) {
     return leeway.isZero() ? CONNECT : LARGE_SWARM_CONNECT;
   }
@@ -239,7 +240,7 @@ public final class SessionStepper {
     if (how == Ending.BROKEN) {
       asked.ifPresent(picker::broken);
     } else if (how == Ending.NO_SESSION && nowMillis < insistUntilMillis) {
-      // A leader that fails this soon is overloaded. Retry it: a relay would cost it just as much.
+      // An early failure means an overloaded leader. Retry it, since a relay would not spare it.
       asked.ifPresent(picker::again);
     }
     disconnected(how != Ending.NO_SESSION, how == Ending.NO_SESSION ? failures + 1 : 0);
@@ -262,12 +263,10 @@ public final class SessionStepper {
     beatAtMillis = nowMillis + periodMillis;
   }
 
-  /** No session is wanted any more. */
   public void close() {
     phase = Phase.OVER;
   }
 
-  /** Whether no session will be opened any more. */
   public boolean isOver() {
     return phase == Phase.OVER;
   }

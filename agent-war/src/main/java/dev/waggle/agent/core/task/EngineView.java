@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param revived whether the container runs again after it exited. Someone else restarted it,
  *     because the swarm never starts a container twice
  * @param mayStart whether a container that does not run may be prepared and started: not before
- *     this process has received a complete set, with its registry credentials
+ *     this process has received its assignments, with their registry credentials
  * @param unstarted whether no container of the task has run, as far as is known. Only then may one
  *     that was removed be created again
  */

@@ -50,7 +50,7 @@ public final class TaskStepper {
     TaskState desired = task.assigned().task().desiredState();
     TaskState state = task.state();
     if (!desired.isBefore(TaskState.SHUTDOWN)) {
-      // a container may have been restarted by hand, and its task has a successor
+      // Stop an ended task too if its container was restarted by hand: it has a replacement.
       boolean mayRun = state.isBefore(TaskState.COMPLETE) || engine.runs();
       return mayRun ? new TaskAction.Stop() : NOTHING;
     }
@@ -149,7 +149,7 @@ public final class TaskStepper {
     container.error().ifPresent(reasons::add);
     if (unhealthy) {
       reasons.add(ExitMessages.UNHEALTHY);
-      container.failedCheck().ifPresent(reasons::add); // last, as CheckOutput needs it
+      container.failedCheck().ifPresent(reasons::add); // last, so that CheckOutput can find it
     } else if (container.stoppedByShutdown()) {
       reasons.add(ExitMessages.SHUT_DOWN);
     }

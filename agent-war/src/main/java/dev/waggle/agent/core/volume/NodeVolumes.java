@@ -29,11 +29,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns the leader's orders into calls. A volume has one call at a time and its own backoff, so a
- * bad one holds up no other. Confined to its owner's thread.
+ * Turns the leader's orders for cluster volumes into CSI calls. Each volume has one call at a time
+ * and its own backoff, so a failing one delays no other. Confined to its owner's thread.
  *
- * <p>Each task gets a mount call of its own. After a restart of the machine or the engine the path
- * may be an empty directory, and a database would start on that.
+ * <p>Each task gets a mount call of its own, because after a restart of the machine or the engine
+ * the path may be an empty directory, and a database would start on that.
  */
 public final class NodeVolumes {
   /** The limit on running calls younger than a second. Older ones may hang, so do not count. */
@@ -85,7 +85,7 @@ public final class NodeVolumes {
     trustsFromMillis = now;
   }
 
-  /** Handles every message of the session, because each one renews the lease on the orders. */
+  /** Handles any message. Each renews the lease within which CSI controller orders may run. */
   public void onMessage(ManagerMessage message, AssignedWork work, long now) {
     if (now - lastMessageMillis > LEASE_MILLIS) {
       trustsFromMillis = now + 2 * LEASE_MILLIS; // after a stall, messages may be stale
@@ -257,7 +257,7 @@ public final class NodeVolumes {
                     Optional.empty()));
   }
 
-  /** A forgotten volume with the same storage. Unstaging it later would hit the new one's tasks. */
+  /** Finds a removed volume on the same storage. It must be unmounted before this one is used. */
   private Optional<VolumeOrder> predecessor(Subject volume) {
     return strays.stream()
         .filter(

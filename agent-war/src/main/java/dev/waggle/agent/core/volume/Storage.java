@@ -4,7 +4,7 @@ import dev.waggle.model.object.node.CsiInfo;
 import java.util.List;
 import java.util.Optional;
 
-/** Port to the host's CSI plugins. Each call blocks, and has a deadline. */
+/** The host's CSI plugins. Each call blocks, and has a deadline. */
 public interface Storage {
   /**
    * An enabled plugin.

@@ -27,7 +27,6 @@ public record TaskMounts(Map<Use, String> paths, Set<Use> stale, Map<VolumeId, S
   /** A volume of a task. */
   public record Use(TaskId task, VolumeId volume) {}
 
-  /** Why the action must wait. */
   public Optional<String> obstacle(AssignedTask task, TaskAction action) {
     if (task.task().volumes().isEmpty()
         || !(action instanceof TaskAction.Prepare || action instanceof TaskAction.Start)) {
