@@ -51,7 +51,10 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
-/** The parts of a node that last as long as its process: data directory, gate and lifecycle. */
+/**
+ * The parts of a node that last as long as its process: data directory, gate (the proxy in front of
+ * the API) and membership lifecycle.
+ */
 final class ManagerNode implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerNode.class.getName());
   private final ManagerConfig config;

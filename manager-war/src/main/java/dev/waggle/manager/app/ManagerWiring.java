@@ -47,13 +47,13 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public class ManagerWiring {
   private volatile Optional<Deployment> deployment = Optional.empty();
 
-  /** Starts the node eagerly, before the agent: the manager locks the data directory for both. */
+  /** Starts the node before the agent application, which relies on its data directory lock. */
   void start(@Observes @Initialized(ApplicationScoped.class) ServletContext servlets) {
     deployment =
         Optional.of(StartUp.orExit(() -> Deployment.start(ConfigProvider.getConfig(), servlets)));
   }
 
-  /** Not at PreDestroy: the server has closed the class loader by then. */
+  /** Stops the node. PreDestroy is too late, because the class loader is closed by then. */
   void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object context) {
     Optional<Deployment> running = deployment;
     deployment = Optional.empty();

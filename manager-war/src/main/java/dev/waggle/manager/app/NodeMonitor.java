@@ -97,7 +97,7 @@ final class NodeMonitor implements Monitor {
     return metrics;
   }
 
-  /** The agent is another application: the two share only the data directory. */
+  /** Uses a socket in the data directory, because the agent is a separate application. */
   private Condition queryAgent() {
     String why;
     try {

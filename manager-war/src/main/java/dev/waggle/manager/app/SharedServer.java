@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * The server that {@code waggle.ear} is deployed on. The gate sends its secret with each request,
- * so it takes only a port on which this very process listens. Thread-safe.
+ * The server that {@code waggle.ear} is deployed on. Only a port of this process is accepted,
+ * because the gate (the proxy in front of the API) sends its secret there. Thread-safe.
  */
 final class SharedServer implements LocalServer {
   private static final Logger LOG = System.getLogger(SharedServer.class.getName());

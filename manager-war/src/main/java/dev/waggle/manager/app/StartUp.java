@@ -5,10 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
 
-/**
- * The handling of a failed start: one line for the operator and, if the script asked for it, the
- * exit of the JVM.
- */
+/** Handles a failed start: logs one line for the operator and optionally exits the JVM. */
 final class StartUp {
   private static final Logger LOG = System.getLogger(StartUp.class.getName());
   private static final int CANNOT_START = 1;
@@ -30,7 +27,7 @@ final class StartUp {
     LOG.log(Level.ERROR, "cannot start: " + line(cause));
     LOG.log(Level.DEBUG, "stack trace of the failure", cause);
     if (Boolean.getBoolean("waggle.exit.on.failure") && !Hosting.shared()) {
-      // Not exit: the server's shutdown hooks wait for the deployment that this thread is in.
+      // exit() would deadlock: the server's shutdown hooks wait for this thread's deployment.
       Runtime.getRuntime().halt(CANNOT_START);
     }
   }

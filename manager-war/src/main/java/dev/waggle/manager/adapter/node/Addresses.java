@@ -105,7 +105,7 @@ public final class Addresses {
     return remote;
   }
 
-  /** Refuses a manager's address if this machine has only the other family. */
+  /** Refuses a manager's IPv4 address if this machine has only IPv6, and vice versa. */
   public void requireFamilyOf(String manager) {
     Set<IpVersion> own = system.families();
     Optional<IpVersion> needed = IpVersion.of(manager);

@@ -30,12 +30,10 @@ public final class Addressing {
     return Integer.parseInt(parsed(text).port());
   }
 
-  /** The same host with another port. */
   public static String withPort(String text, int port) {
     return new HostAndPort(parsed(text).host(), Integer.toString(port)).toString();
   }
 
-  /** The same port on another host. */
   public static String withHost(String text, String host) {
     return new HostAndPort(host, parsed(text).port()).toString();
   }

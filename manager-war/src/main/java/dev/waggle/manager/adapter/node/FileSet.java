@@ -21,9 +21,10 @@ import java.util.stream.Stream;
 
 /**
  * The files of one directory, which change atomically even if the process or the machine dies. The
- * {@link MembershipFile} holds them all, and renaming a new one into place commits a change. The
- * single files mirror it. Each is repaired from it, and it from them, so one damaged file loses
- * nothing. One thread at a time changes the set; any thread may read it.
+ * {@link MembershipFile} holds them all, and renaming a new one into place commits a change. Each
+ * file also exists on its own, as a mirror. The membership file and the mirrors are repaired from
+ * each other, so one damaged file loses nothing. One thread at a time changes the set; any thread
+ * may read it.
  */
 final class FileSet {
   private static final Logger LOG = System.getLogger(FileSet.class.getName());
@@ -34,7 +35,7 @@ final class FileSet {
   private final Disk disk;
   private volatile MembershipFile all = new MembershipFile(MembershipFile.FORMAT, false, Map.of());
 
-  /** Renamed into place, but not synced: the next start may find it. */
+  /** A new version that is renamed into place but not fsynced. The next start may find it. */
   private volatile Optional<MembershipFile> unsynced = Optional.empty();
 
   private volatile Optional<String> lost = Optional.empty();
@@ -51,7 +52,7 @@ final class FileSet {
   /**
    * Loads the set, completes an interrupted change, and repairs damaged files.
    *
-   * @param older whether the directory still has format 1, where only the single files count
+   * @param older whether the directory still has format 1, which has no membership file
    */
   void open(boolean older) throws IOException {
     if (older) {
@@ -73,7 +74,7 @@ final class FileSet {
     takeSingleFiles(older, damage);
   }
 
-  /** Deletes the file of an unfinished upgrade. It is stale if an older version ran since. */
+  /** Deletes the membership file of an unfinished upgrade: an older version may have run since. */
   private void forgetEarlierUpgrade() throws IOException {
     Path file = directory.resolve(MembershipFile.NAME);
     if (Files.exists(file)) {
@@ -189,7 +190,7 @@ final class FileSet {
     mirror(staged);
   }
 
-  /** Writes the files before the commit, so that a full disk cannot mix two memberships. */
+  /** Stages the mirrors before the commit, so that a full disk cannot leave old and new mixed. */
   private Set<String> stageSingleFiles(MembershipFile next) throws IOException {
     Set<String> staged = new HashSet<>();
     for (String name : next.files().keySet()) {
@@ -210,7 +211,7 @@ final class FileSet {
     }
   }
 
-  /** Updates the single files to match. If that fails, the next start repairs them. */
+  /** Updates the mirrors. If that fails, the next start repairs them. */
   private void mirror(Set<String> staged) {
     try {
       mendSingleFiles(staged);

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Reads the plain-text greeting of a node that cannot serve TLS yet. It is not authenticated. */
+/** Reads the greeting, a line of unauthenticated plain text, of a node that cannot serve TLS. */
 public final class Greetings {
 
   private static final Duration STARTING_TIMEOUT = Duration.ofSeconds(1);
@@ -17,9 +17,9 @@ public final class Greetings {
   private Greetings() {}
 
   /**
-   * The boot id of a node that says that it is starting; blocks for two seconds at most.
+   * Returns the node's boot id if it reports that it is starting. Blocks for two seconds at most.
    *
-   * @param address host and port at which it is probed
+   * @param address the host and port to connect to
    */
   public static Optional<String> starting(NodeId node, String address) {
     return after("starting " + node.value() + " ", address, STARTING_TIMEOUT);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The checks that a directory must pass to be a node's data directory. */
 final class HomeCheck {
-  /** The kernel's limit is 107 bytes. The gate enforces this lower one. */
+  /** The kernel's limit is 107 bytes. The gate, which binds the socket, enforces this lower one. */
   static final int LONGEST_SOCKET = 100;
 
   static final String FORMAT = "format";

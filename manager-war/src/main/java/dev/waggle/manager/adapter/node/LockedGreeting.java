@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The plain-text greeting that a locked manager sends on its cluster port. The manager has no TLS
- * key, so the greeting proves no more than a TCP probe.
+ * The line of plain text that a manager sends on its cluster port while autolock keeps it locked.
+ * It has no TLS key then, so the line is not authenticated.
  *
  * @param bootId the boot id of the manager's machine
- * @param epoch the epoch of its swarm; empty while that must not be announced
+ * @param epoch how often its swarm was recreated; empty while that must not be announced
  */
 public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-  /** The greeting of that node on this machine. */
+  /** Formats the greeting of the local node. */
   public static String of(NodeId node, Optional<Epoch> epoch) {
     return prefix(node)
         + BootId.read().orElse("")

@@ -105,7 +105,6 @@ public final class LogBackup {
     }
   }
 
-  /** Deletes the copy, if there is one. */
   public void drop() {
     try {
       disk.delete(kept.resolve(IDENTITY)); // first, so that a partial copy is never used

@@ -20,7 +20,7 @@ public final class NetworkRules {
   private NetworkRules() {}
 
   /**
-   * The prefix length of the networks that are cut from the pools.
+   * Validates and returns the prefix length of networks that are allocated from the pools.
    *
    * @param requested 0 for the default
    * @throws RejectedException if it is out of range, or a pool is smaller, reserved or no IPv4
@@ -41,7 +41,7 @@ public final class NetworkRules {
   }
 
   /**
-   * The port of container traffic.
+   * Validates and returns the UDP port of overlay traffic.
    *
    * @param requested 0 for the default
    * @throws RejectedException if it is out of range

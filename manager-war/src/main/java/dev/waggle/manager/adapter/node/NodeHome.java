@@ -170,7 +170,6 @@ public final class NodeHome implements AutoCloseable {
     socketGroup = Optional.of(group);
   }
 
-  /** Returns the group that may use the socket, if any. */
   public Optional<GroupPrincipal> socketGroup() {
     return socketGroup;
   }
@@ -234,7 +233,7 @@ public final class NodeHome implements AutoCloseable {
     return keys.unlock(key);
   }
 
-  /** Whether the swarm is new and its only unlock key has not been fetched yet. */
+  /** Whether the swarm is new and the operator has not yet fetched its only unlock key. */
   public synchronized boolean hasOnlyUnfetchedKey() {
     return keys.hasOnlyUnfetchedKey();
   }
@@ -298,7 +297,7 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * The {@link RaftKeys} that this member encrypts its log with; made at the first call. A secret.
+   * Returns the secret {@link RaftKeys} that encrypt the Raft log. The first call creates them.
    *
    * @throws HomeRefused if the key is missing although there is a log
    */
@@ -376,8 +375,8 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Like the other overload, with an autolock setting. A worker also deletes the logs that were set
-   * aside. Their sealed keys are never unsealed here: without autolock they are discarded.
+   * Like the other overload, with an autolock setting. A worker also deletes the damaged logs that
+   * were set aside. If autolock is switched off here, their encrypted keys are discarded.
    */
   public synchronized void replaceAndDropLog(
       NodeIdentity next, NodeCredentials credentials, LockSetting setting) {
@@ -455,7 +454,7 @@ public final class NodeHome implements AutoCloseable {
     changing(replaced.keySet(), () -> files.change(replaced));
   }
 
-  /** Changes files that include keys, which are sealed as the setting says. */
+  /** Changes files that include keys. The keys are encrypted if the setting enables autolock. */
   private void change(Map<String, Optional<byte[]>> replaced, LockSetting setting) {
     changing(replaced.keySet(), () -> keys.change(replaced, setting, files::change));
   }
@@ -475,7 +474,7 @@ public final class NodeHome implements AutoCloseable {
     return directory.resolve(NodeDirectory.NAME);
   }
 
-  /** Forgets the unsealed keys and releases the directory's lock. */
+  /** Drops the decrypted keys from memory and releases the directory's lock. */
   @Override
   public synchronized void close() {
     keys.forget();

@@ -12,7 +12,6 @@ public final class RaftKeys {
 
   private RaftKeys() {}
 
-  /** Returns the keys with a new random key appended. */
   static byte[] extended(byte[] keys) {
     byte[] fresh = new byte[BYTES];
     new SecureRandom().nextBytes(fresh);

@@ -23,9 +23,9 @@ public final class Relocation {
   }
 
   /**
-   * Returns the interface to remember for an automatically chosen address. Other interfaces, such
-   * as a tunnel, are no substitute even while this one has no address. Returns the address itself
-   * if its interface has several.
+   * Returns the name of the interface that has an automatically chosen address, or the address
+   * itself if that interface has several. The node remembers the result, so that it does not switch
+   * to another interface, such as a tunnel, while this one has no address.
    */
   public String interfaceOrAddress(String host) {
     return machine

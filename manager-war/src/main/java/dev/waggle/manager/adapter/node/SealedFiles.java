@@ -20,13 +20,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A {@link FileSet} whose keys may be sealed. With autolock the node's key, the log's and those of
- * logs that were set aside are in one file of the set, under the unlock key. So switching it on or
- * off, and each rotation, is one change of the set. Used by one thread at a time, but for {@link
- * #isLocked}.
+ * A {@link FileSet} whose keys may be sealed, which means encrypted with the autolock key. One file
+ * then holds the keys of the node, the Raft log and the saved damaged logs, so that enabling,
+ * disabling or rotating autolock is one atomic change. Only {@link #isLocked} is thread-safe.
  */
 final class SealedFiles {
-  /** Epoch and index of the setting that the files follow. */
+  /** The file with the version (swarm epoch and log index) of the applied autolock setting. */
   static final String VERSION = "lock.version";
 
   /**
@@ -120,7 +119,7 @@ final class SealedFiles {
             .getBytes(UTF_8));
   }
 
-  /** Whether the only unlock key has not been fetched yet. Works while locked. */
+  /** Whether the operator has not yet fetched the only unlock key. Works while locked. */
   boolean hasOnlyUnfetchedKey() {
     return files.get(HANDOVER).filter(others -> others.length == 0).isPresent();
   }
@@ -147,8 +146,8 @@ final class SealedFiles {
   /**
    * Atomically replaces files and applies the autolock setting.
    *
-   * @param changed an empty value deletes; while it is sealed, the name of a log that was set aside
-   *     stands for its key
+   * @param changed the new contents by file name; an empty value deletes. With autolock, a damaged
+   *     log's key is passed under that log's name.
    */
   void change(Map<String, Optional<byte[]>> changed, LockSetting next, Commit commit)
       throws IOException {
@@ -194,7 +193,7 @@ final class SealedFiles {
     return NO_KEYS.with(taken, true);
   }
 
-  /** Before autolock is switched off: each log that was set aside gets its key back. */
+  /** Writes each damaged log's key next to it in plaintext, before autolock is switched off. */
   void releaseKeysAside() throws IOException {
     for (String log : aside.names()) {
       Optional<byte[]> key = keys.file(log);

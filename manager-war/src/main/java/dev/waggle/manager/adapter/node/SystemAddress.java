@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Finds the address of an interface, or of the machine, if there is exactly one to find. */
+/** Finds the address of an interface or of the machine. Fails unless there is exactly one. */
 final class SystemAddress {
   private final List<SystemInterface> interfaces;
 
@@ -23,8 +23,8 @@ final class SystemAddress {
   private record Found(String interfaceName, InetAddress address) {}
 
   /**
-   * The machine's only global address, IPv4 preferred on each interface: of its network cards or,
-   * if they have none, of all interfaces but loopback and container bridges.
+   * Returns the machine's only global address, preferring IPv4 on each interface. Searches the
+   * network cards or, if they have none, all interfaces but loopback and container bridges.
    *
    * @throws RejectedException if there is none, or more than one
    */

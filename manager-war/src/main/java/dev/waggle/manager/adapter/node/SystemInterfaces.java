@@ -20,7 +20,7 @@ public final class SystemInterfaces {
   private static final Pattern CONTAINERS =
       Pattern.compile("docker0|docker_gwbridge|br-[0-9a-f]{12}|veth[0-9a-f]{7}");
 
-  /** Enough, because a scan fails only if an interface disappears within its microseconds. */
+  /** Ten suffice, because a scan fails only if an interface disappears during that brief scan. */
   private static final int TRIES = 10;
 
   private SystemInterfaces() {}

@@ -34,7 +34,7 @@ record TemporaryAddresses(List<String> table) {
         .anyMatch(line -> line.startsWith(hex(address) + " ") && isTemporary(line));
   }
 
-  /** For a temporary address, the stable one of its /64. */
+  /** Returns the stable address in the same /64; empty unless the given address is temporary. */
   Optional<String> stableFor(InetAddress address) {
     return table.stream()
         .filter(line -> !isTemporary(line) && line.regionMatches(0, hex(address), 0, DIGITS / 2))

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Handles stale markers of a failed wipe: up to 0.2, a node could init or join despite one. */
+/**
+ * Handles the marker file of a failed wipe of the data directory. Up to 0.2, a node could init or
+ * join despite the marker, which must not cause the new membership to be wiped.
+ */
 final class WipeMarker {
   private WipeMarker() {}
 

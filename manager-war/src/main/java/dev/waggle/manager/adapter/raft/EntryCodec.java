@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  */
 public final class EntryCodec {
   /**
-   * The newest readable format. An entry's format is one less than that of the cluster object in
-   * it, so an older version stops exactly at that entry, with a clear message.
+   * The newest readable format. An entry that writes the cluster object has that object's format
+   * minus one, so an older version stops at the entry that upgrades the cluster's format.
    */
   public static final int FORMAT = (int) Cluster.FORMAT - 1;
 
@@ -70,8 +70,8 @@ public final class EntryCodec {
 
   public static byte[] encode(Snapshot snapshot) {
     byte format = formatOf(snapshot.objects().stream());
-    // Encoding twice saves a copy. That pays only for payloads, which are large and quick to
-    // encode.
+    // toCborWithPrefix encodes twice to save a copy. That pays only for secrets and configs, which
+    // are large and quick to encode.
     return payloadBytes(snapshot) > MUCH_PAYLOAD
         ? EngineJson.log().toCborWithPrefix(format, snapshot)
         : withFormat(format, EngineJson.log().toCbor(snapshot));

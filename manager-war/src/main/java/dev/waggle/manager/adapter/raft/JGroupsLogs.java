@@ -8,7 +8,10 @@ import org.jgroups.logging.LogFactory;
 
 /** Configures the logging of JGroups. */
 final class JGroupsLogs {
-  /** Muted: each refused peer would log a trace. Held, as a collected logger loses its level. */
+  /**
+   * Muted, because each refused peer would log a stack trace. The loggers are held here because a
+   * garbage-collected logger loses its level.
+   */
   private static final List<Logger> CONNECTIONS =
       List.of(
           Logger.getLogger(RaftPort.class.getName()),

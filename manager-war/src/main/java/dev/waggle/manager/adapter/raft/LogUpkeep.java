@@ -47,7 +47,6 @@ final class LogUpkeep {
     }
   }
 
-  /** Returns the executor, for shutdown. */
   ExecutorService thread() {
     return thread;
   }

@@ -7,16 +7,16 @@ import dev.waggle.manager.core.membership.raft.VoterHistory;
 import java.lang.System.Logger.Level;
 import java.util.List;
 
-/** The start-up decision about a damaged last log record (R14), based on {@code --accept-cut}. */
+/** Decides at start-up whether to continue when the last record of the Raft log is damaged. */
 final class LossAtStart {
   private static final System.Logger LOG = System.getLogger(LossAtStart.class.getName());
 
   private LossAtStart() {}
 
   /**
-   * Accepts the loss if {@code --accept-cut} names the record. The bare option is enough only for a
-   * sole voter, where no other copy can exist. Others need the name, so that an option left in a
-   * unit file does not accept the next loss, too.
+   * Accepts the loss if {@code --accept-cut} names the record (rule R14). The bare option is enough
+   * only for a sole voter, where no other copy can exist. Others need the name, so that an option
+   * left in a unit file does not accept the next loss, too.
    *
    * @param alone whether this member is forcing a new cluster
    * @throws RaftStartException if no other member can resend the record

@@ -10,7 +10,7 @@ import org.jgroups.blocks.cs.Connection;
 import org.jgroups.blocks.cs.TcpConnectionNonBlocking;
 import org.jgroups.util.ByteArray;
 
-/** One connection between two managers. Messages wait while it is dialled. */
+/** One connection between two managers. Messages are queued until it is established. */
 final class PeerConnection extends TcpConnectionNonBlocking {
   private static final System.Logger LOG = System.getLogger(PeerConnection.class.getName());
 
@@ -98,7 +98,6 @@ final class PeerConnection extends TcpConnectionNonBlocking {
     return sock.isConnected() && !isClosed();
   }
 
-  /** Records that the peer has closed the connection. */
   void closedByPeer() {
     closedByPeer = true;
   }
@@ -111,7 +110,6 @@ final class PeerConnection extends TcpConnectionNonBlocking {
     super.close();
   }
 
-  /** Moves the queued messages to another connection. */
   void handOver(Connection other) {
     List<ByteArray> waiting = new ArrayList<>();
     queue.drainTo(waiting);

@@ -7,15 +7,15 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.protocols.PerDestinationBundler;
 
 /**
- * Has a sender thread per member, so that a slow one does not delay the others. Fixes two faults of
- * the superclass. It starts a sender even for a removed member or after a stop, which leaks the
- * thread and the whole manager. And a sender that two threads start at once may wait on the wrong
- * queue. Thread-safe; sending only queues.
+ * Sends with one thread per member, so that a slow one does not delay the others. Fixes two bugs:
+ * the superclass starts a sender even for a removed member or after a stop, which leaks the thread
+ * and the whole manager. And a sender that two threads start at once may wait on the wrong queue.
+ * Thread-safe; sending only queues.
  */
 final class RaftBundler extends PerDestinationBundler {
   private boolean stopped;
 
-  /** Appends, their answers and heartbeats need no sender of their own: each connection has one. */
+  /** Appends, their answers and heartbeats skip the sender: the connection has its own queue. */
   @Override
   public void send(Message message) throws Exception {
     if (!DirectDelivery.takes(message) || !((RaftTransport) transport).sendAtOnce(message)) {

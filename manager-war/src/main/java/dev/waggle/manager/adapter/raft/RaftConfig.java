@@ -15,13 +15,14 @@ import javax.net.ssl.SSLContext;
  *
  * @param dir the log's directory, used by nothing else
  * @param raftId {@code <node id>.<n>}; one per log, never used again once the log is lost
- * @param voters the list of the identity file: at init {@code [raftId]}, at a join the current list
- *     without this member, after that with it
+ * @param voters the voters that the identity file lists: only this member after init, all others
+ *     while it joins, and all once it votes
  * @param bind the advertised address and the Raft port; never a wildcard, never port 0
  * @param managers Raft addresses of all managers; this member's own may be missing
- * @param group as {@link #group} names it: members of other groups do not merge
+ * @param group the JGroups cluster name, from {@link #group}; members of other groups do not merge
  * @param tls both sides must show a manager's certificate; the context checks chain and role
- * @param acceptCut the name of the lost record that the operator accepts (R14), or {@link #ANY_CUT}
+ * @param acceptCut the name of the damaged log record that the operator agrees to lose (rule R14),
+ *     or {@link #ANY_CUT}
  * @param mayBeNew whether there may be no log yet: false for a member that has voted, which must
  *     not vote again with an empty log
  */
@@ -53,14 +54,14 @@ public record RaftConfig(
   }
 
   /**
-   * Returns the group name for a swarm's epoch. Epochs that were started independently may have the
-   * same number, but never the same name, so their members do not merge (R11).
+   * Returns the group name for an epoch, which begins each time the swarm is recreated. Two epochs
+   * may have the same number, but never the same name, so their members do not merge (R11).
    */
   public static String group(ClusterId swarm, Epoch epoch) {
     return "waggle-" + swarm + "-" + epoch;
   }
 
-  /** A member alone in its group, as {@code swarm init} makes it, without TLS. */
+  /** Returns the configuration of a sole voter, as after {@code swarm init}, without TLS. */
   public static RaftConfig alone(Path dir, String raftId, InetSocketAddress bind, String group) {
     return new RaftConfig(
         dir,

@@ -38,9 +38,9 @@ import org.jgroups.JChannel;
 
 /**
  * A member of the replicated log, from open to close. All methods may be called from any thread and
- * return at once, except {@link #open}, {@link #forceNewCluster} and {@link #close}. Futures are
- * completed on a thread of the group that may be used for short work. For proposals and reads that
- * is the Raft thread, which saves a wake-up: their callbacks must not block.
+ * return at once, except {@link #open}, {@link #forceNewCluster} and {@link #close}. Futures
+ * complete on the group's threads, so callbacks must be short. Those of proposals and reads run on
+ * the Raft thread itself, to save a wake-up, and must never block.
  */
 public final class RaftGroup implements AutoCloseable {
   /** The largest payload of one entry. */
@@ -119,10 +119,10 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   /**
-   * Starts a new group from this member's log, after the quorum is lost for good. The
-   * configuration's group must be one of a new epoch that is already on disk as pending (R11); its
-   * voters are not checked. Returns when this member leads, all entries of its log are applied and
-   * a snapshot with itself as the only voter is on disk.
+   * Starts a new group from this member's log, after the quorum is lost for good. The caller must
+   * first save the new epoch as pending (R11) and name the group after it. The configured voters
+   * are ignored. Returns when this member leads, all entries of its log are applied and a snapshot
+   * with itself as the only voter is on disk.
    */
   public static RaftGroup forceNewCluster(
       RaftConfig config, LogCipher cipher, StateMachine machine) {
@@ -225,9 +225,9 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   /**
-   * An index such that a state applied up to it contains all that was acknowledged before this
-   * call; it is applied here when the future completes. Fails with {@link NotLeaderException} if
-   * this member does not lead or no majority confirms it.
+   * Returns an index that covers all writes acknowledged before this call. The future completes
+   * once this member has applied that index. Fails with {@link NotLeaderException} if this member
+   * does not lead or no majority confirms it.
    */
   public CompletableFuture<Long> readIndex() {
     return askDirectly((node, now, done) -> node.read(done));
@@ -308,7 +308,6 @@ public final class RaftGroup implements AutoCloseable {
     return log.lost();
   }
 
-  /** Whether this member was caught up with a leader's commits within the given time. */
   public boolean wasInformedWithin(Duration time) {
     return raft.wasInformedWithin(time);
   }
@@ -326,7 +325,7 @@ public final class RaftGroup implements AutoCloseable {
     connection.suspectOnBrokenConnection(suspect);
   }
 
-  /** Closes all connections, to be made anew with the present certificate. */
+  /** Closes all connections, so that new ones use the current certificate. */
   public void reconnect() {
     connection.reconnect();
   }

@@ -38,10 +38,6 @@ final class RaftPort extends TcpServer {
   /** Short, because the peer's kernel answers a connect at once unless the network is down. */
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
-  /**
-   * @param bind the address to listen on
-   * @param advertised the advertised address
-   */
   record PortAddress(InetAddress bind, InetAddress advertised, int port) {}
 
   private final TimeScheduler timer;
@@ -150,8 +146,8 @@ final class RaftPort extends TcpServer {
   }
 
   /**
-   * If two members dial each other at once, the connection stays that the higher address has
-   * dialled. Messages on the other one are still read.
+   * If two members dial each other at once, keeps the connection that the higher address opened.
+   * Messages on the other one are still read.
    */
   @Override
   public void addConnection(Address peer, Connection arrived) throws Exception {
@@ -198,7 +194,7 @@ final class RaftPort extends TcpServer {
     return conns.get(peer) instanceof PeerConnection connection && connection.isWorthKeeping();
   }
 
-  /** Records that this side closed a connection that the peer had accepted. */
+  /** Called when this side closes a connection that the peer had accepted. */
   void gaveUp() {
     answered = true;
   }
@@ -221,7 +217,7 @@ final class RaftPort extends TcpServer {
     return established(peer).isPresent();
   }
 
-  /** Takes no lock and dials nobody. */
+  /** Returns the open connection to the peer, if any. Never locks or connects. */
   Optional<Connection> established(Address peer) {
     return Optional.ofNullable(conns.get(peer))
         .filter(connection -> connection.isConnected() && !connection.isClosed());

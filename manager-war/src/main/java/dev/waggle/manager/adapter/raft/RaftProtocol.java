@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What arrives goes into the queue of the library's {@code RAFT}, which outlives the stack.
  */
 public final class RaftProtocol extends Protocol {
-  /** The protocol id in each message. Released managers depend on this value. */
+  /** The protocol id in each message. Managers of earlier releases depend on this value. */
   static final short ID = 1521;
 
   static {
@@ -45,7 +45,7 @@ public final class RaftProtocol extends Protocol {
     this.lowDiskMembers = lowDiskMembers;
   }
 
-  /** Whether it is an append, a snapshot or an answer to one. */
+  /** Whether the message is an append, a snapshot or an answer to one. */
   static boolean carries(Message message) {
     return message.getHeader(ID) != null;
   }

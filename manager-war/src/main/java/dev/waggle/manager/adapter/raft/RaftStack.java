@@ -18,12 +18,11 @@ import org.jgroups.protocols.pbcast.STABLE;
 import org.jgroups.protocols.raft.NO_DUPES;
 
 /**
- * One JGroups channel with our two protocols on top; for one connection only, since a channel
- * cannot be connected twice. Every setting is named here, because the library's defaults are not
- * ours.
+ * One JGroups channel with the Raft and election protocols on top. It can connect only once. All
+ * settings are explicit, because the library's defaults do not fit.
  */
 final class RaftStack implements AutoCloseable {
-  /** Discovery requests during a learner's long join timeout, because one may be lost. */
+  /** How many discovery requests a joining non-voter sends, because one may be lost. */
   private static final int LEARNER_DISCOVERIES = 8;
 
   private final JChannel channel;
@@ -110,7 +109,6 @@ final class RaftStack implements AutoCloseable {
     channel.connect(group);
   }
 
-  /** Whether the view has another member. */
   boolean hasOtherMembers() {
     return channel.getView() != null && channel.getView().size() > 1;
   }
@@ -129,7 +127,7 @@ final class RaftStack implements AutoCloseable {
     raft.send(to, message);
   }
 
-  /** While keys are exchanged, a broken connection must not look like a dead member. */
+  /** While certificates are replaced, a broken connection must not look like a dead member. */
   void suspectOnBrokenConnection(boolean suspect) {
     tcp.enableSuspectEvents(suspect);
   }

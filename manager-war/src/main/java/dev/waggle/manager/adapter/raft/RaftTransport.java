@@ -35,7 +35,7 @@ public final class RaftTransport extends BasicTCP {
   /** The minimum time between two resets of the connection to a silent member. */
   private static final long RESET_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** The handshake timeout. It blocks nothing else, so it is long enough for a busy peer. */
+  /** Long enough for a busy peer. That is harmless, because a handshake blocks nothing else. */
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
 
   private final Map<Address, Long> closedAt = new ConcurrentHashMap<>();
@@ -74,7 +74,7 @@ public final class RaftTransport extends BasicTCP {
     return then == null || now - then > RESET_INTERVAL_NANOS;
   }
 
-  /** Sets the managers' addresses, whose handshakes are evicted last. */
+  /** Sets the managers' addresses. If too many handshakes are pending, theirs are closed last. */
   void managers(Collection<InetSocketAddress> addresses) {
     managers =
         addresses.stream()
@@ -88,7 +88,6 @@ public final class RaftTransport extends BasicTCP {
     return opened().isAnswered();
   }
 
-  /** Closes all connections. The next sends open new ones. */
   void hangUp() {
     RaftPort open = port;
     if (open != null) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * stay in one view. The timeouts for silence and for verifying a suspect suit an idle machine; both
  * scale with Raft's current silence limit.
  *
- * <p>Any message counts as a heartbeat, also for released managers. So a member that gets Raft's
+ * <p>Any message counts as a heartbeat, also in earlier releases. So a member that gets Raft's
  * messages is sent no extra heartbeats.
  */
 public final class SilenceDetector extends FD_ALL3 {
@@ -63,7 +63,7 @@ public final class SilenceDetector extends FD_ALL3 {
     synchronized (this) {
       all = List.copyOf(members);
     }
-    // More than one interval, because an idle leader's heartbeats are as far apart.
+    // A bit over one interval, so that an idle leader's Raft heartbeats still count as recent.
     long lately = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(interval * 7 / 6);
     for (Address member : all) {
       if (!member.equals(local_addr) && sentAt.getOrDefault(member, lately) - lately <= 0) {

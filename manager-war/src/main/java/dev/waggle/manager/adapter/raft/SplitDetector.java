@@ -18,7 +18,7 @@ import org.jgroups.util.TimeScheduler;
  * from it, and no member that reports another one.
  */
 public final class SplitDetector extends MERGE3 {
-  /** After a hint, this many turns all search. Later only one turn in this many does. */
+  /** After a hint of a split, each of the next ten ticks searches. Later, only every tenth does. */
   static final int TURNS = 10;
 
   private final Supplier<List<String>> voters;
@@ -26,7 +26,7 @@ public final class SplitDetector extends MERGE3 {
 
   SplitDetector(Supplier<List<String>> voters) {
     this.voters = voters;
-    id = ClassConfigurator.getProtocolId(MERGE3.class); // the id that released managers use
+    id = ClassConfigurator.getProtocolId(MERGE3.class); // the id that earlier releases use
     setMinInterval(500).setMaxInterval(1500);
   }
 
@@ -60,7 +60,7 @@ public final class SplitDetector extends MERGE3 {
     }
   }
 
-  /** A member that was frozen has a complete view, though the others have excluded it. */
+  /** Another view id is a hint, too: a member that was frozen may not know that it was excluded. */
   @Override
   protected void addInfo(Address sender, ViewId its, String name, PhysicalAddress address) {
     super.addInfo(sender, its, name, address);

@@ -11,8 +11,8 @@ import org.jgroups.util.Util;
 
 /**
  * Peers that have connected and not yet shown a certificate and an address. If there are too many,
- * the oldest one from the address with most of them is closed: a manager connects once. Peers from
- * a manager's address are closed last. Any thread.
+ * the oldest one from the address with most of them is closed, because a manager needs only one.
+ * Peers from a manager's address are closed last. Thread-safe.
  */
 final class UnidentifiedPeers implements AutoCloseable {
   static final int MAX_PEERS = 32;

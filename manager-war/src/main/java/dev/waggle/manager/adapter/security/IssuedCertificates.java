@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 
 /**
  * The certificates issued to a node, as the state stores them. The newest is first. The last is the
- * one that the node renewed with, since the node may have missed the response. Between them are
- * earlier renewals of that same certificate: a request that timed out may execute after the request
- * whose response the node used.
+ * one that the node presented when it renewed, which it still uses if the response was lost.
+ * Between them are the results of earlier attempts. The node may use one of those, because a
+ * timed-out request can run after its retry.
  *
  * @param text PEM, as it is stored
  */
@@ -58,12 +58,10 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
             .collect(Collectors.joining());
   }
 
-  /** Whether any of the certificates was issued for this key. */
   public boolean include(PublicKey key) {
     return all.stream().anyMatch(certificate -> certificate.getPublicKey().equals(key));
   }
 
-  /** Whether the list includes the node's previous key. */
   public boolean haveFormerKey() {
     return all.size() > 1;
   }

@@ -48,7 +48,7 @@ public final class JoinClient {
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
-  /** As in Docker, a swarm without a leader and a write that timed out answer with 500. */
+  /** Includes 500, which means no leader or a timed-out write, as in Docker. */
   private static final Set<Integer> UNDECIDED = Set.of(408, 429, 500, 502, UNAVAILABLE, 504);
 
   /** Older leaders refuse with 400 even if their connection to this node only timed out. */
@@ -129,7 +129,9 @@ public final class JoinClient {
         : outcome;
   }
 
-  /** Returns an error if the certificate is not valid now. A clock fix or renewal cures it. */
+  /**
+   * Returns an error if the certificate is not valid now. A retry may succeed after a clock fix.
+   */
   private Optional<String> validityError(X509Certificate certificate) {
     Instant now = clock.instant();
     Instant from = certificate.getNotBefore().toInstant();
@@ -170,7 +172,6 @@ public final class JoinClient {
     return new RenewRequest(key.request(), Optional.of(raftAddr), Optional.of(present.pem()));
   }
 
-  /** Validates the certificate of a renewal grant. */
   public static JoinOutcome<RenewGrant> renewed(
       NodeCertificate present, NodeKey key, RenewGrant grant) {
     Identity mine = present.identity();
@@ -179,9 +180,9 @@ public final class JoinClient {
   }
 
   /**
-   * Returns a manager's epoch status, or empty if it does not answer. Both sides accept expired
-   * certificates. Otherwise managers that were off for long would see their peers as unreachable,
-   * and miss that the swarm was recreated without them.
+   * Asks a manager for its epoch, which counts swarm recreations; empty if it does not answer. Both
+   * sides accept expired certificates. Otherwise managers that were off for long would see their
+   * peers as unreachable, and miss that the swarm was recreated without them.
    *
    * @param present presents this manager's certificate
    */

@@ -85,10 +85,11 @@ public final class NodeCertificate {
   }
 
   /**
-   * @param trust the trust marker of the credentials that hold this certificate
+   * @param trust a digest of the roots that the node trusts, which tracks a CA rotation
    */
   public Validity validity(String trust) {
-    // The built-in CA issues for at least an hour, so a shorter lifetime means an external CA.
+    // Derive the issue time from the backdated start. The built-in CA issues for at least an hour,
+    // so a shorter result means an external CA, which backdates less.
     Instant issued = validFrom().plus(CertificateAuthority.BACK_DATED);
     if (Duration.between(issued, validUntil()).toHours() < 1) {
       Instant byCfssl = validFrom().plus(CFSSL_BACK_DATED);

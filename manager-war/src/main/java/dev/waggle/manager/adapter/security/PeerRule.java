@@ -6,10 +6,8 @@ import java.util.Optional;
 /** Authorizes a TLS peer whose certificate the swarm's root has signed. */
 @FunctionalInterface
 public interface PeerRule {
-  /** Any node of the swarm. */
   PeerRule MEMBER = peer -> Optional.empty();
 
-  /** Managers only. */
   PeerRule MANAGER =
       peer ->
           peer.role() == Role.MANAGER

@@ -94,7 +94,7 @@ final class Pem {
         parts.add(part);
       }
     } catch (IOException | RuntimeException e) {
-      // Malformed base64 or ASN.1 shows up as either kind.
+      // Malformed base64 or ASN.1 can cause either exception.
       throw new GeneralSecurityException("the PEM text cannot be read", e);
     }
     return parts;

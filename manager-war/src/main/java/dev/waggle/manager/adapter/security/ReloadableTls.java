@@ -14,7 +14,7 @@ import javax.net.ssl.TrustManager;
  * root: new handshakes use the new ones, and open connections are unaffected. Thread-safe.
  */
 public final class ReloadableTls {
-  /** Set it on every socket, engine or client: the contexts of the JDK would offer 1.2 too. */
+  /** The only TLS version. Set it on every socket or client, or the JDK also offers 1.2. */
   public static final String PROTOCOL = "TLSv1.3";
 
   private final SwappableKey key;

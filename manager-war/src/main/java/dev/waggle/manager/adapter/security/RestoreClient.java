@@ -21,10 +21,10 @@ import java.time.Duration;
  * {@link IOException} has a one-line message for the user. Thread-safe.
  */
 public final class RestoreClient {
-  /** A first handshake is slow on a busy machine, and a timeout counts as a lost manager. */
+  /** Allows for a slow first handshake, because a manager that times out counts as lost. */
   private static final Duration MANAGER = Duration.ofSeconds(4);
 
-  /** A node queries managers before it answers, twice at most. */
+  /** Longer, because a node may query its managers twice before it answers. */
   private static final Duration NODE = MANAGER.multipliedBy(3);
 
   private static final int OK = 200;

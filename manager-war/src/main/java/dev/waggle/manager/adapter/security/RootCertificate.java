@@ -79,7 +79,7 @@ public final class RootCertificate {
     }
   }
 
-  /** The chain's earliest expiry. An externally cross-signed root may expire before the leaf. */
+  /** Checks the whole chain: an externally cross-signed root may expire before the leaf. */
   Instant lastValid(List<X509Certificate> chain) {
     return below(chain).stream()
         .map(one -> one.getNotAfter().toInstant())

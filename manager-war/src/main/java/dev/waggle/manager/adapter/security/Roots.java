@@ -91,7 +91,10 @@ public final class Roots implements RootMaker {
     }
   }
 
-  /** Skips CAs that the swarm already depends on: tokens must rotate even while they are down. */
+  /**
+   * Requires a working external CA for a root without a key. Unchanged CAs are not tested, so that
+   * join tokens can be rotated while those CAs are down.
+   */
   private void requireSigner(Cluster cluster, CaConfig asked, Root root, String which) {
     if (!root.key().isEmpty()) {
       return;

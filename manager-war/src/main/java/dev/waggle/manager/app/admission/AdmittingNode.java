@@ -12,7 +12,7 @@ import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** What admission needs to know of the node that it runs on. */
+/** The local node, as the code that admits joining nodes needs it. */
 public interface AdmittingNode {
 
   CurrentManager current();
@@ -34,6 +34,6 @@ public interface AdmittingNode {
 
   IssuedCertificates issued(Node node);
 
-  /** Returns this manager's answer to a query for its epoch. */
+  /** Answers a query for this manager's epoch, which counts recreations of the swarm. */
   EpochStatus epochStatus(NodeIdentity self, Optional<NodeId> asking);
 }

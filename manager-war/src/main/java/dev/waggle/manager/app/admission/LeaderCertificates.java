@@ -67,7 +67,8 @@ final class LeaderCertificates {
   /**
    * Issues a node's next certificate, with its current role.
    *
-   * @param isOwn whether a certificate is the leader's own, which is accepted even if not listed
+   * @param isOwn whether a certificate is the leader's own, which is accepted even if the cluster
+   *     state does not list it
    * @return PEM text
    * @throws RejectedException if the current certificate is not listed, or expired too long ago
    */
@@ -75,7 +76,7 @@ final class LeaderCertificates {
       ClusterState state, Node node, RenewRequest request, Predicate<X509Certificate> isOwn) {
     Optional<X509Certificate> held =
         request.held().map(IssuedCertificates::of).flatMap(IssuedCertificates::newest);
-    // The recorded expiry is the listed certificate's. After a restore a node may have a newer one.
+    // Check the presented certificate too: after a restore it may be newer than the stored one.
     boolean valid = held.filter(one -> NodeCertificate.isValidAt(one, clock.instant())).isPresent();
     if (!valid && LateRenewal.isOver(state, node)) {
       throw new RejectedException(
@@ -86,7 +87,7 @@ final class LeaderCertificates {
                   + " expired too long ago to be renewed: the node must leave the swarm and join it again"));
     }
     if (state.cluster().flatMap(ExternalRoot::ofNodes).isPresent() && !external.isUnavailable()) {
-      // Charge the write budget first, or a node could make the CA sign without limit.
+      // Apply the node's write rate limit first, or it could make the CA sign without limit.
       current.submitFor(
           node.id(), WriteBudget.Cost.RENEWAL, (draft, context) -> Verdict.accepted(node.id()));
     }
@@ -99,7 +100,7 @@ final class LeaderCertificates {
     return next;
   }
 
-  /** Lists the new certificate atomically, so concurrent renewals keep each other's keys. */
+  /** Stores the new certificate atomically, so concurrent renewals keep each other's keys. */
   static Command<NodeId> listing(
       NodeId id,
       String next,

@@ -43,8 +43,8 @@ final class LeaderSeats {
   }
 
   /**
-   * Gives a new raft id to a manager that lost its seat. Removes the old id first, so that a crash
-   * in between leaves no orphaned voter.
+   * Gives a new raft id to a manager that can no longer vote with its old one. Removes the old id
+   * first, so that a crash in between leaves no orphaned voter.
    */
   RaftSeat readmit(NodeId manager) {
     Optional<String> lost = node(current.read(), manager).bookkeeping().raftId();

@@ -60,7 +60,7 @@ public final class ListedCertificates {
     ClusterState before = latest;
     latest = state;
     if (state.nodes() != before.nodes() || !state.cluster().equals(before.cluster())) {
-      listings = noListings(); // after the state, so that no outdated answer gets in
+      listings = noListings(); // reset last, so that nothing from the old state is cached
     }
     if (before.cluster().isEmpty()
         || (before.nodes() != state.nodes()
@@ -150,8 +150,9 @@ public final class ListedCertificates {
   }
 
   /**
-   * Returns whether all keys of the node are listed. A swarm restored from a backup has missed
-   * renewals, and the oldest release did not keep the key of a node whose response was lost.
+   * Returns whether all keys of the node are listed. They may not be, because a swarm restored from
+   * a backup has missed renewals, and the oldest release did not keep the key of a node whose
+   * response was lost.
    */
   private static boolean isComplete(ClusterState state, Node node, IssuedCertificates issued) {
     long epoch = state.cluster().map(swarm -> swarm.bookkeeping().epoch()).orElse(0L);

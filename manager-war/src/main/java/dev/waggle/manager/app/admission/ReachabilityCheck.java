@@ -25,15 +25,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Temporary listeners on the ports of a joining node, until the real ones open. Their greeting
- * proves to a manager that the advertised addresses lead to this very machine.
+ * Temporary listeners on the ports of a joining node, until the real ones open. They send a random
+ * text, the greeting, which proves to a manager that the advertised addresses lead to this very
+ * machine.
  */
 public final class ReachabilityCheck implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ReachabilityCheck.class.getName());
   private static final int GREETING_BYTES = 16;
   private static final Duration END = Duration.ofSeconds(1);
 
-  /** Enough for one lost SYN. Older versions wait 5 s for the check of two ports. */
+  /** Allows for one lost SYN, and fits twice into the 5 s that older nodes wait for a join. */
   private static final long SHORTEST_MILLIS = 2_000;
 
   private static final long LONGEST_MILLIS = 15_000;

@@ -88,7 +88,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
     ClusterState before = proposals.read();
     ClientRules.Root root =
         ClientRules.roots(before.cluster().orElseThrow(RemoteClients::changed)).get(0);
-    // Before the write, so that a CA that fails leaves no client behind.
+    // Sign before storing the client, so that a CA failure leaves no client behind.
     Optional<String> signed =
         root.key().isEmpty()
             ? Optional.of(signExternally(before, root, request, key))

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class Backups implements BackupService, AutoCloseable {
   private static final Logger LOG = System.getLogger(Backups.class.getName());
 
-  /** File, plaintext and state are in the heap together. */
+  /** An upload may fill a quarter of the heap, because its plaintext and state must fit, too. */
   private static final int HEAP_SHARE = 4;
 
   private final Restorer restorer;
@@ -46,7 +46,6 @@ public final class Backups implements BackupService, AutoCloseable {
 
   /** Makes this node the manager of a restored swarm. */
   public interface Restorer {
-    /** Refuses if this node is in a swarm. */
     void requireEmpty();
 
     /** Returns when this node leads the restored swarm. After a failure it is in no swarm. */

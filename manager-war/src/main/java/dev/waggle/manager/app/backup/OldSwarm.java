@@ -50,7 +50,7 @@ public final class OldSwarm {
             .toList();
   }
 
-  /** Includes workers, because one may have been promoted after the backup. */
+  /** Returns the silent nodes, workers too, because one may have been promoted since the backup. */
   private List<ManagerAddress> unanswered() {
     Stream<ManagerAddress> listed = nodes.keySet().stream().flatMap(OldSwarm::address);
     Set<NodeId> alive = alive();
@@ -145,7 +145,7 @@ public final class OldSwarm {
     return listening;
   }
 
-  /** Returns the epochs that the nodes reported. */
+  /** Returns the epochs (counts of swarm recreations) that the nodes reported. */
   public List<Long> epochs() {
     return Stream.concat(
             answers().map(Followed::epoch), managers.stream().map(one -> one.status().count()))

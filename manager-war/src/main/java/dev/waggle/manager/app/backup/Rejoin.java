@@ -34,8 +34,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
- * Moves this node to a restored swarm, or back. Reports which managers the node follows, and
- * queries them for the inputs of {@link RejoinRule}.
+ * Moves this node to a swarm that was restored from a backup, or back to the original. The restored
+ * swarm has a higher epoch. This class queries managers; {@link RejoinRule} decides.
  */
 public final class Rejoin implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Rejoin.class.getName());
@@ -78,7 +78,7 @@ public final class Rejoin implements AutoCloseable {
     consider(self, restored, files.outlived(self.nodeId(), call));
   }
 
-  /** {@code waggle rejoin}. */
+  /** Handles the command {@code waggle rejoin}. */
   void rejoin(RejoinRequest request) {
     NodeIdentity self = self();
     if (request.back()) {
@@ -102,7 +102,7 @@ public final class Rejoin implements AutoCloseable {
     }
   }
 
-  /** Queries the managers in parallel. */
+  /** Asks the managers in parallel whether the old swarm still runs. */
   private Sighting pollManagers(NodeIdentity self, List<ManagerAddress> managers, long belowEpoch) {
     LongPredicate counts = files.rule(self.nodeId()).countsBelow(belowEpoch);
     RestoreClient client = new RestoreClient(owner.tls());
@@ -124,7 +124,7 @@ public final class Rejoin implements AutoCloseable {
     }
   }
 
-  /** Returns to the original swarm: lowers the agent's fence, then the identity's epoch. */
+  /** Returns to the original swarm: lowers the agent's stored epoch, then the identity's. */
   private void goBack(NodeIdentity self, String address) {
     Answered earlier = managerAt(address);
     EpochStatus status = earlier.status();
@@ -191,8 +191,8 @@ public final class Rejoin implements AutoCloseable {
   }
 
   /**
-   * Rechecks an accepted call in the background. The old swarm may only have been electing or
-   * restarting at the time, and the restored manager may never call again.
+   * Rechecks an accepted request to rejoin, in the background. The old swarm may only have been
+   * electing or restarting at the time, and the restored manager may never ask again.
    */
   void poll() {
     Optional<NodeIdentity> self = home.identity();
@@ -212,7 +212,7 @@ public final class Rejoin implements AutoCloseable {
     }
   }
 
-  /** For {@code docker info}. */
+  /** Returns the {@code docker info} warning about a trial restore or a refused one. */
   Optional<String> warning() {
     return home.identity()
         .flatMap(

@@ -28,7 +28,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads and writes a node's files about restores. Thread-safe. */
+/**
+ * Stores which restored swarms have called on this node to rejoin, and which it has refused. Each
+ * restore from a backup raises the swarm's epoch. Thread-safe.
+ */
 final class RejoinFiles {
   private static final Logger LOG = System.getLogger(RejoinFiles.class.getName());
   private static final Duration AGENT_TIMEOUT = Duration.ofSeconds(20);
@@ -51,7 +54,6 @@ final class RejoinFiles {
     return agent.fence().map(Fence::epoch).orElse(0L);
   }
 
-  /** Blocks until the agent has left that epoch. */
   void awaitEpochBelow(long epoch) {
     long end = System.nanoTime() + AGENT_TIMEOUT.toNanos();
     while (heldEpoch() >= epoch) {

@@ -91,7 +91,7 @@ public final class RestoreCalls implements AutoCloseable {
     update.accept(list(node));
   }
 
-  /** Returns the current epoch's list. Replies to the calls of earlier epochs are dropped. */
+  /** Returns the call list of the current restore (epoch), and drops those of earlier ones. */
   private CallList list(NodeIdentity node) {
     lists.keySet().retainAll(Set.of(node.epoch()));
     return lists.computeIfAbsent(node.epoch(), any -> new CallList());
@@ -100,7 +100,8 @@ public final class RestoreCalls implements AutoCloseable {
   private void round(NodeIdentity node, List<Node> absent) {
     try {
       RestoreClient client = new RestoreClient(tls.get());
-      // The calls come first: the original swarm learns of this one only from workers that refuse.
+      // Call the nodes before looking for an old leader, because the original swarm learns of this
+      // restore only from workers that refuse the call.
       List<Node> refusing = call(client, node, readList(node, list -> list.order(absent)));
       Stream<String> old =
           absent.stream()

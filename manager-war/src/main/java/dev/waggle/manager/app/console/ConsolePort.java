@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The console's listener, which is open only while there is a link or a session. Thread-safe. */
+/** The console's listener, open only while a login link or a session exists. Thread-safe. */
 public final class ConsolePort implements AutoCloseable {
   /** Stores the cluster port, the port chosen for the console, and the distrusted sessions. */
   static final String FILE = "console.port";
@@ -78,7 +78,7 @@ public final class ConsolePort implements AutoCloseable {
     thread.wake();
   }
 
-  /** Returns whether polling can pause. Sessions and certificates expire without an event. */
+  /** Returns whether polling can pause. It cannot while listening, as sessions expire silently. */
   synchronized boolean poll() {
     kept.retry();
     try {
@@ -165,7 +165,7 @@ public final class ConsolePort implements AutoCloseable {
             .formatted(first, first + PORTS_TRIED - 1, LOOPBACK));
   }
 
-  /** Open pages keep sending their cookie and key to whichever program has taken the port. */
+  /** Refuses all open sessions, as their pages send credentials to the port's new owner. */
   private Set<String> distrustOpenSessions(int port) {
     Set<String> open =
         sessions

@@ -178,7 +178,6 @@ public final class KnownSessions implements People {
     }
   }
 
-  /** How many requests the console has refused since the node started. */
   public long refusals() {
     return refusals.get();
   }

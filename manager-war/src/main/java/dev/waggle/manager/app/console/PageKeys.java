@@ -10,7 +10,6 @@ final class PageKeys {
 
   private volatile String listener = new Secrets().name();
 
-  /** The keys of all earlier listeners are outdated from now on. */
   void portWasFree() {
     listener = new Secrets().name();
   }

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** One request to end sessions, at the manager that serves it. */
+/** One request to end console sessions, and those derived from them through login links. */
 final class SessionEnding {
-  /** An older leader ends sessions one by one, so the rest can create links in the meantime. */
+  /** Several, because sessions can create new links while they are being ended one by one. */
   private static final int ROUNDS = 3;
 
   private final LoginService.Parts parts;

@@ -59,7 +59,7 @@ final class ControlLoop implements AutoCloseable {
   private static final long MAX_WAIT_MILLIS = 1_000;
   private static final int BATCH = 1_024;
 
-  /** Batches heartbeats in a large swarm, where a wake-up costs more than reading one. */
+  /** Batches heartbeats in a large swarm, because waking up costs more than handling one. */
   private static final long BEATS_READ_EVERY_MILLIS = 50;
 
   /** The pause after a fault, which may recur until another manager leads. */
@@ -67,7 +67,6 @@ final class ControlLoop implements AutoCloseable {
 
   /** Access to the other managers. No call blocks. */
   interface Peers {
-    /** Returns the managers that are reachable over Raft. */
     Set<NodeId> reachableByRaft();
 
     /** Returns the managers that are short of disk space, unless the rest form a quorum. */
@@ -159,7 +158,7 @@ final class ControlLoop implements AutoCloseable {
     return LeaderContext.now(lastTurnMillis, self);
   }
 
-  /** The highest epoch that an agent has reported to hold, as of the last turn; 0 if none. */
+  /** The highest epoch (count of swarm recreations) that an agent has reported; 0 if none. */
   long highestEpoch() {
     return highestEpoch;
   }
@@ -169,7 +168,6 @@ final class ControlLoop implements AutoCloseable {
     return Duration.ofNanos(nanoTime.getAsLong() - lastTurnNanos);
   }
 
-  /** How long this manager's proposals took to commit. */
   Durations commits() {
     return commits;
   }
@@ -232,8 +230,9 @@ final class ControlLoop implements AutoCloseable {
   }
 
   /**
-   * Handles a heartbeat. In a large swarm it is acknowledged at once: a round may take seconds, and
-   * agents would time out and reconnect. An agent then learns of a lost session from its stream.
+   * Handles a heartbeat. In a large swarm it is acknowledged at once, because a turn may take
+   * seconds and agents would time out and reconnect. An agent then learns of a lost session from
+   * its stream.
    */
   void heartbeat(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.HeartbeatResult> answer) {

@@ -110,7 +110,7 @@ public final class CurrentManager
     return runtime.map(ManagerRuntime::condition);
   }
 
-  /** Stores the latest survey of the managers, for {@link #whyNoLeader}. */
+  /** Stores the managers' last polled conditions, for {@link #whyNoLeader}. */
   public void surveyed(List<Leaderless.Voter> managers) {
     runtime.ifPresent(open -> open.surveyed(managers));
   }
@@ -172,7 +172,7 @@ public final class CurrentManager
     }
   }
 
-  /** Submits an epoch's first command, which is allowed during --force-new-cluster. */
+  /** Submits a new or recreated swarm's first command, even during --force-new-cluster. */
   public <R> R begin(Command<R> command) {
     return decide(command, Optional.empty());
   }

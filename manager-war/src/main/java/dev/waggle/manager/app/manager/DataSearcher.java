@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Carries out one kind of {@link DataSearch} while this manager leads, on a thread of its own. */
+/**
+ * On the leader, searches the nodes' disks for the volumes and paths that tasks are pinned to. Each
+ * instance runs one kind of {@link DataSearch} on its own thread.
+ */
 public final class DataSearcher implements AutoCloseable {
   private static final Logger LOG = System.getLogger(DataSearcher.class.getName());
 
@@ -54,7 +57,7 @@ public final class DataSearcher implements AutoCloseable {
     this.period = period;
   }
 
-  /** Creates two searchers, so that checking pins on a slow node delays no waiting task. */
+  /** Creates a searcher for waiting tasks and one for unused pins, so neither delays the other. */
   public static List<DataSearcher> of(CurrentManager manager, NodeDisks disks) {
     Supplier<Optional<ClusterState>> leading =
         () -> manager.known().filter(any -> manager.thisNodeLeads());

@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.SortedMap;
 
 /**
- * The leader's forecasts. They run on the request's thread, and read nothing of the control loop
- * but what it publishes after each turn.
+ * Predicts the effects of a change without applying it. Runs on the leader, on the request's
+ * thread, and reads only the values that the control loop has published.
  */
 public final class Forecasts implements Forecaster {
   /** Processor time for one forecast. */

@@ -6,9 +6,7 @@ import dev.waggle.manager.core.state.decision.ProposalLog;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * A stand-in for the log until the Raft group is open, because the control loop is created first.
- */
+/** Forwards to the Raft log once it is open. Needed because the control loop is created first. */
 final class LateLog implements ProposalLog {
   private volatile Optional<ProposalLog> opened = Optional.empty();
 

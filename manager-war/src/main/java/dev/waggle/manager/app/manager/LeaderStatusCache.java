@@ -31,7 +31,7 @@ final class LeaderStatusCache {
   private static final Duration VALID = Duration.ofSeconds(10);
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
-  /** A leader that hangs must not hold up the views: they are needed most then. */
+  /** Short, because operators need the console most when the leader hangs. */
   private static final Duration FIRST_WAIT = Duration.ofMillis(300);
 
   /** Queries a leader, and blocks. The result is empty if the query fails. */
@@ -80,7 +80,7 @@ final class LeaderStatusCache {
     };
   }
 
-  /** Returns the leader's last answer; empty if it has expired or the leader is too old. */
+  /** Returns the leader's last answer; empty if it has expired or the leader's version is old. */
   Map<NodeId, ShownStatus> of(ManagerAddress leader) {
     Optional<CompletableFuture<?>> asked = askIfDue(leader);
     if (asked.isPresent() && valid(leader).isEmpty()) {

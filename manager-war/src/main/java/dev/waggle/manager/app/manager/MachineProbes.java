@@ -31,9 +31,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Probes machines from this manager and from all others. Probes do not block, so dead machines do
- * not delay other results. The queues are bounded: an excess probe is dropped, and the leader
- * requests it again.
+ * Checks by TCP connect, from every manager, whether the machines of silent nodes are up. Probes do
+ * not block, so dead machines do not delay other results. The queues are bounded: an excess probe
+ * is dropped, and the leader requests it again.
  */
 public final class MachineProbes implements AutoCloseable {
   private static final int THREADS = 8;
@@ -43,7 +43,7 @@ public final class MachineProbes implements AutoCloseable {
   /** Concurrent requests per manager. Each may hold one of its 64 threads for a second. */
   private static final int MAX_AT_A_MANAGER = 24;
 
-  /** In a large swarm the leader checks the nodes four times a second. */
+  /** A quarter of the limit, because a large swarm's leader checks four times a second. */
   private static final int REQUESTS_A_TURN = MAX_AT_A_MANAGER / 4;
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
@@ -52,7 +52,7 @@ public final class MachineProbes implements AutoCloseable {
   private final Semaphore connects = new Semaphore(MAX_CONNECTS);
   private final CallCounts requests = new CallCounts();
 
-  /** For blocking work: resolving a name and reading a greeting. */
+  /** For blocking work: DNS lookups, and reading the status line that a node's port sends. */
   private final ThreadPoolExecutor threads;
 
   public MachineProbes(PeerHttp peers) {
@@ -112,7 +112,7 @@ public final class MachineProbes implements AutoCloseable {
     }
   }
 
-  /** Reports a result only if the manager's greeting says that it is locked. */
+  /** Reports a result only if the manager's port announces that autolock keeps it locked. */
   public void checkLocked(
       NodeIdentity self,
       ManagerAddress manager,

@@ -139,7 +139,7 @@ public final class ManagerRuntime implements AutoCloseable {
     return group.status().lost().keySet().stream().anyMatch(id -> nodeOf(id).equals(self));
   }
 
-  /** Stores the latest survey of the managers. It is cleared when a leader is lost. */
+  /** Stores the managers' last polled conditions. They are cleared when a leader is lost. */
   void surveyed(List<Voter> managers) {
     survey = List.copyOf(managers);
   }
@@ -277,7 +277,7 @@ public final class ManagerRuntime implements AutoCloseable {
       if (now instanceof Leadership.Leading leading) {
         LOG.log(Level.INFO, "this manager leads in term " + leading.term());
         control.leading(leading.term());
-        leadership = now; // last, so that no request reaches the control loop before the term
+        leadership = now; // set last, so that the control loop learns the term before any request
       } else {
         leadership = now;
         control.following();

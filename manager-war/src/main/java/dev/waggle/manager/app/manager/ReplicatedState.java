@@ -24,7 +24,7 @@ public final class ReplicatedState implements StateMachine {
   /** Objects that the serial garbage collector traverses per millisecond on a slow machine. */
   private static final long COLLECTED_PER_MILLI = 40;
 
-  /** The heap used by a node's TLS connections and session, measured in tasks. */
+  /** A node's TLS connections and session use about as much heap as this many tasks. */
   private static final long OBJECTS_PER_NODE = 30;
 
   public interface Listener {
@@ -55,8 +55,8 @@ public final class ReplicatedState implements StateMachine {
   }
 
   /**
-   * Whether the entry of that index had no effect; for the newest void entry only, which is enough
-   * for a proposer that has one entry under way.
+   * Whether the entry at that index was void: it had no effect because the state had changed. Only
+   * the newest void entry is remembered, because the leader proposes one entry at a time.
    */
   boolean wasVoid(long index) {
     return lastVoid == index;

@@ -21,7 +21,6 @@ final class EventFeed {
     this.raftId = raftId;
   }
 
-  /** Called when the replay from disk is complete. */
   void logIsOpen() {
     open = true;
   }

@@ -91,7 +91,7 @@ final class InitRequests {
         Optional.of(identity.listeners().raft()));
   }
 
-  /** Some clients ask for autolock in the spec, others beside it. */
+  /** Generates an unlock key if autolock is requested, either in the spec or at the top level. */
   private static Optional<String> unlockKey(SwarmInitRequest request) {
     boolean asked =
         request.autoLockManagers().orElse(false)

@@ -25,12 +25,12 @@ final class KeyFetches {
     dueNanos.putIfAbsent(key, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DELIVERY_MILLIS));
   }
 
-  /** Marks a key as delivered because the operator has typed it. */
+  /** A key that the operator has typed counts as delivered at once. */
   void typed(String key) {
     dueNanos.put(key, System.nanoTime());
   }
 
-  /** Marks all keys as delivered, on a clean shutdown: local clients keep running. */
+  /** Called on a clean shutdown, which local clients survive, so they will print their keys. */
   void allDelivered() {
     dueNanos.replaceAll((key, due) -> System.nanoTime());
   }

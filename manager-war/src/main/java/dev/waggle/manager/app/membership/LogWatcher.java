@@ -36,7 +36,7 @@ record LogWatcher(
     runtime.current().stateChanged();
     if (changes(entry, ObjectKind.NODE)) {
       stateChanged.run();
-      leadershipChanged(); // a leader counts as known only with its address
+      leadershipChanged(); // the entry may hold the leader's address
     } else if (changes(entry, ObjectKind.CLUSTER)) {
       stateChanged.run();
     } else if (entry.events().isEmpty()) {

@@ -154,9 +154,9 @@ final class ManagerLock implements AutoCloseable {
   }
 
   /**
-   * Ignores the outdated settings that a log replay passes through, since their keys are gone. If
-   * the log ends at one, it was restored from a file backup. The leader then writes its disk's
-   * setting to the state, and the other managers adopt the state's version number.
+   * Applies the replicated setting unless it is older than the one on disk, as during a log replay.
+   * If it is still older at the end of the log, the log was restored from a file backup. The leader
+   * then writes its disk's setting to the state, and the others adopt the state's version.
    */
   private void follow(LockSetting replicated, boolean leads, boolean isCaughtUp) {
     LockSetting kept = home.lockSetting();

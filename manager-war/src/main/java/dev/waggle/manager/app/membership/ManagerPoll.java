@@ -37,13 +37,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The queries that a manager sends to the others over the cluster port, all at once. */
+/**
+ * Queries the other managers in parallel over their cluster ports, mainly for their epoch, which
+ * counts how often the swarm was recreated.
+ */
 final class ManagerPoll implements AutoCloseable {
 
   private static final Logger LOG = System.getLogger(ManagerPoll.class.getName());
   private static final long TIMEOUT_MILLIS = 1_500;
 
-  /** Long enough for packet loss and load: forcing discards the data of a silent manager. */
+  /** Long, because --force-new-cluster discards the data of a manager that does not answer. */
   private static final long BEFORE_FORCE_MILLIS = 8_000;
 
   private static final Duration SLOW_GREETING = Duration.ofSeconds(3);

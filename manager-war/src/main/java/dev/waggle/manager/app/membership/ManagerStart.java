@@ -61,7 +61,7 @@ final class ManagerStart implements AutoCloseable {
 
   void start(NodeIdentity self, LogStart how) {
     RaftConfig config = config(self, how == LogStart.EXISTING_OR_EMPTY);
-    // Include the epoch: an epoch that began from older data reuses log indexes.
+    // Include the epoch, because a swarm that was recreated from older data reuses log indexes.
     runtime.events().opening(self.clusterId() + "/" + self.epoch().count());
     EventFeed events = new EventFeed(runtime.events(), self.nodeId(), config.raftId());
     HistoryFeed feed = history.feed(new HistoryLine(self.clusterId(), self.epoch()));

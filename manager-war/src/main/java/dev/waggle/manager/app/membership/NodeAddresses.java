@@ -67,7 +67,7 @@ public final class NodeAddresses {
             .orElse(""));
   }
 
-  /** Refuses a manager's address that no retry would reach. */
+  /** Refuses a manager's address if this machine cannot use its IP version. */
   void requireFamilyOf(String manager) {
     requireUsable(manager);
     if (IpVersion.of(manager).isPresent()
@@ -115,7 +115,6 @@ public final class NodeAddresses {
         !ours);
   }
 
-  /** Whether this machine can listen there. */
   private boolean has(String address) {
     return Addressing.socketAddress(address).getAddress().isAnyLocalAddress()
         || onThisMachine().has(Addressing.host(address));

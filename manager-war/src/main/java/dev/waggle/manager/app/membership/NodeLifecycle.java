@@ -145,7 +145,7 @@ final class NodeLifecycle implements SwarmMembership {
   public void unlock(String key) {
     runtime.lock().requireLocked();
     await(new NodeRequest.Unlock(new OpenKeys(key)), CHANGE, () -> Undecided.DEADLINE);
-    // Tolerate a timeout: this waits for the start, which may need managers that are still locked.
+    // Wait for the manager to start. Ignore a timeout, because other managers may still be locked.
     succeeds(new NodeRequest.Seal(), JOIN);
   }
 

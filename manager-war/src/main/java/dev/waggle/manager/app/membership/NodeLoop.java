@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * The one thread of the {@link NodeStepper}. It never blocks: actions run on a second thread,
- * queries on a pool, and their results come back as events.
+ * The thread of the {@link NodeStepper}, the state machine of this node's membership. It never
+ * blocks: actions run on a second thread, queries on a pool, and their results come back as events.
  */
 final class NodeLoop implements AutoCloseable {
   private static final Logger LOG = System.getLogger(NodeLoop.class.getName());
@@ -160,7 +160,7 @@ final class NodeLoop implements AutoCloseable {
     }
   }
 
-  /** Every job ends in an event, or its flow would wait for ever. */
+  /** Turns every outcome into an event, because the stepper would otherwise wait forever. */
   private static NodeEvent outcome(long job, Callable<?> work) {
     try {
       return new NodeEvent.Completed(job, work.call());

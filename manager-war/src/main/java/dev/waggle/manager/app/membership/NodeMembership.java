@@ -162,7 +162,6 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.current();
   }
 
-  /** Creates the source of the console's views. */
   public ViewSource newViews() {
     return new LiveViews(runtime.current(), runtime.peers());
   }

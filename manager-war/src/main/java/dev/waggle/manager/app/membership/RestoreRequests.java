@@ -43,9 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Checks a {@code waggle restore} against the old swarm, and prepares the new epoch's first state.
- */
+/** Checks that the swarm of a backup no longer runs, and prepares the restored swarm's state. */
 final class RestoreRequests {
   private static final String LOOPBACK = "127.0.0.1";
 
@@ -94,7 +92,7 @@ final class RestoreRequests {
     }
   }
 
-  /** Prepares a rehearsal, which contacts no node and by default listens on loopback only. */
+  /** Prepares a trial restore, which contacts no node and by default listens on loopback only. */
   Prepared rehearse(RestoredState real, RestoreRequest request) {
     Listeners listeners = onLoopback(request);
     NodeId id = new NodeId(LeaderContext.randomId());

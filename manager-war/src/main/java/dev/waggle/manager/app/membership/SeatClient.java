@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The client that asks the leader, through any manager, to add this node to the Raft voters or to
- * remove it.
+ * The client that asks the leader, through any manager, to give this node a seat (a place among the
+ * Raft voters), or to update or remove it.
  */
 final class SeatClient {
   private static final Logger LOG = System.getLogger(SeatClient.class.getName());
@@ -42,7 +42,7 @@ final class SeatClient {
 
   /** Asks to become a voter, and returns whether this node is one now. */
   boolean take(NodeIdentity self) {
-    return leads.getAsBoolean() || ask(self, Paths.TAKE_SEAT); // only a voter leads
+    return leads.getAsBoolean() || ask(self, Paths.TAKE_SEAT); // a leader is a voter
   }
 
   /** Asks to be removed from the voters, and returns whether that succeeded. */

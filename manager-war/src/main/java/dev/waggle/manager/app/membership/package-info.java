@@ -1,5 +1,5 @@
 /**
- * Drives the state machine of {@code core.lifecycle}: {@link NodeLoop} is its thread, {@link
+ * Drives the state machine of a node's lifecycle: {@link NodeLoop} is its thread, {@link
  * NodeActions} and {@link NodeQueries} do what it asks. Nothing here decides a transition.
  */
 @NullMarked

@@ -22,7 +22,7 @@ import java.util.Optional;
  * nothing is acknowledged that is not on disk. Refuses to open a damaged log, unless only a last
  * record beyond the known commit index is damaged, which {@link #lost()} reports (R14).
  *
- * <p>Index {@code base} is where the log begins: of its entry only the term is known. Thread-safe.
+ * <p>The entries follow index {@code base}, for which only the term is kept. Thread-safe.
  */
 public final class ChecksummedLog implements RaftLog, Closeable {
   private static final System.Logger LOG = System.getLogger(ChecksummedLog.class.getName());
@@ -268,7 +268,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     }
   }
 
-  /** Whether it has stopped only for lack of space: its files can be opened again. */
+  /** Whether the log has stopped only for lack of disk space, so that it can be reopened. */
   public boolean hasRunOutOfSpace() {
     return failure.map(LogFailedException::getCause).filter(FileWrites::lacksSpace).isPresent();
   }

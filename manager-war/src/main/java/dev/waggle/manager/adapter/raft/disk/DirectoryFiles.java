@@ -243,7 +243,7 @@ public final class DirectoryFiles implements LogFiles {
   private void rename(Path temp, String name) throws IOException {
     closeChannel(name);
     if (ends.containsKey(name)) {
-      reserve.exchange(temp, name); // the old file has the reserve's space
+      reserve.exchange(temp, name); // the old file is padded, so it is reused as reserve
       ends.remove(name);
     } else {
       FileWrites.rename(temp, dir.resolve(name));

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * One entry in the file: a {@link RecordHead}, the sealed payload, and a byte that is not zero.
+ * One entry in the file: a {@link RecordHead}, the encrypted payload, and a non-zero end byte.
  *
  * @param context authenticated with the payload, so that payloads cannot be swapped
  * @param size of the whole record, in bytes

@@ -56,7 +56,7 @@ final class FileWrites {
     }
   }
 
-  /** Makes the file that long at least, with zeros. After a failure it is as long as before. */
+  /** Pads the file with zeros to at least this length. A failure restores the old length. */
   static void extend(FileChannel file, long length) throws IOException {
     long before = file.size();
     try {

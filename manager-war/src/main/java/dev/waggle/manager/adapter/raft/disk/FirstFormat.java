@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Entries as format 1 had them: CRC32C of all that follows (4 bytes), length of what follows (4),
- * format (1), flags (1), index, term, commit index (8 each), sealed payload. It does not show which
- * records were written together, or what an unreadable record held.
+ * The layout of a log record in file format 1: CRC32C of all that follows (4 bytes), length of what
+ * follows (4), format (1), flags (1), index, term, commit index (8 each), encrypted payload. It
+ * does not show which records were written together, or what an unreadable record held.
  */
 final class FirstFormat implements RecordFormat {
   static final int NUMBER = 1;

@@ -36,7 +36,7 @@ public final class LogCipher {
     return new LogCipher(keys);
   }
 
-  /** Key number, nonce, cipher text and tag; {@code context} is authenticated, not stored. */
+  /** Returns key number, nonce, ciphertext and tag. The context is authenticated, not stored. */
   byte[] seal(byte[] plain, byte[] context) {
     byte[] nonce = new byte[NONCE];
     random.nextBytes(nonce);

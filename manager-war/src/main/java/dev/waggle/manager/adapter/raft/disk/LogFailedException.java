@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.raft.disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** A write to the log failed. Unless that is harmless, the member must leave. */
+/** A write to the Raft log failed. Raft must stop here, unless {@link #isHarmless}. */
 public final class LogFailedException extends UncheckedIOException {
   private static final long serialVersionUID = 1L;
 

@@ -14,7 +14,7 @@ public interface LogFiles extends Closeable {
   /** The whole file, or empty if there is none. */
   Optional<byte[]> read(String name) throws IOException;
 
-  /** Fsyncs these files, if present, and their directory: a killed process may not have. */
+  /** Fsyncs these files, if present, and their directory, in case a killed process did not. */
   void force(String... names) throws IOException;
 
   /** Appends to an existing file and fsyncs it. After a failure the file is unchanged. */
@@ -48,7 +48,7 @@ public interface LogFiles extends Closeable {
   /** Overwrites a fixed-size file in place, without an fsync. A power cut may lose the write. */
   void overwriteUnsynced(String name, ByteBuffer content) throws IOException;
 
-  /** Sets space aside for a full disk, if there is room. Blocks, and throws nothing. */
+  /** Preallocates space for use when the disk fills up. Blocks, and never throws. */
   default void refillReserve() {}
 
   /** Whether the disk was full or nearly so at the last write or refill. Does not block. */

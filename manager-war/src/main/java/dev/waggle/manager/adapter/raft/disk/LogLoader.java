@@ -62,7 +62,7 @@ final class LogLoader {
     return lacksSnapshot(mended, snapshot) ? beginAnew(mended, snapshot.orElseThrow()) : mended;
   }
 
-  /** Meta is written first and entries last, so entries alone may be missing after a crash. */
+  /** Creates an empty log. A crash in here may leave an unused meta file, which is accepted. */
   private LogContent fresh(Optional<byte[]> meta, Optional<byte[]> snapshot) throws IOException {
     boolean pristine = meta.isEmpty() || LogMeta.decode(meta.get()).equals(LogMeta.FRESH);
     if (!mayBeNew || !pristine || snapshot.isPresent()) {
@@ -108,7 +108,7 @@ final class LogLoader {
         : known;
   }
 
-  /** Format 1 also marked torn writes as losses. Its {@code .prev} file shows which it was. */
+  /** Whether a loss that format 1 recorded was only a torn write, as the .prev file shows. */
   private boolean wasNeverComplete(LostRecord marked, EntriesFile file) {
     if (marked.index() != file.last() + 1) {
       return false;

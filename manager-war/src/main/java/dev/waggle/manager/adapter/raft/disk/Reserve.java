@@ -15,14 +15,14 @@ import java.util.List;
 /**
  * Space for the log on a full disk: a file of zeros for {@code entries}, and one for {@code meta}.
  *
- * <p>Space that is released would go to whatever fills the disk. So the content is written into the
- * reserve file, which then takes the file's name; the old file becomes the next reserve. Entries
- * are appended into the zeros that remain. Older versions take those for a torn write (R20).
+ * <p>Deleting the reserve would hand its space to the process that is filling the disk. So the
+ * content is written into the reserve file, which then takes the file's name; the old file becomes
+ * the next reserve. Entries are appended into the zeros that remain. Older versions take those for
+ * a torn write (R20).
  *
  * <p>Thread-safe: it is refilled in the background.
  */
 final class Reserve {
-  /** The space reserved for new entries. */
   static final long ROOM = 16 << 20;
 
   /** The suffix of the hard link that keeps a file's blocks while it is being replaced. */
@@ -70,7 +70,7 @@ final class Reserve {
     }
   }
 
-  /** Opened by name each time: between two steps the file may have become the log. */
+  /** Reopens the file for each step, because it may have been renamed to the log meanwhile. */
   private synchronized boolean growOneStep(Path reserve, long length) throws IOException {
     if (closed || size(reserve) >= length) {
       return false;

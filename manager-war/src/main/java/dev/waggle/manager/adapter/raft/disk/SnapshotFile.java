@@ -13,7 +13,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A {@link StoredSnapshot} as a file: index, term and voters readable, the state sealed. */
+/** The file of a {@link StoredSnapshot}: plaintext index, term and voters; encrypted state. */
 final class SnapshotFile {
   private static final long MAGIC = 0x57414747_534e4150L; // WAGGSNAP
 

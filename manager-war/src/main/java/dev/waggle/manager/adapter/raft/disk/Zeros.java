@@ -14,8 +14,9 @@ final class Zeros {
   private Zeros() {}
 
   /**
-   * Returns how many leading bytes of a write over zeros must be fsynced first: those before the
-   * next sector, if too few for a run. Losing only them would look like damage, not a torn write.
+   * Returns how many leading bytes of a write must be fsynced before the rest: those before the
+   * next sector boundary, if they are fewer than {@link #RUN}. If only they were lost, the few
+   * zeros would look like damage, not like a torn write.
    */
   static int unsafeStart(long at, int length) {
     int left = (int) (SECTOR - at % SECTOR);
@@ -36,7 +37,6 @@ final class Zeros {
     return false;
   }
 
-  /** Whether the file has only zeros from that offset on. */
   static boolean isAllZeros(byte[] file, int from) {
     for (int at = from; at < file.length; at++) {
       if (file[at] != 0) {

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.raft.library;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the first failure of the disk or the state machine (G8). jgroups-raft only logs it and
+ * Remembers the first failure of the disk or the state machine. jgroups-raft only logs it and
  * applies the next entry, so replicas would diverge. Confined to the Raft thread.
  */
 final class FailStop {

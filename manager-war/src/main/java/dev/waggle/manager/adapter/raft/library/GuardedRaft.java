@@ -16,10 +16,11 @@ import org.jgroups.raft.util.Utils;
 /**
  * jgroups-raft's {@code RAFT} on Waggle's log and state machine. The overrides guard against its
  * defects (G1 to G9 and L1 in {@code docs/design/raft-rules.md}); {@link LibraryReplicator} checks
- * its input. It outlives channels, so it is in none. Confined to the Raft thread.
+ * its input. It is in no JGroups stack, because it must survive reconnects. Confined to the Raft
+ * thread.
  */
 public class GuardedRaft extends RAFT {
-  /** A snapshot is due after so much payload. */
+  /** The payload size of the log that triggers a snapshot. */
   private static final long MAX_LOG_BYTES = 16 << 20;
 
   final Replica replica;
@@ -154,7 +155,7 @@ public class GuardedRaft extends RAFT {
     }
   }
 
-  /** The library would read a list of voters as a command of its own. */
+  /** Applies a voter list as an empty entry, because the library would parse it as a command. */
   private void applyVoters(long index) {
     if (request_table != null) {
       request_table.remove(index);

@@ -59,7 +59,7 @@ public final class LibraryReplicator implements Replicator {
     feedAll(now);
   }
 
-  /** The library never sees a view of JGroups, only one of the reachable members (R17). */
+  /** Gives the library the reachable members as its view, instead of the JGroups view (R17). */
   private void view(Set<String> others) {
     outgoing.setReachable(others);
     List<Address> members = new ArrayList<>(List.of(raft.getAddress()));
@@ -93,12 +93,13 @@ public final class LibraryReplicator implements Replicator {
     if (!answer.accepted()) {
       peer.window().clear();
       deliver(Translation.toLibrary(peer.address(), answer(false, index, 0)));
-      // The library takes the hint for a match. A member may also have lost what it held (R14).
+      // The library mistakes a rejection's retry index for a match index, so correct that. A lower
+      // index means that the member has lost entries (R14).
       raft.commitTable().get(peer.address()).matchIndex(Math.min(held, index));
       if (index < held) {
         raft.countAgain();
       }
-    } else if (index > held) { // a heartbeat's answer would make the library resend
+    } else if (index > held) { // skip heartbeat answers, which would cause a resend
       peer.window().acknowledged(now, index);
       deliver(Translation.toLibrary(peer.address(), answer(true, index, 0)));
       raft.commitCounted();
@@ -112,7 +113,7 @@ public final class LibraryReplicator implements Replicator {
     feedAll(now);
   }
 
-  /** By itself the library feeds a member that is behind only while the leader is idle (L1). */
+  /** Sends entries to lagging members. The library would do so only while it is idle (L1). */
   private void feedAll(long now) {
     outgoing.at(now);
     raft.flushCommitTable();

@@ -111,7 +111,7 @@ final class LogBridge implements Log {
     return log.currentTerm();
   }
 
-  /** The library only learns of terms that the elections have entered and fsynced. */
+  /** Only checks the term, because the election code has already stored it. */
   @Override
   public Log currentTerm(long term) {
     if (term != log.currentTerm()) {

@@ -23,7 +23,6 @@ final class MachineBridge implements StateMachine {
     this.failStop = failStop;
   }
 
-  /** The index of the entry that is applied next. */
   void next(long next) {
     index = next;
   }

@@ -22,13 +22,12 @@ import org.jspecify.annotations.Nullable;
  * becomes a unicast to each member whose window has room. Confined to the Raft thread.
  */
 final class Outgoing extends Protocol {
-  /** A member that the leader reaches. */
   record Peer(Address address, SendWindow window) {}
 
   private final RAFT raft;
   private final Outbox outbox;
 
-  /** Sorted, so that a seed fixes the order of messages. */
+  /** Sorted, so that simulations send messages in a reproducible order. */
   private final Map<String, Peer> peers = new TreeMap<>();
 
   private long now;
@@ -44,7 +43,7 @@ final class Outgoing extends Protocol {
     now = time;
   }
 
-  /** Sets the read round that the answer to the next append must echo. */
+  /** Sets the id of the leader's read confirmation, which the next append answer must echo. */
   void answering(long ofRound) {
     round = ofRound;
   }

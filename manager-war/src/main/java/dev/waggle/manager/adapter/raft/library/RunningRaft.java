@@ -30,7 +30,7 @@ public final class RunningRaft extends GuardedRaft {
   public interface Event {
     void happen(RaftNode node, long now);
 
-    /** The thread ended before this event's turn. */
+    /** Called instead if the Raft thread ends before it runs this event. */
     default void dropped() {}
   }
 
@@ -62,7 +62,7 @@ public final class RunningRaft extends GuardedRaft {
   /**
    * Loads the state machine, on the caller's thread.
    *
-   * @param alone whether this member alone is the configuration, whatever the log says (R11)
+   * @param alone whether this member becomes the only voter, whatever the log says (R11)
    * @param onFailure called once, on the library's thread, if that thread fails
    */
   public RunningRaft(Replica replica, Outbox outbox, boolean alone, Consumer<String> onFailure) {
@@ -158,7 +158,7 @@ public final class RunningRaft extends GuardedRaft {
     return this;
   }
 
-  /** One turn of the library's thread, which would swallow whatever this throws. */
+  /** One iteration of the Raft thread. Handles failures, because the library would swallow them. */
   @Override
   protected void processQueue() {
     try {

@@ -27,8 +27,8 @@ import org.jgroups.util.Streamable;
 import org.jgroups.util.Util;
 
 /**
- * The library's entries and messages to and from Waggle's. Only Waggle's reach a disk or the wire,
- * so that released managers understand them.
+ * Converts log entries and messages between jgroups-raft's types and Waggle's. Only Waggle's are
+ * stored or sent, so that managers of earlier releases understand them.
  */
 final class Translation {
   /** A message as the library receives it. */
@@ -112,7 +112,7 @@ final class Translation {
     return ours;
   }
 
-  /** Payloads are never changed, so a whole array is not copied. */
+  /** Returns the given range. A whole array is not copied, because payloads never change. */
   static byte[] payload(byte[] bytes, int offset, int length) {
     return length == bytes.length ? bytes : Arrays.copyOfRange(bytes, offset, offset + length);
   }

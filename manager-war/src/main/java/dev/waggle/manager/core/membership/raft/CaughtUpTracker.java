@@ -28,7 +28,7 @@ final class CaughtUpTracker {
     }
   }
 
-  /** Records a follower's answer in real time. {@link Heartbeats} discounts local pauses. */
+  /** Records a follower's answer in real time, unlike {@link Heartbeats}, which skips pauses. */
   void answered(long time, String from) {
     answeredAt.put(from, time);
   }

@@ -10,10 +10,10 @@ import java.util.Map;
 final class CutOffVoters {
   private record Asking(long since, long last, int times) {}
 
-  /** Longer than any pause between two rounds of a voter without a leader. */
+  /** Longer than any pause between two election attempts of a voter without a leader. */
   private static final long LONGEST_PAUSE = 20_000;
 
-  /** The vote requests needed. A member that merely restarts sends fewer. */
+  /** More vote requests than a member sends that merely restarts. */
   private static final int TIMES = 4;
 
   private final Map<String, Asking> asking = new HashMap<>();

@@ -41,7 +41,7 @@ final class Elections {
   private Optional<String> leader = Optional.empty();
   private Optional<Ballot> ballot = Optional.empty();
 
-  /** This term's real ballot. A late vote still counts during the next pre-vote. */
+  /** This term's binding vote, kept because a late answer still counts during a new pre-vote. */
   private Optional<Ballot> candidacy = Optional.empty();
 
   private SortedSet<String> others = Collections.emptySortedSet();
@@ -86,10 +86,7 @@ final class Elections {
     return ballot.isPresent();
   }
 
-  /**
-   * All other reachable members, in the same order everywhere, so that a seed fixes the order of
-   * messages.
-   */
+  /** The other reachable members, sorted so that simulations are reproducible. */
   SortedSet<String> others() {
     return others;
   }
@@ -205,7 +202,7 @@ final class Elections {
     return rules.keepsOffice(now, challengedAt.getAsLong(), timeout.limit());
   }
 
-  /** Lets the others run first, or this member's longer log would win again after it resigns. */
+  /** Delays this member's next candidacy, because its longer log would win again. */
   void resigned(long now) {
     timer.standAt(now + (replica.voters().size() == 1 ? 0 : timeout.limit()));
     if (hasQuorumWithout(me)) {
@@ -298,7 +295,7 @@ final class Elections {
 
   private void count(long now, Ballot round) {
     if (!mayStand() || !rules.isQuorum(replica.voters(), round.granted())) {
-      return; // a view may have barred this member since it asked
+      return; // a new view may have made this member ineligible
     }
     if (round.preVote()) {
       log.vote(round.term(), Optional.of(me));
@@ -326,7 +323,7 @@ final class Elections {
     }
     boolean granted = reply == RaftRules.VoteReply.GRANT;
     if (!m.preVote() && m.term() > mine.term() && !mine.heardLeader()) {
-      // Term and vote in one write.
+      // Store term and vote with one write.
       consequences.higherTerm().accept(m.term(), granted ? Optional.of(from) : Optional.empty());
     }
     if (granted && !m.preVote()) {

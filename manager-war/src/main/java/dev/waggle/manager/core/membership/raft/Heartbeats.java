@@ -19,7 +19,7 @@ final class Heartbeats {
   /** How often unreachable voters are contacted, in heartbeat intervals. */
   private static final int CALLS_EVERY = 10;
 
-  /** The grace for a reported voter, which may just have started and not seen this leader yet. */
+  /** How long a voter reported as cut off has to answer, since it may only just have started. */
   private static final long TIME_TO_ANSWER = 300;
 
   /** Another member's report that a voter requests votes, since this leader does not reach it. */
@@ -32,7 +32,7 @@ final class Heartbeats {
   private final long idleInterval;
   private final long began;
 
-  /** For each reachable member, the newest read round that it answered. */
+  /** For each reachable member, the newest ReadIndex round that it answered. */
   private final TreeMap<String, Long> answeredRound = new TreeMap<>();
 
   private final Map<String, Long> answeredAt = new HashMap<>();
@@ -54,7 +54,6 @@ final class Heartbeats {
     replica.voters().forEach(voter -> answeredAt.put(voter, now));
   }
 
-  /** Returns whether this member has led for at least the maximum timeout. */
   boolean isOld(long now) {
     return now - began >= AdaptiveTimeout.MAX * replica.member().tuning().silence().toMillis();
   }
@@ -86,7 +85,7 @@ final class Heartbeats {
     return isIdle() ? sentAt + idleInterval - now : 0;
   }
 
-  /** Each member has all entries, knows that they are committed, and has answered. */
+  /** Whether every member has all entries, knows that they are committed, and has answered. */
   private boolean isIdle() {
     long last = replica.log().lastAppended();
     if (sentCommit != last || !allKnowCommit || cutOff.isPresent()) {

@@ -99,16 +99,16 @@ final class LossRecovery {
   /**
    * Learns the end of another member's log from its vote request or its {@link #question}.
    *
-   * @param voters all since the committed configuration: a leader that removes itself goes on until
-   *     that is committed, and counts what this member acknowledged before it lost the record
+   * @param voters includes those whose removal is not committed, because a leader that is removing
+   *     itself may still count this member's acknowledgement of the lost record
    */
   void asked(String from, RaftMessage.VoteRequest m, Collection<String> voters) {
     onLogEnd(from, new LogEnd(m.lastTerm(), m.lastIndex()), voters);
   }
 
   /**
-   * Abandons the record once all other voters lack it. That is safe: a leader that may still count
-   * this member's acknowledgement has the record, and its pre-restart messages never arrive.
+   * Abandons the record once all other voters lack it. That is safe, because a leader that could
+   * still commit it would have it, and no message from before this member's restart can arrive.
    */
   private void onLogEnd(String from, LogEnd end, Collection<String> voters) {
     Optional<LostRecord> lost = log.lost();

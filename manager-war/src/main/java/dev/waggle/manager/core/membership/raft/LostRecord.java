@@ -17,7 +17,7 @@ public record LostRecord(long index, long term, boolean voters, String name) {
     return index == other.index && term == other.term;
   }
 
-  /** Returns whether a log with this end certainly lacks the record. Terms never decrease. */
+  /** Whether this record comes after the end of that log, which therefore cannot contain it. */
   public boolean isBehind(long lastTerm, long lastIndex) {
     return term > lastTerm || (term == lastTerm && index > lastIndex);
   }

@@ -26,7 +26,7 @@ public interface RaftLog extends RaftRules.LogView {
   /** Appends the entries atomically. {@code index} must be {@link #lastAppended} + 1. */
   void append(long index, List<LogEntry> entries);
 
-  /** Drops the entry at that index and what follows; nothing if there is none. */
+  /** Deletes the entries from that index on, if there are any. */
   void cutFrom(long index);
 
   Optional<StoredSnapshot> snapshot();
@@ -39,10 +39,7 @@ public interface RaftLog extends RaftRules.LogView {
   /** Writes a snapshot beforehand, on any thread, for {@link #compact}. */
   void stage(StoredSnapshot own);
 
-  /**
-   * Takes the staged snapshot of our own state; drops the entries up to {@code newBase}, at most
-   * its index.
-   */
+  /** Commits the staged snapshot, and drops the entries up to {@code newBase}, which it covers. */
   void compact(StoredSnapshot own, long newBase);
 
   /**

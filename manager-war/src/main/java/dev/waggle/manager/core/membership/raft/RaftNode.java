@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * never goes back, and calls {@link #flush} after each batch of events ({@link RaftRules} R5, R6).
  */
 public final class RaftNode {
-  /** A learner that lacks more committed entries would hold up the group as a voter. */
+  /** A member that lacks more committed entries may not become a voter: it would delay commits. */
   private static final int MAX_BEHIND = 1000;
 
   private final String me;

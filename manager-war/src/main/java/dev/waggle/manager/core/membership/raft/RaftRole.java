@@ -152,7 +152,7 @@ final class RaftRole {
 
   private void answered(Heartbeats mine, String from, RaftMessage.AppendAnswer m) {
     long before = mine.majorityAnsweredAt();
-    // Ignore a refusal's round: released versions echo it even for a heartbeat of an older term.
+    // Ignore a refusal's read round: earlier releases echo it even for an older term's heartbeat.
     mine.answered(now, from, m.accepted() ? m.round() : 0);
     if (mine.majorityAnsweredAt() > before) {
       timeout.onMessageGap(time, now - before); // measure the majority, not one slow member
@@ -204,7 +204,7 @@ final class RaftRole {
     } else if (mine.takeCutOff(now).filter(voter -> cedes(mine, voter)).isPresent()) {
       resign(time);
     } else if (!isServing() && mine.isOld(now) && elections.hasQuorumWithout(me)) {
-      resign(time); // the control plane's commit timeout starts only after the first commit
+      resign(time); // it cannot commit, and no other timeout covers the first entry
     }
   }
 
@@ -293,7 +293,7 @@ final class RaftRole {
     stopLeading();
     log.vote(term, vote);
     if (led) {
-      elections.standNoEarlierThan(now); // the member that raised the term may be unable to win
+      elections.standNoEarlierThan(now); // its challenger may be unable to win
     }
   }
 

@@ -262,9 +262,9 @@ public class RaftRules {
   }
 
   /**
-   * R14: a loss is settled once an entry of the present leader's own term is committed here, and
-   * the log reaches to the record again or that leader is of a later term: whatever was
-   * acknowledged before is then contained.
+   * R14: a lost record no longer matters once an entry of the leader's term is committed here, and
+   * either the log has reached the record's index again or the leader's term is later than the
+   * record's. The log then contains everything that was acknowledged.
    */
   boolean settlesLoss(LostRecord lost, long claimed, long termOfCommit, long leaderTerm) {
     return termOfCommit == leaderTerm && (claimed >= lost.index() || leaderTerm > lost.term());
@@ -310,8 +310,8 @@ public class RaftRules {
 
   /**
    * R22: a leader that lost its quorum for a while is elected again. It refuses pre-votes of any
-   * term for one timeout after the first, and becomes a candidate itself. With two voters each
-   * pause of one ends the term, and a manager that has just joined pauses often.
+   * term for one timeout after the first, and becomes a candidate itself. Otherwise, with two
+   * voters, each pause of a new and busy manager could change the leader.
    *
    * @param firstAskedAt when the first pre-vote came since it stood down
    */

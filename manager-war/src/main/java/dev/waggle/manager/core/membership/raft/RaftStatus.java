@@ -13,16 +13,15 @@ import java.util.stream.Collectors;
  *
  * @param leader the raft id of the leader, also if it is this member
  * @param voters the newest configuration in the log, committed or not
- * @param seated the newest configuration that is known to be committed: these count for a majority,
- *     whichever member fails next
+ * @param seated the newest configuration that is known to be committed
  * @param reachable raft ids in the view, this member included
  * @param lastTerm of the last entry, committed or not
  * @param held on the leader: per other member the last index it holds
  * @param lost the {@code --accept-cut} value of each member known to have lost its last record
  * @param silenceLimit the current failure timeout
  * @param longestStall the longest time that one step of the log thread took so far
- * @param informedAt when it last had applied all that a leader had committed, in the milliseconds
- *     of its events
+ * @param informedAt when it last had applied all that a leader had committed, in monotonic
+ *     milliseconds
  * @param failure why the group has stopped, empty while it runs
  */
 public record RaftStatus(
@@ -47,7 +46,7 @@ public record RaftStatus(
     LEADER,
     FOLLOWER,
     CANDIDATE,
-    /** Receives the log, neither votes nor counts. */
+    /** Receives the log, but does not vote or count towards a quorum. */
     LEARNER
   }
 

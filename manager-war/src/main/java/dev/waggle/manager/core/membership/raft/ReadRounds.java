@@ -6,9 +6,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * ReadIndex ({@link RaftRules} R13): a read notes the commit index, up to which a leader has always
- * applied, and a majority confirms the leader in a round that is sent after the read came. Reads
- * that come while a round is on its way wait for the next. Confined to the node's thread.
+ * Serves linearizable reads by ReadIndex ({@link RaftRules} R13). A read gets the commit index once
+ * a majority has confirmed the leader in a heartbeat round that started after the read arrived. So
+ * reads that arrive during a round wait for the next. Confined to the node's thread.
  */
 final class ReadRounds {
   private List<Callback<Long>> waiting = new ArrayList<>();
@@ -20,7 +20,7 @@ final class ReadRounds {
     waiting.add(read);
   }
 
-  /** Starts a round if reads wait and none is on its way. */
+  /** Starts a round if reads are waiting and no round is in flight. */
   void start(long commitIndex, LongSupplier newRound) {
     if (waiting.isEmpty() || !asked.isEmpty()) {
       return;

@@ -61,7 +61,6 @@ public final class Replica {
     return rules.configuration(history, log.commitIndex());
   }
 
-  /** Returns the newest committed list of voters. */
   List<String> seated() {
     return history.at(log.commitIndex());
   }
@@ -76,7 +75,7 @@ public final class Replica {
     return applied;
   }
 
-  /** Reads the voters, and gives the machine the stored snapshot unless it is further already. */
+  /** Reads the voters, and loads the stored snapshot unless the state machine is ahead of it. */
   void load() {
     history.load(log);
     applied = machine.appliedIndex();

@@ -25,8 +25,8 @@ final class SilenceMeter {
   }
 
   /**
-   * A member that leaves the view well before the timeout has closed its connection: it restarts,
-   * and that is no pause.
+   * Cancels the measurement for a member that leaves the view well before the timeout. It has
+   * closed its connection to restart, which must not count as a pause.
    */
   void view(long time, Set<String> reachable) {
     for (String id : inView) {

@@ -58,7 +58,7 @@ final class Snapshots {
     }
   }
 
-  /** Some entries stay for members that are just a little behind. */
+  /** Returns the index to compact up to. Some entries stay, for members that lag only a little. */
   private long tail(long index) {
     long base = index;
     long kept = 0;
