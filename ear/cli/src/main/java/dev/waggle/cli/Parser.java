@@ -24,7 +24,7 @@ record Parser(CommandSpec model) {
         .allowOptionsAsOptionParameters(true)
         .posixClusteredShortOptionsAllowed(false)
         .unmatchedArgumentsAllowed(true)
-        .endOfOptionsDelimiter("\0"); // none: options count after "--", too
+        .endOfOptionsDelimiter("\0"); // so that options after "--" are still parsed
     ParseResult result;
     try {
       result = model.commandLine().parseArgs(words.toArray(String[]::new));
@@ -51,7 +51,7 @@ record Parser(CommandSpec model) {
     return (Subcommand) model.userObject();
   }
 
-  /** For a flag, picocli does not tell whether the user gave its value. */
+  /** Returns the typed values. For a flag, picocli cannot tell --flag from --flag=true. */
   private static List<String> values(ArgSpec argument, List<String> words) {
     if (argument instanceof OptionSpec flag && flag.arity().max() == 0) {
       return words.stream()
@@ -71,7 +71,7 @@ record Parser(CommandSpec model) {
       return new Form(form.regex(), "needs " + form.expected());
     }
     boolean flag = argument.arity().max() == 0;
-    // Scripts for "docker stack" have --detach=false.
+    // Stack commands accept --flag=false, because scripts for "docker stack" use it.
     if (flag && !model.name().startsWith("stack ")) {
       return new Form("(?!)", "takes no value");
     }
@@ -88,7 +88,7 @@ record Parser(CommandSpec model) {
 
   private Failure unexpected(String word) {
     String name = word.split("=", 2)[0];
-    // There a stray word may be a passphrase.
+    // These commands do not echo the word, because it may be a passphrase.
     String shown = model.name().matches("backup|restore|rejoin") ? "" : ": " + name;
     if (!word.startsWith("-")) {
       String meant = suggestion(model.name() + " " + word, Waggle.below(model.name()));
@@ -104,7 +104,7 @@ record Parser(CommandSpec model) {
     return Failure.usage("unknown option" + shown + advice);
   }
 
-  /** Names the nearest known word, if one is near. */
+  /** Returns ". Did you mean X?" if a candidate is similar, or else an empty string. */
   static String suggestion(String typed, Collection<String> known) {
     if (known.isEmpty() || typed.length() < 3) {
       return "";

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** Commands that the script runs without Java. They are here for help and completion. */
+/** Commands that {@code bin/waggle} runs without Java, declared here for help and completion. */
 abstract class ScriptCommand implements Subcommand {
   private static final String NODE_OPTIONS =
       """

@@ -36,7 +36,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The main class of the command line. It finds the command, runs it, and reports its failure. */
 public final class Waggle {
-  /** In the order of the help. A run builds picocli's model of only one, to start sooner. */
+  /** In help order. Not picocli subcommands, because building all their models slows the start. */
   private static final List<Class<? extends Subcommand>> COMMANDS =
       List.of(
           UpCommand.class,

@@ -5,7 +5,7 @@ import dev.waggle.cli.Waggle;
 import java.time.LocalDate;
 import java.util.stream.Collectors;
 
-/** The manual page: all of {@code waggle help} as roff, and what only an installation has. */
+/** Generates the manual page: all of {@code waggle help} as roff, plus the installed files. */
 final class ManualPage {
   private static final String END =
       """

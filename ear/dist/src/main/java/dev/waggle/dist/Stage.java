@@ -28,8 +28,8 @@ import java.util.zip.ZipOutputStream;
  * control files to {@code STAGE/control}.
  *
  * <p>Arguments: the checkout, STAGE, the version, the build's fixed time, the package's maintainer,
- * the version of lit-html, the package's homepage or an empty word, its architecture. Any but
- * {@code all} gets a {@link JavaRuntime}.
+ * the version of lit-html, the package's homepage or an empty word, its architecture. Any
+ * architecture but {@code all} gets a {@link JavaRuntime}.
  */
 public final class Stage {
   private final Path checkout;

@@ -38,7 +38,7 @@ public final class NativeCrypto {
    * @return why the library could not be installed; empty on success
    */
   public static Optional<String> install(Path lib) {
-    // Keys come from the kernel's generator, which knows when a virtual machine was cloned.
+    // Keep the kernel's random generator, because it reseeds when a virtual machine is cloned.
     System.setProperty(PACKAGE + "registerSecureRandom", "false");
     try (Stream<Path> jars = Files.list(lib.resolve(System.getProperty("os.arch")))) {
       List<URL> path = new ArrayList<>();

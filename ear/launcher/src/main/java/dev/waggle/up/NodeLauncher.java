@@ -40,7 +40,7 @@ public final class NodeLauncher {
 
   private static final Pattern WAR = Pattern.compile("(.*/([a-z]+)\\.war)(:.*)");
 
-  /** Long enough for a leader to see the announcement. A later leader grants a grace period. */
+  /** How long {@link StartAnnouncer} outlasts the server's start, so that the leader sees it. */
   private static final int ANNOUNCED_SECONDS = 10;
 
   private NodeLauncher() {}

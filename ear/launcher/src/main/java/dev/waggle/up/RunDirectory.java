@@ -192,7 +192,6 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
-  /** Releases the lock. */
   @Override
   public void close() throws IOException {
     held.close();

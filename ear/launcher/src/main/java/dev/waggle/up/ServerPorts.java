@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /**
  * Chooses a loopback port for the server that no service publishes. NAT rules outlive a stopped
- * node, so on a published port the gate's requests, with its secret, would reach a task.
+ * node, so on a published port the API proxy's requests and their secret would reach a task.
  */
 final class ServerPorts {
 
@@ -27,13 +27,13 @@ final class ServerPorts {
   /** The blocks end below 30000, where the dynamically published ports begin. */
   private static final int BLOCKS = 395;
 
-  /** A regular expression, because the launcher has no JSON codec. */
+  /** Finds the ports in the agent's JSON files, because the launcher has no JSON parser. */
   private static final Pattern PUBLISHED = Pattern.compile("\"Published\":(\\d{1,5})[,}]");
 
   private ServerPorts() {}
 
   /**
-   * Returns the start of a block that has no published port in the node's last network table.
+   * Returns the start of a block that has no published port in the agent's saved state.
    *
    * @param random where the search begins; nodes that start together get different blocks
    */

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The CSI calls of one order. Field numbers are those of {@code csi.proto}, version 1. No request
- * sets {@code readonly}: tasks share a mount, and drivers refuse it. The task's bind mount sets it.
+ * The CSI calls for one operation on a volume (an order). Field numbers are those of {@code
+ * csi.proto}, version 1. No request sets {@code readonly}: tasks share a mount, and drivers refuse
+ * it. The task's bind mount is read-only instead.
  */
 final class CsiCalls {
   /** Paths inside the plugin. Drivers that are packaged for Docker rely on them. */

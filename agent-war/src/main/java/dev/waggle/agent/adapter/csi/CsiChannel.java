@@ -24,8 +24,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection to a plugin for one order, with one deadline. Calls are rare, so nothing is kept
- * between them, not even a thread.
+ * A gRPC connection to a CSI plugin for one volume operation, with one deadline. Operations are
+ * rare, so nothing is kept between them, not even a thread.
  */
 final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
   private static final int MAX_BYTES = 64 << 10;

@@ -27,15 +27,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The CSI plugins that the host's engine manages. Without one, no class of gRPC is loaded. */
+/** The CSI plugins of the host's engine. gRPC's classes are loaded only if there is a plugin. */
 public final class EngineStorage implements Storage {
   private static final Logger LOG = System.getLogger(EngineStorage.class.getName());
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
 
-  /** A first mount may format the disk. */
+  /** Long, because a first mount may format the disk. */
   private static final Duration NODE_CALL = Duration.ofMinutes(2);
 
-  /** The specification allows a context 4 KiB, and a heartbeat must hold many outcomes. */
+  /** Fits a CSI volume context (4 KiB), yet lets one heartbeat carry many outcomes. */
   private static final int OUTCOME_BYTES = 8 << 10;
 
   private final LocalHttp engine;
@@ -152,7 +152,7 @@ public final class EngineStorage implements Storage {
     return answer;
   }
 
-  /** An unmount would succeed even while a container (say, restarted by hand) uses the volume. */
+  /** Fails if a running container uses the volume, because the plugin would unmount it anyway. */
   private void requireStopped(VolumeOrder order) throws IOException {
     for (JsonNode container : get("/containers/json")) {
       String task = container.path("Labels").path("com.docker.swarm.task.id").asText();

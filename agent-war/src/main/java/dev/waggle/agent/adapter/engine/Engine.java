@@ -25,8 +25,8 @@ public interface Engine {
   EngineFacts describe();
 
   /**
-   * Fails unless a new connection is answered in time. An engine that shuts down may still answer
-   * on old ones, and systemd accepts new ones in its place.
+   * Fails unless the engine answers in time on a new connection. An old one proves nothing, because
+   * a stopping engine still serves it. Nor does a connect, because systemd may hold the socket.
    */
   default void ping(Duration timeout) {}
 
@@ -86,8 +86,8 @@ public interface Engine {
   Set<TaskId> tasksOf(NodeId node);
 
   /**
-   * Maps each task with a running container to false if the container is known to be unhealthy.
-   * Takes one request, so the caller need only inspect the containers that may have changed.
+   * Maps each task with a running container to its health: false if known to be unhealthy. Takes
+   * one request, so the caller need only inspect the containers that may have changed.
    */
   Map<TaskId, Boolean> runningOf(NodeId node);
 

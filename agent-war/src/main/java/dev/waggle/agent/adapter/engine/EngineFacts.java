@@ -35,7 +35,6 @@ public record EngineFacts(
     directories = Copies.of(directories);
   }
 
-  /** Returns a copy with one more plugin. Plugins are sorted by type and name. */
   public EngineFacts withPlugin(PluginDescription plugin) {
     List<PluginDescription> all = new ArrayList<>(description.plugins().orElse(List.of()));
     all.add(plugin);

@@ -85,7 +85,6 @@ public abstract sealed class EngineFailure extends RuntimeException {
         .anyMatch(cause -> cause instanceof SocketException && !(cause instanceof BindException));
   }
 
-  /** The message, never null. */
   public String text() {
     String message = getMessage();
     return message == null ? "the engine failed" : message;

@@ -1,3 +1,3 @@
-/** The port through which the agent runs tasks. The packages below it implement it. */
+/** The interface through which the agent runs tasks. The packages below it implement it. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.adapter.engine;

@@ -29,8 +29,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The agent's end of {@link dev.waggle.node.AgentSocket}. Its one client is the gate, so it parses
- * only the HTTP that the gate sends. Each request has a thread, and may block.
+ * The agent's HTTP server on a unix socket. Its only client is the gate, the node's API proxy, so
+ * it parses only the HTTP that the gate sends. Each request has a thread, and may block.
  */
 public final class GateSocket implements AutoCloseable {
   private static final Logger LOG = System.getLogger(GateSocket.class.getName());

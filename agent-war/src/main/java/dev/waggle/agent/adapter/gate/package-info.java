@@ -1,3 +1,3 @@
-/** The socket at which the gate of this node queries its agent. */
+/** The socket on which this node's API proxy (the gate) queries the agent. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.adapter.gate;

@@ -36,9 +36,6 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
 
   private record Item(Optional<List<ByteBuffer>> bytes, Optional<Throwable> failure) {}
 
-  /**
-   * @param readTimeout supplies the timeout of each read
-   */
   BodyQueue(Supplier<Duration> readTimeout) {
     this.readTimeout = readTimeout;
   }
@@ -171,6 +168,6 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
     if (current != null) {
       current.cancel();
     }
-    over.complete(null); // else Java 17 may count the request as pending, and keep its client
+    over.complete(null); // else Java 17 may see a pending request and never free the HttpClient
   }
 }

@@ -27,7 +27,7 @@ final class HeartbeatStream {
   /** How long a heartbeat waits for the handshake, which then continues in the background. */
   private static final Duration FIRST_WAIT = Duration.ofMillis(200);
 
-  /** After a failure so many heartbeats go as requests: each try costs the leader a handshake. */
+  /** Heartbeats sent as plain requests after a failure, as each dial costs a TLS handshake. */
   private static final int BEATS_BEFORE_REDIAL = 30;
 
   private final Session session;

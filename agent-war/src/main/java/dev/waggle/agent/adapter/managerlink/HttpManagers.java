@@ -169,7 +169,7 @@ public final class HttpManagers implements ManagerClient {
     } finally {
       body.cancel();
       cancel.run();
-      ended(session); // after a certificate renewal, ended() is called only on the new client
+      ended(session); // a certificate renewal replaces this client, so no caller would do it
     }
   }
 
@@ -196,7 +196,6 @@ public final class HttpManagers implements ManagerClient {
     }
   }
 
-  /** Sends the request and returns the response body. Throws on an error status. */
   private byte[] sent(HttpRequest.Builder builder, Duration limit) {
     HttpRequest request = builder.build();
     try {

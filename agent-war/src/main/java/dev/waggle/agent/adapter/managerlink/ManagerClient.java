@@ -31,7 +31,8 @@ public interface ManagerClient {
 
   /**
    * Passes the messages of the assignment stream to {@code sink}, in order, on the calling thread.
-   * Fails if the stream is silent for three seconds plus the {@linkplain #extendTimeouts leeway}.
+   * Fails if the stream is silent for three seconds plus any {@linkplain #extendTimeouts
+   * extension}.
    */
   void assignments(Session session, Consumer<ManagerMessage> sink);
 
@@ -41,10 +42,10 @@ public interface ManagerClient {
   /** Frees what the session has held. Does not block or throw. */
   default void ended(Session session) {}
 
-  /** Extends the response and stream timeouts, and so the connect timeout. Does not block. */
+  /** Adds {@code leeway} to the timeouts, as large swarms need. Does not block. */
   default void extendTimeouts(Duration leeway) {}
 
-  /** Lets these managers call this node from now on, and no others. Does not block or throw. */
+  /** Lets only these managers request logs and exec here. Does not block or throw. */
   default void standBy(List<ManagerAddress> callers) {}
 
   /** Fetches a secret's value from its driver, through the leader. */

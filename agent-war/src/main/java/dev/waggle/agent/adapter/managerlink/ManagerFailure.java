@@ -18,7 +18,6 @@ public abstract sealed class ManagerFailure extends RuntimeException {
     }
   }
 
-  /** The manager is not the leader. */
   public static final class NotLeader extends ManagerFailure {
     private final transient ManagerAddress leader;
 
@@ -32,7 +31,6 @@ public abstract sealed class ManagerFailure extends RuntimeException {
     }
   }
 
-  /** The session is over. */
   public static final class NoSession extends ManagerFailure {
     public NoSession(String message) {
       super(message, null);
@@ -46,7 +44,7 @@ public abstract sealed class ManagerFailure extends RuntimeException {
     }
   }
 
-  /** The manager is in a later epoch of the swarm than this node. */
+  /** The swarm was recreated (restore, {@code --force-new-cluster}) without this node. */
   public static final class LaterEpoch extends ManagerFailure {
     private final long epoch;
 
@@ -69,7 +67,7 @@ public abstract sealed class ManagerFailure extends RuntimeException {
     private final transient Optional<Fence> fence;
 
     /**
-     * @param fence the manager's log position; empty if its version does not send one
+     * @param fence the manager's Raft log position; empty if its version does not send one
      */
     public Removed(Optional<Fence> fence) {
       super("this node was removed from the swarm", null);

@@ -49,7 +49,7 @@ public final class ManagerSession implements AutoCloseable {
       Executors.newCachedThreadPool(work -> Threads.daemon("waggle-agent-report", work));
   private volatile Optional<Open> open = Optional.empty();
 
-  /** The node count from the leader. A node that just joined has no network table to count. */
+  /** The node count that the leader sent. Needed until a new node has the list of nodes. */
   private volatile int reportedSwarmSize;
 
   private final OfferedTable table = new OfferedTable();
@@ -102,10 +102,10 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   /**
-   * Tells the managers that this node is stopping or leaving. Call {@link #close} afterwards.
-   * Blocks until a leader has committed the report, for {@code timeout} at most. The report is sent
-   * again in each new session, because a lost leader may never answer. Returns early if all
-   * managers are stopping too.
+   * Sends the farewell, a last report that this node is stopping or leaving. Call {@link #close}
+   * afterwards. Blocks until a leader has committed the report, for {@code timeout} at most. The
+   * report is sent again in each new session, because a lost leader may never answer. Returns early
+   * if all managers are stopping too.
    *
    * @return whether the report was committed
    */
@@ -143,7 +143,6 @@ public final class ManagerSession implements AutoCloseable {
     return false;
   }
 
-  /** The outcome of sending the farewell in one session. */
   private record FarewellResult(Session to, boolean taken) {}
 
   private synchronized boolean mayReachManagers() {
@@ -173,7 +172,6 @@ public final class ManagerSession implements AutoCloseable {
     }
   }
 
-  /** Blocks until the stepper has an action, and returns it. */
   private synchronized SessionAction awaited() {
     SessionAction next = stepper.next(nowMillis());
     while (next instanceof SessionAction.Await await) {
@@ -276,7 +274,8 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   private Ending runSession(Session session, ManagerMessage.SessionStarted started) {
-    open = Optional.of(new Open(session, Thread.currentThread())); // first: opened() may end it
+    // Set first, because the callback may end the session.
+    open = Optional.of(new Open(session, Thread.currentThread()));
     events.opened(session, started);
     signal(step -> step.opened(started.heartbeatPeriod(), nowMillis()));
     throttledLog.forget();

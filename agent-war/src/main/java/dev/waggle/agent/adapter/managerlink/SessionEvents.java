@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The callbacks from a session to its node. Called on the session's own threads. */
+/**
+ * The callbacks from a manager session to its node, called on the session's own threads. The
+ * swarm's epoch counts how often it was recreated from a backup or by {@code --force-new-cluster}.
+ */
 public interface SessionEvents {
   /** Returns the message that opens a session; empty while the node is not ready to send it. */
   Optional<AgentMessage.Hello> hello();
 
-  /** The latest epoch in which that manager may open a session; empty if any will do. */
+  /** The latest swarm epoch that this node accepts from the manager; empty for any. */
   OptionalLong follows(ManagerAddress asked);
 
   /** The network table that this node has, however old. */
@@ -36,7 +39,7 @@ public interface SessionEvents {
   void ended(ManagerClient.Session session, String why);
 
   /**
-   * Whether a message is current, which means not below the highest fence seen.
+   * Whether a message is current: its fence (Raft log position) is not below the highest seen.
    *
    * @param from the message's fence; empty if an older manager sent none
    */

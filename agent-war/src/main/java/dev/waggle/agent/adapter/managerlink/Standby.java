@@ -31,7 +31,7 @@ public final class Standby {
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long UNREACHED_PAUSE_MILLIS = 1_000;
 
-  /** A manager of an older version refuses, and each try costs it a handshake. */
+  /** Long, because a manager of an older version always refuses, after a costly handshake. */
   private static final long REFUSED_PAUSE_MILLIS = 10_000;
 
   private static final int MAX_HEAD_BYTES = 4 << 10;
@@ -39,7 +39,7 @@ public final class Standby {
   /** The limit per manager. A manager's own limit is well below it. */
   private static final int MAX_CONNECTIONS = 256;
 
-  /** Values are seconds. Options are found by name: the server hides ExtendedSocketOptions. */
+  /** TCP options in seconds, by name because the app server hides ExtendedSocketOptions. */
   private static final Map<String, Integer> KEEP_ALIVE =
       Map.of("TCP_KEEPIDLE", 10, "TCP_KEEPINTERVAL", 2);
 

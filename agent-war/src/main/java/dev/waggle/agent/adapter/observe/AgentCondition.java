@@ -45,7 +45,6 @@ public class AgentCondition {
     parts.put(part, isAlive);
   }
 
-  /** Returns an error if a registered thread has died. */
   public Optional<String> deadPart() {
     return parts.entrySet().stream()
         .filter(part -> !part.getValue().getAsBoolean())

@@ -17,7 +17,7 @@ import org.eclipse.microprofile.health.Readiness;
 public class AgentProbes implements HealthCheck {
   private final AgentCondition condition;
 
-  /** For the container's proxy only. */
+  /** For the CDI proxy only. */
   AgentProbes() {
     this(new AgentCondition());
   }

@@ -9,7 +9,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Refuses every request: the agent dials out and serves nothing, and its port is the server's. */
+/** Answers 404 to every request on the app server's port, because the agent has no web API. */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public final class RefuseAllFilter implements Filter {
   private static final byte[] NOT_FOUND =

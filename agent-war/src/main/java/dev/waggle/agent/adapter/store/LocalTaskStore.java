@@ -36,10 +36,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * {@code <data>/agent/}: the tasks of this node, the highest fence, the managers, the runtime.
- * Writes are durable when the method returns. A file that is unreadable or fails its checksum is
- * renamed and logged, because the managers can resend its content. Reading never fails. Confined to
- * one thread.
+ * Stores this node's tasks, managers and runtime in {@code <data>/agent/}, and its fence: the
+ * highest Raft log position seen, below which assignments are ignored. Writes are durable when the
+ * method returns. A file that is unreadable or fails its checksum is renamed and logged, because
+ * the managers can resend its content. Reading never fails. Confined to one thread.
  */
 public final class LocalTaskStore {
   /** The file format version. Version 1 had no checksums. */
@@ -59,10 +59,8 @@ public final class LocalTaskStore {
   private final Path tasks;
   private final AgentDirectory fences;
 
-  /** The content of a task's file. */
   record KeptTask(int format, LocalTask task) {}
 
-  /** The content of {@code runtime.json}. */
   record KeptRuntime(int format, String runtime) {}
 
   /**
@@ -85,7 +83,7 @@ public final class LocalTaskStore {
     }
   }
 
-  /** All kept tasks, in the order of their ids. */
+  /** Returns all stored tasks, sorted by id. */
   public List<LocalTask> tasks() {
     List<LocalTask> kept = new ArrayList<>();
     try (Stream<Path> files = Files.list(tasks)) {
@@ -182,12 +180,12 @@ public final class LocalTaskStore {
         .orElse(List.of());
   }
 
-  /** Whether this node has refused the restore that began this epoch; any thread. */
+  /** Whether this node refused to join the restored swarm with this epoch. Thread-safe. */
   public boolean hasRefused(NodeId self, long epoch) {
     return RestoreFiles.refused(data, self).of(epoch).isPresent();
   }
 
-  /** The restored manager that contacted this node, until the node follows it; any thread. */
+  /** The manager of a restored swarm that has asked this node to rejoin. Thread-safe. */
   public Optional<ManagerAddress> restoredManager(NodeId self, Optional<Fence> held) {
     return RestoreFiles.called(data, self, held).map(RestoredManager::manager);
   }
@@ -196,12 +194,12 @@ public final class LocalTaskStore {
     write(MANAGERS, new KeptManagers(FORMAT, List.copyOf(managers)));
   }
 
-  /** Notes for the node's manager part that the swarm has removed this node. */
+  /** Records that the swarm has removed this node. The node's manager WAR reads it. */
   public void putRemoval(NodeId self) {
     write(AgentDirectory.REMOVAL, new AgentDirectory.KeptRemoval(FORMAT, self));
   }
 
-  /** Notes for the node's manager part that a manager has refused this node's key. */
+  /** Records that a manager has refused this node's key. The node's manager WAR reads it. */
   public void putUnlisted(NodeId self) {
     if (!fences.isUnlisted(self)) {
       byte[] id = self.value().getBytes(StandardCharsets.UTF_8);
@@ -215,7 +213,7 @@ public final class LocalTaskStore {
     }
   }
 
-  /** Keeps the role that the managers gave this node, for its manager part; or forgets it. */
+  /** Saves this node's assigned role for its manager WAR, or deletes it if empty. */
   public void putRole(Optional<AssignedRole> role) {
     if (role.isEmpty()) {
       delete(directory.resolve(AssignedRole.NAME));
@@ -225,7 +223,7 @@ public final class LocalTaskStore {
     }
   }
 
-  /** Notes for the next start where the managers probe this node. */
+  /** Saves, for the next start, the address at which managers check that this node is alive. */
   public void putProbe(NodeId self, String address) {
     byte[] line = (self + " " + address + "\n").getBytes(StandardCharsets.UTF_8);
     write(directory, Map.of(AgentDirectory.PROBE, line));

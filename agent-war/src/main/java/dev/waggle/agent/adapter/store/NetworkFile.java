@@ -29,17 +29,17 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * {@code <data>/agent/network.json}: the last network table, which holds while no manager answers,
- * also through a restart. A large table is not written for each change: a chain of further files
- * has the rows that differ, each from the one before. Only the last file is rewritten. Confined to
- * one thread; nothing here fails.
+ * Stores the leader's last network table in {@code <data>/agent/network.json}, so that networks
+ * work after a restart while no manager answers. A large table is not rewritten for each change.
+ * Instead, a chain of change files holds diffs, and only the last one is rewritten. Confined to one
+ * thread. No method throws.
  */
 public final class NetworkFile {
   private static final Logger LOG = System.getLogger(NetworkFile.class.getName());
   private static final String NAME = AgentDirectory.NETWORKS;
   private static final String KEY_OWNER = "tunnel.owner";
 
-  /** Tables up to this size are written whole. Beyond it, a change file gets a successor. */
+  /** Tables up to this size are written whole. A larger change file is followed by a new one. */
   private static final int FEW_ROWS = 500;
 
   private final Path directory;
@@ -66,17 +66,13 @@ public final class NetworkFile {
     }
   }
 
-  /** The content of {@code network.json}. */
   record KeptSite(int format, Site site) {}
 
-  /**
-   * @param data the node's data directory
-   */
   public NetworkFile(Path data) {
     directory = data.resolve(AgentDirectory.NAME);
   }
 
-  /** Where the private key of the node's tunnel is kept. */
+  /** The file with this node's private WireGuard key. */
   public Path tunnelKey() {
     return directory.resolve("tunnel.key");
   }
@@ -90,7 +86,7 @@ public final class NetworkFile {
       for (int link = 0; site.isPresent() && Files.exists(link(link)); link++) {
         KeptChanges changes = LocalTaskStore.read(link(link), KeptChanges.class).orElse(null);
         if (changes == null) {
-          forgetTable(); // the base is stale, which the next start could not detect
+          forgetTable(); // else the next start would take the stale base for current
           return Optional.empty();
         }
         if (changes.base() != sum(Files.readAllBytes(before))) {
@@ -208,7 +204,7 @@ public final class NetworkFile {
     NetworkTable old = kept.site().table();
     NetworkTable table = site.table();
     int rows = rows(table);
-    // The doctor reads the networks from the first file.
+    // Changed networks force a whole write, because "waggle doctor" reads only network.json.
     if (rows <= FEW_ROWS
         || !old.networks().equals(table.networks())
         || !kept.site().with(table).equals(site)) {
@@ -224,8 +220,8 @@ public final class NetworkFile {
             added(old.localNetworks(), table.localNetworks(), Network::key, touched));
     return Optional.of(new KeptChanges(LocalTaskStore.FORMAT, kept.sum(), put, touched))
         .filter(few -> kept.changes() + few.size() <= 2 * rows)
-        // Verify the diff: a standalone container's id comes from another node, and a removal by id
-        // hits rows of all kinds.
+        // Verify the diff, because a removal hits every row with that id, and the ids of standalone
+        // containers come from other nodes and may collide.
         .filter(exact -> old.changed(put, touched).equals(table));
   }
 
@@ -256,7 +252,7 @@ public final class NetworkFile {
   /** Records the owner of the tunnel key. Returns false on failure. */
   public boolean saveKeyOwner(NodeId node) {
     if (keyOwner().equals(Optional.of(node))) {
-      return true; // nothing is written: the disk may be full
+      return true; // skip the write, which would fail on a full disk
     }
     try {
       WholeFile.replaceDurably(

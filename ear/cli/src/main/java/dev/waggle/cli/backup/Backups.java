@@ -29,7 +29,7 @@ import java.util.function.Function;
 
 /** Writes, checks and restores backup files. */
 record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
-  /** As base64 it stays far below the limit of a request. */
+  /** The upload chunk size. Even in base64 it is far below the node's request size limit. */
   private static final int PART_BYTES = 1 << 20;
 
   /** Nothing is deleted until the new backup is complete and on the disk. */
@@ -85,7 +85,7 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
     }
   }
 
-  /** A slip in the name must not destroy another file, such as that of the passphrase. */
+  /** Refuses to overwrite anything but a backup, in case the file name was mistyped. */
   private static void requireReplaceable(Path file) {
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       return;
@@ -141,7 +141,7 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
     return passphrase.read(backup.header().byUnlockKey() ? "Unlock key" : "Passphrase");
   }
 
-  /** A backup may be larger than the heap. */
+  /** Maps the file, because a backup may be larger than the heap. */
   private static ByteBuffer mapped(Path file) {
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw new Failure(file + " is not a regular file: name the backup");

@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** The requests of these commands, on a node's API socket. */
+/** The requests of backup, restore and rejoin, on a node's API socket. */
 final class NodeSocket {
-  /** Longer than the node waits for a restore. A job of cron must end, also if the node hangs. */
+  /** Longer than the node's own restore timeout, but finite so that a cron job never hangs. */
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private static final int SHORT_ID = 12;
@@ -30,12 +30,11 @@ final class NodeSocket {
     this.node = new DockerClient(socket, LIMIT);
   }
 
-  /** The swarm's id, as short as Docker prints ids. */
   String shortSwarmId() {
     return call("/swarm", at -> node.get(at, Swarm.class)).id().substring(0, SHORT_ID);
   }
 
-  /** Returns why it failed. A leader of 0.3 lacks the route, and has counted the request. */
+  /** Reports the backup as saved, and returns any error. A 0.3 leader (404) needs no report. */
   Optional<String> confirmBackup() {
     try {
       node.post(Paths.BACKUP_WRITTEN, Map.of());

@@ -13,13 +13,13 @@ import java.util.Optional;
 /**
  * The source of a passphrase. It is never an argument, which every user of the machine can read.
  *
- * @param file whose first line it is, or {@code -} for standard input; empty for the terminal
+ * @param file has the passphrase as its first line; {@code -} for stdin, empty to prompt
  */
 record Passphrase(Optional<String> file) {
   private static final int MAX_BYTES = 8192;
   private static final char UNDECODED = 0xFFFD;
 
-  /** For a new backup: a typing error would make the file useless. */
+  /** Prompts twice, because a typing error would make the new backup useless. */
   String choose() {
     String chosen = read("Passphrase");
     if (file.isEmpty() && !chosen.equals(read("Passphrase again"))) {

@@ -57,7 +57,7 @@ final class RestoreText {
         Words.count(report.configs(), "config"));
   }
 
-  /** An old backup holds host names as the nodes reported them, with any character. */
+  /** Sanitizes the line, because host names in an old backup may hold control characters. */
   private static String line(RestoreReport.Found node) {
     String state =
         node.problem()

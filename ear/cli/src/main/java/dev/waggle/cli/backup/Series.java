@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * A directory of backups whose names sort by their time.
  *
- * @param swarm the start of its id. The backups of a lost swarm must outlast those of a new one
+ * @param swarm the short swarm id, so that a new swarm never deletes a lost swarm's backups
  * @param keep how many stay, the newest one included
  */
 record Series(Path directory, String swarm, int keep) {
@@ -43,8 +43,8 @@ record Series(Path directory, String swarm, int keep) {
   }
 
   /**
-   * The backups that may go, now that this one is written. A damaged file takes no good one's
-   * place. Later names stay, so that two runs at once do not delete each other's file.
+   * Returns the old backups to delete. Damaged files do not count towards {@code keep}. Files newer
+   * than {@code written} stay, so that concurrent runs do not delete each other's backup.
    */
   List<Path> surplus(Path written, Predicate<Path> intact) {
     Pattern own = Pattern.compile("swarm-" + Pattern.quote(swarm) + "-\\d{8}T\\d{6}Z\\.bak");

@@ -58,7 +58,7 @@ public final class ClientAddCommand extends SwarmCommand {
     String self = node.get("/info", Info.class).swarm().nodeID();
     String ifAdded =
         "if \"waggle client ls\" shows " + name + " as valid, revoke it and add it again";
-    // The key is on the disk first: a directory that cannot be written costs no certificate.
+    // Write the key first, so that no certificate is issued if the directory is not writable.
     try (ClientFiles files = ClientFiles.create(directory)) {
       KeyPair key = files.newKey();
       ClientRequest request =

@@ -26,7 +26,7 @@ public record Caller(
     return Path.of(userData);
   }
 
-  /** As for {@code docker}, an empty variable is not set. */
+  /** Returns an environment variable. As in {@code docker}, an empty one counts as unset. */
   public Optional<String> setting(String name) {
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
   }

@@ -17,7 +17,7 @@ public interface Connection extends AutoCloseable {
   String CHOOSE =
       "set DOCKER_HOST or a context to a Waggle manager, like unix:///var/lib/waggle/waggle.sock";
 
-  /** For messages. */
+  /** Returns the address or Docker context, for error messages. */
   String name();
 
   HttpAnswer send(String method, String path, String json, Duration limit) throws IOException;
@@ -25,7 +25,7 @@ public interface Connection extends AutoCloseable {
   @Override
   default void close() {}
 
-  /** One attempt, for what only adds to a message. */
+  /** Sends a GET for optional details. Returns empty on any failure. */
   default Optional<byte[]> tryGet(String path, Duration limit) {
     try {
       return Optional.of(send("GET", path, "", limit))
@@ -70,7 +70,7 @@ public interface Connection extends AutoCloseable {
   }
 
   private String request(String method, String path, String json, String advice) {
-    // Longer than a manager waits for a leader, so that its own reason arrives.
+    // Longer than a manager waits for a leader, so that the user sees the manager's error.
     Duration limit = Duration.ofMinutes(1);
     try {
       HttpAnswer answer = send(method, path, json, limit);
@@ -97,7 +97,7 @@ public interface Connection extends AutoCloseable {
             .formatted(name(), cause.getMessage(), advice));
   }
 
-  /** A socket on this machine needs no {@code docker}. */
+  /** A direct connection to a unix socket, without the docker CLI. */
   record Local(Path socket) implements Connection {
     @Override
     public String name() {

@@ -41,7 +41,6 @@ public final class DockerClient {
       return status;
     }
 
-    /** Whether the server gave a message. */
     public boolean isExplained() {
       return explained;
     }
@@ -51,7 +50,7 @@ public final class DockerClient {
       return message.equals("page not found");
     }
 
-    /** As in Docker, only the text tells an election from another error with status 500. */
+    /** Whether a retry may succeed. As in Docker, only its text marks a 500 as an election. */
     public boolean isTemporary() {
       return isUnavailable()
           || message.matches("(?s).*(does not have a leader|lost leader status).*");
@@ -109,7 +108,6 @@ public final class DockerClient {
     return http.send("POST", path, EngineJson.api().toJson(body), timeout);
   }
 
-  /** The error in a response that is not 2xx. */
   public static ErrorResponse error(HttpAnswer answer) {
     Optional<String> message;
     try {

@@ -38,14 +38,14 @@ public final class Failure extends RuntimeException {
     return new Failure(USAGE, line);
   }
 
-  /** Checks a rule about the command line. */
+  /** Throws a usage error unless the condition is true. */
   public static void require(boolean holds, String otherwise) {
     if (!holds) {
       throw usage(otherwise);
     }
   }
 
-  /** The JDK's message for a file is often only its name. */
+  /** Describes a file error with its reason, which the JDK's message often omits. */
   public static Failure of(String attempt, IOException cause) {
     String reason =
         cause instanceof FileSystemException system ? system.getReason() : cause.getMessage();

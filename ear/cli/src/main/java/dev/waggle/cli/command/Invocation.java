@@ -30,7 +30,7 @@ public record Invocation(
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.compute("LC_ALL", (name, ours) -> settings.get(name));
 
-    // As for Docker's tools, the working directory keeps the links by which it was entered.
+    // Use the shell's working directory, which keeps symlinks, as Docker's tools do.
     Caller caller =
         new Caller(
             settings.getOrDefault("directory", ""),

@@ -3,7 +3,7 @@ package dev.waggle.cli.command;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** The form of an option's or argument's values. A label such as {@code on|off} needs none. */
+/** The syntax of an option's or argument's values. A paramLabel like {@code on|off} implies it. */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Matches {
   String regex();

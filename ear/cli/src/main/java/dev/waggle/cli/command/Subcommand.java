@@ -8,7 +8,7 @@ public interface Subcommand {
   /** Returns the exit status, or throws a {@link Failure}. */
   int run(Invocation call) throws InterruptedException, BadBackup;
 
-  /** What to do instead of options that it lacks, by a regular expression for their names. */
+  /** Returns advice for unsupported options, keyed by a regular expression for their names. */
   default Map<String, String> alternatives() {
     return Map.of();
   }

@@ -62,7 +62,7 @@ public final class Target {
     return new Connection.Local(socket);
   }
 
-  /** The socket of this machine's node. Says so if DOCKER_HOST names something else. */
+  /** Returns the socket of this machine's node. Warns if DOCKER_HOST points elsewhere. */
   public Path localSocket(Invocation call) {
     Caller caller = call.caller();
     Path socket = directory(caller).resolve(SOCKET);
@@ -76,7 +76,7 @@ public final class Target {
     return socket;
   }
 
-  /** The directory of a node that may not run. A user without their own means the machine's. */
+  /** Returns the data directory, even of a stopped node: the user's, or else the system's. */
   public Path localDirectory(Invocation call) {
     Caller caller = call.caller();
     boolean system =
@@ -133,7 +133,7 @@ public final class Target {
               : "";
       return name.isEmpty() ? "default" : name;
     } catch (IOException | MalformedJsonException e) {
-      return "of " + file; // docker decides: a guess could deploy to the wrong swarm
+      return "of " + file; // leave it to docker, as a guess could deploy to the wrong swarm
     }
   }
 }

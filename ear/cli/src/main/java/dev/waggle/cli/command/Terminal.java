@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * All output passes here, because files, tasks and servers write parts of it.
+ * A command's streams. Printing escapes control characters, because it quotes untrusted text.
  *
- * @param attended whether somebody can answer a question
+ * @param attended whether a user can answer a prompt
  */
 public record Terminal(
     InputStream in, PrintStream out, PrintStream err, boolean attended, boolean coloured) {
-  /** A sign at the start of a row, with the two words after it. */
+  /** The part of a plan's row to colour: its diff marker, and the object's kind and name. */
   private static final Pattern SIGN = Pattern.compile("^ {2}[-+~>] \\S+ \\S+|^ {6}[-+~]");
 
   public void print(String line) {
@@ -38,7 +38,7 @@ public record Terminal(
     return coloured ? "\033[" + code + "m$0\033[0m" : "$0";
   }
 
-  /** YAML or JSON: both read an escaped character as the character. */
+  /** Prints YAML or JSON with control characters escaped, which does not change its meaning. */
   public void printDocument(String text) {
     out.print(
         Printable.CONTROL

@@ -1,3 +1,3 @@
-/** What all commands share: their input and output, their failures, and the way to the swarm. */
+/** What all commands share: input and output, failures, and the connection to the swarm. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.cli.command;

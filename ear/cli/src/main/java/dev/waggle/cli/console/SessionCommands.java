@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
 /** {@code waggle console ls} and {@code end}, through a manager's API socket. */
 public final class SessionCommands {
   /**
-   * A link or a session, as the manager lists it.
+   * A login link or a session, as the manager lists it.
    *
-   * @param made those that end with it; an older manager does not say
+   * @param made the sessions that this one invited, which end with it; empty from older managers
    */
   record Session(
       ConsoleSessionId id,

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * {@code waggle doctor}: checks this machine, its node and the way to the other nodes. It changes
- * nothing, and needs no running node.
+ * {@code waggle doctor}: checks this machine, its node and its connections to other nodes. It
+ * changes nothing, and needs no running node.
  *
  * <p>Settings: {@code data=DIR}, {@code peers=HOST[:PORT] ...}, {@code payara=MAJOR} of the build,
  * {@code typed=} the name of the command, and the options of the node that are given, as {@code

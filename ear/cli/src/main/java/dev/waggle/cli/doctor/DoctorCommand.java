@@ -26,7 +26,7 @@ public final class DoctorCommand extends SwarmCommand {
       Failure.require(port > 0 && port < 65_536, "--peer: " + port + " is not a port (1 to 65535)");
     }
     call.requireServer();
-    // The script has checked the node's options, and passes them as settings.
+    // bin/waggle has checked the node's options, and passes them as settings.
     Map<String, String> given = new HashMap<>(call.settings());
     given.put("data", target.localDirectory(call).toAbsolutePath().toString());
     given.put("peers", String.join(" ", peers));

@@ -19,12 +19,11 @@ final class Probes {
   /** Long enough for two lost SYNs. */
   private static final int CONNECT_MILLIS = 3_500;
 
-  /** A kernel sends one ICMP error a second to each address. */
+  /** Over a second, because a kernel sends each address only one ICMP error a second. */
   private static final int DATAGRAM_MILLIS = 1_100;
 
   private static final int DATAGRAMS = 3;
 
-  /** The result of a probe. */
   enum Echo {
     ACCEPTED,
     /** Nothing listens on the port, or a plain REJECT rule matched. */

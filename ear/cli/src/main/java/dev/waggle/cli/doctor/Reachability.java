@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Checks the ports that this machine must reach on other machines.
  *
  * <p>VXLAN and WireGuard never answer a probe datagram. So if both machines have a network, this
- * connects through it, as the agent does. A refusal from the remote kernel proves the path.
+ * connects through it, as the agent does. Even a refused connect proves that packets arrive.
  *
  * @param peers managers that the operator names
  * @param idle whether it is known that no machine of the swarm has an overlay set up
@@ -152,7 +152,7 @@ record Reachability(
         .map(ip -> connect(BRIDGE, ip));
   }
 
-  /** Unlike a connect, a datagram is refused before the other machine's firewall sees it. */
+  /** Tests the tunnel with UDP, which unlike TCP is refused before the remote firewall sees it. */
   private static boolean refusesDatagrams(NodeRow other) {
     return other
         .ingressAddress()

@@ -25,7 +25,7 @@ import java.util.Optional;
 final class RunningNode {
   private static final String NODE = "node";
 
-  /** A starting manager holds requests for 20 s. */
+  /** Longer than the 20 s for which a starting manager holds requests. */
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private record Health(List<Check> checks) {}

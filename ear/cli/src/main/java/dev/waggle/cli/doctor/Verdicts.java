@@ -26,7 +26,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     }
   }
 
-  /** Whether the other machine listens on a UDP port. If so, probes get no response. */
+  /** Whether the other machine listens on the UDP port. A listener ignores probes. */
   enum Listens {
     YES,
     NO,

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Plans the import of cluster volumes. No data is copied: a CSI plugin must return the same storage
- * for the same name and options.
+ * Plans the import of cluster volumes. No data is copied: CSI requires a plugin to return the same
+ * storage for the same name and options.
  */
 final class ClusterVolumeSteps {
   private ClusterVolumeSteps() {}

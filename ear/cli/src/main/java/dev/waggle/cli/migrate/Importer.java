@@ -20,7 +20,6 @@ import java.util.Set;
 final class Importer {
   private static final int ATTEMPTS = 3;
 
-  /** Computes the steps from the current state of this swarm. */
   interface Planner {
     List<Step> steps(Inventory here);
   }

@@ -51,7 +51,6 @@ record Inventory(
     }
   }
 
-  /** A task's container, and the host that has it. */
   record Placed(String service, String hostname, String container, boolean running) {}
 
   /** Names are unique without regard to case, in both swarms. */

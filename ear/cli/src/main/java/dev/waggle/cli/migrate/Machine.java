@@ -30,7 +30,7 @@ record Machine(Node old, List<Node> named, Optional<Node> known) {
     return !address.isEmpty() && !address.startsWith("127.") && address.equals(address(old));
   }
 
-  /** Docker's status of a manager may say 0.0.0.0 or 127.0.0.1. */
+  /** Prefers a manager's Raft address, because its status may say 0.0.0.0 or 127.0.0.1. */
   private static String address(Node old) {
     return old.managerStatus()
         .map(manager -> manager.addr().replaceAll("^\\[|]?:\\d+$", ""))

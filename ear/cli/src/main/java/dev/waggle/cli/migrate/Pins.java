@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Translates the {@code node.id} constraints of a Docker service to this swarm's node ids. Until
- * the {@link Machine} is matched, {@code ==} keeps Docker's id, which matches no node, and {@code
+ * the node is found in this swarm, {@code ==} keeps Docker's id, which matches no node, and {@code
  * !=} uses the hostname.
  *
  * @param spec the spec for this swarm, with the ids that are known so far

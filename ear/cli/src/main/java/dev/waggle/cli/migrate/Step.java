@@ -38,9 +38,9 @@ record Step(
     SAME,
     /** The object exists in this swarm with other content, and is left unchanged. */
     DIFFERS,
-    /** The service stays stopped or waits for a node's id, or the node has not joined. */
+    /** Left for a later run: the node has not joined, or the service is stopped or needs it. */
     LATER,
-    /** A secret that the operator must create. */
+    /** The operator must create this secret, because no API returns its data. */
     BRING,
     /** A dependency of the object is missing. */
     WAITS,

@@ -31,7 +31,7 @@ public final class ExplainCommand extends SwarmCommand {
           rebalance
               ? leader.get(Paths.REBALANCE, RebalanceAnswer.class).lines()
               : leader.get(path, ServiceAnswer.class).lines();
-      for (String line : lines) { // a server's terminal may lack these signs
+      for (String line : lines) { // a server's terminal may show only ASCII
         call.terminal().print(line.replace("→", "->").replace(Printable.MORE, "..."));
       }
       return 0;

@@ -23,7 +23,7 @@ enum Setting {
   /** The API counts nanoseconds in 64 bits. */
   private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
 
-  /** The leader's answer. An older one leaves out what it does not know. */
+  /** The leader's settings. An older leader omits those that it does not have. */
   record Values(
       Optional<Boolean> rebalance,
       Optional<Boolean> cleanup,
@@ -63,7 +63,7 @@ enum Setting {
     };
   }
 
-  /** A Boolean or a Duration. The leader checks the range. */
+  /** Returns a Boolean or a Duration. The leader checks the range. */
   Object parse(String text) {
     boolean isSwitch = this == REBALANCE || this == CLEANUP || this == IPV6;
     String lower = text.toLowerCase(Locale.ROOT);
@@ -89,7 +89,7 @@ enum Setting {
     return GoDuration.parse(inHours).filter(time -> time.compareTo(LONGEST) <= 0);
   }
 
-  /** As it can be typed: {@code on}, {@code 7d}, {@code 90s}. */
+  /** Formats a value as the user would type it: {@code on}, {@code 7d}, {@code 90s}. */
   static String show(Object value) {
     if (!(value instanceof Duration time)) {
       return value.equals(true) ? "on" : "off";

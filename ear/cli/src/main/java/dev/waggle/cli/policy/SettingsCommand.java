@@ -60,7 +60,7 @@ public final class SettingsCommand extends SwarmCommand {
 
   private static Setting.Values change(
       Connection leader, Setting.Values before, Map<Setting, Object> wanted) {
-    // An older leader would take the fields that it knows and ignore the others.
+    // Check first, because an older leader would silently ignore unknown settings.
     List<String> unknown = words(wanted, one -> one.in(before).isEmpty());
     if (!unknown.isEmpty()) {
       throw new Failure(
@@ -72,7 +72,7 @@ public final class SettingsCommand extends SwarmCommand {
     wanted.forEach((setting, value) -> body.put(setting.field, value));
     String advice = "the change may have been made, so run this again";
     Setting.Values after = leader.post(Paths.SETTINGS, body, Setting.Values.class, advice);
-    // Another manager may lead by now.
+    // Check again, because an older manager may have become the leader meanwhile.
     List<String> ignored =
         words(wanted, one -> !one.in(after).equals(Optional.ofNullable(wanted.get(one))));
     if (!ignored.isEmpty()) {

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A deploy or a rollback: plan, ask, write, follow. */
+/**
+ * Runs a deploy or a rollback: shows the plan, asks for confirmation, applies it and follows the
+ * rollout. A plan's check is its checksum: the swarm refuses a write whose check is stale.
+ */
 record Deployment(String stack, RolloutOptions options, StackApi api, Terminal terminal) {
   private static final int MAX_PLANS = 4;
 
@@ -37,7 +40,7 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
     return exit;
   }
 
-  /** A repeated CI job changes nothing, and follows the rollout that the first one began. */
+  /** Detects a rerun CI job, which changes nothing but must still roll back the failed deploy. */
   private boolean isUnproven() {
     return EngineJson.api()
         .listFromJson(api.get(stack, "revisions").getBytes(UTF_8), RevisionSummary.class)
@@ -82,10 +85,10 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
     for (int plans = 1; ; plans++) {
       StackPlan plan = plans == 1 ? first : plan(write, asks);
       if (!asks && !plan.target().equals(first.target())) {
-        // It could undo the rollback that somebody else has just made.
+        // Going on unconfirmed could undo a rollback that somebody else has just made.
         throw new Failure("the rollback now has another target, so nothing was done: run it again");
       }
-      // An approved check goes out even if this plan has another: it may be a repeated job's.
+      // Send the user's --check even if this plan's differs, because a rerun job repeats its own.
       Optional<StackDeployed> done =
           api.write(
               stack,

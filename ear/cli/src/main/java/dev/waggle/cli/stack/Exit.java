@@ -5,12 +5,12 @@ final class Exit {
 
   static final int DONE = 0;
 
-  /** A promise that nothing was changed. */
+  /** The command failed, and nothing was changed. */
   static final int REFUSED = 1;
 
   static final int FAILED = 3;
 
-  /** Timed out, overtaken, or no answer. */
+  /** The outcome is unknown: a timeout, no answer, or a newer change replaced this one. */
   static final int UNKNOWN = 4;
 
   static final int CHANGES = 5;

@@ -70,7 +70,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
   private int failed(StackStatus now) {
     List<StackStatus.Part> failed = parts(now, Rollout.FAILED);
     for (StackStatus.Part part : failed) {
-      // A rollback on failure would undo that change.
+      // Somebody else changed the service. Not FAILED, or --rollback-on-failure would undo that.
       if (part.text().endsWith(StackStatus.Part.OVERTAKEN)) {
         throw overtaken(now.stack(), now.revision(), "a change of " + part.name());
       }
@@ -100,7 +100,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
             text -> terminal.print("  " + part.name() + " | " + Printable.cut(text, LONGEST_LINE)));
   }
 
-  /** The log of a task with a terminal has no frames. */
+  /** Strips Docker's stream headers. The log of a task with a TTY has none. */
   private static String unframed(byte[] log) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     ByteBuffer frames = ByteBuffer.wrap(log);

@@ -30,7 +30,7 @@ final class PlanOptions extends ComposeOptions {
     Dialect chosen = dialectOr(api.dialect(stack));
     Loaded loaded = project.load(Optional.of(stack), chosen);
     if (loaded.isRefused()) {
-      report(loaded, terminal); // otherwise the plan has these notes
+      report(loaded, terminal); // if not refused, the plan prints the notes
     }
     project.outside().forEach(file -> terminal.say("sending from outside the project: " + file));
     Optional<String> resolve = resolveImage.map(word -> word.toUpperCase(Locale.ROOT));

@@ -3,7 +3,7 @@ package dev.waggle.cli.stack;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** The pause between polls, and the least time that a request gets near the deadline. */
+/** The pause between polls, and the minimum timeout of a request near the deadline. */
 record Polling(Duration pause, Duration shortestRequest) {
   static final Polling USUAL = new Polling(Duration.ofMillis(500), Duration.ofSeconds(10));
 

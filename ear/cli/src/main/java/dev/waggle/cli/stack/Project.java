@@ -26,18 +26,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The user's files and variables. It records what the loader touches: only that is sent. */
+/** A Compose project's files and variables. Only those that the loader reads go to the swarm. */
 final class Project implements Sources {
   private static final String STDIN = "<stdin>";
 
-  /** Above the loader's limit, so that the loader refuses it. */
+  /** Above the Compose loader's size limit, so that long input is refused, not truncated. */
   private static final int MAX_PIPED = 8 << 20;
 
   private final Caller caller;
   private final Path directory;
   private final StackSource request;
 
-  /** A pipe can be read only once. */
+  /** The content of each pipe, kept because a pipe can be read only once. */
   private final Map<String, Payload> piped = new HashMap<>();
 
   private final Map<String, Payload> files = new TreeMap<>();
@@ -114,12 +114,12 @@ final class Project implements Sources {
     return ComposeLoader.config(name, dialect, request, this);
   }
 
-  /** What the last load has read. */
+  /** Returns the files and variables that the last load has read. */
   StackSource touched() {
     return request.withFiles(files).withVariables(variables);
   }
 
-  /** The files among it that are outside the project's directory, also through a link. */
+  /** Returns the loaded files outside the project's directory, following symlinks. */
   List<String> outside() {
 
     return files.keySet().stream()

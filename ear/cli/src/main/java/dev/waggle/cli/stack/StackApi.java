@@ -24,17 +24,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The routes of stacks. A request is repeated while the swarm has no leader or does not answer.
- * That is safe for a write, because it carries its plan's check.
+ * The client of the stack API. It retries while the swarm has no leader or does not answer. That is
+ * safe for a write, because it carries its plan's checksum, which identifies a repeat.
  */
 final class StackApi {
-  /** Longer than a manager waits for a leader, so that its own reason arrives. */
+  /** Longer than a manager waits for a leader, so that the user sees the manager's error. */
   private static final Duration LONGEST_GET = Duration.ofMinutes(1);
 
-  /** The manager asks registries. */
+  /** Long, because the manager resolves image digests at their registries. */
   private static final Duration LONGEST_POST = Duration.ofMinutes(3);
 
-  /** Docker's API has only these words to tell an election from a refusal. */
+  /** Errors worth a retry. In Docker's API only the text tells them from permanent ones. */
   private static final Pattern PASSING = Pattern.compile("leader|deadline exceeded|being prepared");
 
   private final Connection connection;
@@ -82,7 +82,7 @@ final class StackApi {
         : Optional.of(EngineJson.api().fromJson(body(answer), StackStatus.class));
   }
 
-  /** A stack that was removed keeps its dialect, unless the manager is of an older version. */
+  /** Returns the Compose dialect of the stack's last deploy, even if it was removed since. */
   Dialect dialect(String stack) {
     Optional<StackStatus> status = status(stack);
     if (status.isPresent()) {
@@ -113,14 +113,14 @@ final class StackApi {
     return Optional.of(EngineJson.api().fromJson(body(answer), StackDeployed.class));
   }
 
-  /** For what follows a failed rollout: it has its own outcome and its own time. */
+  /** Returns a client with a new deadline and no record of the failed deploy's write. */
   StackApi afresh() {
     StackApi next = new StackApi(connection, terminal, polling, timeout);
     next.reached = true;
     return next;
   }
 
-  /** One short attempt, for what only adds to a message. */
+  /** Sends one short GET for optional details. Returns empty on any failure. */
   Optional<byte[]> tryGet(String path) {
     return connection.tryGet(path, polling.shortestRequest());
   }
@@ -166,7 +166,7 @@ final class StackApi {
     }
   }
 
-  /** At first contact a 503 is a worker, or a locked node. Later it is a manager that restarts. */
+  /** A 503 at first contact means a worker or a locked node; later, a restarting manager. */
   private boolean passes(ErrorResponse error) {
     return PASSING.matcher(error.getMessage()).find() || (reached && error.status() >= 502);
   }

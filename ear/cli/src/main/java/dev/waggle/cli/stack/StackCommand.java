@@ -14,12 +14,12 @@ import picocli.CommandLine.Option;
 
 /** What the commands of {@code waggle stack} share: the connection and the exit statuses. */
 abstract class StackCommand extends SwarmCommand {
-  /** What is safe in a request's path. */
+  /** A name or id that needs no escaping in a URL path. */
   static final String SAFE = "\\w[\\w.-]*";
 
   static final String NAME = "(?!.*\\.ya?ml$)" + SAFE;
 
-  /** Has no effect. Scripts for Docker's tools may have it. */
+  /** Accepted and ignored, because scripts written for the docker CLI may pass it. */
   @Option(names = "--", hidden = true)
   boolean separator;
 
@@ -62,7 +62,7 @@ abstract class StackCommand extends SwarmCommand {
     } catch (MalformedJsonException e) {
       failure = Failure.of(e);
     } catch (RuntimeException | VirtualMachineError e) {
-      // The JVM would exit with 1. The message could quote a secret.
+      // Uncaught, it would exit with 1 ("nothing changed"). Omit the message: it may hold a secret.
       List<StackTraceElement> place = Stream.of(e.getStackTrace()).limit(5).toList();
       failure = new Failure("internal error: " + e.getClass().getName() + " at " + place);
     }

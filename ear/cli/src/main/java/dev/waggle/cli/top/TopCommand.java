@@ -51,7 +51,7 @@ public final class TopCommand extends SwarmCommand {
             .filter(any -> !json && call.caller().hasAnsiTerminal());
     try (Connection connection = target.likeDocker(call.caller())) {
       show(connection.get(query.path()), terminal, screen);
-      // Java ignores SIGPIPE, so only this ends a watch whose reader is gone.
+      // Java ignores SIGPIPE, so only checkError() ends a watch whose pipe was closed.
       while (watch && !terminal.out().checkError() && again.getAsBoolean()) {
         try {
           show(connection.get(query.path()), terminal, screen);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 final class TopQuery {
   static final int MAX_ROWS = 500;
 
-  /** No list: the leader would ignore a misspelt name in it. */
+  /** Rejects comma-separated lists, because the leader would ignore a misspelt name in one. */
   private static final String NAME = "(?!--|\\s*$)[^,]+";
 
   @Parameters(arity = "0..1", paramLabel = "SERVICE")

@@ -13,7 +13,6 @@ import java.util.function.LongSupplier;
  * timeout would fail on a busy machine.
  */
 final class NodeWait {
-  /** The timeout without progress. */
   static final Duration STILL = Duration.ofSeconds(120);
 
   private static final Duration STEP = Duration.ofMillis(200);

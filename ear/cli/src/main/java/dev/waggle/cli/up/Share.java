@@ -18,7 +18,7 @@ final class Share {
 
   record Capacity(long ncpu, long memTotal) {}
 
-  /** What the engine has; if it does not answer, what this machine has. */
+  /** Returns the engine's capacity, or this machine's if the engine does not answer. */
   static Capacity of(DockerClient engine) {
     try {
       return engine.get("/info", Capacity.class);
@@ -27,7 +27,6 @@ final class Share {
     }
   }
 
-  /** Returns this machine's capacity, for tasks that run as plain processes. */
   static Capacity ofThisMachine() {
     return new Capacity(Runtime.getRuntime().availableProcessors(), memory());
   }

@@ -111,7 +111,6 @@ final class SwarmApi {
         .findFirst();
   }
 
-  /** Creates a replicated service that runs the command. */
   void createService(String name, String image, List<String> command, int replicas) {
     Map<String, ?> task = Map.of("ContainerSpec", Map.of("Image", image, "Args", command));
     Map<String, ?> mode = Map.of("Replicated", Map.of("Replicas", replicas));

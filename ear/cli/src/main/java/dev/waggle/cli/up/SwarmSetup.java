@@ -84,7 +84,7 @@ final class SwarmSetup {
     }
   }
 
-  /** A join continues after its request has timed out, so the caller waits for it later. */
+  /** Ignores a failure if the node is joining anyway: a join outlasts its request's timeout. */
   private String enter(UpNode node, Runnable step) {
     try {
       step.run();

@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * A swarm of several managers on this machine, in the foreground: starts the nodes, makes them one
- * swarm, runs a first service, says how to go on, and stops them all when it is stopped. Run again
- * it goes on with the same swarm; a node that still runs is left as it is.
+ * {@code waggle up}: runs a swarm of several managers on this machine, in the foreground. It starts
+ * and joins the nodes, runs a demo service, prints next steps, and stops the nodes on exit. A later
+ * run resumes the same swarm, and leaves running nodes alone.
  */
 final class Up {
   private static final int DEFAULT_NODES = 3;
@@ -54,7 +54,7 @@ final class Up {
   void runUntilStopped() throws InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
     try {
-      if (!prepared) { // nodes also start if this fails
+      if (!prepared) { // A failure is ignored, because the nodes also start without it.
         new ProcessBuilder(script.toString(), "prepare").inheritIO().start().waitFor();
         requireNotStopping();
       }

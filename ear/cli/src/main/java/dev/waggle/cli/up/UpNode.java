@@ -41,7 +41,6 @@ final class UpNode {
     return api;
   }
 
-  /** The file with the node's output. */
   Path console() {
     return directory.resolveSibling(number + ".log");
   }
@@ -66,7 +65,6 @@ final class UpNode {
     }
   }
 
-  /** Returns whether this run started the node. */
   boolean isOurs() {
     return process != null;
   }

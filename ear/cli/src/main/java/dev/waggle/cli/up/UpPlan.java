@@ -27,7 +27,6 @@ record UpPlan(String runtime, List<Long> ports) {
     ports = List.copyOf(ports);
   }
 
-  /** The plan kept in the file; empty if there is none yet. */
   static Optional<UpPlan> read(Path file) {
     try {
       return Files.exists(file)

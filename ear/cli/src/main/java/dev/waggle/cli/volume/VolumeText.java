@@ -8,7 +8,7 @@ import dev.waggle.model.meta.Words;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The table of {@code waggle volume ls}, what it leaves out, and the advice below it. */
+/** Formats the table of {@code waggle volume ls}, with notes on omitted rows and advice. */
 final class VolumeText {
   private static final int MAX_NAMES = 3;
 

@@ -16,8 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The desired configuration of the engine's bridge network for one overlay on this machine.
+ * The desired configuration of the engine's bridge network for one overlay on this machine. A slice
+ * is the part of the overlay's subnet from which one node's engine may assign addresses.
  *
+ * @param site this node's desired network state
  * @param unprotected see {@link #mustBeUnprotected}
  */
 record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotected) {
@@ -28,8 +30,8 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
   private static final String UNPROTECTED = "nat-unprotected";
 
   /**
-   * Engines from 28 on (API 1.48) drop what the mesh forwards to a bridge, unless the bridge is
-   * unprotected. The mesh's own rules close the network again.
+   * Whether the bridge needs the gateway mode {@code nat-unprotected}. Otherwise engines from 28 on
+   * (API 1.48) drop what the mesh forwards to it. The mesh's own firewall rules protect it instead.
    */
   static boolean mustBeUnprotected(NetworkForm form, EngineQuestions questions) {
     return form == NetworkForm.MESH && questions.supportsApi("1.48");
@@ -91,7 +93,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
         && (row.ingress() || network.option(MTU).equals(Integer.toString(row.mtu())));
   }
 
-  /** Older versions gave the bridge a host address. The mesh removes it while the node runs. */
+  /** Whether the bridge has a host address, as in older releases. A running mesh removes it. */
   private boolean givesHostARoute(EngineNetwork network) {
     return form == NetworkForm.MESH && !network.option(NO_ADDRESS).equals("true");
   }
@@ -126,7 +128,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     return row.gateway() + "/32";
   }
 
-  /** Whether the range is a slice of this machine, even one that the leader has recalled. */
+  /** Whether the range is a slice of this machine, even one that the leader wants back. */
   private boolean isSlice(String range) {
     return Slices.here(site, row).stream().anyMatch(slice -> slice.toString().equals(range));
   }
@@ -140,7 +142,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     options.put(BRIDGE + "name", Devices.bridge(row.id()));
     options.put(MTU, Integer.toString(row.mtu()));
     if (form == NetworkForm.MESH) {
-      // The mesh is the gateway, so that the subnet is no route of the host.
+      // The mesh holds the gateway address, so that the host has no route to the subnet.
       options.put(NO_ADDRESS, "true");
       options.put(BRIDGE + "enable_ip_masquerade", "false");
     }

@@ -64,7 +64,7 @@ record ContainerEndpoint(
       settings.put("MacAddress", Ipv4.mac(address.get()));
     }
     if (ingress) {
-      // Tasks cannot reach each other there, so the engine's resolver is to try it last.
+      // Tasks cannot reach each other on ingress, so the engine's resolver should try it last.
       settings.put("GwPriority", -1);
     }
     if (!aliases.isEmpty()) {
@@ -82,7 +82,7 @@ record ContainerEndpoint(
     return endpoints.has(network) && (noted.isEmpty() || noted.equals(networkId));
   }
 
-  /** Whether the container needs the network to start. NetworkMode outlasts a disconnect. */
+  /** Whether the container needs the network to start, be it only as its NetworkMode. */
   static boolean needs(JsonNode container, EngineNetwork network) {
     return allOf(container).has(network.name())
         || container.at("/HostConfig/NetworkMode").asText("").equals(network.name());

@@ -33,7 +33,7 @@ final class ContainerOutput implements TaskOutput {
   private ByteBuffer buffer = ByteBuffer.allocate(FIRST_BYTES);
   private boolean inBody;
 
-  /** Podman ignores the request for details, and is known by a header of its own. */
+  /** Whether lines have the details field. False for Podman, which ignores {@code details=1}. */
   private boolean hasDetails = true;
 
   ContainerOutput(ReadableByteChannel engine, boolean terminal) {
@@ -44,7 +44,7 @@ final class ContainerOutput implements TaskOutput {
   static ContainerOutput open(
       URI engine, String container, boolean terminal, LogSelection selection) throws IOException {
     Instant since = Instant.EPOCH.plusNanos(selection.sinceNanos());
-    // HTTP/1.0: the answer has no chunks.
+    // HTTP/1.0, so that the response is not chunked.
     String request =
         String.format(
             Locale.ROOT,

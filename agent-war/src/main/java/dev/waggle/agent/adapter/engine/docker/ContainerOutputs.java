@@ -28,7 +28,6 @@ final class ContainerOutputs {
     this.engine = engine;
   }
 
-  /** See {@link TaskOutput.Source#output}. */
   Optional<TaskOutput> open(String container, LogSelection selection) throws IOException {
     Boolean terminal = terminals.get(container);
     if (terminal == null) {

@@ -28,12 +28,10 @@ final class ContainerOwners {
     return Optional.ofNullable(ids.get(task));
   }
 
-  /** Whether this is the id of some task's container. */
   boolean isKnown(String container) {
     return ids.containsValue(container);
   }
 
-  /** Records the container that was created or found for the task. */
   void register(TaskRef task, String container) {
     ids.put(task, container);
   }

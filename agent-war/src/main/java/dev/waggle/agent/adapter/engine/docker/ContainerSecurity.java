@@ -19,7 +19,6 @@ record ContainerSecurity(boolean selinux, int rootUid, int rootGid) {
   /** The API tells the remapped root only as the name of the engine's data directory. */
   private static final Pattern REMAPPED = Pattern.compile("/([0-9]{1,10})\\.([0-9]{1,10})$");
 
-  /** Parses the engine's {@code /info}. */
   static ContainerSecurity of(JsonNode info) {
     boolean selinux = has(info, "selinux");
     if (!has(info, "userns")) {

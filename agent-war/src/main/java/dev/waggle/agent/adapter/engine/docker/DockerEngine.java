@@ -59,7 +59,6 @@ import java.util.function.Supplier;
 /** The runtime that runs tasks as containers of a Docker Engine, through docker-java. */
 public final class DockerEngine
     implements Engine, TaskOutput.Source, TaskContainers, AutoCloseable {
-  /** The response timeout for requests that the engine can answer at once. */
   private static final Duration QUICK = Duration.ofSeconds(30);
 
   private final EngineClients clients;
@@ -91,7 +90,7 @@ public final class DockerEngine
   /** Tasks whose start was requested and not refused. They never get a second container. */
   private final Set<TaskRef> mayHaveRun = ConcurrentHashMap.newKeySet();
 
-  /** Kept after the container exits, because the defect then becomes the task's error. */
+  /** Why a container is unusable, e.g. lost secrets. Kept after its exit as the task's error. */
   private final Map<TaskRef, String> defects = new ConcurrentHashMap<>();
 
   /** Tasks that this process is starting. Their start events are ignored. */
@@ -133,7 +132,7 @@ public final class DockerEngine
             "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
   }
 
-  /** From now on tasks that mount the engine's socket get this one. */
+  /** From now on, tasks that mount the engine's socket get the node's API socket instead. */
   public DockerEngine sharing(SharedSocket socket) {
     sockets = Optional.of(new SocketMounts(socket, questions));
     return this;
@@ -166,7 +165,7 @@ public final class DockerEngine
         new EngineDnsClients(own, owners));
   }
 
-  /** Returns a store for image clean-up. Later pulls are queued in it; the caller must drain it. */
+  /** Returns a store for image clean-up. It queues a record of each pull, which callers drain. */
   public ImageStore imageStore() {
     EngineImages store = new EngineImages(questions, clients.client(quick));
     images.recordPullsIn(store);
@@ -274,7 +273,7 @@ public final class DockerEngine
     return inspect(ref).orElseThrow(() -> missing(task));
   }
 
-  /** Ignores a refused start if the container runs anyway, or its replacement would run too. */
+  /** Ignores a refused start if the container runs anyway, so that the task does not run twice. */
   private ContainerView runningOrThrow(AssignedTask task, EngineFailure refused) {
     if (refused.isTemporary()) {
       throw refused;
@@ -523,7 +522,6 @@ public final class DockerEngine
     return containers(List.of(ContainerName.NODE_LABEL + "=" + node));
   }
 
-  /** Containers of tasks, as the engine lists them. */
   private Map<TaskRef, JsonNode> containers(List<String> labels) {
     Map<TaskRef, JsonNode> found = new HashMap<>();
     for (JsonNode listed : questions.containers(labels)) {

@@ -140,7 +140,6 @@ final class EngineAnswers {
         directories(info, containerd));
   }
 
-  /** See {@link EngineFacts#directories}. */
   static List<Path> directories(JsonNode info, ContainerdRoot containerd) {
     Optional<Path> images =
         info.path("DriverStatus").toString().contains(ContainerdRoot.DRIVER_TYPE)
@@ -150,7 +149,7 @@ final class EngineAnswers {
   }
 
   static Optional<Path> dataRoot(JsonNode info) {
-    // Java has no Path for other characters in an ASCII locale.
+    // Only ASCII paths, because Path.of rejects other characters in an ASCII locale.
     return text(info, "DockerRootDir").filter(root -> root.matches("/[ -~]*")).map(Path::of);
   }
 
@@ -185,7 +184,6 @@ final class EngineAnswers {
     return all;
   }
 
-  /** Whether a listed container is running, healthy or not. */
   static boolean runs(JsonNode listed) {
     String state = listed.path("State").asText("");
     return !state.isEmpty() && phase(state) == Phase.RUNNING;

@@ -66,7 +66,7 @@ final class EngineAudit {
     return Audit.ofTasks(site.table(), running).with(proxied, bridges).and(unpaired);
   }
 
-  /** Warns of unpaired IPv4 and IPv6 addresses, which a direct request to the engine can set. */
+  /** Warns if the IPv6 address is not the one derived from the endpoint's IPv4 address. */
   private static Optional<String> unpaired(JsonNode endpoint, Ipv6Pool pool) {
     String ip = endpoint.path("IPAddress").asText("");
     String held = endpoint.path("GlobalIPv6Address").asText("");

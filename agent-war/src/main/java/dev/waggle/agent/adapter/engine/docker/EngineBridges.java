@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** The bridge networks of a Docker Engine, one for each overlay. Nodes may share the engine. */
 final class EngineBridges implements Bridges {
-  /** How long a network is left alone that another node has made, maybe from a newer table. */
+  /** How long an unexpected network stays: another node may have created it from newer state. */
   private static final Duration SPARED = Duration.ofSeconds(30);
 
   /** How long an idle network stays, for the next {@code docker run --rm} or the next task. */

@@ -41,7 +41,7 @@ final class EngineDisks {
   private final DiskReads reads = new DiskReads();
 
   /**
-   * @param described the cached {@code /info} response; that call makes the engine run programs
+   * @param described the cached {@code /info} response, because that request is slow
    */
   EngineDisks(
       EngineQuestions questions, NetworkRequests requests, Supplier<Optional<JsonNode>> described) {

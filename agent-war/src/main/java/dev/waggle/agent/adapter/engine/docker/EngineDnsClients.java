@@ -33,7 +33,7 @@ final class EngineDnsClients {
   /**
    * The fields of a container that need an inspect request.
    *
-   * @param listed the part of the list that changes with each start, rename and connect
+   * @param listed the cache key: list fields that change with each start, rename and connect
    * @param names in lower case, by the name of the network
    */
   private record Details(
@@ -69,7 +69,7 @@ final class EngineDnsClients {
     for (JsonNode listed : all) {
       Optional<TaskRef> task = ContainerName.taskOf(listed).filter(ref -> owners.isOf(ref, listed));
       List<Place> places = places(listed, overlays);
-      // A container that has left its overlays keeps its nameservers, which may include a relay.
+      // A container that has left its overlays keeps its nameservers, so it may still query ours.
       boolean isClient = !places.isEmpty() || listed.path("Labels").has(StandaloneDns.LABEL);
       if (!isClient || (task.isPresent() && !EngineAnswers.runs(listed))) {
         continue;

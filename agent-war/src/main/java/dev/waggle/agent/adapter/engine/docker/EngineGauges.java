@@ -98,14 +98,14 @@ final class EngineGauges implements Gauges {
         .max(Comparator.comparingDouble(disk -> (double) disk.usedBytes() / disk.totalBytes()));
   }
 
-  /** In a container the engine's directories are hidden, but / and /etc/hostname lie on them. */
+  /** For a node in a container: measures / and /etc/hostname, which are on the engine's disks. */
   private Optional<DiskUse> diskOfOwnContainer() {
     return host.ownContainer()
         .flatMap(questions::container)
         .flatMap(any -> fullest(List.of(host.root(), host.root().resolve("etc/hostname"))));
   }
 
-  /** Whether the engine is on this machine. A socket may lead to a VM, TCP to a similar host. */
+  /** Whether the engine is on this machine. Even a unix socket may lead to a VM. */
   private boolean isHere(JsonNode engineInfo) {
     return host.matches(
             engineInfo.path("KernelVersion").asText(""), engineInfo.path("MemTotal").asLong())

@@ -38,7 +38,7 @@ final class EngineImages implements ImageStore {
   private final Map<String, CountDownLatch> removals = new ConcurrentHashMap<>();
 
   /**
-   * @param named the image that had the name
+   * @param named the id of the image that had the name before the pull
    * @param ids images that the engine is known to have had
    */
   private record Before(Optional<String> named, Set<String> ids) {}
@@ -48,7 +48,7 @@ final class EngineImages implements ImageStore {
     this.client = client;
   }
 
-  /** A task that arrives while its image is being removed pulls it afterwards. */
+  /** Waits while the image is being removed, so that the caller's pull comes afterwards. */
   void awaitRemoval(String name) {
     CountDownLatch removal = removals.get(ImageReference.key(name));
     try {
@@ -184,7 +184,7 @@ final class EngineImages implements ImageStore {
     return Result.REMOVED;
   }
 
-  /** Such a container stays: clean-up never removes volumes, so the volume would leak. */
+  /** A container with one is kept, because image clean-up would leave the volume behind. */
   private static boolean hasAnonymousVolume(JsonNode container) {
     return container
         .path("Mounts")

@@ -30,7 +30,7 @@ record EngineNetwork(JsonNode listed) {
         .equals(id.value());
   }
 
-  /** Parses the owner from the name. A {@code --config-from} network cannot have labels. */
+  /** Parses the swarm network from the name, as a {@code --config-from} network has no labels. */
   Optional<EngineNetworkNames.Mark> mark() {
     return configFrom().isEmpty() ? Optional.empty() : EngineNetworkNames.mark(name());
   }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Paths as the engine would bind them, for one query. The node may lack root, or run in a sandbox,
- * so the engine is asked about each path that the node does not find.
+ * Inspects host paths as the engine's bind mounts would see them. Used for one query. The node may
+ * lack root or run in a sandbox, so it asks the engine about each path that it does not find.
  */
 final class EnginePaths {
   private static final String NO_IMAGE = "sha256:" + "0".repeat(64);
@@ -52,7 +52,7 @@ final class EnginePaths {
   /** Whether the node can see that the directory is empty. The engine's API cannot tell. */
   boolean isEmpty(String directory) {
     try {
-      // The dot gives this read its own key, so a read that must ask the engine never joins it.
+      // Reads of equal paths share a result. "/." keeps this one apart from those that probe.
       return files
           .filter(own -> reads.read(directory + "/.", own::look).content() == Content.EMPTY)
           .isPresent();
@@ -87,7 +87,7 @@ final class EnginePaths {
         seen.network());
   }
 
-  /** An engine checks a bind's source before it looks for the image, so nothing is created. */
+  /** Tests a path by a create request without a valid image. The engine checks binds first. */
   private Content probe(String path) {
     Map<String, String> bind = Map.of("Type", "bind", "Source", path, "Target", "/probe");
     try {

@@ -36,7 +36,6 @@ final class EngineQuestions {
 
   private final DockerHttpClient http;
 
-  /** Lists cached during {@link #withCachedLists}, by request path. */
   private final Map<String, List<JsonNode>> shared = new HashMap<>();
 
   private boolean shares;
@@ -59,7 +58,6 @@ final class EngineQuestions {
     }
   }
 
-  /** Drops the cached network list after a change. */
   void forgetNetworks() {
     shared.remove(NETWORKS);
   }
@@ -120,7 +118,6 @@ final class EngineQuestions {
     return apiVersion().flatMap(ApiVersion::parse);
   }
 
-  /** Whether the engine has this version of the API, or a later one. */
   boolean supportsApi(String api) {
     return highestApi().filter(highest -> !highest.isBelow(api)).isPresent();
   }

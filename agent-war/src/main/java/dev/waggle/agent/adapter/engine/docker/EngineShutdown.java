@@ -34,20 +34,20 @@ final class EngineShutdown {
   }
 
   /**
-   * During an engine shutdown this throws a temporary failure, or waits if systemd has the socket.
+   * Throws a temporary failure while the engine shuts down, or waits if systemd holds its socket.
    *
    * @param container the inspect response of an exited container
    */
   boolean hasStopped(JsonNode container) {
     int exitCode = container.at("/State/ExitCode").asInt();
-    // After a power cut the next engine notes the exit, and may do so after its start.
+    // After a power cut FinishedAt may be later than the new engine's start, so use StartedAt.
     Optional<Instant> ran =
         ContainerStates.time(
             container.at(exitCode == UNKNOWN ? "/State/StartedAt" : "/State/FinishedAt"));
     if (ran.isEmpty() || !EXIT_CODES.contains(exitCode)) {
       return false;
     }
-    // An engine that shuts down still answers on old connections, but takes no new one.
+    // Use a new connection, because an engine that shuts down still answers on old ones.
     try (DockerHttpClient fresh = clients.connection(Optional.of(timeout))) {
       EngineQuestions questions = new EngineQuestions(fresh);
       return startOfEngine(questions).filter(ran.get()::isBefore).isPresent()

@@ -61,7 +61,7 @@ record EngineStandaloneAddresses(EngineQuestions questions) implements Standalon
     // The restart policy costs an inspect, and matters only if another node wants the address.
     boolean wanted =
         fixed.flatMap(ip -> row.leasing().filter(one -> one.wanted().contains(ip))).isPresent();
-    // Compose names an address at the create, and the engine lists it from then on.
+    // The engine lists a static address, as Compose sets it, from the container's creation on.
     return new AddressUse.StandaloneEndpoint(
         fixed,
         address(endpoint.path("IPAddress")).filter(any -> state == AddressUse.State.ACTIVE),

@@ -34,7 +34,7 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
    *
    * @param starting tasks that the node is starting. A task's next event removes it from the set,
    *     and is ignored if it is the start.
-   * @param isKnown whether a container id is a task's. A committed image copies the task's labels.
+   * @param isKnown whether a container id is a task's; its labels may be copies from an image
    */
   EventWatch(
       Set<TaskId> starting, Predicate<String> isKnown, Engine.Changes changed, Runnable broken) {

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A standalone container keeps its nameservers when it leaves an overlay, and the engine would wait
- * 4 s for that gateway. A rule in the container's own namespace makes such queries fail at once. It
- * needs no mesh, which goes with the machine's last overlay. Confined to one thread.
+ * Blocks DNS queries to the gateway of an overlay that a standalone container has left. The gateway
+ * remains its first nameserver, so each lookup would wait 4 s. The rules are in the container's own
+ * namespace, because the mesh is removed with the machine's last overlay. Confined to one thread.
  */
 final class FormerGateways {
   private static final Logger LOG = System.getLogger(FormerGateways.class.getName());
@@ -41,7 +41,7 @@ final class FormerGateways {
     }
     """;
 
-  /** Without the relay of a {@link ServerPair}, the container queries its second server itself. */
+  /** Redirects queries for a removed DNS relay to the second server of its {@link ServerPair}. */
   private static final String WITHOUT_RELAY =
       """
     table ip waggle_left {
@@ -55,9 +55,7 @@ final class FormerGateways {
   private final EngineQuestions questions;
   private Set<Closed> closed = Set.of();
 
-  /**
-   * @param endpoints change with each start
-   */
+  /** A container that has the rules. Its endpoints differ after a restart, which loses them. */
   private record Closed(String container, JsonNode endpoints, boolean hasRelays) {}
 
   FormerGateways(EngineQuestions questions) {
@@ -125,7 +123,7 @@ final class FormerGateways {
     }
   }
 
-  /** Parses the nameservers that a node set, gateway first. Users can forge this label. */
+  /** Reads the nameservers that a node set, gateway first, from a label that users can forge. */
   private static List<String> filled(JsonNode listed) {
     try {
       String label = listed.path("Labels").path(StandaloneDns.LABEL).asText("");

@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Applies a task's {@link DataGuard}. A task that must wait gets an unclear failure: it is tried
- * again, and the circuit breaker does not count it.
+ * Makes a task wait while its pinned data (volumes and paths tied to this node) is missing or in
+ * use by Compose. Throws {@link EngineFailure.Unclear}, which is retried and trips no breaker.
  */
 final class GuardedData {
   private final AssignedTask task;
@@ -53,7 +53,7 @@ final class GuardedData {
     }
   }
 
-  /** Returns the task with its kept volumes named; empty if that needs an image that is missing. */
+  /** Names the anonymous volumes that must persist. Empty if that needs a missing image. */
   Optional<AssignedTask> beforeCreate() {
     Optional<TaskSpec> kept = withKeptVolumes();
     kept.map(this::dataOf).ifPresent(this::requireExpected);
@@ -82,7 +82,7 @@ final class GuardedData {
             || user.service().equals(StackName.shortName(stack(), task.serviceName())));
   }
 
-  /** Fails if the container writes the data. Other projects may mount a parent directory. */
+  /** Fails if the container writes the data. Overlapping paths count only in the same project. */
   private void refuseWriter(DataUser user, LocalData data) {
     if (user.mounts().stream()
         .filter(UsedMount::writable)

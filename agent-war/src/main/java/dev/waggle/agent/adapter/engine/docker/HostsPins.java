@@ -24,16 +24,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The {@link PinnedName}s in the tasks' {@code /etc/hosts}. A running task reads that file and may
- * append to it. So a line is added at the end, and is removed by overwriting its first byte with
- * {@code #}. A task can also block each open for 45 s with a file lease, so no file is opened under
- * the monitor. Thread-safe.
+ * Maintains pins: lines in a task's {@code /etc/hosts} that override names the engine would get
+ * wrong. A running task reads that file and may append to it. So a line is added at the end, and is
+ * removed by overwriting its first byte with {@code #}. A task can also block each open for 45 s
+ * with a file lease, so no file is opened under the monitor. Thread-safe.
  */
 final class HostsPins {
   private static final Logger LOG = System.getLogger(HostsPins.class.getName());
   private static final String MARK = "\t# for the first lookups";
 
-  /** A task can make its file as large as it likes. */
+  /** The read limit, because a task can make its file as large as it likes. */
   private static final int MAX_BYTES = 1 << 20;
 
   private final Path directory;

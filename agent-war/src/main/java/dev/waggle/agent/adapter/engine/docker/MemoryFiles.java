@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Files with the bytes of secrets and configs, on a file system that is in memory only: {@code
- * <base>/<node>/<task>/<place>}. {@link TaskFiles} decides when they are filled. Nobody else can
+ * <base>/<node>/<task>/<index>}. {@link TaskFiles} decides when they are filled. Nobody else can
  * read the directory.
  */
 final class MemoryFiles {
@@ -54,7 +54,6 @@ final class MemoryFiles {
     this.mayChown = mayChown;
   }
 
-  /** Uses the host's usual tmpfs directories. */
   static MemoryFiles ofHost() {
     boolean root = isCalledRoot();
     List<Path> parents = new ArrayList<>();
@@ -69,7 +68,7 @@ final class MemoryFiles {
     return new MemoryFiles(parents, OwnUser.isRoot());
   }
 
-  /** Chooses only the directory, not privileges. Existing containers depend on that path. */
+  /** Selects the base directory. It must go by name, as existing containers mount that path. */
   private static boolean isCalledRoot() {
     return "root".equals(System.getProperty("user.name"));
   }
@@ -99,7 +98,6 @@ final class MemoryFiles {
     }
   }
 
-  /** Writes the task's files, replacing their contents. */
   void write(TaskRef task, List<ContainerFile> files, ContainerSecurity security) {
     List<Path> paths = reserve(task, files.size());
     for (ContainerFile file : files) {
@@ -128,7 +126,7 @@ final class MemoryFiles {
       String base = base().toString();
       Programs.run(List.of("mount", "--bind", base, base), "");
       Programs.run(List.of("mount", "-o", "remount,bind,exec", base), "");
-      // An engine in a mount namespace of its own gets new mounts, but no changed options.
+      // Bind again: an engine in its own mount namespace sees new mounts, but not remounts.
       Programs.run(List.of("mount", "--bind", base, base), "");
     }
   }
@@ -156,7 +154,6 @@ final class MemoryFiles {
         .ifPresent(MemoryFiles::delete);
   }
 
-  /** Tasks of the node that have files. */
   Set<TaskId> tasksOf(NodeId node) {
     Set<TaskId> tasks = new TreeSet<>();
     Optional<Path> directory = ofNode(node);

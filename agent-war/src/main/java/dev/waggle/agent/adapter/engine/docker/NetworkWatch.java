@@ -38,7 +38,6 @@ final class NetworkWatch {
     broken = callback;
   }
 
-  /** Tells the listener that it is time to check. */
   void hint() {
     listener.ifPresent(Runnable::run);
   }
@@ -91,8 +90,8 @@ final class NetworkWatch {
   }
 
   /**
-   * Whether a foreign container has started. Its connect event is too early: it is not yet listed
-   * as running. It may also be another node's task with a host port.
+   * Whether a container other than this node's tasks has started, such as another node's task with
+   * a host port. Its connect event would be too early, because it is not yet listed as running.
    */
   private boolean startsForeignContainer(Event event) {
     return "start".equals(event.getAction())

@@ -57,7 +57,7 @@ final class OneMapperConfig implements DockerClientConfig {
     return given.getRegistryUrl();
   }
 
-  /** The node has no logins, and docker-java's search for one refuses valid names of images. */
+  /** Returns null: the node has no logins, and docker-java's lookup rejects valid image names. */
   @Override
   public @Nullable AuthConfig effectiveAuthConfig(String imageName) {
     return null;

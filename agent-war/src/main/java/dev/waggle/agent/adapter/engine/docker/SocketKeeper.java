@@ -26,10 +26,10 @@ final class SocketKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SocketKeeper.class.getName());
   private static final long PAUSE_MILLIS = 500;
 
-  /** While no socket changes, containers are checked only once in this many pauses. */
+  /** While no socket changes, containers are checked only once in this many polls. */
   private static final int QUIET_PAUSES = 60;
 
-  /** One failure may be a container that is just ending. */
+  /** More than one, because a remount also fails in a container that is just exiting. */
   private static final int TRIES = 3;
 
   private static final String CURRENT = "/api/sock";
@@ -89,7 +89,7 @@ final class SocketKeeper implements AutoCloseable {
       return true;
     }
     try {
-      // Containers of 0.2 have no spare directory.
+      // SPARE is an extra mount of the socket's directory. Containers of release 0.2 lack it.
       List<String> mounts = List.of(SharedSocket.SPARE, socket.file().toString());
       List<String> running = questions.runningWith(mounts).stream().map(EngineAnswers::id).toList();
       failures.keySet().retainAll(running);
@@ -153,7 +153,7 @@ final class SocketKeeper implements AutoCloseable {
     if (!mounts.canBeChanged()) {
       return Optional.of("that needs root, the host's pid namespace, nsenter and mount");
     }
-    // The kernel mounts nothing on a deleted file.
+    // Unmount the old socket first, because the kernel mounts nothing on a deleted file.
     List<Programs.Ended> steps =
         new ArrayList<>(mounts.pointsOf(STALE).stream().map(mounts::unmount).toList());
     for (String place : placesOf(socket.file(), shown)) {

@@ -31,7 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Gives tasks that mount the engine's socket the node's own, see {@link SocketPlan}. */
+/** Replaces a task's mounts of the engine's socket with the node's API socket. */
 final class SocketMounts implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SocketMounts.class.getName());
 
@@ -41,7 +41,6 @@ final class SocketMounts implements AutoCloseable {
   /** Tasks that got the engine's socket, because the engine could not mount the node's. */
   private final Set<TaskRef> withEngineSocket = ConcurrentHashMap.newKeySet();
 
-  /** Starts a {@link SocketKeeper}. */
   SocketMounts(SharedSocket shared, EngineQuestions questions) {
     this.shared = shared;
     this.keeper = new SocketKeeper(shared, questions, Proc.HOST);

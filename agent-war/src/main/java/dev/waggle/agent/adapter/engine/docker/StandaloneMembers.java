@@ -26,7 +26,7 @@ final class StandaloneMembers {
 
   /** Returns the containers sorted by id. Makes no request if no network is attachable. */
   static List<MemberRow> of(Site site, EngineQuestions questions) {
-    // The leader only notes that a network with a local driver is in use.
+    // Networks with a local driver are included so that the leader knows that they are in use.
     List<NetworkId> attachable =
         Stream.concat(
                 site.table().networks().stream().filter(NetworkRow::attachable).map(NetworkRow::id),

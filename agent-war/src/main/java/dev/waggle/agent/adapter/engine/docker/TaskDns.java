@@ -116,7 +116,7 @@ final class TaskDns {
       }
       dns.resolvConf().ifPresent(text -> files.put(RESOLV_CONF, text));
     }
-    // The engine also lists the address on ingress under the host name, and no peer reaches that.
+    // The engine's /etc/hosts maps the host name to the ingress address, which no peer reaches.
     if ((overlays.stream().anyMatch(Overlay::ingress) || pins.has(task.id()))
         && attachments.stream().anyMatch(TaskDns::isOwnNetwork)) {
       files.put(HOSTS, "");
@@ -202,7 +202,7 @@ final class TaskDns {
         : configured;
   }
 
-  /** After its first start an engine does not tell the default bridge's gateway. */
+  /** Defaults to the subnet's first address: in its first run an engine lists no gateway. */
   private static Stream<String> gateway(EngineNetwork network) {
     return network.gateway().isEmpty()
         ? Subnet.parse(network.subnet()).map(subnet -> Ipv4.text(subnet.first() + 1)).stream()

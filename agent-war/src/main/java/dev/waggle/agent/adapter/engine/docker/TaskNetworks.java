@@ -137,7 +137,6 @@ final class TaskNetworks {
     }
   }
 
-  /** Deletes the DNS files of a task whose container was removed. */
   void forget(TaskId task) {
     dns.remove(task);
   }
@@ -150,7 +149,6 @@ final class TaskNetworks {
     return onDemand;
   }
 
-  /** Removes the on-demand networks that are unused after a container has stopped. */
   void release() {
     onDemand.sweep();
   }
@@ -199,8 +197,8 @@ final class TaskNetworks {
   }
 
   /**
-   * A bridge from before engine 28 must be recreated, and the first task on it would prevent that.
-   * If the engine refuses, it is in use already, and the task may as well join it.
+   * Removes a bridge created before engine 28, whose firewall blocks it, so that it is recreated
+   * before a task occupies it. If the engine refuses, it is in use already, and the task joins it.
    */
   private boolean removeIfBlocked(EngineNetwork bridge) {
     return !BridgeSpec.isUnprotected(bridge)
@@ -210,8 +208,8 @@ final class TaskNetworks {
   }
 
   /**
-   * Clients come by ingress, and answers may leave by another network. A container inherits the
-   * host's reverse path filter, and a strict one would drop those clients.
+   * Requests arrive on ingress, and replies may leave by another network. A container inherits the
+   * host's reverse path filter, and a strict one would drop those requests.
    */
   private static void loosenReversePathFilter(HostConfig host) {
     Map<String, String> sysctls = new TreeMap<>(Map.of("net.ipv4.conf.all.rp_filter", "2"));

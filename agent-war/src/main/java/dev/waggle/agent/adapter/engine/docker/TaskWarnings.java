@@ -118,7 +118,7 @@ final class TaskWarnings {
         || !volume.path("Labels").isEmpty();
   }
 
-  /** A mount without options takes the volume as it is. */
+  /** Returns the keys of differing options. A mount without options accepts any. */
   private static Set<String> otherOptions(Map<String, String> asked, JsonNode volume) {
     Set<String> keys = unmet(asked, volume.path("Options"));
     if (!asked.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Reads the counters of containers from their cgroups, v1 or v2. For one thread at a time. */
 public final class Cgroups {
-  /** The list of controllers that v2 has in {@code /proc/PID/cgroup}. */
+  /** The controller list of a cgroup v2 line in {@code /proc/PID/cgroup}, which is empty. */
   private static final String UNIFIED = "";
 
   private static final Pattern MOUNT =
@@ -25,9 +25,7 @@ public final class Cgroups {
   private final List<Hierarchy> mounted;
   private final Map<TaskId, Group> known = new HashMap<>();
 
-  /**
-   * @param top the cgroup that is seen at {@code point}
-   */
+  /** A mounted cgroup file system: the cgroup {@code top} is at the mount point {@code point}. */
   private record Hierarchy(List<String> controllers, Path top, Path point) {}
 
   private record Group(Path cpu, Path memory, boolean unified) {}
@@ -83,7 +81,7 @@ public final class Cgroups {
     return KernelText.number(KernelText.read(directory.resolve(file)), key);
   }
 
-  /** A hybrid system has both versions, and its controllers in v1. */
+  /** Tries v1 first, because a system that mounts both versions has its controllers there. */
   private Optional<Group> find(ContainerStatus container) {
     String listed = host.proc(container.pid() + "/cgroup");
     String id = container.containerId();

@@ -45,13 +45,12 @@ public final class DiskReads {
     this.timeout = timeout;
   }
 
-  /** Whether a read has failed by its timeout. */
   public static boolean isHung(EngineFailure failure) {
     return failure.getCause() instanceof TimeoutException
         || failure.getCause() instanceof RejectedExecutionException;
   }
 
-  /** Throws an {@link EngineFailure} that is not fatal. */
+  /** Runs the reader, or joins a running read of the path. A timeout is a retryable failure. */
   public HostPath read(String path, Function<String, HostPath> reader) {
     Callable<HostPath> work =
         () -> {

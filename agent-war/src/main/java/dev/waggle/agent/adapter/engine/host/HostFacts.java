@@ -20,7 +20,6 @@ public final class HostFacts {
   private static final Path MEMORY = Path.of("/proc/meminfo");
   private static final Path STATISTICS = Path.of("/proc/stat");
 
-  /** Maps the JVM's architecture names to the kernel's. */
   private static final Map<String, String> KERNEL_NAMES = Map.of("amd64", "x86_64");
 
   private HostFacts() {}

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The files that one process of this machine sees. Reads may hang: see {@link DiskReads}. */
+/** The file system as one process sees it. Reads may hang, so use {@link DiskReads}. */
 public final class HostPaths {
   private static final int MAX_LINKS = 40;
   private static final Path TOP = Path.of("/");

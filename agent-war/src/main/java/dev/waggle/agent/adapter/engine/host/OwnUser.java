@@ -5,7 +5,6 @@ public final class OwnUser {
   private static final String LINE = "Uid:";
   private static final int EFFECTIVE = 2;
 
-  /** A uid that no user can have. */
   private static final int NONE = -1;
 
   private OwnUser() {}

@@ -53,7 +53,7 @@ final class HostLinks {
   /** Runs commands of {@code ip} until one fails, and returns what they print. */
   String run(List<String> commands) {
     List<String> line = new ArrayList<>(enter);
-    // A command that enters a namespace would look for ip on the PATH only.
+    // The prefix command searches only the PATH, which may lack ip, so pass the full path.
     line.add(enter.isEmpty() ? "ip" : Programs.path("ip"));
     line.addAll(List.of("-oneline", "-batch", "-"));
     return Programs.run(line, String.join("\n", commands) + "\n").orThrow();

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class OutputTimes {
   private static final int PAIR = 2 * Long.BYTES;
 
-  /** Marks are read in batches: a slow task has one per line, too many to search for each. */
+  /** Marks are read in batches, because a search per line would be slow. */
   private static final int BATCH_SIZE = 256;
 
   private OutputTimes() {}
@@ -148,7 +148,7 @@ final class OutputTimes {
 
   /** The length of the log file at a point in time. */
   record Mark(long length, long nanos) {
-    /** Subtracts a nanosecond per byte, so each line has a unique time at which to resume. */
+    /** Dates a byte 1 ns before the next, so that a reader can resume at any line's time. */
     long nanosAt(long position) {
       return nanos - (length - position);
     }

@@ -99,7 +99,6 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     }
   }
 
-  /** Returns a new reader of the resource usage of the tasks and the machine. */
   public Gauges gauges() {
     return new ProcessGauges(tasks);
   }
@@ -296,7 +295,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
       }
       byte[] text = source.readAllBytes();
       if (Files.exists(script) && Arrays.equals(Files.readAllBytes(script), text)) {
-        return script; // nothing is written: the disk may be full
+        return script; // skip the write, which would fail on a full disk
       }
       // A shell reads its script incrementally, so running supervisors must keep the old inode.
       WholeFile.replace(script, text, WholeFile.PUBLIC);
@@ -310,7 +309,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
 
   private void spawn(TaskDirectory directory, Collection<String> command) {
     List<String> line = new ArrayList<>(enter);
-    // The JDK's thread that waits for a child would keep an undeployed application in memory.
+    // On a shared app server, fork: the JDK's thread that waits for a child would leak our classes.
     line.addAll(Hosting.shared() ? List.of("setsid", "--fork") : List.of("setsid"));
     line.addAll(List.of("sh", supervise.toString()));
     line.add(directory.path().toString());

@@ -117,8 +117,8 @@ final class ProcessGauges implements Gauges {
   }
 
   /**
-   * The read waits for a lock on the process's memory, which a hung file system may hold for ever.
-   * So it has its own thread, and the result is empty while that hangs.
+   * Reads a process's environment on another thread, because the read needs a lock that a hung file
+   * system may hold forever. Returns empty while such a read hangs.
    */
   private Optional<String> variables(long pid) {
     if (!reading.isDone()) {
@@ -165,7 +165,7 @@ final class ProcessGauges implements Gauges {
         * ProcStat.NANOS_OF_TICK;
   }
 
-  /** Workers map the same files, so those count once. Exact shares cost a walk over all pages. */
+  /** Sums anonymous memory. File mappings count once, because a task's processes share them. */
   private static OptionalLong memory(List<ProcStat> family) {
     long own = 0;
     long shared = 0;

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** The command, environment, working directory and user of a task that runs as a process. */
 final class ProcessLaunch {
-  /** The variable that marks all processes of a task, even those that leave its session. */
+  /** The environment variable that marks a task's processes, even those that leave its session. */
   static final String MARK = "WAGGLE_TASK_ID";
 
   /**

@@ -18,7 +18,7 @@ final class ProcessNetworks {
   /** The name prefix of the host's end of each veth pair. */
   static final String LINKS = "wp-";
 
-  /** Characters of the task id in a device name. Of 15, two remain for the link's number. */
+  /** Characters of the task id in a device name. Linux allows 15, and the index needs two. */
   private static final int ID_CHARS = 10;
 
   private ProcessNetworks() {}

@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two streams of a process in the order of their times. For a tail they are read twice, first
- * to count the lines: they have 40 MB at most.
+ * Merges a process's stdout and stderr by time. For {@code --tail} the files are read twice, first
+ * to count the lines. That is affordable because they hold 40 MB at most.
  */
 final class ProcessOutput implements TaskOutput {
   private static final int PARTS_AT_ONCE = 512;
   private static final Duration POLL = Duration.ofSeconds(1);
 
-  /** A task may fill its files faster than they are counted. */
+  /** A rotation restarts the line count. Limited, because a busy task may rotate every time. */
   private static final int MAX_RECOUNTS = 3;
 
   private final TaskDirectory directory;

@@ -37,7 +37,6 @@ final class ProcessRules {
     return spec(task).containerOrEmpty();
   }
 
-  /** Throws a fatal failure if the task cannot run as a process. */
   static void accept(AssignedTask task) {
     if (spec(task).containerSpec().isEmpty()) {
       throw EngineFailure.fatal("process runtime supports only tasks with a container spec");

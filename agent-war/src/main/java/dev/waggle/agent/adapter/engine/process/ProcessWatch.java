@@ -11,10 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/**
- * A poll for exited tasks, ten times a second. Each leaves a file, and a thread per task would cost
- * more than the poll.
- */
+/** Polls the tasks' exit files ten times a second, which is cheaper than a thread per task. */
 final class ProcessWatch implements Engine.Watch {
   private static final Logger LOG = System.getLogger(ProcessWatch.class.getName());
   private static final long EVERY_MILLIS = 100;

@@ -29,8 +29,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of one task that runs as a process: its settings, pids and exit code. The
- * supervisor writes {@code started/} and {@code exit}, this class the rest.
+ * The directory of one task that runs as a process: its settings, pids and exit code. Its
+ * supervisor, a shell script, writes {@code started/} and {@code exit}, this class the rest.
  */
 final class TaskDirectory {
   private static final String NODE = "node";
@@ -103,7 +103,7 @@ final class TaskDirectory {
     }
   }
 
-  /** Notes the ports of the host on which the task listens itself. */
+  /** Saves the host ports on which the task listens. */
   void notePorts(List<PortConfig> ports) {
     if (ports.isEmpty()) {
       return;

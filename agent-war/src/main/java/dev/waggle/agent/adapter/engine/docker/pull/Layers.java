@@ -52,7 +52,7 @@ final class Layers {
         .collect(Collectors.toSet());
   }
 
-  /** For a task's message. The size of a layer is unknown until its download begins. */
+  /** Returns the task's status message. It has no total, because layer sizes arrive late. */
   synchronized String summary() {
     if (layers.isEmpty()) {
       return "pulling the image: waiting for the registry";

@@ -18,8 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * One pull request, on a thread of its own. It does not use docker-java's command, which refuses
- * some valid names and drops or adds fields of the credentials.
+ * One image pull, on a thread of its own. It does not use docker-java's command, which refuses some
+ * valid names and drops or adds fields of the credentials.
  */
 final class Pull {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -50,7 +50,6 @@ final class Pull {
     return error;
   }
 
-  /** The time since the last progress. */
   Duration silence() {
     return Duration.ofNanos(nanos.getAsLong() - progressNanos);
   }

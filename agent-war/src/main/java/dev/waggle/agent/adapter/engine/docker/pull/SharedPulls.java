@@ -23,13 +23,13 @@ import java.util.function.LongSupplier;
  * threads.
  */
 public final class SharedPulls implements AutoCloseable {
-  /** The delay of the first report, and how long a pull without tasks waits for a new task. */
+  /** The delay of the first progress report, and how long a pull outlives its last task. */
   public static final Duration TICK = Duration.ofSeconds(5);
 
-  /** Each report costs the managers a log entry. */
+  /** Progress reports are rare, because each costs a Raft log entry. */
   private static final int TICKS_BETWEEN_REPORTS = 6;
 
-  /** Doubles with each stall, so that a pull that is only silent on a slow disk can finish. */
+  /** The stall timeout. It doubles with each stall, so that a pull on a slow disk can finish. */
   private static final int TICKS_TO_STALL = 12;
 
   private static final String STALLED =
@@ -122,7 +122,7 @@ public final class SharedPulls implements AutoCloseable {
             pull == null || pull.error().isDone() ? new Pull(http, wanted, nanos).start() : pull);
   }
 
-  /** Also cancels silent pulls that share a layer: they would keep its stalled download alive. */
+  /** Also cancels idle pulls that share a layer: they would keep its stalled download alive. */
   private synchronized void cancelStalled(Pull stalled, Demand demand) {
     if (stalled.error().isDone()) {
       return; // another task was first

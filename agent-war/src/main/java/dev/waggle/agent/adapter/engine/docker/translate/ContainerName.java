@@ -66,7 +66,6 @@ public final class ContainerName {
     return image.path("Config").path("Labels").path(TASK_LABEL).asText("");
   }
 
-  /** Whether a container, as the engine lists it, is a task's. */
   public static boolean isTaskContainer(JsonNode listed) {
     return TaskName.matches(
         listed.path("Names").valueStream().map(JsonNode::asText).toList(),

@@ -217,7 +217,7 @@ public final class ContainerSpecTranslator {
         .toList();
   }
 
-  /** Returns the network names. Attachments come first, because the spec holds network ids. */
+  /** Returns the network names. Prefers the attachments, because the spec holds only ids. */
   public List<String> networks() {
     List<NetworkAttachment> attachments = assigned.task().attachmentsOrEmpty();
     if (!attachments.isEmpty()) {

@@ -20,9 +20,6 @@ final class RunTranslator {
 
   private RunTranslator() {}
 
-  /**
-   * @param given the task's generic resources
-   */
   static void fill(HostConfig host, RunOptions run, List<GenericResource> given) {
     host.withPrivileged(run.privileged()).withShmSize(run.shmBytes());
     run.runtime().ifPresent(host::withRuntime);
