@@ -20,13 +20,13 @@ import java.util.Optional;
  * @param fullDisks the managers that are short of disk space, unless the rest form a quorum
  */
 record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
-  /** The growth allowed on full disks. A service spec fits; the log's reserve holds hundreds. */
+  /** Bytes a command may add on full disks: one service spec. The disk reserve fits hundreds. */
   private static final long SMALL_BYTES = 32 << 10;
 
   /** The new tasks allowed on full disks. Each is written several times before it runs. */
   private static final long FEW_TASKS = 200;
 
-  /** Why the command that turned one draft into the other is refused. */
+  /** Returns why a command is refused, given the drafts before and after it; empty if it fits. */
   Optional<Rejection> refusal(Draft before, Draft after) {
     if (isTooMuch(before.state(), after.state()) || hasTooManyTasks(before.state(), after)) {
       return Optional.of(Refusals.full(maxObjects));
@@ -46,7 +46,7 @@ record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
 
   /**
    * Checks the limit including global tasks. Older versions did not count them, so a swarm may be
-   * far above it. Only more tasks are refused then, and more nodes once the heap is really full.
+   * far above it. Such a swarm refuses only added tasks, and added nodes once the heap is full.
    */
   private boolean hasTooManyTasks(ClusterState before, Draft draft) {
     ClusterState after = draft.state();

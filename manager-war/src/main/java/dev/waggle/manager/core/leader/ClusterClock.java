@@ -11,15 +11,11 @@ public final class ClusterClock {
   private long baseMillis;
   private long baseNanos;
 
-  /**
-   * @param nanoTime a monotonic clock in nanoseconds
-   */
   public ClusterClock(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.baseNanos = nanoTime.getAsLong();
   }
 
-  /** Cluster time now, in milliseconds. */
   public long millis() {
     return baseMillis + (nanoTime.getAsLong() - baseNanos) / 1_000_000;
   }

@@ -60,14 +60,14 @@ public final class Leader {
    *
    * @param probes the probes to send; their results go to {@link #probed}
    * @param stepDown why another manager should lead
-   * @param pollRaft whether to pass the reachable managers to {@link #raftContacts}
+   * @param pollRaft whether to pass the reachable managers to {@link #onRaftContact}
    * @param againAtMillis the latest time for the next turn, if nothing happens before; may lie in
    *     the past
    */
   public record Turn(
       List<ProbeRequest> probes, Optional<String> stepDown, boolean pollRaft, long againAtMillis) {}
 
-  /** Lets the simulation inject faulty parts. The plane must use the same dispatcher. */
+  /** For simulation tests, which inject faulty parts. The plane must use the same dispatcher. */
   public Leader(Dispatcher dispatcher, ControlPlane plane) {
     this.dispatcher = dispatcher;
     this.plane = plane;
@@ -200,7 +200,6 @@ public final class Leader {
     }
   }
 
-  /** Refuses if the node's budget is spent. */
   private <R> boolean pays(
       NodeId node, WriteBudget.Cost cost, Consumer<Verdict<R>> answer, long nowMillis) {
     boolean paid = !isLeading() || dispatcher.budget().spend(state(), node, cost, nowMillis);
@@ -230,7 +229,7 @@ public final class Leader {
       answer.accept(Verdict.refused(WriteBudget.SPENT));
       return;
     }
-    // State changes are written at once. Withholding the ack makes the agent resend the rest.
+    // If statuses exceeded the write budget, refuse the report so that the agent resends them.
     boolean[] postponed = {false};
     plane.enqueue(
         Lane.REPORTS,

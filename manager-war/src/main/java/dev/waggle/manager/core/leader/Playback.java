@@ -32,13 +32,13 @@ import java.util.stream.Stream;
 
 /**
  * Simulates the leader's rounds on a copy of the state in virtual time, with its own deciders and
- * {@link IdealAgents}. Only the affected services ("in play", see {@link ForecastTrace}) advance.
- * Others are frozen, except that their stopping tasks end and free their resources.
+ * {@link IdealAgents}. Only the affected services (see {@link ForecastTrace}) advance. Others are
+ * frozen, except that their stopping tasks end and free their resources.
  */
 final class Playback {
   private static final int MAX_ROUNDS = 2_000;
 
-  /** Less than the number of tasks that an orchestrator creates in one round. */
+  /** Below an orchestrator's tasks per round, so the round after a full batch is never skipped. */
   private static final int FEW_CHANGES = 1_000;
 
   private final Forecast.Surroundings around;
@@ -178,8 +178,8 @@ final class Playback {
   }
 
   /**
-   * Returns whether to skip the round in which the leader rechecks its own changes. A few changes
-   * that only assign or stop tasks cause nothing there, and the next round still sees them.
+   * Whether to skip the round in which the leader rechecks its own changes. That round would do
+   * nothing after a few task assignments or stops, and the next round sees them anyway.
    */
   private boolean mayWait() {
     return events.size() < FEW_CHANGES

@@ -46,7 +46,7 @@ final class Round {
       long grown = sizes.of(attempt.unorderedChanges());
       boolean tooLarge = grown > limits.entryLimitBytes();
       if (bytes > 0 && (tooLarge || bytes >= limits.entryTargetBytes())) {
-        return; // it is decided anew in a later round
+        return; // the command stays queued for a later round
       }
       queue.removeFirst();
       decided.add(next);
@@ -92,7 +92,7 @@ final class Round {
     List<Transaction> parts = new ArrayList<>();
     List<Change> part = first;
     for (Change change : rest) {
-      // Keep nodes in the commands' entry: a volume's pin is derived only in this round.
+      // Keep nodes in the commands' entry: no later round could recompute their volume pins.
       boolean goesWithCommands =
           parts.isEmpty() && !commanded.isEmpty() && change.ref().kind() == ObjectKind.NODE;
       long max = goesWithCommands ? limits.entryLimitBytes() : limits.entryTargetBytes();

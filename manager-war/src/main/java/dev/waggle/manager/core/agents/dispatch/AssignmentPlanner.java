@@ -41,7 +41,8 @@ public final class AssignmentPlanner {
   /**
    * Returns the nodes whose assignments the events may have changed.
    *
-   * @param logins whether registry secrets are in use: a task that runs has its login withdrawn
+   * @param logins whether registry secrets are in use; if so, reaching RUNNING changes a task's
+   *     assignment, because its registry login is withdrawn
    */
   public static SortedSet<NodeId> concerned(List<ClusterEvent> events, boolean logins) {
     SortedSet<NodeId> nodes = new TreeSet<>();
@@ -90,11 +91,7 @@ public final class AssignmentPlanner {
         .toList();
   }
 
-  /**
-   * Everything that the node has to run.
-   *
-   * @param term in which this manager leads
-   */
+  /** Returns everything that the node has to run. {@code term} is this leader's Raft term. */
   static AssignmentSet complete(ClusterState state, NodeId node, long term, long sequence) {
     List<AssignedTask> tasks =
         state.tasksOn(node).stream()
@@ -144,9 +141,7 @@ public final class AssignmentPlanner {
     return change.isEmpty() ? Optional.empty() : Optional.of(change);
   }
 
-  /**
-   * Whether the agent owns the task: it has a node, and keeps it in the set until it is deleted.
-   */
+  /** Whether the task was given to an agent. It stays in the assignments until it is deleted. */
   private static boolean isAssigned(Task task) {
     return !task.state().isBefore(TaskState.ASSIGNED);
   }
@@ -177,14 +172,14 @@ public final class AssignmentPlanner {
         guard(state, task));
   }
 
-  /** Only a task that may still start needs the guard for its data. */
+  /** Returns the node's pre-start check of the task's volumes; empty once the task has started. */
   private static Optional<DataGuard> guard(ClusterState state, Task task) {
     return task.state().isBefore(TaskState.RUNNING)
         ? new TaskData(state, task).guard()
         : Optional.empty();
   }
 
-  /** The content of the task's registry secret. A task that runs or is to stop pulls no more. */
+  /** Returns the task's registry credentials, but only while it may still pull its image. */
   private static Optional<Payload> login(ClusterState state, Task task) {
     boolean mayPull =
         task.state().isBefore(TaskState.RUNNING)

@@ -31,13 +31,15 @@ import java.util.TreeSet;
  * </ul>
  */
 final class DegradedNodes implements Impairments.Presence {
-  /** This stored message tells any leader that a session alone does not make the node Ready. */
+  /**
+   * A node that is Down with this message needs a working engine to be Ready, not just a session.
+   */
   private static final String ENGINE_AWAY =
       "the node's engine does not answer: start or restart it";
 
   private static final long SHORTEST_PAUSE = 900;
 
-  /** While all nodes are healthy, the check only looks for a lag of 15 s, so it can be rare. */
+  /** While all nodes are healthy, checks only detect a 15 s network table lag, so can be rare. */
   private static final long CALM_CHECK_EVERY = 900;
 
   private final Sessions sessions;
@@ -184,7 +186,7 @@ final class DegradedNodes implements Impairments.Presence {
     }
     OptionalLong since = liveness.silentSince(node);
     if (since.isEmpty()) {
-      return OptionalLong.of(nowMillis); // it is Down
+      return OptionalLong.of(nowMillis); // the node is Down
     }
     return nowMillis - since.getAsLong() >= liveness.timeouts().late()
         ? since

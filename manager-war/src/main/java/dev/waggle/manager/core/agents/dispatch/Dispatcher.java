@@ -39,9 +39,9 @@ import java.util.SortedMap;
  * The leader's side of all sessions, and the decider that writes which nodes are Down. Touched by
  * the control thread only; times are cluster time in milliseconds.
  *
- * <p>Sessions and reports are commands: their answer means that an entry of this term was applied,
- * so an agent never acts on a deposed leader's state. Heartbeats and probes are events, and only
- * what they change is ever written.
+ * <p>Sessions and reports are commands: they are answered only after a log entry of this term was
+ * applied, so an agent never acts on a deposed leader's state. Heartbeats and probes are events,
+ * and only what they change is ever written.
  */
 public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience {
 
@@ -62,9 +62,6 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private boolean readinessChanged;
   private boolean settling;
 
-  /**
-   * @param me the node that this manager runs on
-   */
   public Dispatcher(NodeId me) {
     this.me = me;
   }
@@ -74,7 +71,6 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     term = newTerm;
   }
 
-  /** The result of a heartbeat. */
   public enum HeartbeatResult {
     ACCEPTED,
     /** The session is not current in this term. The agent must open a new one. */
@@ -120,7 +116,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       hello.table().ifPresent(held -> heldTables.put(hello.nodeId(), held));
       degraded.opened(draft.state(), node.get(), context.clusterMillis());
       if (Impairments.isSealed(node.get())) {
-        draft.markDirty(hello.nodeId()); // so that Impairments unseals it in this round
+        draft.markDirty(hello.nodeId()); // so that Impairments clears the flag in this round
       }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
       liveness.onHeartbeat(hello.nodeId(), context.clusterMillis());
@@ -142,7 +138,10 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
         .isPresent();
   }
 
-  /** Opens no session, since the node's old epoch may still run, but counts the node as alive. */
+  /**
+   * Tells the node that the swarm was recreated, and counts it as alive. Opens no session, because
+   * the node's old swarm may still be running.
+   */
   private Verdict<ManagerMessage> announceLaterEpoch(
       Hello hello, ClusterState state, DecisionContext context) {
     if (state.nodes().contains(hello.nodeId())) {
@@ -181,7 +180,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * Returns the command that stores a node's task statuses and farewell.
+   * Returns the command that stores a node's task statuses and its stop or leave notice.
    *
    * @param postponed called if a status exceeds the write budget; the node must send it again
    * @return the number of statuses that changed something
@@ -214,9 +213,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * Processes a heartbeat.
-   *
-   * @param sent sequence of the last assignment message sent in the session
+   * @param sent the sequence number of the session's last assignment message
    */
   public HeartbeatResult heartbeat(
       NodeId node, SessionId session, Heartbeat beat, long sent, long atMillis) {
@@ -233,7 +230,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return goesOn ? HeartbeatResult.ACCEPTED : HeartbeatResult.TOO_FAR_BEHIND;
   }
 
-  /** Removes the table digest from the node's hello. It is valid only for the first table. */
+  /**
+   * Returns the digest of the node's network table from its hello, once: it is stale afterwards.
+   */
   Optional<TableDigest> takeHeldTable(NodeId node) {
     return Optional.ofNullable(heldTables.remove(node));
   }
@@ -244,9 +243,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * Records Raft contact with a manager, possibly before this term. Earlier silence counts only up
-   * to the point of being late. So the node is probed at once, but its agent, which may run even if
-   * Raft does not, has time to find this leader.
+   * Records Raft contact with a manager. Silence before this term counts as three missed heartbeats
+   * at most. So the node is probed at once, but its agent, which may run even if Raft does not, has
+   * time to find this leader.
    */
   public void onRaftContact(NodeId manager, long atMillis) {
     liveness.onRaftContact(
@@ -263,15 +262,13 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return liveness.takeRequests();
   }
 
-  /** Whether the node may take new tasks, as far as its session says. */
   public boolean takesTasks(NodeId node) {
     return sessions.has(node) && sessions.notReady(node).isEmpty();
   }
 
   /**
-   * Whether every node that is to take tasks has a session, or has had the time to open one since
-   * this leader was elected: see {@link HeartbeatTimeouts#settling}. It stays so when a session is
-   * lost later.
+   * Whether all active nodes have connected to this leader, or the time for that ({@link
+   * HeartbeatTimeouts#settling}) has passed. Once true, it stays true for the term.
    */
   @Override
   public boolean isSettled(ClusterState state) {
@@ -372,9 +369,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * How long a session lasts without a heartbeat. In a large swarm that is longer while the machine
-   * answers: the heartbeats of a busy leader are late together, and new sessions would keep it
-   * busy.
+   * Returns how long a session lasts without a heartbeat. That is longer in a large swarm, because
+   * a busy leader reads all heartbeats late, and reconnects would add to its load.
    */
   private long sessionMillis() {
     return liveness.isLarge() ? liveness.timeouts().lateInLargeSwarm() : liveness.timeouts().late();
@@ -436,7 +432,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
         .ifPresent(known -> draft.put(known.withUpdatedAt(context.wallClock())));
   }
 
-  /** Returns the live statuses that differ from the stored ones; see {@link ShownNodes}. */
+  /** Returns the live node statuses that differ from the stored ones. */
   public SortedMap<NodeId, ShownStatus> shown(ClusterState state) {
     return shown.of(
         new ShownNodes(sessions, liveness, reports, degraded, termSinceMillis, nowMillis),

@@ -20,7 +20,7 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
   /** How long the warning about a duplicate node identity is shown. */
   static final long SHOWN_CLAIM = 60_000;
 
-  /** A shorter period would take every late packet for a dead machine. */
+  /** With a shorter period, one delayed packet would look like a dead machine. */
   private static final long SHORTEST_PERIOD = 1_000;
 
   /** A cleanly stopped node is expected back, so it gets this many grace periods. */

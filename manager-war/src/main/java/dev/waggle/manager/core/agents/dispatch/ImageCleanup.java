@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** The leader's part in removing unused images. Confined to the control thread. */
 public final class ImageCleanup {
-  /** Every node asks each minute, so names are parsed only when the services have changed. */
+  /** The services whose images are cached below, because every node asks once a minute. */
   private Table<ServiceId, Service> services = ClusterState.empty().services();
 
   private Map<String, String> keys = Map.of();
@@ -106,7 +106,6 @@ public final class ImageCleanup {
     return known == null ? ImageReference.key(image) : known;
   }
 
-  /** Whether {@link #store} would write. */
   public static boolean isNews(ClusterState state, NodeId node, RemovedImages total) {
     return total.count() > 0
         && total.bytes() >= 0
@@ -118,7 +117,7 @@ public final class ImageCleanup {
             .isPresent();
   }
 
-  /** Stores the node's total. The history shows the difference. */
+  /** Stores the node's running total of removed images. The history shows each increase. */
   public static Command<RemovedImages> store(NodeId id, RemovedImages total) {
     return (draft, context) -> {
       if (isNews(draft.state(), id, total)) {

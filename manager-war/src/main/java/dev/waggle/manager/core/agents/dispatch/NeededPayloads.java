@@ -42,7 +42,7 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
     return new NeededPayloads(secrets, configs);
   }
 
-  /** A node that was downgraded would start its task with an empty file. */
+  /** Checked because a downgraded node would ignore the driver and mount an empty secret. */
   private static boolean knowsDrivers(ClusterState state, NodeId node) {
     return state.nodes().get(node).filter(it -> it.supports(Feature.SECRET_DRIVERS)).isPresent();
   }
@@ -68,7 +68,6 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
     return configs.values().stream().filter(c -> !before.configs.containsKey(c.id())).toList();
   }
 
-  /** Returns the secrets that are no longer needed. */
   List<SecretId> endedSecrets(NeededPayloads before) {
     return before.secrets.keySet().stream().filter(id -> !secrets.containsKey(id)).toList();
   }

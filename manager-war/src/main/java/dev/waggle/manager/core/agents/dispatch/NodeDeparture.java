@@ -10,7 +10,7 @@ import dev.waggle.protocol.Farewell;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Marks a node Down or Disconnected, after its farewell or a timeout. */
+/** Marks a node Down or Disconnected, after a timeout or its farewell (stop or leave notice). */
 public final class NodeDeparture {
   private NodeDeparture() {}
 

@@ -183,7 +183,6 @@ final class NodeLiveness {
     return calm.isPresent() && watches.size() == nodes;
   }
 
-  /** Returns the number of full checks so far. */
   long checks() {
     return checks;
   }
@@ -242,8 +241,8 @@ final class NodeLiveness {
   }
 
   /**
-   * Only the first "starting" report since the last session or lock counts. A start that hangs or
-   * keeps failing must not hold the node's tasks forever.
+   * Whether the node reports "starting" for the first time since it had a session or was locked.
+   * Later reports are ignored, so that a hanging start cannot delay rescheduling forever.
    */
   private boolean beginsToStart(Node node, Watch watch) {
     long locked = watch.lockedMillis(node);
@@ -282,7 +281,7 @@ final class NodeLiveness {
         && !hasJustAnswered
         && watch.isProbeDue(nowMillis, every)) {
       watch.probed(nowMillis);
-      // A busy leader makes hundreds late. Involve other managers only for suspect nodes.
+      // A busy leader sees many nodes as late, so other managers probe only the suspect ones.
       boolean alone =
           isLarge()
               && !watch.missedAnyProbe()
@@ -346,7 +345,7 @@ final class NodeLiveness {
     return timeouts.settling(watches.size());
   }
 
-  /** Nodes that are Down do not count. */
+  /** Whether the swarm is large, not counting nodes that are Down. */
   boolean isLarge() {
     return watches.size() > Pace.FEW_NODES;
   }
@@ -400,12 +399,11 @@ final class NodeLiveness {
     return watch != null && watch.isSilent();
   }
 
-  /** Nodes to be written as Down, with the reason. */
+  /** Returns the nodes to mark Down, with the reason. */
   SortedMap<NodeId, String> gone() {
     return gone;
   }
 
-  /** Nodes to be written as starting. */
   SortedSet<NodeId> starting() {
     return starting;
   }

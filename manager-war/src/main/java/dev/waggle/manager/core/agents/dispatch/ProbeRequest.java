@@ -7,7 +7,7 @@ import dev.waggle.model.id.NodeId;
  *
  * @param address host and port that the node reported
  * @param sentAtMillis identifies the probe when its results come back
- * @param alone whether only the leader probes, without reading a greeting
+ * @param alone whether only the leader probes, without reading the node's status banner
  */
 public record ProbeRequest(NodeId node, String address, long sentAtMillis, boolean alone) {
   /** Creates a request for all managers. */

@@ -23,18 +23,16 @@ public record ProbeResult(
     Optional<String> startingInBoot,
     boolean leaderExpired) {
 
-  /** Creates the result of a plain connect, without a greeting. */
+  /** Creates the result of a plain connect, in which the node reported no status. */
   public ProbeResult(NodeId node, NodeId prober, boolean answered, long sentAtMillis) {
     this(node, prober, answered, sentAtMillis, Optional.empty(), Optional.empty(), false);
   }
 
-  /** Adds the node's report that it is locked. */
   public ProbeResult locked(String bootId) {
     return new ProbeResult(
         node, prober, answered, sentAtMillis, Optional.of(bootId), startingInBoot, leaderExpired);
   }
 
-  /** Adds the node's report that it is starting. */
   public ProbeResult starting(String bootId) {
     return new ProbeResult(
         node, prober, answered, sentAtMillis, lockedInBoot, Optional.of(bootId), leaderExpired);

@@ -28,9 +28,9 @@ final class RejoinBarrier {
   private final Set<NodeId> willing = new HashSet<>();
 
   /**
-   * Returns whether to refuse the node because the original swarm was seen running. A hello without
-   * an epoch only means that the node's managers are unreachable; after {@code waggle rejoin} it
-   * names this epoch. This also keeps a node from learning that it was removed here.
+   * Whether to refuse the node because the swarm from which the backup came was seen running. A
+   * hello without an epoch only means that the node cannot reach its managers; after {@code waggle
+   * rejoin} it names this epoch. The refusal also hides from a node that it was removed here.
    */
   static boolean leavesToRival(ClusterState state, Hello hello) {
     return hello.life().isEmpty()

@@ -37,10 +37,12 @@ public final class SessionFeeds {
 
   private static final int SWEPT_PER_MILLI = 10;
 
-  /** No agent version reads the sequence number, so all streams share one message. */
+  /** All streams share one keep-alive, because no agent version reads its sequence number. */
   private static final ManagerMessage KEEP_ALIVE = new ManagerMessage.KeepAlive(0);
 
-  /** Keep-alives slow down only when idle: a busy leader may stall, and needs the margin. */
+  /**
+   * Keep-alives slow down only when idle, because a busy leader may stall and delay them further.
+   */
   private static final int IDLE_AFTER_SECONDS = 10;
 
   /** A network table with this many rows may take seconds to reach all nodes. */
@@ -75,7 +77,10 @@ public final class SessionFeeds {
     private long imageQuestion;
     private final VolumeFeed volumes = new VolumeFeed();
 
-    /** For each large table in transit: the sequence before it, and until when lag is fine. */
+    /**
+     * A large network table delays the messages behind it. For each one in transit, maps the last
+     * sequence number before it to the time until which that lag is tolerated.
+     */
     private final SortedMap<Long, Long> heldUp = new TreeMap<>();
 
     Open(SessionId session, Stream stream, AssignmentFeed feed) {
@@ -162,7 +167,7 @@ public final class SessionFeeds {
     return timeout.toSeconds() >= 8 ? 3 : timeout.toSeconds() >= 5 ? 2 : 1;
   }
 
-  /** Answers each question once on a stream; returns whether this one was new. */
+  /** Tells the node which of its images are unused. Returns false for a repeated or stale query. */
   public boolean answer(NodeId node, ImageQuestion question, ClusterState state) {
     Open found = open.get(node);
     if (found == null

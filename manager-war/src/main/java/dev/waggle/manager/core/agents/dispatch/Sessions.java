@@ -18,7 +18,7 @@ import java.util.TreeMap;
 final class Sessions {
   private static final int BEATS_BEHIND = 3;
 
-  /** The first message holds all tasks, secrets and configs: over a slow line it takes a while. */
+  /** Heartbeats allowed for the first message, which holds all tasks, secrets and configs. */
   private static final int BEATS_BEFORE_THE_FIRST = 20;
 
   /** Closer heartbeats count as one, since agents also send one after each network table. */
@@ -27,7 +27,7 @@ final class Sessions {
   /** The initial sequence, chosen so that the first heartbeat does not count as progress. */
   private static final long NO_BEAT_YET = Long.MAX_VALUE;
 
-  /** Caps reported epochs. A new epoch exceeds them all, so a forged one must leave room. */
+  /** Ignores higher reported epochs, so that a forged one cannot make the next epoch overflow. */
   private static final long HIGHEST_EPOCH = 1L << 40;
 
   /** Ordered by the time of the last heartbeat. */

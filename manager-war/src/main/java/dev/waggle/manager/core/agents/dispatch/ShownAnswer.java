@@ -3,5 +3,5 @@ package dev.waggle.manager.core.agents.dispatch;
 import dev.waggle.model.id.NodeId;
 import java.util.Map;
 
-/** The live node statuses that differ from the stored ones, as the leader sends to followers. */
+/** The leader's reply to a follower: the live node statuses that differ from the stored ones. */
 public record ShownAnswer(Map<NodeId, ShownStatus> nodes) {}

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Caches the result of {@link ShownNodes} until its inputs change. */
+/** Caches the live node statuses until their inputs change. */
 final class ShownCache {
   private static final int SHOWN_PER_MILLI = 2;
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** A node's live status, which the leader displays but does not store. */
 public record ShownStatus(NodeState state, String message) {
-  /** Returns false if the status only mentions a mode that the operator has chosen. */
+  /** Returns false if the node is Ready and only notes that its networks are in local mode. */
   public boolean isTrouble() {
     return state != NodeState.READY || !message.equals(NetworkRemarks.LOCAL_MODE);
   }

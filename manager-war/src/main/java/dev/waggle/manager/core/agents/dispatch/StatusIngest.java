@@ -59,7 +59,6 @@ final class StatusIngest {
     return Verdict.accepted(news);
   }
 
-  /** Whether one of the node's tasks reaches a later state. */
   static boolean hasStep(ClusterState state, NodeId node, List<TaskStatusUpdate> updates) {
     return updates.stream()
         .anyMatch(

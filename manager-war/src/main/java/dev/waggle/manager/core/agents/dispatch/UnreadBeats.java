@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Queues heartbeats for the leader's next turn. Keeps only each node's newest one: others would
- * pile up without limit, and count as lag. Not thread-safe.
+ * Queues heartbeats until the control thread reads them. Keeps only each node's newest one: others
+ * would pile up without limit, and count as lag. Not thread-safe.
  */
 public final class UnreadBeats {
   private Map<NodeId, Unread> byNode = new LinkedHashMap<>();

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Sends one session all its orders for cluster volumes, whenever they change. */
+/** Tells one node which cluster (CSI) volumes to handle. Sends the full list on each change. */
 final class VolumeFeed {
   private Optional<ManagerMessage.Volumes> lastSent = Optional.empty();
 

@@ -62,7 +62,7 @@ final class Watch {
       unanswered = Math.min(PROBES, unanswered + 1);
     }
     if (result.answered()) {
-      answered |= result.lockedInBoot().isEmpty(); // "locked" is not from the probe port
+      answered |= result.lockedInBoot().isEmpty(); // "locked" comes from another port
       answerMillis = Math.max(answerMillis, result.sentAtMillis());
       answerToMeMillis =
           mine ? Math.max(answerToMeMillis, result.sentAtMillis()) : answerToMeMillis;
@@ -150,7 +150,9 @@ final class Watch {
     return answered;
   }
 
-  /** A node's greeting to a probe. It is ignored after a reboot, which has ended all tasks. */
+  /**
+   * When a node last reported a status to a probe. Ignored after a reboot, which ends all tasks.
+   */
   private static final class LastGreeting {
     private long millis = NEVER;
     private String bootId = "";

@@ -30,11 +30,10 @@ public final class WriteBudget {
   /** When each bucket is full again, in cluster time. */
   private final Map<Optional<NodeId>, Long> fullAt = new HashMap<>();
 
-  /** What a write is for. */
   public enum Cost {
     SESSION(1, 0),
     RENEWAL(10, 0),
-    /** A status that changes no state, a report on networks, anything else. */
+    /** Any other write, such as a network report or a task status with an unchanged state. */
     CHANGE(1, RESERVE);
 
     private final int tokens;

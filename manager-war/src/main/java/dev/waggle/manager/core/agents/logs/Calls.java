@@ -14,7 +14,7 @@ public interface Calls {
   /** Returns whether the limit of open calls is reached, for that node or in total. */
   boolean isFull(NodeId node);
 
-  /** A connection to an agent that belongs to one client. */
+  /** A connection to an agent, used for one client's request. */
   interface Call {
     void send(byte[] bytes);
 

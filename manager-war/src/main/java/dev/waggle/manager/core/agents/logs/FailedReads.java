@@ -18,7 +18,7 @@ final class FailedReads {
   private final Map<TaskId, Long> failingSince = new HashMap<>();
   private final Map<TaskId, Long> dueAt = new LinkedHashMap<>();
 
-  /** Notes a failure; false if the task has had one since its last line. */
+  /** Schedules a retry. Returns whether this is the task's first failure since its last line. */
   boolean add(TaskId task, long nowMillis) {
     Long since = failingSince.putIfAbsent(task, nowMillis);
     long pause = since == null ? 0 : Math.min(nowMillis - since, MAX_PAUSE_MILLIS);
@@ -32,7 +32,6 @@ final class FailedReads {
     dueAt.remove(task);
   }
 
-  /** Returns the tasks that wait for a retry. */
   Set<TaskId> waiting() {
     return Set.copyOf(dueAt.keySet());
   }

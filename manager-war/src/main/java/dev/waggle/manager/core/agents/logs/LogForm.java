@@ -43,7 +43,7 @@ record LogForm(LogOrder order, boolean idsOnly) {
         .flip();
   }
 
-  /** Formats a warning as a task's line: the Docker CLI exits on error frames and other lines. */
+  /** Formats a warning as a task's log line, because the Docker CLI exits on any other output. */
   ByteBuffer warning(String node, TaskId task, long nanos, String words) {
     String text = "warning: " + Printable.line(words) + (order.terminal() ? "\r\n" : "\n");
     return line(

@@ -35,7 +35,7 @@ public final class LogMerge {
   /** Throttles the scan for new tasks in proportion to the service's size. */
   private static final int TASKS_PER_MILLI = 5;
 
-  /** Where the answer goes. */
+  /** The response to the client. */
   public interface Output {
     boolean hasRoom();
 
@@ -135,7 +135,6 @@ public final class LogMerge {
     }
   }
 
-  /** Closes all calls to nodes. */
   public void close() {
     nodes.forEach(NodeLogs::hangUp);
     nodes.clear();
@@ -193,7 +192,9 @@ public final class LogMerge {
     return nodes.getLast();
   }
 
-  /** Returns a line that must wait for the older ones of other nodes. */
+  /**
+   * Writes the node's buffered output. In sorted mode, returns its next line for merging instead.
+   */
   private Optional<LogPiece> serve(NodeLogs node, ClusterState state) {
     Optional<Node> known = state.nodes().get(node.id());
     boolean down = known.filter(it -> it.status().state() != NodeState.DOWN).isEmpty();

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The logs that one reader still wants from one node, and the call that delivers them. */
+/** The logs that one client still wants from one node, and the agent connection ("call") in use. */
 final class NodeLogs implements Calls.Listener {
   /** The read timeout; agents send every second. Only time spent waiting for the node counts. */
   static final long SILENCE_MILLIS = 5_000;

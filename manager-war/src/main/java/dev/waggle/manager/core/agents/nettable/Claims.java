@@ -16,12 +16,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Resolves conflicts over the data path address and the tunnel key that a node reports. Nodes with
- * one address are one machine to all others, and get each other's traffic. The source address of a
- * node's session decides: the node cannot choose it, and all versions store it.
+ * Resolves conflicts over the data path address and the tunnel key that a node reports. Two nodes
+ * with the same address would receive each other's traffic. The source address of a node's session
+ * decides: the node cannot choose it, and all versions store it.
  *
  * <pre>
- * the holder and the newcomer          the address
+ * current holder and newcomer          the address
  * connect from the same address        is shared, unless a Ready holder has another boot id
  * a manager and a node on its machine  is shared
  * only the newcomer connects from it   goes to the newcomer
@@ -113,7 +113,7 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
         .filter(other -> held(other).filter(which).isPresent() && !other.id().equals(node.id()));
   }
 
-  /** Returns the node's report; empty if it neither has nor needs a row in the table. */
+  /** Returns the node's stored report; empty if the node takes no part in overlay networks. */
   private static Optional<NodeNetwork.Reported> held(Node node) {
     return node.bookkeeping()
         .network()
@@ -121,7 +121,7 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
         .map(NodeNetwork::reported);
   }
 
-  /** Two nodes in local mode send each other nothing, wherever they are. */
+  /** Nodes in local mode send no overlay traffic, so their addresses cannot conflict. */
   private static boolean isLocal(Node node) {
     return held(node).filter(NodeNetwork.Reported::local).isPresent();
   }
@@ -182,7 +182,9 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
             .orElse("");
   }
 
-  /** Clears the node's network data. With number 0, no version gives it a row in the table. */
+  /**
+   * Clears the node's network data. Node number 0 omits it from the network table in any version.
+   */
   private static Node without(Node node, String why) {
     NodeNetwork.Reported nothing =
         held(node)

@@ -38,8 +38,8 @@ import java.util.TreeSet;
  * A freed address goes to another service only after all nodes that are not sealed have confirmed.
  *
  * <p>When many nodes of a large swarm lag, the leader is the bottleneck, and sealing them would add
- * load. So they get five minutes, unless an address is freed: only the seal records that for the
- * next leader.
+ * load. So they get five minutes, unless an address is freed: only a stored seal tells the next
+ * leader not to reuse that address.
  */
 public final class Impairments {
   private static final long LAG_MILLIS = 15_000;
@@ -152,7 +152,7 @@ public final class Impairments {
     due.add(node.id());
   }
 
-  /** Only the term's first table restarts the lag, or a node could evade it by new sessions. */
+  /** Restarts the lag timer only once per term, so that a node cannot evade it by reconnecting. */
   void sentWhole(NodeId node, long nowMillis) {
     Standing standing = standings.get(node);
     if (standing != null && !standing.wasSentTable) {
@@ -161,7 +161,6 @@ public final class Impairments {
     }
   }
 
-  /** Called when the node's reported faults have changed. */
   public void reported(NodeId node) {
     due.add(node);
   }
@@ -180,7 +179,7 @@ public final class Impairments {
     }
   }
 
-  /** Called after the last confirmation of a turn. */
+  /** Called after each batch of confirmations, to release the addresses that waited for them. */
   void confirmedAll(ClusterState state, long nowMillis) {
     if (releases.isAwaited()) {
       confirm(state, nowMillis);
@@ -234,7 +233,7 @@ public final class Impairments {
     return !due.isEmpty() || releases.wantsRound();
   }
 
-  /** Writes what differs from the state; the allocator comes after it in the round. */
+  /** Stores the changed impairments. Runs before the address allocator, which reads them. */
   public void write(Draft draft, long nowMillis) {
     // Can be shared by all nodes: writing an impairment does not change its inputs.
     Optional<LastTables> tables = Optional.of(new LastTables(draft.state(), releases));
@@ -352,7 +351,7 @@ public final class Impairments {
     return node.bookkeeping().network().filter(part -> part.number() != 0).isPresent();
   }
 
-  /** Returns whether the node's last table is reserved, so that releases do not wait for it. */
+  /** Whether the addresses in the node's last table are reserved, so that it need not confirm. */
   public static boolean isSealed(Node node) {
     return Impairment.of(node).lastTable().filter(Impairment.LastTable::sealed).isPresent();
   }

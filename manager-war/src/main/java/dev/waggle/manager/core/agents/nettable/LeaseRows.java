@@ -32,7 +32,7 @@ final class LeaseRows {
         .map(lease -> MemberRow.of(node.id(), lease));
   }
 
-  /** Empty while an older manager could not store a lease. */
+  /** Returns the network's lease status; empty until all managers support leases. */
   static Optional<NetworkRow.Leasing> leasing(ClusterState state, NetworkId network) {
     if (!Features.isAvailable(state, Feature.LEASES)) {
       return Optional.empty();
@@ -75,7 +75,7 @@ final class LeaseRows {
         .limit(MAX_WANTED_OF_A_NODE);
   }
 
-  /** The allocator runs in the round that stores a request, so one without a lease is refused. */
+  /** Returns the requests without a lease. They were refused, since leases are granted at once. */
   private static List<LeaseClaims.Request> refused(NodeNetwork part, NetworkId network) {
     return part.reported().leases().orElse(LeaseClaims.NONE).requests().stream()
         .filter(request -> request.network().equals(network))

@@ -36,10 +36,10 @@ public final class NodeReports {
   /** Nodes whose budget had no room for their report; their next heartbeat tries again. */
   private final Set<NodeId> postponed = new HashSet<>();
 
-  /** Why a node has not got the address or the key that it reports. */
+  /** Why a node's reported data path address or tunnel key was refused. */
   private final Map<NodeId, String> refused = new HashMap<>();
 
-  /** Cached because the leader may recompute node statuses after every turn. */
+  /** Cached because the leader may recompute node statuses after every batch of events. */
   private final Map<NodeId, Remarked> remarked = new HashMap<>();
 
   private record Remarked(NetworkRemarks from, List<String> texts) {}
@@ -84,7 +84,6 @@ public final class NodeReports {
     return report.leases().map(LeaseClaims::serial).orElse(0L);
   }
 
-  /** A heartbeat came without a report. */
   public void takeNone(NodeId node) {
     if (!byNode.containsKey(node) && bareBeats.merge(node, 1, Integer::sum) == BEATS_TO_REPORT) {
       unwritten.add(node);
@@ -96,9 +95,9 @@ public final class NodeReports {
   }
 
   /**
-   * Writes what differs from the state.
+   * Stores the changed reports.
    *
-   * @param pays takes one write from a node's budget, if there is one
+   * @param pays charges one write to a node's budget; false if that is exhausted
    */
   public void write(Draft draft, DecisionContext context, Predicate<NodeId> pays) {
     if (!byNode.isEmpty()) {

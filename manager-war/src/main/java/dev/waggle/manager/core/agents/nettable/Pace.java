@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.agents.nettable;
 
 /**
- * Throttles work whose cost grows with the number of nodes. Each heartbeat causes a turn of the
- * leader, so doing such work in every turn would be quadratic. A small swarm is not throttled.
- * Confined to the control thread.
+ * Throttles work whose cost grows with the number of nodes. Each heartbeat wakes the leader, so
+ * doing such work on every wake-up would be quadratic. A small swarm is not throttled. Confined to
+ * the control thread.
  */
 public final class Pace {
   /** The largest swarm that is not throttled. */

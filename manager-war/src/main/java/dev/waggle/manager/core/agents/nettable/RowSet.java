@@ -27,7 +27,7 @@ final class RowSet<T> {
   private final Map<String, Long> hashes = new HashMap<>();
   private final Map<Part, Long> sums = new HashMap<>();
 
-  // These are replaced, not cleared: to clear or visit a hash table costs the largest size it had.
+  // Replaced instead of cleared, because a hash table never shrinks and would stay slow to visit.
   private Map<String, Optional<T>> former = new HashMap<>();
   private Set<String> unhashed = new HashSet<>();
 

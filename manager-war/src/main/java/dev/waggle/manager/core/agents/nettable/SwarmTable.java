@@ -37,8 +37,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The network table of the whole swarm, of which each node gets a part. It follows the state event
- * by event, so a row is made once for all nodes, and only when its objects have changed.
+ * The swarm's network table: nodes, networks, services and members (tasks and standalone
+ * containers). Each node gets a part of it. It is updated event by event, so a row is built once
+ * for all nodes, and only when its objects have changed.
  */
 final class SwarmTable {
   private final RowSet<NodeRow> nodes = new RowSet<>(row -> List.of());
@@ -71,11 +72,7 @@ final class SwarmTable {
   private ObjectRows.DataPath path = new ObjectRows.DataPath(0, false);
   private long index;
 
-  /**
-   * A member that is to stop.
-   *
-   * @param since the index of the first table that says so
-   */
+  /** A stopping member. {@code since} is the log index of the first table that marks it so. */
   record Leaving(MemberRow row, long since) {}
 
   /** Creates an empty table. It is complete once {@link #build} returns true. */
@@ -268,7 +265,6 @@ final class SwarmTable {
     return leaving;
   }
 
-  /** See {@link RowSet#whole}. */
   NetworkTable whole(Set<NetworkId> has, Set<Integer> leftOut) {
     return new NetworkTable(
         nodes.whole(has, leftOut),
@@ -285,7 +281,6 @@ final class SwarmTable {
     return TableDigest.of(sums);
   }
 
-  /** See {@link RowSet#changes}. */
   NetworkTable changes(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
     return new NetworkTable(
         nodes.changes(had, has, removed),

@@ -19,16 +19,13 @@ import java.util.function.Predicate;
 final class TableFeed {
   private final Optional<TableDigest> held;
 
-  /** The node's own stopping members that were already sent as drained. */
+  /** The node's stopping tasks that it was told are drained: no node sends them new connections. */
   private final Set<String> drained = new HashSet<>();
 
   private Optional<Set<NetworkId>> networks = Optional.empty();
   private long wholeIndex = Long.MAX_VALUE;
   private long sentIndex;
 
-  /**
-   * @param held the digest of the table that the node has
-   */
   TableFeed(Optional<TableDigest> held) {
     this.held = held;
   }
@@ -51,7 +48,9 @@ final class TableFeed {
     return message.map(this::withDrained);
   }
 
-  /** A member stays drained when its row changes. Only then a node gets a message of its own. */
+  /**
+   * Copies the shared message if it updates a drained task's row, so that the task stays drained.
+   */
   private Networks withDrained(Networks shared) {
     List<MemberRow> rows = shared.put().members();
     if (drained.isEmpty() || rows.stream().noneMatch(row -> drained.contains(row.id()))) {

@@ -35,13 +35,13 @@ import java.util.function.Predicate;
 public final class TableFeeds {
   private static final int MESSAGES_PER_MILLI = 5;
 
-  /** After many rows, more are likely to follow, and each step updates every node's kernel. */
+  /** Sets the pause after a step. Large changes come in bursts, and load every node's kernel. */
   private static final int ROWS_PER_MILLI = 100;
 
   /** Shorter pauses while connections drain, which takes two or three steps. */
   private static final int ROWS_PER_MILLI_IN_A_DRAIN = 500;
 
-  /** A task starts only when its node has its row, and a drain waits five seconds at most. */
+  /** Caps the pause, because tasks wait for their rows to start, and drains time out after 5 s. */
   private static final long LONGEST_REST_MILLIS = 2_000;
 
   /** A new table is built in batches, so that writes and sessions are served in between. */
@@ -279,8 +279,8 @@ public final class TableFeeds {
   }
 
   /**
-   * For each network, the oldest table in effect on a node that balances on it. Empty while such a
-   * node has been sent no table: it may have any network.
+   * Returns, for each network, the oldest table index that any of its load-balancing nodes has
+   * applied. Empty while such a node has been sent no table, because its networks are unknown.
    */
   private Optional<Map<NetworkId, Long>> droppedUpTo(ClusterState state) {
     Map<NetworkId, Long> oldest = new HashMap<>();

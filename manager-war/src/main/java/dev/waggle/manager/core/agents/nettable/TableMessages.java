@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The messages of one step of the table. Nodes with the same networks get the same instance, so it
- * is built and encoded once.
+ * The messages for one update of the network table. Nodes with the same networks get the same
+ * instance, so it is built and encoded once.
  */
 final class TableMessages {
   private final SwarmTable table;

@@ -33,7 +33,7 @@ public interface BackupService {
    */
   RestoreReport restore(RestoreRequest request, Proposals proposals);
 
-  /** Restores the received backup as a {@link Rehearsal}. */
+  /** Restores the received backup as a dry run that contacts no node; see {@link Rehearsal}. */
   RestoreReport rehearse(RestoreRequest request, Proposals proposals);
 
   /** Returns the epoch and the managers that this node follows. */

@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Orders the nodes that the leader of a restored swarm calls to rejoin. A round of calls has a time
- * limit and may not reach all nodes. So nodes that have not accepted come first, the least recently
- * called at the front. Not thread-safe.
+ * The leader of a restored swarm calls each node to ask it to rejoin; this orders the calls. A
+ * round of calls has a time limit and may not reach all nodes. So nodes that have not accepted come
+ * first, the least recently called at the front. Not thread-safe.
  */
 public final class CallList {
-  /** Later a node needs {@code waggle rejoin}, so a forgotten restore cannot take it over. */
+  /** Calls end after this time, so that a forgotten restore cannot take over nodes later. */
   private static final Duration CALLS_END = Duration.ofDays(7);
 
   private final Map<NodeId, Long> turns = new HashMap<>();

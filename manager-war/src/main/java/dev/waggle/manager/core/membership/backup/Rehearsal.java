@@ -21,7 +21,6 @@ import java.util.OptionalLong;
  * address of those nodes, so nothing calls or probes them.
  */
 public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
-  /** The status of each node. */
   public static final String NOT_CALLED =
       "this swarm is a rehearsal of a restore: no node takes part";
 

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
- * A node lets its agent try a restored manager only if its own swarm is lost:
+ * Decides how a node answers a restored manager's call (its request to rejoin). The node accepts
+ * only if its own swarm is lost. Otherwise:
  *
  * <ul>
  *   <li>its swarm has a leader, or had one after the restore: it refuses that restore for good
@@ -51,7 +52,9 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
     }
   }
 
-  /** Returns the highest known epoch. The next restore exceeds it, so no refusal applies. */
+  /**
+   * Returns the highest known epoch. A new restore picks a higher one, so it is not yet refused.
+   */
   public long highestEpoch() {
     return refused.epochs().stream()
         .reduce(called.map(RestoredManager::epoch).orElse(held), Math::max);
@@ -65,7 +68,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
   /**
    * Decides from the local files alone; empty if the node must query its managers first.
    *
-   * @param outlived {@code NO} if the operator asks
+   * @param outlived whether the node's swarm ran after the restore; NO for {@code waggle rejoin}
    */
   public Optional<Decision> screen(RestoredManager restored, Outlived outlived, Instant now) {
     String addr = restored.manager().addr();

@@ -37,9 +37,6 @@ public final class RestoreHold implements Decider {
   private OptionalLong rejoinedMillis = OptionalLong.empty();
   private long dueMillis = Long.MAX_VALUE;
 
-  /**
-   * @param held the deciders to pause, in the order in which they run
-   */
   public RestoreHold(List<Decider> held, Predicate<NodeId> takesTasks) {
     this.held = List.copyOf(held);
     this.takesTasks = takesTasks;
@@ -96,7 +93,7 @@ public final class RestoreHold implements Decider {
     return state.cluster().filter(Cluster::rehearses).isPresent();
   }
 
-  /** For {@code docker info}; empty unless the swarm is held. */
+  /** Returns the warning for {@code docker info} while tasks are paused. */
   public static Optional<String> warning(ClusterState state) {
     if (!holds(state) || rehearses(state)) {
       return Optional.empty();

@@ -28,7 +28,7 @@ import java.util.Set;
  * The first state of a restored swarm. It is complete before the log is opened, so that no decider
  * and no agent ever meets the backup's epoch.
  *
- * @param backup has a cluster object
+ * @param backup the state from the backup file; must have a cluster object
  */
 public record RestoredState(ClusterState backup, Instant takenAt) {
   private static final Duration MAX_AHEAD = Duration.ofDays(3_650);

@@ -22,7 +22,7 @@ public record Sighting(Optional<String> led, Optional<String> alive) {
         all.stream().flatMap(one -> one.alive.stream()).findFirst());
   }
 
-  /** Evaluates a manager's answer; {@code counts} is {@link RejoinRule#countsBelow}. */
+  /** Evaluates a manager's answer. Epochs of other swarms are ignored. */
   public static Sighting answered(String addr, EpochStatus answer, LongPredicate counts) {
     Optional<EpochStatus> status = Optional.of(answer).filter(said -> counts.test(said.count()));
     return new Sighting(

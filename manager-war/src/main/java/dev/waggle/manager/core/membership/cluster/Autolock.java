@@ -30,7 +30,7 @@ public final class Autolock {
 
   private Autolock() {}
 
-  /** Enables autolock in a new swarm, whose manager's disk is already sealed with the key. */
+  /** Enables autolock in a new swarm, whose manager's disk is already encrypted with the key. */
   public static Command<ClusterId> begin(String key) {
     return changing(cluster -> with(cluster, Optional.of(key), List.of(key)));
   }
@@ -70,7 +70,7 @@ public final class Autolock {
                       ? List.of()
                       : held.subList(Math.max(0, held.indexOf(key)), held.size());
               if (!left.equals(held)) {
-                // If an update of this round came first, no client has read what it wrote.
+                // Store 0 if this round has updated the cluster, since no client has that version.
                 long read = cluster.version().index();
                 UnlockHandover noted =
                     new UnlockHandover(left, draft.isCurrent(cluster, read) ? read : 0);

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 
 /**
  * The commands that add and revoke remote clients. An expired or revoked client is kept until its
- * name or its room is needed, so that it can be told why it is refused. Both commands return the
- * client's name.
+ * name is reused or the list is full, so that it can be told why it is refused. Both commands
+ * return the client's name.
  */
 public final class ClientCommands {
   static final int MAX_CLIENTS = 200;

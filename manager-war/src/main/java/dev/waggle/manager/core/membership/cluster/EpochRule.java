@@ -12,9 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Decides what a manager does when other managers are in other epochs (R11 in the Raft design). If
- * it has a leader it continues, because no other epoch has that leader's writes. Otherwise any
- * later epoch supersedes it, unless that epoch is known to be a separate swarm.
+ * Each {@code --force-new-cluster} or restore starts a new epoch. This decides what a manager does
+ * when its peers are in other epochs (R11 in the Raft design). If it has a leader it continues,
+ * because no other epoch has that leader's writes. Otherwise any later epoch supersedes it, unless
+ * that epoch is known to be a separate swarm.
  *
  * @param epoch this manager's epoch
  * @param notOurs the epochs known to be separate swarms
@@ -28,7 +29,6 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
   private static final Comparator<Epoch> ORDER =
       Comparator.comparingLong(Epoch::count).thenComparing(Epoch::nonce);
 
-  /** Whether a manager has a leader. */
   public enum Leader {
     KNOWN,
     /** Lost within the last minute, so an election may still succeed. */

@@ -25,20 +25,18 @@ public final class Leaderless {
           .thenComparing(voter -> voter.is(Condition.INTACT))
           .thenComparing(Voter::id, Comparator.reverseOrder());
 
-  /** The condition of a manager. */
   public enum Condition {
     OFF,
     LOCKED,
     /** It runs, but its log is closed or has stopped. */
     STOPPED,
-    /** Its log was damaged, and it waits for a copy. */
+    /** Its Raft log was damaged and moved aside, and it waits for a copy from a leader. */
     SET_ASIDE,
     /** Only its last entry is damaged. It votes as if it had the entry, but is no candidate. */
     CUT,
     INTACT,
-    /** It has a leader. */
     HAS_LEADER,
-    /** It is in a later epoch. */
+    /** It is in a later epoch: its swarm was recreated or restored. */
     RECREATED,
     /** It runs, but has reported no details. */
     UNKNOWN

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.membership.cluster;
 
 import java.util.Optional;
 
-/** Whether a node may leave its swarm unforced. The refusals are answered with 503. */
+/** Decides whether a node may leave its swarm without {@code --force}. Refusals use HTTP 503. */
 public final class LeaveRule {
   private static final String OUTSIDE = "This node is not part of a swarm";
   private static final String LOCKED =
@@ -21,7 +21,6 @@ public final class LeaveRule {
 
   private LeaveRule() {}
 
-  /** The state of a node that is asked to leave. */
   public sealed interface Standing {}
 
   /** A node that is neither in a swarm nor joining one. */

@@ -67,7 +67,6 @@ public record LocalSwarm(
     return new LocalSwarm(State.LOCKED, Optional.empty(), address, false, IS_LOCKED, List.of());
   }
 
-  /** Returns a copy with these warnings appended. */
   public LocalSwarm withWarnings(Collection<String> more) {
     return more.isEmpty()
         ? this

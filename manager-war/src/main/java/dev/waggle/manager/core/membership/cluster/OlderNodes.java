@@ -42,7 +42,7 @@ public final class OlderNodes {
 
   /** Why the machine cannot join in that role, apart from what {@link #admitting} checks. */
   public static Optional<Rejection> refusal(ClusterState state, JoinRequest request, Role role) {
-    // Every version that sends a greeting supports the features that have no format number.
+    // Only versions with autolock, remote clients and root rotation send this field.
     if (request.greeting().isPresent()) {
       return Optional.empty();
     }
@@ -130,7 +130,10 @@ public final class OlderNodes {
     return reported.orElse(Features.BASE_FORMAT) >= Features.format(state);
   }
 
-  /** An older manager would store the unlock key unencrypted, and drop the clients. */
+  /**
+   * Returns a feature in use that the state's format number does not cover. An older manager would
+   * store the unlock key unencrypted, or drop the remote clients.
+   */
   private static Optional<Feature> inUseWithoutFormat(ClusterState state) {
     return state
         .cluster()

@@ -63,7 +63,7 @@ public final class RoleCommands {
 
   /**
    * Starts a new epoch from one manager's data. Services, tasks and nodes are kept. The other
-   * managers lose their seats, and return only by demotion or a new join. The forcing node stays a
+   * managers stop being voters, and return only by demotion or a new join. The forcing node stays a
    * manager even if it was being demoted, since no other could promote it.
    *
    * @param self the forcing manager; refused if its node was removed
@@ -96,8 +96,8 @@ public final class RoleCommands {
   }
 
   /**
-   * Resets the time of an earlier restore, whose missing nodes the new epoch still calls. With the
-   * old time, a node that has had a leader since would refuse the only swarm left.
+   * Sets the epoch. After a restore, also resets the restore time: missing nodes are still asked to
+   * rejoin, and they refuse a restore that is older than their last contact with a leader.
    */
   private static Cluster.Bookkeeping inEpoch(
       Cluster.Bookkeeping kept, long epoch, DecisionContext context) {

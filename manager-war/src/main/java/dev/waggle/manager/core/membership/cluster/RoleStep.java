@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 /**
  * The leader's next step to make the Raft voters match the managers in the state.
  *
- * <p>The state is the intent: a node's raft id is its claim on a seat, and a demotion or removal
- * takes the claim away in one entry. A new leader finds the rest of the work in the same state, so
- * no step is lost or done out of order:
+ * <p>The state is the intent: a node with a raft id should be a voter, and a demotion or removal
+ * deletes that id in one entry. A new leader finds the rest of the work in the same state, so no
+ * step is lost or done out of order:
  *
  * <pre>
  * wanted   observed  raft id
  * worker   worker    -        a worker
  * manager  worker    -        to be promoted when it is ready       ({@link Promotion})
- * manager  manager   id       a manager; it takes its seat itself
+ * manager  manager   id       a manager; it asks to become a voter itself
  * worker   manager   -        demoted: its voter is evicted, then it is observed as a worker
  * manager  manager   -        the same, if its membership is pending: it was promoted meanwhile
  * manager  manager   -        else a manager of an earlier epoch: demote or remove it
@@ -52,7 +52,7 @@ public sealed interface RoleStep {
         .or(() -> handOver(unclaimed, log, self));
   }
 
-  /** The voters that no node of the state claims. */
+  /** Returns the voters whose raft ids belong to no node in the state. */
   static List<String> unclaimed(ClusterState state, LogMembers log) {
     Set<String> seated =
         state.nodes().stream()
@@ -69,7 +69,7 @@ public sealed interface RoleStep {
         .findFirst();
   }
 
-  /** Whether the node has lost its claim on a seat and is not observed as a worker yet. */
+  /** Whether a demotion has deleted the node's raft id, but its observed role is still manager. */
   public static boolean isBeingDemoted(Node node) {
     boolean comesBack = node.bookkeeping().membership().equals(Node.Bookkeeping.PENDING);
     return node.role() == Role.MANAGER

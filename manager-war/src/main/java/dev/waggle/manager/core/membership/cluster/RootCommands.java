@@ -18,7 +18,7 @@ import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** Begins a rotation of the swarm's root; {@link RootRotator} carries it on. */
+/** Starts a rotation of the swarm's root CA. {@link RootRotator} performs the later steps. */
 public final class RootCommands {
   private RootCommands() {}
 
@@ -129,7 +129,7 @@ public final class RootCommands {
                                         .toList()))));
   }
 
-  /** Skips joining workers, which have reported no version yet. Any manager might lead. */
+  /** Returns the nodes that cannot rotate, except joining workers, whose version is unknown. */
   private static List<Node> older(ClusterState state) {
     return state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER || !node.hostname().isEmpty())

@@ -10,7 +10,7 @@ import dev.waggle.model.id.NodeId;
  * {@link dev.waggle.manager.core.state.decision.RejectedException}.
  */
 public interface SwarmMembership {
-  /** The join goes on in the background. */
+  /** Docker's error when a join times out. The join continues in the background. */
   Rejection JOIN_TIMEOUT =
       Rejection.unavailable(
           "Timeout was reached before node joined. The attempt to join the swarm will continue in"

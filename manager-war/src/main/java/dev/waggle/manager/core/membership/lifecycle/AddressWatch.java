@@ -43,8 +43,8 @@ final class AddressWatch implements Flows.Watch {
   }
 
   /**
-   * A node always starts with its stored addresses, even if the machine's have changed. This only
-   * records that an address stored by an older version is local.
+   * A node always starts with its stored addresses, even if the machine's have changed. This step
+   * only marks the address as one of this machine's, which older versions did not store.
    */
   static Flow atStart(LocalNode node) {
     NodeIdentity self = node.self();
@@ -122,7 +122,6 @@ final class AddressWatch implements Flows.Watch {
         && a.raft().equals(b.raft());
   }
 
-  /** Whether no other manager has to find this node. */
   private static boolean isFree(NodeIdentity self) {
     return self.seat().map(seat -> seat.isAlone() && self.otherManagers().isEmpty()).orElse(true);
   }

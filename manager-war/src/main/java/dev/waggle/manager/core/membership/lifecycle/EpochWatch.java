@@ -52,7 +52,7 @@ final class EpochWatch implements Flows.Watch {
     if (node.facts().log().isEmpty()) {
       return flow().show(Notice.SPLIT, Optional.empty());
     }
-    // The survey is stored as a side effect, for the advice on a missing leader.
+    // The query caches its result, from which the "no leader" error takes its advice.
     return (node.facts().hasLeader()
             ? flow()
             : flow().ask(new SurveyManagers(node.self()), found -> flow()))
@@ -122,7 +122,7 @@ final class EpochWatch implements Flows.Watch {
     return new EpochRule(node.self().epoch(), node.self().notOurs(), node.leader());
   }
 
-  /** Returns the other managers, including those that lost their seat in an earlier epoch. */
+  /** Returns the other managers, including those that --force-new-cluster removed as voters. */
   static List<ManagerAddress> others(LocalNode node) {
     NodeIdentity self = node.self();
     List<ManagerAddress> unseated = node.facts().applied().map(Roster::unseated).orElse(List.of());

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * A sequence of steps as an immutable value. Building it does nothing; the {@link NodeStepper}
- * walks it. Nothing else is decided between two of its steps, except at {@link #ask} and {@link
- * #pause}. So what was read before one of those must be read again after it.
+ * A sequence of lifecycle steps as an immutable value. Building it does nothing; the {@link
+ * NodeStepper} runs it. Other flows can run only while it waits at {@link #ask} or {@link #pause},
+ * so node state that was read before one of those must be read again after it.
  */
 record Flow(List<Flow.Op> ops) {
   private static final Flow EMPTY = new Flow(List.of());
@@ -29,7 +29,7 @@ record Flow(List<Flow.Op> ops) {
   record Run(NodeAction action) implements Op {}
 
   record Ask<A>(NodeQuery<A> query, Function<A, Flow> then) implements Op {
-    @SuppressWarnings("unchecked") // NodeQuery.answer has checked it
+    @SuppressWarnings("unchecked") // NodeQuery.answer has checked the type
     Flow answered(Object answer) {
       return then.apply((A) answer);
     }
@@ -45,12 +45,11 @@ record Flow(List<Flow.Op> ops) {
 
   record Log(NodeEffect.Log line) implements Op {}
 
-  /** Returns the empty flow. */
   static Flow flow() {
     return EMPTY;
   }
 
-  /** Changes the node's state, and ends whichever other flow had entered the former one. */
+  /** Changes the node's state, and cancels any other flow that had set the previous state. */
   Flow enter(LocalNodeState state) {
     return with(new Enter(state));
   }

@@ -19,11 +19,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The flows in progress, and the rules that keep them apart:
+ * Schedules the node's flows (sequences of lifecycle steps), so that they do not interfere:
  *
  * <ol>
- *   <li>While an action runs nothing is decided, and afterwards its flow goes first.
- *   <li>The flow that has entered the state owns it. Another flow that enters a state ends it.
+ *   <li>While an action (a change of disk, ports or log) runs, no flow does. Its flow resumes
+ *       first.
+ *   <li>The flow that set the node's state is the owner. It is cancelled if another sets the state.
  *   <li>In a transient state only the owner runs. A flow may also ask to run {@link Flow#alone}.
  *   <li>When node id, epoch or raft id change, all watches start over. So the answer to a query is
  *       never applied to a different membership.

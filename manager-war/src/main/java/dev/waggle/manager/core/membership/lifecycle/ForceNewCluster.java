@@ -104,7 +104,9 @@ final class ForceNewCluster {
         .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), listeners.raft()))));
   }
 
-  /** Also reads the agent's fence: without a leader, the agent cannot report a later epoch. */
+  /**
+   * Includes the epoch in the agent's files, because without a leader the agent cannot report it.
+   */
   private static Epoch nextEpoch(LocalNode node, AgentReport agent) {
     NodeIdentity self = node.self();
     NodeFacts facts = node.facts();
@@ -177,7 +179,7 @@ final class ForceNewCluster {
                     .then(() -> undone(node, failure)));
   }
 
-  /** If the rollback had no copy of the log, the node fails and later forces again. */
+  /** Reports the failure. If there was no log copy to roll back to, the node retries later. */
   private static Flow undone(LocalNode node, RuntimeException failure) {
     return node.self().stage() == Stage.FORCING
         ? flow().fail(failure)

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Makes a newly certified manager a voter: it copies the log as a learner, then asks the leader for
- * its seat. It retries until it votes, or is no manager any more.
+ * Makes a newly certified manager a voter: it copies the log as a learner, then asks the leader to
+ * add it to the voters. It retries until it votes, or is no manager any more.
  */
 final class LearnerPromotion {
   static final String STUCK =
@@ -71,7 +71,7 @@ final class LearnerPromotion {
     return flow().mark(Step.SEAT_TAKEN).then(() -> NodeStart.settle(node)).enter(new Manager());
   }
 
-  /** Saved before the leader is asked, because from then on a missing log counts as damage. */
+  /** Saved before the node may vote, so that a missing log counts as damage from then on. */
   private static NodeIdentity amongVoters(NodeIdentity self) {
     RaftSeat seat = self.seat().orElseThrow();
     RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), self.listeners().raft());

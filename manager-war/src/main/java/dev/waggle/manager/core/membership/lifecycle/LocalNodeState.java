@@ -40,7 +40,7 @@ public sealed interface LocalNodeState {
   /** A manager that waits for its unlock key. */
   record Locked() implements LocalNodeState {}
 
-  /** A member without a log. */
+  /** A swarm member without a Raft log. */
   record Worker() implements LocalNodeState {}
 
   /** A manager that copies the log, and does not vote yet. */
@@ -49,7 +49,7 @@ public sealed interface LocalNodeState {
   /** A manager that votes. */
   record Manager() implements LocalNodeState {}
 
-  /** Takes the role or the raft id that its new certificate came with. */
+  /** Changes to the role or raft id that the leader granted with a renewed certificate. */
   record Switching(NodeIdentity next) implements Transient {}
 
   /** A manager whose log is damaged, and that asks the leader for a new raft id. */

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The node's published status. {@code docker info}, the health checks and the gate read it.
+ * The node's published status. {@code docker info}, the health checks and the API proxy read it.
  *
  * @param sinceNanos when the node entered a state of this kind
  * @param identity as it is on disk

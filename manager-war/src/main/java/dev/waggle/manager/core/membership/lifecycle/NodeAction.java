@@ -13,7 +13,7 @@ import java.util.List;
  */
 public sealed interface NodeAction {
 
-  /** Announces a step. Tests kill the process there. */
+  /** Marks a point in a flow at which crash tests can kill the process. */
   record Mark(Step step) implements NodeAction {}
 
   record SaveJoin(PendingJoin join) implements NodeAction {}
@@ -58,10 +58,12 @@ public sealed interface NodeAction {
   /** Encrypts the keys on disk as the state's autolock setting says. A failure is a warning. */
   record FollowAutolock() implements NodeAction {}
 
-  /** Listens on both ports with a random greeting, by which the leader checks the addresses. */
+  /**
+   * Serves a random banner on the cluster and Raft ports, so the leader can verify the addresses.
+   */
   record GreetAsJoining(PendingJoin join) implements NodeAction {}
 
-  /** Listens with a greeting that reports this manager as locked. A failure is a warning. */
+  /** Serves a banner that tells other managers that this one is locked. A failure is a warning. */
   record GreetAsLocked(NodeIdentity identity) implements NodeAction {}
 
   record OpenClusterPort(NodeIdentity identity) implements NodeAction {}

@@ -6,7 +6,6 @@ import java.util.Optional;
 /** What the {@link NodeStepper} asks of its driver, in order. */
 public sealed interface NodeEffect {
 
-  /** Publishes the node's new status. */
   record Publish(LocalStatus status) implements NodeEffect {}
 
   record Perform(long job, NodeAction action) implements NodeEffect {}

@@ -35,7 +35,7 @@ public sealed interface NodeQuery<A> {
     return false;
   }
 
-  /** The join that the node's options ask for. */
+  /** Reads the join that the node's start options configure, if any. */
   record ConfiguredJoin() implements NodeQuery<Optional<PendingJoin>> {}
 
   /** Fails with a {@code RejectedException} if the join is refused for good. */
@@ -74,7 +74,7 @@ public sealed interface NodeQuery<A> {
   record LockedManagers(List<ManagerAddress> managers, boolean beforeForce)
       implements NodeQuery<Map<ManagerAddress, Optional<Epoch>>> {}
 
-  /** Collects the condition of all managers, for the advice on a missing leader. */
+  /** Collects the condition of all managers, to advise the operator when there is no leader. */
   record SurveyManagers(NodeIdentity self) implements NodeQuery<List<Leaderless.Voter>> {}
 
   record HeldCertificate() implements NodeQuery<Validity> {}
@@ -95,7 +95,9 @@ public sealed interface NodeQuery<A> {
   /** Whether to reopen a log that has stopped for lack of space. */
   record CheckDisk() implements NodeQuery<Boolean> {}
 
-  /** Reads the highest fence that the agent has accepted. It may be another swarm's. */
+  /**
+   * Reads the highest epoch, term and index that the agent has accepted, maybe in another swarm.
+   */
   record AgentFence() implements NodeQuery<Optional<Fence>> {}
 
   record AgentRole() implements NodeQuery<Optional<RoleHint>> {}

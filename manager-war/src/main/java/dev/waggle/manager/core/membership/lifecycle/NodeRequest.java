@@ -42,7 +42,7 @@ public sealed interface NodeRequest {
   /** Applies the autolock setting to the keys on disk. A failure only becomes a warning. */
   record Seal() implements NodeRequest {}
 
-  /** {@code waggle rejoin --back}. Refused if the identity is no longer the expected one. */
+  /** {@code waggle rejoin --back}: leaves a restored swarm, unless the identity has changed. */
   record GoBack(NodeIdentity expected, NodeIdentity next) implements NodeRequest {}
 
   /** Answered when the agent has had a session: then the node is listed as ready. */

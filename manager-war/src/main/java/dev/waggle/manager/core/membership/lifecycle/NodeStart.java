@@ -34,7 +34,7 @@ final class NodeStart {
 
   private NodeStart() {}
 
-  /** A node whose disk holds nothing joins the swarm that its options name. */
+  /** Resumes the stored membership. Without one, joins the swarm in the start options, if any. */
   static Flow first(LocalNode node) {
     if (holdsMembership(node) || node.facts().identityLost().isPresent()) {
       return resume(node);
@@ -93,7 +93,7 @@ final class NodeStart {
                 .orElseGet(() -> asManager(node)));
   }
 
-  /** Repeats, because the port may be taken for a while. */
+  /** Tells other managers that this one is locked. Repeats, because the port may be in use. */
   private static Flow greet(NodeIdentity self) {
     return flow().run(new GreetAsLocked(self)).pause(RETRY).then(() -> greet(self));
   }
@@ -138,8 +138,8 @@ final class NodeStart {
   }
 
   /**
-   * The log may be missing only if it never mattered. A manager stores itself among the voters
-   * before it becomes one, and a new swarm is unknown to others until init is complete.
+   * The Raft log may be missing only if no other node relies on it: this manager has not yet stored
+   * itself among the voters, or its init is unfinished.
    */
   private static LogStart logStart(NodeIdentity self, RaftSeat seat) {
     boolean neverVoted = seat.isAlone() ? self.stage() == Stage.ISSUED : !seat.includesSelf();

@@ -65,7 +65,7 @@ final class Renewal implements Flows.Watch {
     this.chance = node.facts().chance();
   }
 
-  /** Workers poll fast, since users wait for a promotion. The leader enforces a demotion. */
+  /** Workers poll fast, since users wait for promotions. Demotions take effect without a poll. */
   @Override
   public Duration period() {
     boolean manages = node.status().identity().flatMap(NodeIdentity::seat).isPresent();
@@ -174,7 +174,9 @@ final class Renewal implements Flows.Watch {
         .filter(any -> certificate.untilRenewal(now, chance).isZero());
   }
 
-  /** Renews once for each message that asks for a CA trust that this node does not have yet. */
+  /**
+   * In a root CA rotation, renews once for each request of the leader, unless already up to date.
+   */
   private void followRotation(RoleHint hint, Validity certificate) {
     Optional<String> wanted = hint.trust().filter(trust -> RenewalRound.mayTrust(node, trust));
     if (wanted.isPresent() && !answeredRotation.equals(Optional.of(hint.stamp()))) {
@@ -185,7 +187,7 @@ final class Renewal implements Flows.Watch {
     }
   }
 
-  /** Reports an expired certificate on a worker. A manager reports the lack of a leader. */
+  /** Reports an expired certificate, but only on a worker: a manager shows "no leader" instead. */
   private Flow complain(RenewalRound round) {
     return round.hasExpired()
             && node.self().seat().isEmpty()

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** One attempt to renew the certificate: asks the managers in turn, and validates the answers. */
+/**
+ * One attempt to renew the node's certificate: asks the managers in turn, and validates the
+ * answers. A manager may be in another epoch, that is, in a restored or recreated swarm.
+ */
 final class RenewalRound {
   private final LocalNode node;
   private final Validity held;
@@ -51,7 +54,7 @@ final class RenewalRound {
     this.purpose = purpose;
   }
 
-  /** Keeps the key across epochs, so that a worker that switched by mistake can go back. */
+  /** Runs the attempt. Reuses the key in a new epoch, so a worker can return to its old swarm. */
   Flow ask() {
     return flow()
         .ask(
@@ -166,8 +169,9 @@ final class RenewalRound {
   }
 
   /**
-   * A node accepts another epoch only if its own has no leader. With an expired certificate the
-   * agent cannot check that, so the node accepts after a minute without an offer from its own.
+   * A node accepts another epoch only if its own has no leader. An agent with an expired
+   * certificate cannot check that, so its node accepts once only the other epoch has answered for a
+   * minute.
    */
   private boolean isOfAnotherSwarm(Epoch offered, ManagerAddress from, Optional<Fence> fence) {
     NodeIdentity self = node.self();
@@ -189,14 +193,19 @@ final class RenewalRound {
         || self.notOurs().contains(offered);
   }
 
-  /** Never true while the current certificate is invalid: the log needs a new one to advance. */
+  /**
+   * Whether the certificate's CA is not in this manager's Raft log yet. False while the current
+   * certificate is invalid, because the log cannot catch up without a valid one.
+   */
   private boolean isAheadOfLog(String trust) {
     return !mayTrust(node, trust)
         && !held.trust().equals(trust)
         && held.includes(node.facts().wallClock());
   }
 
-  /** A manager trusts only a root that its log has, which --force-new-cluster would use. */
+  /**
+   * A manager trusts only the root CA in its Raft log, because --force-new-cluster would use it.
+   */
   static boolean mayTrust(LocalNode node, String trust) {
     return node.self().seat().isEmpty()
         || node.facts()

@@ -85,8 +85,8 @@ final class RenewalTiming {
   }
 
   /**
-   * Schedules a retry after a certificate that was not usable yet. It is never urgent, since each
-   * one costs a write. It has its own backoff, since the check may only have timed out.
+   * Schedules a retry after a new certificate failed its test. Never urgent, because each one costs
+   * the leader a write. The backoff is separate, because the test may only have timed out.
    */
   void notTaken(long now) {
     later(now, untaken++, FIRST, LONGEST);

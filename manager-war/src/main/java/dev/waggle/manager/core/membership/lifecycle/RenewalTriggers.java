@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Detects the need to renew at once: a new role, or a new epoch that may not list the current
- * certificate. A manager sees both in its own state; any node learns them from its agent.
+ * Detects the need to renew at once: a new role, or a new epoch (a restored or recreated swarm)
+ * that may not list the current certificate. A manager sees both in its own state; any node learns
+ * them from its agent.
  */
 final class RenewalTriggers {
   private Optional<Fence> fence = Optional.empty();
 
-  /** The last epoch that agent and identity shared. On a way back, the agent's fence may lag. */
+  /** The last epoch of both agent and identity. The agent may still show it after rejoin --back. */
   private long settledEpoch;
 
   void agentHas(Optional<Fence> highest, NodeIdentity self) {
@@ -58,7 +59,7 @@ final class RenewalTriggers {
         || (claimed.isPresent() && !claimed.equals(self.seat().map(RaftSeat::raftId)));
   }
 
-  /** Only for the manager that began the epoch: the others got their certificates in it. */
+  /** Whether this manager started the epoch, and still has a certificate from the previous one. */
   private static boolean isUncertified(Node seen, NodeIdentity self) {
     return self.seat().filter(RaftSeat::isAlone).isPresent()
         && seen.bookkeeping().certifiedEpoch().orElse(1) < self.epoch().count();

@@ -21,7 +21,7 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
         seated.stream().flatMap(node -> voter(node).stream()).toList());
   }
 
-  /** Managers without a seat: of an earlier epoch, or about to be workers. */
+  /** Returns managers without a raft id: dropped by --force-new-cluster, or being demoted. */
   static List<ManagerAddress> unseated(ClusterState state) {
     return state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER && node.bookkeeping().raftId().isEmpty())
@@ -29,7 +29,7 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
         .toList();
   }
 
-  /** Where that node is, if it is a manager, with or without a seat. */
+  /** Returns the node's address if it is a manager, whether it votes or not. */
   public static Optional<ManagerAddress> manager(ClusterState state, NodeId id) {
     return state
         .nodes()
@@ -49,8 +49,9 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
 
   /**
    * Returns the identity updated with this roster; empty if it is unchanged, or if the roster lacks
-   * this manager. A demoted manager votes until it is evicted, and must stay among its stored
-   * voters so that a lost log counts as damage. A learner's old state may list only dead managers.
+   * this manager. That has two causes. A demoted manager still votes, so it must stay among its
+   * stored voters for a lost log to count as damage. Or a joining manager's state is still
+   * outdated.
    */
   Optional<NodeIdentity> changed(NodeIdentity identity) {
     return identity
@@ -58,7 +59,7 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
         .map(seat -> seat.withVoters(voters))
         .filter(RaftSeat::includesSelf)
         .map(seat -> identity.withManagers(managers).withSeat(seat))
-        // Never look like an unfinished init: with autolock, the next start would delete the log.
+        // An identity that looks like an unfinished init would lose its log at a locked start.
         .filter(next -> !next.equals(identity) && !SwarmFounding.isUnfinished(next));
   }
 

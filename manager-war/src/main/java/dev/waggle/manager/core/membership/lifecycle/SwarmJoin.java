@@ -68,7 +68,7 @@ final class SwarmJoin {
         .run(new GreetAsJoining(join))
         .then(() -> ask(state, FIRST_TIMEOUT))
         .then(() -> node.self().seat().isEmpty() ? NodeStart.certified(node) : flow())
-        // A learner may become a voter at any moment, so no failure deletes its membership.
+        // A joining manager may soon vote, so its later failures must not delete its membership.
         .branch(
             () -> node.self().seat().isPresent() ? LearnerPromotion.begin(node) : flow(),
             failure -> NodeStart.discard(node).then(() -> undone.apply(failure)));

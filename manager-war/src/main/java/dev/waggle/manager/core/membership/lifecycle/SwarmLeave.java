@@ -21,7 +21,7 @@ final class SwarmLeave {
   private static final Duration RETRY = Duration.ofMillis(300);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** Attempts during an election do not count. */
+  /** The attempts to leave the voters. Those during an election are not {@code counted}. */
   private record Attempts(long deadline, int counted, boolean hadQuorum) {}
 
   private SwarmLeave() {}
@@ -62,8 +62,8 @@ final class SwarmLeave {
   }
 
   /**
-   * A voter that is gone counts against the others' quorum. So a failure is retried, and an
-   * election is waited for. Without a quorum there is nothing to wait for.
+   * Asks the leader to remove this voter, which would otherwise count against the others' quorum.
+   * Retries failures and waits for elections, but gives up at once if there is no quorum.
    */
   private static Flow giveUpSeat(LocalNode node, Attempts before) {
     OpenLog log = node.facts().log().orElseThrow();

@@ -1,5 +1,5 @@
 /**
- * A node's own life: init, join, leave, role changes, renewal, unlock, recovery and restore. Begin
+ * A node's lifecycle: init, join, leave, role changes, renewal, unlock, recovery and restore. Begin
  * with {@link LocalNodeState} and {@link NodeStepper}.
  */
 @NullMarked

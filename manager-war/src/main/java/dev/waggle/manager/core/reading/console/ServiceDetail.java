@@ -59,7 +59,7 @@ public record ServiceDetail(
   /** Why a node takes no task of the service. */
   public record NodeRefusal(Ref node, String text) {}
 
-  /** A line of the definition. */
+  /** One line of the spec summary, such as "Limits". */
   public record Fact(String name, String text) {}
 
   static ServiceDetail of(Survey survey, ServiceHealth judged) {

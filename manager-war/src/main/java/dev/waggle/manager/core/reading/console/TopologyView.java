@@ -29,7 +29,6 @@ public record TopologyView(
   private static final int FEWEST_CHIPS = 3;
   private static final int MAX_CHIPS = 40;
 
-  /** One node. */
   public record Row(
       String id,
       String name,

@@ -29,10 +29,10 @@ public interface ViewSource {
 
   /** A snapshot of the state and of runtime facts, such as the current leader. Thread-safe. */
   interface Moment {
-    /** As {@link Views#answer}. */
+    /** Returns the data of one console page. */
     ViewAnswer answer(ViewQuery query);
 
-    /** As {@link Views#explain}. */
+    /** Explains why a service does not run as specified. */
     ServiceReport explain(String service);
 
     RebalanceReport rebalance();

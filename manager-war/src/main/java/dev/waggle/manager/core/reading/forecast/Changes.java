@@ -55,7 +55,7 @@ public final class Changes {
     this.apiName = apiName;
   }
 
-  /** Returns no changes, for a what-if. */
+  /** Returns no changes, for a simulation of failing or joining nodes. */
   public static Changes none() {
     return new Changes(UnaryOperator.identity());
   }

@@ -126,7 +126,7 @@ final class ServiceTrace {
     return moves.computeIfAbsent(Place.of(service, task), place -> Moves.none());
   }
 
-  /** Updates the minimum of running tasks. Called after the last change of a transaction. */
+  /** Called after the last change of a transaction. */
   void settled() {
     fewest = service.spec().isJob() ? 0 : Math.min(fewest, running.size() - extra.size());
   }
@@ -197,7 +197,9 @@ final class ServiceTrace {
     return beganAtRest;
   }
 
-  /** Whether tasks failed recently, so the leader may avoid nodes that the state cannot show. */
+  /**
+   * Whether tasks failed recently. The real scheduler then avoids nodes that it alone remembers.
+   */
   boolean hasFailedLately() {
     return hasFailedLately;
   }

@@ -164,7 +164,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
     return task.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent();
   }
 
-  /** Whether it is the new task of a move that is under way. */
+  /** Whether the task replaces one that is being moved to another node. */
   static boolean takesOver(Task task) {
     return task.bookkeeping().move().filter(TaskMove::open).isPresent();
   }
@@ -182,7 +182,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
     return phase == Phase.WAITS || phase == Phase.HELD || phase == Phase.BLOCKED;
   }
 
-  /** Returns the status time, or a pending task's creation time: new reasons reset the former. */
+  /** Returns the status time, or for a pending task, whose status keeps changing, its creation. */
   public Instant since() {
     return isWaiting() ? task.createdAt() : task.status().timestamp();
   }

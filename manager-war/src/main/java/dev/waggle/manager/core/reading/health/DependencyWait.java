@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * The dependency that a service waits for. It is read from the status of the service or its tasks,
- * since a state of the past has nothing else.
+ * because a state rebuilt from the history has only statuses.
  *
  * @param text "waits for db: 0 of 1 tasks run"
  * @param remedy what a person must do, if the dependency will not get ready by itself

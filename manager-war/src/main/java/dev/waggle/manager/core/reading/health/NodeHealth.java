@@ -103,7 +103,6 @@ public record NodeHealth(
     return isDown() ? Optional.of(node.updatedAt()) : Optional.empty();
   }
 
-  /** Explains the node's problems, if it has any. */
   public Optional<String> why(Survey survey) {
     List<String> sentences = new ArrayList<>();
     if (state.equals(UNREACHABLE)) {

@@ -29,7 +29,8 @@ public final class NodeRefusals {
   /**
    * One node's refusal.
    *
-   * @param eligible whether the node meets the constraints, and no pin rules it out
+   * @param eligible whether the node meets the constraints, and no pinned volume ties the task
+   *     elsewhere
    * @param text the reason, computed only if the node is shown
    */
   public record Refusal(

@@ -299,7 +299,6 @@ public final class ServiceHealth {
         .or(() -> failedRun().map(CronState.Past::endedAt));
   }
 
-  /** Returns suggested remedies, one sentence each. */
   public List<String> help() {
     if (runFailure().isPresent()) {
       return List.of(

@@ -107,12 +107,12 @@ public final class Survey {
     return meshNodes.get();
   }
 
-  /** The service that a client names; refused if there is none. */
+  /** Finds a service by name or id. Throws a rejection if there is none. */
   public ServiceHealth service(String reference) {
     return of(References.service(state, reference).orThrow());
   }
 
-  /** The node that a client names; refused if there is none. */
+  /** Finds a node by name or id. Throws a rejection if there is none. */
   public NodeId node(String reference) {
     return References.node(state, reference).orThrow().id();
   }

@@ -153,7 +153,6 @@ public final class Waiting {
     return "no " + node + " has room; " + nearest().named();
   }
 
-  /** Returns suggested remedies, one sentence each. */
   List<String> help() {
     return refusals
         .map(

@@ -14,7 +14,6 @@ public record EntryRange(long first, long last) {
     return last < first;
   }
 
-  /** Returns the intersection of both ranges. */
   public EntryRange within(EntryRange other) {
     return new EntryRange(Math.max(first, other.first), Math.min(last, other.last));
   }

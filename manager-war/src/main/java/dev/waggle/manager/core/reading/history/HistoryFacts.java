@@ -29,7 +29,6 @@ public record HistoryFacts(
     Optional<String> changed,
     Optional<String> message)
     implements HistoryFactsBuilder.With {
-  /** Longest text of any fact. */
   public static final int LONGEST = 1_000;
 
   public HistoryFacts {

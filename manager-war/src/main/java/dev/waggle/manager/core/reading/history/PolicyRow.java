@@ -57,7 +57,7 @@ public record PolicyRow(HistoryRow row) {
     return row.isCreation() && row.type().equals("task") && isBy(Label.REBALANCE);
   }
 
-  /** Whether the row is only a pin or clean-up. The same entry may also mark the node Down. */
+  /** Whether the row records only a volume pin or image clean-up, and the node is not Down. */
   public boolean leavesNodeAsItWas() {
     return isByPolicy() && !row.facts().state().equals(Optional.of("down"));
   }

@@ -31,7 +31,7 @@ public record TaskRow(HistoryRow row) {
         .orElse("");
   }
 
-  /** Parses {@link #failuresOf}. They also expire, since an older leader records no recovery. */
+  /** Parses {@link #failuresOf}. Ignores them after a long run, as old leaders log no recovery. */
   public Optional<Failures> failures(Instant at) {
     Instant steady = row.at().plusMillis(Failures.LONGEST_STEADY_MILLIS);
     return row.facts()

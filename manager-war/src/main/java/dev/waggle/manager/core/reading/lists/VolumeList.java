@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The filters of {@code GET /volumes} for cluster volumes. Docker ignores them there, so that a
- * script which removes what it has listed deletes them all.
+ * Applies the filters of {@code GET /volumes} to cluster volumes. Docker does not, so there a
+ * script that removes a filtered list of volumes deletes all cluster volumes.
  */
 public final class VolumeList {
   private VolumeList() {}

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
 
   /**
-   * Up on a worker, outside a swarm, and while a manager's log runs. A lost quorum is no failure of
-   * this node: all managers would fail at once, and none could say what to do.
+   * The readiness check. It passes on a worker, outside a swarm, and while a manager's Raft log
+   * runs. It also passes without a quorum, or no manager would be left to show the recovery advice.
    */
   public Monitor.Check check() {
     return new Monitor.Check("waggle-manager", failure(), Map.of("state", local.state().word()));
   }
 
-  /** Down only if the log has stopped for good. Whatever the node retries by itself is live. */
+  /** The liveness check. It fails only if the Raft log has stopped and needs a node restart. */
   public Monitor.Check live() {
     return new Monitor.Check("waggle-live", log.flatMap(LogCondition::finalFailure), Map.of());
   }

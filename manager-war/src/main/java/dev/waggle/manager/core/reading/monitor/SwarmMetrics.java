@@ -182,7 +182,7 @@ final class SwarmMetrics {
     }
   }
 
-  /** The unused part of a node's slice is free, because the allocator recalls it when needed. */
+  /** Unused addresses in a node's own range count as free, because they are reclaimed on demand. */
   private static long free(ClusterState state, NetworkUse use) {
     NetworkId id = use.network().id();
     long used = state.holdings().held(Holding.addresses(id)).count();
@@ -205,7 +205,7 @@ final class SwarmMetrics {
         .count();
   }
 
-  /** Ingress counts as one with its extensions: its first subnet may be full for good. */
+  /** Sums the ingress network with its overflow networks, since its first subnet may stay full. */
   private static List<Metric> networks(Survey survey) {
     ClusterState state = survey.state();
     Optional<String> ingress = state.holdings().ingress().map(Network::name);

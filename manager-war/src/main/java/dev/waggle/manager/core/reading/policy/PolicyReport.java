@@ -39,9 +39,6 @@ public record PolicyReport(
     String policy, String summary, Optional<Instant> nextRun, List<PolicyFact> facts) {
   private static final int MAX_FACTS = 50;
 
-  /**
-   * @param trouble whether the fact is a problem
-   */
   public record PolicyFact(String text, Optional<Instant> at, boolean trouble) {
     public PolicyFact {
       text = ExitMessages.plain(text);

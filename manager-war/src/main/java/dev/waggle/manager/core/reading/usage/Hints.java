@@ -96,7 +96,7 @@ record Hints(
     return recent.length < STEPS_AT_LIMIT || grows ? 0 : recent[0];
   }
 
-  /** Suggests a reservation, except for an autoscaled measure, whose target it defines. */
+  /** Suggests a reservation, unless autoscaling uses this measure: its target would change, too. */
   private Optional<UsageHint> ofReservation(Measure measure) {
     long[] steps = steps(measure, 0);
     if (steps.length < STEPS_FOR_RESERVATION || scaledBy(measure).isPresent()) {

@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** One copy of a volume or path, or a pin without a copy. Filled in by {@link VolumeSurvey}. */
+/**
+ * One copy of a volume or host path, or the node that it is pinned to if no copy was found there.
+ */
 final class DataPlace {
   final Presence presence;
   final List<Node> nodes = new ArrayList<>();

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the listing rows of one volume or path: each copy, its pin, and advice. */
+/**
+ * Builds the listing rows of one volume or path: each copy, the node that its tasks are pinned to,
+ * and advice.
+ */
 final class VolumeRows {
   private record Advice(String text, Optional<String> command) {}
 
@@ -130,7 +133,10 @@ final class VolumeRows {
         .filter(any -> place.presence == Presence.PRESENT);
   }
 
-  /** Warns of an unpinned copy in use, unless the pin's node is silent and might share it. */
+  /**
+   * Warns if a service uses another copy than the pinned one. Not if the pinned node gave no
+   * answer, because both nodes might share one storage.
+   */
   private Optional<Advice> stray(DataPlace place, Node holder, List<Service> services) {
     return services.stream()
         .filter(

@@ -40,7 +40,7 @@ final class PastPolicies {
         Optional.empty());
   }
 
-  /** Judges by time: rows do not name the run, and completed tasks keep their desired state. */
+  /** Compares times, because neither a task's row nor its desired state tells its cron run. */
   static boolean isOfEarlierRun(Service job, TaskRow task) {
     return task.state().isTerminal()
         && job.cron()

@@ -77,7 +77,7 @@ final class Folding {
   /** Adds one log entry's rows. Tasks go first: a removal is logged after its effects. */
   void add(List<HistoryRow> entry) {
     entry.stream().filter(row -> row.type().equals("task")).map(TaskRow::new).forEach(this::task);
-    // The object that takes over a name is part of the replacement.
+    // Replacing a secret or config also creates one of that name, which gets no event of its own.
     Set<String> replaced =
         entry.stream()
             .filter(ChangedPart::isReplacement)

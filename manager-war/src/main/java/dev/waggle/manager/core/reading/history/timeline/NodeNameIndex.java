@@ -69,7 +69,6 @@ final class NodeNameIndex {
     return row.facts().slot().isPresent() ? name : service(row);
   }
 
-  /** The service of a task. */
   static String service(HistoryRow row) {
     String name = row.facts().name().orElse("");
     int dot = name.lastIndexOf('.');

@@ -39,7 +39,6 @@ record Sentences(NodeNameIndex names) {
     };
   }
 
-  /** Whether the row records a problem. */
   static boolean isTrouble(HistoryRow row) {
     String state = row.facts().state().orElse("");
     boolean ownDoing = !row.isByClient() && !row.isRemoval();
@@ -141,7 +140,7 @@ record Sentences(NodeNameIndex names) {
         : did(row, verb, name, "node " + name);
   }
 
-  /** The message is the role, and when the session expires. */
+  /** Formats a console session's row, whose message is "ROLE until TIME". */
   private String session(HistoryRow row, String name) {
     boolean opened = row.facts().state().equals(Optional.of("opened"));
     if (row.isRemoval()) {
