@@ -143,7 +143,7 @@ public final class AgentEndpoint extends HttpServlet {
     void write(HttpServletResponse response, T result) throws IOException;
   }
 
-  /** Writes the answer on a thread of this class, when the result comes. */
+  /** Returns a callback that writes the response on the writers' thread pool. */
   private <T> Consumer<T> later(LateAnswer answer, Result<T> how) {
     return result -> submitWrite(() -> answer.send(response -> how.write(response, result)));
   }

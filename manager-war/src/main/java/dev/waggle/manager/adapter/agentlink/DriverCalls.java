@@ -18,7 +18,7 @@ public final class DriverCalls {
   static final int MAX_OF_SECRET = 8;
   private static final int MAX_OF_DRIVER = 32;
 
-  /** A retryable answer: if the task should stop, the agent's assignments will say so. */
+  /** The agent may retry. If the task should stop, its assignments will tell it so. */
   private static final SecretValue NOT_DUE =
       SecretValue.later("the leader does not expect this node to start the task with it");
 

@@ -39,7 +39,6 @@ final class LateAnswer implements AsyncListener {
     return answer;
   }
 
-  /** Sends the response, unless one was sent already. */
   void send(Body body) {
     if (!sent.compareAndSet(false, true)) {
       return;

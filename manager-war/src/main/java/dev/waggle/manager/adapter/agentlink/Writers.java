@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 
 /**
  * The thread pool that writes responses to agents. It is small, because no write waits for an
- * agent. If its threads get stuck anyway, the nodes must not fall silent one by one: the pool logs
- * the stack traces and doubles its size.
+ * agent. If its threads get stuck anyway, the pool logs their stack traces and doubles its size, so
+ * that agents still get responses.
  */
 final class Writers implements Executor {
   static final int MIN_THREADS = 4;
@@ -37,7 +37,6 @@ final class Writers implements Executor {
     pool.allowCoreThreadTimeOut(true);
   }
 
-  /** A queued write, with the time at which it was queued. */
   private record Writing(Runnable what, long since) implements Runnable {
     @Override
     public void run() {

@@ -48,10 +48,10 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's outside listeners: the local unix socket, the cluster port with mutual TLS, the
- * console's port, and the metrics port. The first three lead to the server on loopback, to the
- * leader or to the host's engine, see {@code Routes}. The listeners are opened and closed
- * independently. Thread-safe.
+ * The gate is the reverse proxy in front of the node's application server. It listens on the local
+ * unix socket, the cluster port with mutual TLS, the console's port, and the metrics port. The
+ * first three lead to the server on loopback, to the leader or to the host's engine, see {@code
+ * Routes}. Listeners open independently. Thread-safe.
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
@@ -138,7 +138,7 @@ public final class Gate implements AutoCloseable {
    * that name that an earlier process left is replaced: the caller holds the directory's lock.
    *
    * @return completes when clients can connect; fails with a {@link GateException} if the socket
-   *     cannot be made, or the server has not answered within two minutes
+   *     cannot be made, or the server has not answered within ten minutes
    */
   public CompletionStage<@Nullable Void> openLocal(Path socket) {
     return openLocal(socket, Optional.empty());
@@ -195,8 +195,8 @@ public final class Gate implements AutoCloseable {
   }
 
   /**
-   * Accepts reverse connections (calls) from the nodes in this state, through which clients read
-   * logs. The state also supplies the names of the containers' networks.
+   * Sets the source of the cluster state. The gate reads from it which nodes may open reverse
+   * connections (for logs and exec), and the names of the swarm's networks.
    *
    * @param state this manager's applied state, empty on a worker; must not block
    */
@@ -205,12 +205,12 @@ public final class Gate implements AutoCloseable {
     networks.follow(state);
   }
 
-  /** Returns the means to query nodes for their local data, over their reverse connections. */
+  /** Returns a client that asks nodes which volumes and host paths they have. */
   public NodeDisks disks() {
     return calls.disks();
   }
 
-  /** Lets clients follow these views, which are computed once in each period. */
+  /** Sets the source of the console's live views, and how often they are recomputed. */
   public void streamViewsOf(ViewSource source, Duration period) {
     views.follow(source, period);
   }
@@ -306,7 +306,6 @@ public final class Gate implements AutoCloseable {
     return listener.address();
   }
 
-  /** The counts and times of the requests so far. */
   public List<Metric> requests() {
     return context.requests().metrics();
   }

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
  * @param server the application server behind the gate
  * @param engine the host's container engine
  * @param leaders knows the current leader
- * @param managers checks on each request whether a manager's certificate still counts
+ * @param managers checks on each request whether a certificate's node is still a manager
  * @param heartbeats receives the nodes' heartbeats
  * @param assignments feeds the nodes' assignment streams
  * @param events feeds the event streams

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * are refused. The application sees the caller as the request's principal: its name is {@code local
  * uid=0 pid=123}, {@code node ID manager|worker CLUSTER}, {@code client NAME KEY}, {@code person
  * NAME ROLE …} or {@code anonymous ADDRESS}, its roles are {@code local}, {@code manager}, {@code
- * worker}, {@code client}, and the console's as {@link Caller#has} says. If a manager forwards a
+ * worker}, {@code client}, and the console's roles ({@link Caller#has}). If a manager forwards a
  * node's request, the principal is that node.
  *
  * <p>A console request waits here while its session is at its limit ({@link SessionThreads}).
@@ -80,7 +80,7 @@ public final class GateFilter implements Filter {
     } finally {
       endTurn.get().run();
       if (shared) {
-        // A request may open a listener, and the server's thread outlives this application.
+        // Netty's thread-locals would leak, because the server's thread outlives this app.
         FastThreadLocal.removeAll();
       }
     }
@@ -95,7 +95,7 @@ public final class GateFilter implements Filter {
             || isThisMachine(request.getRemoteAddr(), request.getLocalAddr()));
   }
 
-  /** Needed on a shared server: its port is public, and its access log may leak the secret. */
+  /** The secret is not enough on a server shared with other apps: its access log may leak it. */
   static boolean isThisMachine(String peer, String own) {
     return peer.startsWith("127.") || peer.equals(own);
   }

@@ -93,7 +93,7 @@ final class Handlers {
             swarm("GET " + Paths.V1 + "/events", HistoryEvents.handler(events)),
             swarm("GET " + Paths.VIEW + "/*", views),
 
-            // The host's networks and the swarm's as one list
+            // Host networks and swarm networks, presented as one set
             swarm("POST /services/create", new TopNetworks()),
             swarm("POST /services/*/update", new TopNetworks()),
             swarm("POST /services/*", new MissingNetwork()),
@@ -105,7 +105,7 @@ final class Handlers {
             engine("POST /networks/*/disconnect", new NetworkDisconnect()),
             engine("GET /containers/json", new ContainerList(networks)),
 
-            // The host's volumes and the swarm's as one list
+            // Host volumes and cluster volumes, presented as one set
             engine("GET /volumes", ClusterVolumes::list),
             engine("GET /volumes/*", ClusterVolumes::inspect),
             engine("POST /volumes/create", ClusterVolumes::create),

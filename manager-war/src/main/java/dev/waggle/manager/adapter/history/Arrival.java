@@ -5,8 +5,8 @@ import dev.waggle.manager.core.reading.history.HistoryRow;
 import java.util.List;
 
 /**
- * An applied log entry with its history rows (possibly none), or a snapshot that replaces the
- * entries up to its index.
+ * An item of the history's write queue: an applied Raft log entry with its history rows (possibly
+ * none), or a snapshot that replaces the entries up to its index.
  */
 record Arrival(HistoryLine line, long index, boolean snapshot, List<HistoryRow> rows) {
   Arrival {

@@ -18,9 +18,9 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * The rows of a swarm, newest first, fetched as they are taken. It reads one range of entries after
- * the other, each forwards along the primary key: for {@code order by … desc} H2 sorts the whole
- * table. Database exceptions pass through. Confined to one thread.
+ * Iterates lazily over a swarm's history rows, newest first. It reads ranges of Raft log entries,
+ * each in ascending key order, because H2 sorts the whole table for {@code order by … desc}.
+ * Database exceptions pass through. Confined to one thread.
  */
 final class Backwards implements Iterator<HistoryRow> {
   private static final int FIRST_ENTRIES = 128;
@@ -58,7 +58,7 @@ final class Backwards implements Iterator<HistoryRow> {
         .forEach(lines::addFirst);
   }
 
-  /** All rows up to an entry of a log, with those of the swarm's earlier logs. */
+  /** Iterates from this log index backwards, and on into the swarm's earlier Raft logs. */
   static Backwards from(HistoryDatabase database, HistoryLine line, long index) {
     String swarm = line.swarm().value();
     HistoryCursor behind = new HistoryCursor(line.epoch(), index, HistoryTail.WHOLE_ENTRY);
@@ -73,7 +73,7 @@ final class Backwards implements Iterator<HistoryRow> {
         .map(HistoryRow::at);
   }
 
-  /** The logs of a swarm, oldest first. */
+  /** Returns the swarm's Raft logs (lines), oldest first. A recreated swarm starts a new one. */
   private static List<HistoryLine> linesOf(HistoryDatabase database, String swarm) {
     return database.lines().stream()
         .filter(line -> line.swarm().value().equals(swarm))

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The copy of one log's history from this manager to the shared database. Progress is kept only in
- * the shared database, as its gaps and its last index. So any manager can continue at any time,
- * even after the database was restored from a backup. Database exceptions pass through.
+ * Copies the history of one Raft log from this manager to the shared database. Progress is kept
+ * only in the shared database, as its gaps and its last index. So any manager can continue at any
+ * time, even after the database was restored from a backup. Database exceptions pass through.
  */
 record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line) {
   static final int BATCH_ROWS = 1_000;
@@ -24,7 +24,7 @@ record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line
 
   /** Copies one batch in one transaction. False if there was nothing to copy. */
   boolean step(Instant now) {
-    // In this order: a gap that is deleted meanwhile must not look like entries without rows.
+    // Read the gaps before the pruned index, or a gap pruned in between would go unnoticed.
     long through = own.through(line);
     List<EntryRange> holes =
         own.ask(em -> HistorySelect.gaps(em, line)).stream().map(EntryRange::ofGap).toList();
@@ -80,7 +80,7 @@ record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line
       entries = new EntryRange(entries.first(), cut);
     }
     if (own.deletedThrough(line) >= entries.first()) {
-      return Optional.empty(); // deleted during the read: a gap, until the next step
+      return Optional.empty(); // pruned during the read; recorded as a gap for now
     }
     HistoryInsert.all(em, rows);
     return Optional.of(entries);

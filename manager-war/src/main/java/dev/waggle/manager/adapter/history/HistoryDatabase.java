@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.eclipse.persistence.jpa.PersistenceProvider;
 
 /**
- * The open database. Rows are written by one thread; any may read. Whatever fails is a {@link
- * RuntimeException} of the persistence provider, and then the database should be closed.
+ * The open history database. One thread writes; any may read. Every failure is a {@link
+ * RuntimeException} of the persistence provider, after which the database should be closed.
  */
 final class HistoryDatabase implements AutoCloseable {
 
@@ -69,7 +69,7 @@ final class HistoryDatabase implements AutoCloseable {
             as bigint) end)
       from history where %s group by swarm_id, epoch_nonce""";
 
-  /** Selects rows that a caller requested. Policies are excluded: cron can write thousands. */
+  /** Selects the rows that name a caller. Policies do not count: cron can write thousands. */
   private static final String ASKED =
       "asked_by is not null and asked_by not like '" + Label.PREFIX + "%'";
 
@@ -113,7 +113,7 @@ final class HistoryDatabase implements AutoCloseable {
     ask(em -> Optional.ofNullable(em.find(ProgressEntity.class, "")));
   }
 
-  /** Returns the index of the last stored entry; 0 if there is none. */
+  /** Returns the index of the last stored entry of this Raft log; 0 if there is none. */
   long through(HistoryLine line) {
     return ask(em -> ProgressEntity.through(em, line));
   }
@@ -203,8 +203,8 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   /**
-   * The condition for the rows that are too old, or that there is no room for. It begins with a
-   * bound for the index: a scan of a full table takes seconds.
+   * Returns the SQL condition for rows that are too old or over the limit. It starts with a time
+   * bound so that the index is used, because a full scan takes seconds.
    */
   private String beyond(long rows, long maxRows, long horizon) {
     long allAsked = number("select count(*) from history where " + ASKED);

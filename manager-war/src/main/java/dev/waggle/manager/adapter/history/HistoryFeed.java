@@ -12,8 +12,8 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * The listener that queues one swarm's applied log entries for the history, in log order and on the
- * log's thread. It never blocks or throws.
+ * The listener that queues one swarm's applied Raft log entries for the history, in log order and
+ * on the log's thread. It never blocks or throws.
  */
 public final class HistoryFeed {
   private static final Logger LOG = System.getLogger(HistoryFeed.class.getName());
@@ -39,7 +39,6 @@ public final class HistoryFeed {
     }
   }
 
-  /** Records that the state was restored from a snapshot. */
   public void restored(ClusterState state) {
     newest = state.appliedIndex();
     queue.offer(new Arrival(line, state.appliedIndex(), true, List.of()));

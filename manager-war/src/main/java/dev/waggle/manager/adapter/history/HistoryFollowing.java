@@ -9,7 +9,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Reads for all clients that follow the history, on one thread that ends when they are gone. */
+/** Reads new rows for all clients that follow the history, on one thread that ends when idle. */
 public final class HistoryFollowing implements HistoryTail {
   private final HistoryProjector projector;
   private final Executor thread =

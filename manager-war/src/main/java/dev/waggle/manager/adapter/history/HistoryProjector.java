@@ -92,7 +92,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     return made;
   }
 
-  /** Returns the listener for the entries that this log applies. */
+  /** Returns the listener that feeds this Raft log's applied entries into the history. */
   public HistoryFeed feed(HistoryLine line) {
     start();
     HistoryFeed feed = new HistoryFeed(line, queue, clock);

@@ -59,7 +59,7 @@ final class HistorySelect {
     return select.page(em, 1).rows().stream().findFirst();
   }
 
-  /** The first rows of these entries, oldest first. */
+  /** Returns the first rows of this range of Raft log entries, oldest first. */
   static List<HistoryRow> within(
       EntityManager em, HistoryLine line, EntryRange entries, int limit) {
     return of(line, entries).rows(em, OLDEST_FIRST, limit);
@@ -74,7 +74,7 @@ final class HistorySelect {
     return select.rows(em, OLDEST_FIRST, limit);
   }
 
-  /** Returns all gaps, oldest first. Selects by type only, or the database scans the log. */
+  /** Returns the rows that mark missing entries. Selects by type only, to avoid a full scan. */
   static List<HistoryRow> gaps(EntityManager em, HistoryLine line) {
     return em.createQuery(
             "select h from History h where h.type = :gap order by h.key.index", HistoryEntity.class)

@@ -33,7 +33,6 @@ public record HistorySettings(
     }
   }
 
-  /** Creates settings without a shared database. */
   public HistorySettings(Path directory, long maxRows, Duration maxAge, int queuedRows) {
     this(directory, maxRows, maxAge, queuedRows, Optional.empty());
   }

@@ -25,7 +25,7 @@ sealed interface HistoryStore {
   /** Throws if this database cannot hold a history. */
   default void requireFit(EntityManager em) {}
 
-  /** Runs when the tables are there, whichever version has made them. */
+  /** Migrates the existing tables, which an older version may have created. */
   default void adjustTables(EntityManager em) {}
 
   /** Throws if something that was committed has been lost since. */
@@ -101,7 +101,7 @@ sealed interface HistoryStore {
       }
     }
 
-    /** After a failed background write H2 forgets the database, and keeps its file locked. */
+    /** Also closes the file directly, because H2 leaves it locked after a failed write. */
     @Override
     public synchronized void release() {
       try (Connection last = source.getConnection();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Moves arrivals from the queue into the database. After a failure it opens the database again, and
+ * Writes the queued history rows to the database. After a failure it opens the database again, and
  * repeats the writes that were lost. Confined to the writer thread.
  */
 final class HistoryWriter {
@@ -19,12 +19,12 @@ final class HistoryWriter {
 
   private static final long LAST_ROWS_MILLIS = 2_000;
 
-  /** The maximum backoff, in first pauses. Lower for a full disk, which may clear any time. */
+  /** The longest backoff, as a multiple of the first. Lower if full: space may free up soon. */
   private static final int LONGEST_PAUSE = 60;
 
   private static final int LONGEST_PAUSE_IF_FULL = 5;
 
-  /** After this many failures, full disks aside, batches are dropped: they may be the cause. */
+  /** Drop the batches after this many failures (not counting a full disk): they may be bad. */
   private static final int ATTEMPTS = 10;
 
   private final HistorySettings settings;
@@ -78,7 +78,7 @@ final class HistoryWriter {
     pruning.ifDue(open);
     Duration wait =
         recent.isEmpty() ? Pruning.EVERY : Duration.ofMillis(RecentWrites.CHECKPOINT_MILLIS);
-    // Go idle only after an empty wait: two quick switches can stall H2 for a third of its delay.
+    // Go idle only after a wait without rows, because two quick switches can stall H2 for 5 s.
     open.setIdle(recent.isEmpty() && wasQuiet);
     pending = queue.take(BATCH_ROWS, wait.toMillis(), GATHERED_MILLIS);
     wasQuiet = pending.isEmpty();
@@ -130,7 +130,7 @@ final class HistoryWriter {
     queue.settled();
   }
 
-  /** H2 does not always name the cause of a failure in the background. */
+  /** Also checks the free space, because H2 does not always report why a write failed. */
   private boolean isFull(Throwable why) {
     return DiskSpace.isFull(why) || DiskSpace.free(settings.directory()).orElse(1) == 0;
   }

@@ -76,14 +76,12 @@ final class OpenHistory {
     }
   }
 
-  /** Rethrows the failure of a read, if there was one. */
   synchronized void rethrowReadFailure() {
     if (readFailure.isPresent()) {
       throw readFailure.get();
     }
   }
 
-  /** Returns a message that says why the database is unavailable. */
   synchronized String whyNot() {
     return trouble.map(HistoryTrouble::line).orElse("the database is still opening");
   }

@@ -35,7 +35,7 @@ final class PostgresTrust {
   /** The ways to verify a server, the strongest first. */
   private static final List<Consumer<PGSimpleDataSource>> CHECKS =
       List.of(
-          // By sslrootcert, or ~/.postgresql/root.crt.
+          // Verify against sslrootcert or ~/.postgresql/root.crt, then the JVM's trust store.
           source -> source.setSslMode("verify-full"),
           source -> {
             source.setSslMode("verify-full");
@@ -96,7 +96,7 @@ final class PostgresTrust {
     }
     PGSimpleDataSource source = address.source();
     try {
-      source.getConnection().close(); // a wrong password is no reason for the warning
+      source.getConnection().close(); // throws on a wrong password, before we warn
     } catch (SQLException e) {
       throw new PersistenceException(e);
     }

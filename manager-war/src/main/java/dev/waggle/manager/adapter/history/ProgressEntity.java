@@ -10,7 +10,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /**
- * The last stored index of a swarm's log. It changes in the same transaction as the rows, so a
+ * The last stored index of a swarm's Raft log. It changes in the same transaction as the rows, so a
  * replayed log creates no duplicates, and gaps are detected.
  */
 @Entity(name = "Progress")

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The writer of arrivals into one open database, in log order. It skips entries that are already
+ * Writes the rows of Raft log entries to a database, in order. It skips entries that are already
  * stored, and records missing entries as one gap row. Confined to the writer thread.
  */
 final class Projection {

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
  * and a full disk loses what it has not written. Confined to the writer thread.
  */
 final class RecentWrites {
-  /** A checkpoint after each batch would grow the file by a chunk for each reader. */
+  /** Not after each batch, because every read flushes one and each checkpoint grows the file. */
   static final long CHECKPOINT_MILLIS = 2_000;
 
   /** A burst gets its checkpoints earlier, which bounds the memory. */
   private static final int CHECKPOINT_ROWS = 5_000;
 
-  /** A batch is kept for two checkpoints, because one does not wait for a background write. */
+  /** Batches are kept for two checkpoints, because the first may return before H2 has written. */
   private List<List<Arrival>> older = List.of();
 
   private List<List<Arrival>> newer = new ArrayList<>();

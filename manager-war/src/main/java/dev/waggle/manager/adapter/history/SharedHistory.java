@@ -44,7 +44,7 @@ final class SharedHistory implements AutoCloseable {
   private boolean failureLogged;
   private final PostgresTrust trust;
 
-  /** Runs after each start, because an older manager may have copied rows since the last. */
+  /** Redacts rows after each start, because an older manager may have added unredacted ones. */
   private final RowCleaning cleaning = new RowCleaning();
 
   /**
@@ -74,7 +74,6 @@ final class SharedHistory implements AutoCloseable {
     return upToDate;
   }
 
-  /** Reads a page by {@link #read}. */
   Optional<HistoryPage> page(String swarm, HistoryQuery query) {
     return read(open -> open.ask(em -> HistorySelect.page(em, swarm, query)));
   }
@@ -95,7 +94,7 @@ final class SharedHistory implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (TimeoutException e) {
-      upToDate = false; // the next reader need not wait, too
+      upToDate = false; // so that later readers do not wait as well
     } catch (ExecutionException e) {
       LOG.log(Level.DEBUG, "cannot read " + address, e);
     }

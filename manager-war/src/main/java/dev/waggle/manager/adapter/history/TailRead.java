@@ -7,7 +7,7 @@ import dev.waggle.manager.core.reading.history.HistoryTail;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One forward read of an open database. Database exceptions pass through. */
+/** Reads the next page for a client that follows the history. Database exceptions pass through. */
 record TailRead(HistoryDatabase database, HistoryLine line) {
   HistoryTail.Found of(HistoryTail.Wanted wanted) {
     long through = database.through(line);
@@ -19,7 +19,7 @@ record TailRead(HistoryDatabase database, HistoryLine line) {
     }
     if (from.index() > through) {
       return new HistoryTail.Rows(
-          List.of(), from, false); // the client comes from a manager that is ahead
+          List.of(), from, false); // the cursor is from a manager that is ahead
     }
     long firstWanted = from.index() + (from.position() == HistoryTail.WHOLE_ENTRY ? 1 : 0);
     List<HistoryRow> rows = new ArrayList<>();

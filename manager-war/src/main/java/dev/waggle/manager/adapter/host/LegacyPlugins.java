@@ -40,7 +40,7 @@ public record LegacyPlugins(Path root) {
           "usr/lib/docker/plugins/*.json",
           "usr/lib/docker/plugins/*/*.json");
 
-  /** A user chooses the name, and it becomes part of a path. */
+  /** Restricts plugin names, because they are user input that becomes part of a path. */
   private static final Pattern NAME = Pattern.compile("\\w[\\w.:@-]*");
 
   private static final Pattern UNIX = Pattern.compile("unix://(/\\p{Print}+)");

@@ -88,7 +88,7 @@ public final class LocalHost implements HostEngine {
                     : Optional.empty());
   }
 
-  /** Omits the architecture {@code arm}, as Docker does: nodes report unlisted variants. */
+  /** Omits the architecture {@code arm}, as Docker does, because nodes report e.g. armv7l. */
   private static Platform platform(Object listed) {
     Map<?, ?> fields = listed instanceof Map<?, ?> map ? map : Map.of();
     Function<String, Optional<String>> field =

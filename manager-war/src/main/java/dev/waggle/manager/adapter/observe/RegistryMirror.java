@@ -60,7 +60,7 @@ public final class RegistryMirror {
     counter.inc(total - counter.getCount());
   }
 
-  /** Scripts compare with {@code 1}, not {@code 1.0}. */
+  /** Returns whole numbers as longs, because scripts expect {@code 1}, not {@code 1.0}. */
   private static Number plain(double value) {
     if (value == Math.rint(value)) {
       return (long) value;

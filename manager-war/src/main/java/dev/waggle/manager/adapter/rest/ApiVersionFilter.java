@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the version off the path, so that one resource serves {@code /v1.NN/x} and {@code /x}, and
- * refuses versions that are not served. Resources get the version from the servlet's request, whose
- * attributes are a filter's properties: only Jersey would inject the filter's own context.
+ * refuses versions that are not served. Resources read the version from a servlet request
+ * attribute, because only Jersey can inject the filter's {@code ContainerRequestContext}.
  */
 @PreMatching
 public final class ApiVersionFilter implements ContainerRequestFilter {
@@ -71,7 +71,7 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
     return path.startsWith("/") ? path : "/" + path;
   }
 
-  /** The path below the application's base, which may end with a slash. */
+  /** Appends the path to the application's base, which may end with a slash. */
   static String below(URI base, String path) {
     String root = base.getRawPath();
     return (root.endsWith("/") ? root.substring(0, root.length() - 1) : root) + path;
@@ -84,12 +84,12 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
         : ApiVersion.HIGHEST;
   }
 
-  /** Whether the client has a version in its path. Scripts that have none rely on old forms. */
+  /** Whether the path has an API version. Scripts that omit it expect the old formats. */
   static boolean isNamed(HttpServletRequest request) {
     return Boolean.TRUE.equals(request.getAttribute(NAMED));
   }
 
-  /** The body of a write, with the version in which it is written. */
+  /** Bundles a request's body with its API version and registry credentials. */
   static Sent sent(HttpServletRequest request, byte[] body, Optional<String> registryAuth) {
     return new Sent(Payload.owning(body), of(request), isNamed(request), registryAuth, false);
   }

@@ -9,7 +9,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 
 /** The headers that every answer of an engine carries, errors too. */
 public final class EngineHeaders implements ContainerResponseFilter {
-  /** The request's attribute with the index of the state that a stale read showed. */
+  /** The request attribute with the Raft index of the state that served a stale read. */
   public static final String SHOWN_INDEX = "dev.waggle.shown-index";
 
   @Override

@@ -108,7 +108,7 @@ public class HistoryResource {
         .iterator();
   }
 
-  /** A node that has left its swarm still has the history. */
+  /** Returns an empty state on a node that has left its swarm, but still has the history. */
   private static ClusterState known(Proposals proposals) {
     try {
       return proposals.stale();

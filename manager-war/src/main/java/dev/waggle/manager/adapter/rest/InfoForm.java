@@ -4,7 +4,7 @@ import dev.waggle.model.api.ApiVersion;
 import java.util.List;
 import java.util.Map;
 
-/** The fields of {@code /info} that old clients expect and new engines have lost. */
+/** The fields of {@code /info} that old clients expect and new engines no longer send. */
 final class InfoForm {
   private InfoForm() {}
 

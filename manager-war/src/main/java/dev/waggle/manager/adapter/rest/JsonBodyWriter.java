@@ -19,8 +19,8 @@ import java.time.Duration;
  */
 public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
   /**
-   * Large responses at once. Each holds the state that it shows and a thread until its client has
-   * read it. The node's own server has 64 threads; a shared one may have half as many.
+   * The limit on concurrent large responses. Each holds a cluster state and a thread until it is
+   * read. The bundled server has 64 threads; one shared with other applications may have 32.
    */
   static final int AT_ONCE = Hosting.shared() ? 4 : 24;
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks a request for logs, in Docker's order. The answer tells the gate what to send. */
+/** Validates a logs request. Responds with a {@link LogOrder}: the logs for the gate to stream. */
 final class LogRequestCheck {
   private static final int MULTIPLEXED_SINCE = 42;
   private static final long NANOS = 1_000_000_000;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A spec whose image has its digest, so that all nodes run the same one. Below API 1.30 the server
- * looks it up, later the client.
+ * looks the digest up; from 1.30 on, the client does.
  *
  * @param warnings for the client; null for none, as in Docker's answers
  */

@@ -133,7 +133,7 @@ public class ServicesResource {
     return Rehearsals.notice(proposals.stale()).stream().toList();
   }
 
-  /** The state is read first, so a node that cannot serve asks no registry. */
+  /** Resolves digests for old clients. Reads the state first, so that a worker fails early. */
   private ServiceWrite.Pinning pinning(HttpServletRequest request) {
     if (!ApiVersionFilter.of(request).isBelow(PinnedSpec.BY_CLIENT_SINCE)) {
       return ServiceWrite.Pinning.NONE;

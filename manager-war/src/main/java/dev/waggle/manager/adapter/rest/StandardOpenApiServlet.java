@@ -9,8 +9,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /**
- * MicroProfile's path for the description of {@link OpenApiResource}. The server's own description
- * would lack every route that is not a resource. Only a servlet can take the path from the server.
+ * Serves {@link OpenApiResource} at MicroProfile's path, because the server's generated document
+ * would lack the gate's routes. Only a servlet can override that path.
  */
 @WebServlet({"/openapi", "/openapi/*"})
 public final class StandardOpenApiServlet extends HttpServlet {

@@ -108,7 +108,7 @@ public class SwarmResource {
     return ObjectWarnings.added(EmptyAnswer.ok(), ObjectWarnings.swarm(spec, before.spec()));
   }
 
-  /** Without autolock there is no key; Docker says that with an empty one. */
+  /** Returns the unlock key; an empty string without autolock, as in Docker. */
   @GET
   @Path("unlockkey")
   public Map<String, String> unlockKey() {

@@ -70,7 +70,7 @@ public class SwarmSection {
     return managers.isEmpty() ? null : managers;
   }
 
-  /** From the state applied here: {@code /info} answers without a quorum, too. */
+  /** Reads the local state, so that {@code /info} also answers without a quorum. */
   private void describeCluster(Map<String, @Nullable Object> section) {
     if (view.leaderNode().isEmpty()) {
       section.put("Error", (Undecided.NO_LEADER.message() + " " + view.whyNoLeader()).strip());
@@ -97,7 +97,7 @@ public class SwarmSection {
     OutdatedUsers.warnings(state, Instant.now()).forEach(warning -> warn(section, warning));
   }
 
-  /** Clients read {@code Cluster} of every manager, so Docker has one with empty values. */
+  /** Returns empty values, as Docker does, because clients expect {@code Cluster} on managers. */
   private static Map<String, @Nullable Object> unknownCluster() {
     Map<String, @Nullable Object> spec = new LinkedHashMap<>();
     spec.put("Labels", null);

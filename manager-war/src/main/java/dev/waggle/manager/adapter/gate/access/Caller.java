@@ -97,8 +97,8 @@ public sealed interface Caller {
    * A node with a valid certificate that this manager's state does not list. It gets the limits of
    * an unauthenticated caller. The application sees it as a worker.
    *
-   * @param absent whether the state lacks the node, and not only this key. Such a node may ask for
-   *     a session, to learn that it was removed
+   * @param absent true if the node is unknown, false if only its key is. Such a node may ask for a
+   *     session, to learn that it was removed
    */
   record Unlisted(String id, String cluster, boolean absent) implements Caller {
     @Override

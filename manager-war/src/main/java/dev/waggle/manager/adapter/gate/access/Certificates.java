@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The validity of a certificate that the handshake has accepted: an expired one still identifies
- * its node. Thread-safe; no call blocks.
+ * Checks a node's certificate after the TLS handshake. The handshake accepts expired certificates,
+ * because they still identify a node. Thread-safe; no call blocks.
  */
 @FunctionalInterface
 public interface Certificates {
-  /** The validity of a certificate. */
   enum CertificateStatus {
     /** Valid: the node has all rights of its role. */
     VALID,
     /** Expired, but the node may renew it. */
     RENEWABLE,
-    /** Expired and not renewable. The node may only ask for the swarm's epoch. */
+    /** Expired and not renewable. The node may only ask whether the swarm was recreated. */
     NOT_RENEWABLE
   }
 
@@ -31,13 +30,13 @@ public interface Certificates {
 
   CertificateStatus of(X509Certificate shown);
 
-  /** Looks the certificate up, on each request. Without a state, all count as listed. */
+  /** Looks the certificate up in the cluster state. Without a state, all count as listed. */
   default Listing listing(X509Certificate shown) {
     return Listing.LISTED;
   }
 
   /**
-   * Calls the listener, on any thread, whenever a node may have been removed.
+   * Calls the listener, on any thread, each time a node may have been removed.
    *
    * @return an action that unsubscribes the listener
    */

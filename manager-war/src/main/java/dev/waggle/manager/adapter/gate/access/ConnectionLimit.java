@@ -30,7 +30,6 @@ public final class ConnectionLimit {
     return true;
   }
 
-  /** Stops counting the connection. */
   public static void release(Channel channel) {
     Runnable leave = channel.attr(RELEASE).getAndSet(null);
     if (leave != null) {

@@ -94,7 +94,7 @@ public final class GateHeaders {
     return isForwarded(request, caller) && !caller.isManager();
   }
 
-  /** Whether a leader's answer says that it has decided nothing. */
+  /** Whether the leader's response says that it did not process the request. */
   public static boolean isUndecided(HttpObject answer) {
     return answer instanceof HttpResponse head && head.headers().contains(Headers.UNDECIDED)
         || missedBody(answer);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyGuard {
 
-  /** The refusal of a key that is not listed. This manager may only be behind the leader. */
+  /** The error for an unknown key. The key may be valid if this manager's state is stale. */
   public static final String OTHER_KEY =
       AgentDirectory.UNLISTED_REFUSAL
           + ": if no manager does, run \"docker swarm leave --force\" on the node and join it again";
@@ -90,7 +90,7 @@ public final class KeyGuard {
     }
   }
 
-  /** Calls back when the node is removed, or its idle connection would hold a member's slot. */
+  /** Calls back when the node is removed, so that its connection does not use up the limit. */
   public static void watch(
       Channel channel, Caller caller, Certificates certificates, Runnable removed) {
     Runnable check =

@@ -5,9 +5,8 @@ import io.netty.handler.codec.http.HttpRequest;
 import java.util.Optional;
 
 /**
- * The check of a forwarded request's origin against this manager's state and route table. The
- * forwarding manager may know less, and its table may be another version's. Runs on the event
- * loops.
+ * Authorizes the original caller (origin) of a forwarded request again, because the forwarding
+ * manager may have a stale state or another version's route table. Runs on the event loops.
  */
 public final class OriginGuard {
   /** The error for a request that a former manager forwards. */

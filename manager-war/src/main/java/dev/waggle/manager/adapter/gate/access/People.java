@@ -38,9 +38,12 @@ public interface People {
   /** Whether the session is still valid, and has at least the role that the person is given. */
   boolean isValid(Caller.Person person);
 
-  /** Whether the key is view-only: its port was free, so another program may have read it. */
+  /**
+   * Whether the session key is limited to viewing. It is if the console's plain HTTP port was
+   * unbound for a while, because another program could have bound it and read the key.
+   */
   boolean isViewOnly(String key);
 
-  /** Notes that a request to the console got 401 or 403. */
+  /** Reports that a request to the console got 401 or 403. */
   void refused(String what);
 }

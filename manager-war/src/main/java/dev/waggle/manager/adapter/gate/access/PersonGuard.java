@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** The check of a console session, for each request. Runs on the event loops. */
 public final class PersonGuard {
-  /** A browser holds one cookie for each manager that it has used on a host. */
+  /** The most cookies to try. A browser holds one for each manager it has used on a host. */
   private static final int MAX_COOKIES = 32;
 
   private static final Route.Refused NO_SESSION =
@@ -57,7 +57,7 @@ public final class PersonGuard {
       }
     }
     if (!headers.getAll("Sec-Fetch-Site").stream().allMatch("same-origin"::equals)) {
-      // A link to the page may be on any site.
+      // A cross-site GET may load the page without a session, because any site may link to it.
       return request.method().equals(HttpMethod.GET)
           ? new Caller.Visitor(address, new Route.Refused(403, OTHER_SITE))
           : new Caller.Barred(403, OTHER_SITE);
@@ -89,7 +89,7 @@ public final class PersonGuard {
         .findFirst();
   }
 
-  /** Downgrades the user to viewer. Returns {@code why} if the request needs the lost role. */
+  /** Downgrades the user to viewer. Returns {@code why} if the request needs a higher role. */
   private static Caller asViewer(Caller.Person person, HttpRequest request, Caller why) {
     Caller.Person viewer = person.asViewer();
     return OriginGuard.refusal(viewer, request).isPresent()
@@ -103,7 +103,7 @@ public final class PersonGuard {
     if (person.local() ? person.role() == ConsoleRole.VIEWER : trust.people().isValid(person)) {
       return person;
     }
-    // A former leader that has just restarted must not tell the page that its session is over.
+    // A stale state may lack the session, so answer 503: a 401 would log the user out.
     Route.Refused unknown = trust.clients().isUpToDate() ? NO_SESSION : STARTING;
     return new Caller.Barred(unknown.status(), unknown.message());
   }

@@ -12,8 +12,8 @@ import java.util.Optional;
 /**
  * The route table: who may send a request, and where it is served. The first row that matches path
  * and method decides. All other paths go to the engine, which is root on the host, so only
- * operators may use them. Console callers have their own column; a row without it is closed to
- * them.
+ * operators (the local socket and remote clients) may use them. Console users need the role in the
+ * last column.
  */
 public final class Routes {
   private enum Open {
@@ -88,13 +88,13 @@ public final class Routes {
     AT_LEADER_ONCE,
     /** Here; at the leader only if the caller asks for it, because it cannot reach the leader. */
     HERE_OR_RELAYED,
-    /** At the leader; for an operator at the engine, whose handlers add the swarm's part. */
+    /** At the leader. An operator's request goes to the engine, and handlers add swarm data. */
     WITH_ENGINE,
     AT_ENGINE
   }
 
   /**
-   * A row of the table.
+   * A row of the route table.
    *
    * @param method may be "*"
    * @param path the segments, a prefix if {@code below} is set; "*" matches any one segment
@@ -213,7 +213,7 @@ public final class Routes {
               Console.VIEWER),
           new Row(
               "*", Paths.STACKS + "/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
-          // Viewers see only the targets of mounts, and no container outside the swarm.
+          // Shows mount sources and standalone containers, which viewers must not see.
           new Row(
               "GET", Paths.LOCAL_VOLUMES, Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row("GET", Paths.USAGE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
@@ -351,8 +351,8 @@ public final class Routes {
           "this node's certificate has expired: it must renew it at a manager that lists the node");
     }
     if (caller instanceof Caller.Unlisted unlisted && !unlisted.absent()) {
-      // A ping must not get 503: the node would conclude that its new certificate's dates are
-      // wrong.
+      // Only agent and renewal routes get 503, to make the node try another manager. From a 503 to
+      // a ping it would conclude that its new certificate's dates are wrong.
       boolean triesElsewhere = row.open() == Open.NODES || row.open() == Open.RENEWABLE_NODES;
       return new Route.Refused(triesElsewhere ? 503 : 403, KeyGuard.OTHER_KEY);
     }

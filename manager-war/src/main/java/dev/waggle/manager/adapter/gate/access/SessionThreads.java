@@ -20,8 +20,8 @@ public final class SessionThreads {
   private static final int PER_SESSION = 8;
 
   /**
-   * Half of the 64 threads that the node's own server has; a shared one may have only 32. The rest
-   * serve the nodes and the API socket, where a stolen session is ended.
+   * The limit for all sessions: half of the server's threads (64; a shared server may have 32). The
+   * rest serve the nodes and the API socket, so that a stolen session can always be revoked.
    */
   private static final int IN_ALL = Hosting.shared() ? 16 : 32;
 

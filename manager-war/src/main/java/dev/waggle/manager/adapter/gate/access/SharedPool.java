@@ -37,7 +37,6 @@ public final class SharedPool {
     this.perSession = perSession;
   }
 
-  /** Creates a pool for console users only. */
   public static SharedPool ofPeople(int inAll, int belowAdministrator, int perSession) {
     return new SharedPool(inAll, inAll, belowAdministrator, perSession);
   }

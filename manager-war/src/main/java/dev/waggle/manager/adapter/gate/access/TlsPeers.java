@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class TlsPeers {
   private TlsPeers() {}
 
-  /** This node, as it has authenticated itself. */
+  /** Returns this node's identity, from the certificate that it presented. */
   public static Optional<Caller.Node> own(SSLEngine engine) {
     return node(engine.getSession().getLocalCertificates());
   }

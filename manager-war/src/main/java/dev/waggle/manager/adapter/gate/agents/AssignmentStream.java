@@ -63,7 +63,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private volatile boolean over;
   private volatile int keepAliveSeconds = 1;
 
-  // Confined to the event loop.
+  // The fields below are confined to the event loop.
   private @Nullable CompletableFuture<Iterator<byte[]>> encoding;
   private Iterator<byte[]> parts = Collections.emptyIterator();
   private ByteBuf part = Unpooled.EMPTY_BUFFER;
@@ -212,7 +212,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   }
 
   /**
-   * Sends a keep-alive if one is overdue. Agents must not mistake a long round or a slow encoding
+   * Sends a keep-alive if one is overdue. Agents must not mistake a busy leader or a slow encoding
    * for a dead stream: reopening all their sessions would cost the leader far more.
    */
   private void keepAlive() {

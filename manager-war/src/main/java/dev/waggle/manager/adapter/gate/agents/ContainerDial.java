@@ -25,7 +25,7 @@ final class ContainerDial {
   /** How long to wait for a node to connect: twice the agent's reconnect delay. */
   private static final int OFFER_MILLIS = 2_000;
 
-  /** How long to wait for a busy node: it opens one connection at a time, for many clients. */
+  /** How long to wait for a busy node, because clients queue for its one idle connection. */
   private static final int QUEUE_MILLIS = 30_000;
 
   /** Generous, because the engine's description of an exec includes the command line. */

@@ -43,7 +43,6 @@ public final class ContainerSearch implements Handler {
     return false;
   }
 
-  /** Completes at once if no task is named. */
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     List<String> path = RequestPath.ofRouted(request.target()).segments();
@@ -93,7 +92,7 @@ public final class ContainerSearch implements Handler {
         .thenApply(unknown -> unknown ? elsewhere : new NextHop.Unchanged());
   }
 
-  /** Asks the local engine. If it is down or frozen, a long reference counts as unknown here. */
+  /** Asks the local engine. If it is down, a reference of 12+ characters counts as unknown. */
   private static CompletableFuture<Boolean> isUnknownHere(String reference, Upstreams upstreams) {
     boolean unmistakable = reference.length() >= SHORT_ID;
     CompletableFuture<Boolean> unknown =

@@ -18,7 +18,7 @@ import java.util.function.Function;
 
 /** Parses a node's data report. Strips control characters, because the text reaches terminals. */
 final class DataReports {
-  /** The kernel's limit of a path. */
+  /** The kernel's limit on the length of a path. */
   private static final int MAX_TEXT = 4096;
 
   private DataReports() {}

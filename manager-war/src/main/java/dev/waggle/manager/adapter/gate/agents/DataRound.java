@@ -27,16 +27,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Sends one data query to many nodes. Runs entirely on the thread that awaits the answers. */
+/** Asks many nodes for their volumes and host paths. Runs entirely on the calling thread. */
 final class DataRound {
   private static final String NO_ANSWER = "does not answer";
   private static final String TOO_LARGE = "has too much to list";
   private static final int POLL_MILLIS = 10;
 
-  /** Half the connections that the smallest manager allows. The rest is for logs and exec. */
+  /** Half of the lowest limit on connections to nodes. The rest is for logs and exec. */
   static final int MAX_CALLS = 250;
 
-  /** The size limit of all answers together. */
   private static final int MAX_BYTES = 32 << 20;
 
   private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();

@@ -45,7 +45,7 @@ public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler 
     return answer;
   }
 
-  /** The node that makes this request in a session; empty if the request is not for this gate. */
+  /** Returns the calling node; empty if the request is invalid or must go to the leader. */
   static Optional<NodeId> servedNode(ApiRequest request) {
     Caller origin = request.origin();
     if (request.route() instanceof Route.AtLeader && request.upstreams().isFollower()

@@ -19,7 +19,7 @@ public interface HeartbeatReceiver {
   /**
    * Receives a heartbeat that needs no answer.
    *
-   * @param hasNews whether it is worth waking the leader
+   * @param hasNews whether the heartbeat reports a change, for which the leader must wake up
    * @return false if this manager does not lead
    */
   default boolean receiveOneWay(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {

@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections on which agents send heartbeats that get no answer, one for each node. A request
- * and its answer cost several times as much as a line. Thread-safe.
+ * The connections on which agents send heartbeats as lines without a response, one for each node. A
+ * line costs a fraction of an HTTP request. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class HeartbeatStreams implements Handler {
@@ -49,7 +49,7 @@ public final class HeartbeatStreams implements Handler {
     return NextHop.takenOver(client -> new Reader(node, session, client)::start);
   }
 
-  /** Confined to its event loop. */
+  /** Reads the heartbeats of one node. Confined to its event loop. */
   private final class Reader extends LineBasedFrameDecoder {
     private final HeartbeatCodec codec = new HeartbeatCodec();
     private final NodeId node;
@@ -110,7 +110,7 @@ public final class HeartbeatStreams implements Handler {
       reset();
     }
 
-    /** Sends a TCP reset. The agent never reads, so a normal close would lose a heartbeat. */
+    /** Sends a TCP reset. After a normal close the agent's next write would vanish unnoticed. */
     private void reset() {
       if (channel.isOpen()) {
         ClientGuard.reset(channel);

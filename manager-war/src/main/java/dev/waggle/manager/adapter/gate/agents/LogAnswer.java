@@ -30,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the logs that the leader's {@link LogOrder} names to a client. Confined to the client
- * connection's event loop.
+ * Streams task logs to a client. The leader's response holds a {@link LogOrder}, which says which
+ * logs to fetch from the nodes. Confined to the client connection's event loop.
  */
 final class LogAnswer implements Responder, LogMerge.Output {
   private static final DockerAnswer TOO_MANY =
@@ -61,7 +61,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
     this.origin = request.origin();
     this.ordered = ordered;
     this.calls = calls;
-    // Decided here: an older leader mistakes a console user for the forwarding manager.
+    // Check the role here: an older leader gives console users the forwarding manager's rights.
     boolean idsOnly = !origin.has(ConsoleRole.ADMINISTRATOR);
     byte[] order = ordered.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
     this.merge =

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code docker service logs}. The leader answers with an order that names the tasks, and the gate
- * nearest to the client carries it out, so that the stream outlasts a change of the leader.
+ * {@code docker service logs}. The leader responds with a log order, which says which logs to read.
+ * The gate that the client is connected to fetches them, so the stream survives a leader change.
  */
 public record LogRequest(NodeCalls calls) implements Handler {
   @Override
@@ -18,7 +18,7 @@ public record LogRequest(NodeCalls calls) implements Handler {
     return false;
   }
 
-  /** Tells the leader's gate to pass the order back. */
+  /** Sets a header that makes the leader's gate return the log order instead of the logs. */
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     if (!request.isForwarded()) {

@@ -18,7 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A call: an agent's reverse connection, upgraded from HTTP. Idle until this manager writes. */
+/** A connection that an agent opens so that this manager can call it. Idle until then. */
 final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call {
   private final Channel channel;
   private volatile @Nullable Consumer<byte[]> onBytes;

@@ -37,7 +37,7 @@ public final class NodeCalls {
    * @param max the limit of concurrent calls, and of clients that read logs
    */
   public NodeCalls(int max) {
-    // One page of logs needs a call to each node of its service.
+    // A session may hold half, because a log view needs a call to each node of its service.
     this.allInUse = new SharedPool(max, Math.max(1, max / 2));
     this.readers = new SharedPool(max);
   }
@@ -56,7 +56,7 @@ public final class NodeCalls {
     return state.get();
   }
 
-  /** The caller's node, if the swarm has it. */
+  /** Returns the caller's node id, if the node is a member of the swarm. */
   Optional<NodeId> member(Caller caller) {
     return caller instanceof Caller.Node node && Ids.isWellFormed(node.id())
         ? state().flatMap(now -> now.nodes().get(new NodeId(node.id()))).map(found -> found.id())

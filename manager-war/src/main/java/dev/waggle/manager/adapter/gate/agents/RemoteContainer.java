@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * A task's container on another node, reached through that node's agent.
  *
- * @param exec that engine's id of the exec that the request is about
+ * @param exec the remote engine's id of the exec that the request is about
  * @param place names the container and its node, for error messages
  */
 record RemoteContainer(

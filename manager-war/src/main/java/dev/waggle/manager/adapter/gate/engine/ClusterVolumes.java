@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code docker volume}: a manager has the swarm's volumes beside its host's. As in Docker, a name
- * means the host's volume first.
+ * {@code docker volume}: a manager shows cluster volumes along with its host's volumes. As in
+ * Docker, the host's volume wins if both have the same name.
  */
 public final class ClusterVolumes {
   private static final String SINCE = "1.42";

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The creation of a container that takes the engine several requests: it has several networks on an
- * engine below API 1.44, it mounts the engine's socket, or it takes the volumes of another.
+ * Creates a container that needs several engine requests: it has several networks on an engine
+ * below API 1.44, it mounts the engine's socket, or it uses {@code VolumesFrom}.
  *
  * @param socket this node's socket for containers, once it is open
  */
@@ -52,7 +52,7 @@ public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) impleme
         .orElseGet(NextHop::unchanged);
   }
 
-  /** Creates the container if the request had to be changed. */
+  /** Creates the container from the rewritten request; empty if no rewrite is needed. */
   private Optional<CompletableFuture<DockerAnswer>> changed(
       ApiRequest request, byte[] body, Map<String, Object> donors) {
     return socket

@@ -93,7 +93,7 @@ final class ContainerEndpoints {
   }
 
   private CompletableFuture<DockerAnswer> undo(String id, DockerAnswer why) {
-    // Clients take a 404 for a missing image.
+    // Turn 404 into 400, because clients interpret 404 as a missing image.
     return upstreams
         .engine(HttpMethod.DELETE, "/containers/" + id + "?force=1&v=1")
         .thenApply(removed -> why.status() == 404 ? new DockerAnswer(400, why.body()) : why);

@@ -54,7 +54,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
         links(text(container, "Labels", SharedSocket.LABEL), socket, mounts), socket, mounts);
     donors.values().forEach(donor -> inherit(donor, socket, mounts));
 
-    // After a reboot the engine starts such a container before the node has a new socket.
+    // With a restart policy, the container starts at boot before the node's socket exists.
     boolean early = !List.of("", "no").contains(text(host, "RestartPolicy", "Name"));
     boolean readOnly = Boolean.TRUE.equals(host.get("ReadonlyRootfs"));
     SocketPlan plan = SocketPlan.of(socket, mounts, readOnly, early && !socket.canBeRemounted());
@@ -72,7 +72,6 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
         new ContainerRequest(json, EngineJson.api().toJsonBytes(container), plan.links()));
   }
 
-  /** Collects the mounts from {@code Mounts}, {@code Binds} and {@code Tmpfs}. */
   private static List<Bind> mountsOf(Map<String, ?> host) {
     List<Bind> mounts = new ArrayList<>();
     for (Object mount : list(host.get("Mounts"))) {

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import java.util.concurrent.CompletableFuture;
 
-/** The refusal of {@code --platform} in {@code docker save} and {@code load} by an older engine. */
+/** Refuses {@code --platform} in {@code docker save} and {@code load} if the engine is too old. */
 public final class ImagePlatforms implements Handler {
   private static final NewerParameter ONE = new NewerParameter("platform", "1.48");
   private static final String SEVERAL_SINCE = "1.52";

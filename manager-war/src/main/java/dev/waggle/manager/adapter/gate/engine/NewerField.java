@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refusal of a field in the body that an older engine would ignore, and then do something else:
- * mount a whole volume, say.
+ * Refuses a body field that the host's engine is too old for. The engine would silently ignore it
+ * and, for example, mount a whole volume instead of a subpath.
  *
  * @param path names separated by slashes, where {@code *} is every element
  * @param since the API version that has introduced it

@@ -6,9 +6,9 @@ import dev.waggle.manager.adapter.gate.handler.NextHop;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The refusal of a query parameter that an older engine would ignore, and then do something else:
- * remove all platforms of an image, say. Harmless options need no row, since programs send them to
- * any engine.
+ * Refuses a query parameter that the host's engine is too old for. The engine would ignore it and,
+ * for example, remove all platforms of an image. Harmless options are not refused, because programs
+ * send them to any engine.
  *
  * @param since the API version that has introduced it
  */

@@ -20,7 +20,7 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
   /** The most {@code VolumesFrom} entries to inspect. The rest go to the engine unchanged. */
   private static final int MAX_DONORS = 32;
 
-  /** An id or a name, as the engine allows them, and perhaps a mode. */
+  /** A {@code VolumesFrom} entry: a container's id or name, and an optional mode. */
   private static final Pattern DONOR = Pattern.compile("/?([a-zA-Z0-9][\\w.-]*)(:.*)?");
 
   /**
@@ -82,7 +82,7 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
             linked ->
                 linked.status() == 200
                     ? link(links.subList(1, links.size()), created)
-                    // A refused request leaves nothing behind.
+                    // The symlink failed, so remove the container again.
                     : upstreams
                         .engine(HttpMethod.DELETE, container + "?force=1&v=1")
                         .thenApply(removed -> linked));

@@ -37,7 +37,7 @@ public final class VolumePrune {
   private static final String UNUSED =
       "/volumes?filters=" + URLEncoder.encode("{\"dangling\":[\"true\"]}", StandardCharsets.UTF_8);
 
-  /** An older engine does not mark the volumes whose names it made up. */
+  /** Matches generated names, because an older engine does not label anonymous volumes. */
   private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
 
   private final ApiRequest request;
@@ -100,7 +100,7 @@ public final class VolumePrune {
                 NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
   }
 
-  /** Spares a volume that has any of the labels; a network needs all. No label spares all. */
+  /** Keeps a volume that has any of the {@code label!} labels. An empty list keeps all. */
   private static Predicate<Map<String, String>> sparingEach(Map<String, List<String>> filters) {
     return filters.getOrDefault(PruneFilter.SPARED, List.of()).stream()
         .map(label -> matching(Map.of(PruneFilter.SPARED, List.of(label))))
@@ -151,7 +151,7 @@ public final class VolumePrune {
             });
   }
 
-  /** The engine refuses if a container has taken the volume meanwhile. */
+  /** Removes the volume. The engine refuses if a container has started to use it meanwhile. */
   private CompletableFuture<?> remove(String name) {
     return upstreams
         .engine(HttpMethod.DELETE, "/volumes/" + name)

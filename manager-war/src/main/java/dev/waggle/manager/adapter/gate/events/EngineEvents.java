@@ -31,7 +31,6 @@ final class EngineEvents implements BackHandler.Receiver {
   private static final int LONGEST_LINE = 4 << 20;
   private static final Pattern TIME = Pattern.compile("\"timeNano\":(\\d{1,10})(\\d{9})");
 
-  /** Receives the engine's events. */
   interface Reader {
     void engineAnswers();
 

@@ -16,7 +16,7 @@ record EventFormat(String contentType) {
   private static final String LINES = "application/jsonl";
   private static final Set<String> TYPES = Set.of(LINES, "application/x-ndjson", SEQUENCE);
 
-  /** A client that names no version gets the old form, which scripts rely on. */
+  /** Picks the format. Without an API version it is plain JSON, which scripts rely on. */
   static EventFormat of(Optional<ApiVersion> version, String accept) {
     if (version.isEmpty() || version.get().isBelow("1.52")) {
       return new EventFormat("application/json");

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A ring buffer of this node's newest swarm events, numbered in log order. Each client reads at its
- * own position, so a stalled client holds no memory. Thread-safe.
+ * A ring buffer of this node's newest swarm events, numbered in Raft log order. Each client reads
+ * at its own position, so a stalled client holds no memory. Thread-safe.
  */
 public final class EventJournal {
   static final int KEPT = 4_096;
@@ -21,7 +21,7 @@ public final class EventJournal {
   /**
    * An event in the ring.
    *
-   * @param live false if the log only replayed it, after a restart or on a new manager
+   * @param live false if the Raft log only replayed it, after a restart or on a new manager
    */
   record Noted(SwarmEvent event, boolean live) {}
 
@@ -37,7 +37,7 @@ public final class EventJournal {
     this.clock = clock;
   }
 
-  /** Called before a swarm's log opens. The log may replay entries that are recorded already. */
+  /** Called before a swarm's Raft log opens, which may replay entries already recorded. */
   public synchronized void opening(String swarmId) {
     if (!swarm.equals(swarmId)) {
       swarm = swarmId;

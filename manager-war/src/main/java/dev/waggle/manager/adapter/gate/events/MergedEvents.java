@@ -20,16 +20,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /events} for one client: the journal's events and the engine's. The stream ends if
- * either source would have a gap. Used on the client's event loop only.
+ * {@code GET /events} for one client: merges swarm events (the journal) with engine events. The
+ * stream ends if an event would be lost. Used on the client's event loop only.
  */
 public final class MergedEvents implements Responder, EngineEvents.Reader {
-  /** Less than the journal keeps, so that a replay is not overtaken at once. */
+  /** Fewer than the journal keeps, so that new events do not overwrite those being replayed. */
   private static final int REPLAYED = 1_024;
 
   private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(30);
 
-  /** An engine does not mark the end of its replay. Only the order depends on this guess. */
+  /** A guess, because the engine does not mark the end of past events. Affects only ordering. */
   private static final Duration ENGINE_REPLAY_WAIT = Duration.ofMillis(250);
 
   private final EventOutlet out;

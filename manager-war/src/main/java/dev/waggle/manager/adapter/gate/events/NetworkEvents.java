@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rewrites the events of stand-ins (the engine's networks behind swarm networks) to show the
- * swarm's id, name and driver. The gate applies the filters on these; the engine all others.
+ * swarm's id, name and driver. So the gate, not the engine, must filter by these fields.
  */
 final class NetworkEvents {
   private static final String NETWORK = "network";

@@ -16,17 +16,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's stream of a view. {@link ViewStreams}' thread decides what to send, the client's
- * event loop writes it. At most one event is on its way.
+ * One client's stream of a console view, as server-sent events. The thread of {@link ViewStreams}
+ * decides what to send; the client's event loop writes it. At most one event is in flight.
  */
 final class ViewStream implements Responder {
-  /** Counted in periods. By default the heartbeat is 1 s, and the stall timeout 30 s. */
+  /** In refresh periods of the views. By default the heartbeat is 1 s, the stall limit 30 s. */
   private static final int HEARTBEAT = 2;
 
   private static final int STALL = 60;
   private static final byte[] COMMENT = ": alive\n\n".getBytes(StandardCharsets.UTF_8);
 
-  /** An answer as it is sent, shared by all streams of its query. */
+  /** An encoded view, shared by all streams with the same query. */
   static final class Event {
     private final byte[] bytes;
     private final int content;
@@ -55,7 +55,7 @@ final class ViewStream implements Responder {
   private volatile boolean writing;
   private volatile long servedNanos = System.nanoTime();
 
-  // Confined to the thread of the streams.
+  // Confined to the thread of ViewStreams.
   private ViewSource.@Nullable Moment seen;
   private @Nullable Event sent;
   private long wroteNanos;
@@ -130,7 +130,7 @@ final class ViewStream implements Responder {
     }
   }
 
-  /** Sends a heartbeat from the event loop, so it goes on in a slow round, not a stuck one. */
+  /** Sends a heartbeat, even while views are slow to compute, unless their thread is stuck. */
   private void beat() {
     if (!beating && !hasStalledSince(servedNanos)) {
       beating = true;

@@ -29,9 +29,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Serves all view streams. One thread, not an event loop, computes the views in rounds. Each round
- * uses one state, and computes each distinct query once. A slow reader skips intermediate answers
- * and gets the newest one.
+ * Streams the console's live views. One thread, not an event loop, computes the views in rounds.
+ * Each round uses one state, and computes each distinct query once. A slow reader skips
+ * intermediate answers and gets the newest one.
  */
 public final class ViewStreams implements Handler, AutoCloseable {
   public static final Duration PERIOD = Duration.ofMillis(500);
@@ -53,7 +53,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
       };
   private volatile boolean used;
 
-  /** Confined to the thread. */
+  /** Confined to {@link #thread}. */
   private boolean scheduled;
 
   /** Sets the source and the time between rounds. No thread starts before the first stream. */

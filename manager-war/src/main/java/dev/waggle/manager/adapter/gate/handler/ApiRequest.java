@@ -21,7 +21,7 @@ import java.util.Map;
  *
  * @param head as the client sent it
  * @param target path and query, as earlier handlers have rewritten them
- * @param name what the {@code *} in the row's path stands for; empty if it has none
+ * @param name what the {@code *} in the handler's path pattern matched; empty if it has none
  * @param body empty unless the handler {@linkplain Handler#needsBody needs it}
  * @param dialect the API versions of the host's engine
  */

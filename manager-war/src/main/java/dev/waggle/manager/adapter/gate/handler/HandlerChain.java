@@ -22,7 +22,7 @@ public final class HandlerChain {
     boolean hasLeft();
   }
 
-  /** A handler, and the name in the path as its row has matched it. */
+  /** A handler, and the part of the path that the {@code *} in its pattern matched. */
   record Step(Handler handler, String name) {}
 
   private final ApiRequest original;

@@ -36,8 +36,8 @@ public record GateLimits(
     Duration unauthenticatedTimeout) {
 
   /**
-   * A member's bodies up to this size, such as heartbeats and most reports, do not count against a
-   * budget. The connection limit bounds their memory.
+   * Authenticated bodies up to this size, such as heartbeats and most reports, do not count against
+   * a budget. The connection limit bounds their memory.
    */
   public static final long SMALL_BODY = 16 * 1024;
 
@@ -47,10 +47,10 @@ public record GateLimits(
   /** Bytes of all unauthenticated bodies that await an answer. */
   public static final long UNAUTHENTICATED_BODIES = 1 << 20;
 
-  /** Bytes of one body of a viewer or an operator, who name a few fields and never a spec. */
+  /** Bytes of one body of a console viewer or operator. They send a few fields, never a spec. */
   public static final long VIEWERS_BODY = 256 * 1024;
 
-  /** Bytes of all such bodies that are not answered yet. A session has a quarter. */
+  /** Bytes of all their bodies that await an answer. One session may use a quarter. */
   public static final long VIEWERS_BODIES = 4 << 20;
 
   /** The limits for a node that has the JVM's heap to itself. */
@@ -87,7 +87,7 @@ public record GateLimits(
     return new AdaptiveRecvByteBufAllocator(512, 4096, 64 * 1024).maxMessagesPerRead(4);
   }
 
-  /** Reads one TLS record at a time, because anyone can make the cluster port buffer as much. */
+  /** Reads one TLS record at a time, to bound the buffers of unauthenticated clients. */
   public static RecvByteBufAllocator clusterReadSizes() {
     return new AdaptiveRecvByteBufAllocator(512, 2048, 16 * 1024).maxMessagesPerRead(1);
   }

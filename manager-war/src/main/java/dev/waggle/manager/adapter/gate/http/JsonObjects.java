@@ -24,8 +24,7 @@ public final class JsonObjects {
   private boolean escaped;
 
   /**
-   * @param inLists whether it finds the outermost elements of lists instead of the outermost
-   *     objects
+   * @param inLists whether to skip enclosing objects and find those that are array elements
    */
   public JsonObjects(boolean inLists) {
     this.inLists = inLists;

@@ -32,7 +32,7 @@ public final class JsonTree {
     return EngineJson.api().listFromJson(answer.body().getBytes(StandardCharsets.UTF_8), Map.class);
   }
 
-  /** A copy that the caller may change. */
+  /** Returns a mutable copy of a JSON object; an empty map for any other value. */
   public static Map<String, @Nullable Object> object(@Nullable Object value) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     if (value instanceof Map<?, ?> map) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
-/** The cluster port: TLS 1.3, certificates of the swarm asked for and not required. */
+/** Listens on the cluster port with TLS 1.3. Client certificates are requested, but optional. */
 public final class ClusterListener {
   static final String PROTOCOL = "TLSv1.3";
 

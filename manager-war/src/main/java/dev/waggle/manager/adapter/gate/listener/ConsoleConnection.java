@@ -48,7 +48,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   /** The user who last authenticated on this connection. */
   private Caller.@Nullable Person person;
 
-  /** Whether the last request reads with that session, and so may be a stream. */
+  /** Whether the last request was a GET by that user, whose response may be a stream. */
   private boolean reading;
 
   private boolean viewOnly;
@@ -171,7 +171,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
 
   private void noteRefusal(int status) {
     if (status == 401 || status == 403) {
-      // Without the query, where somebody may have pasted a secret, and without control characters.
+      // Log no query, because it may hold a secret, and no control characters.
       String shown = lastRequest.replaceFirst("(?s)[?#].*", "").replaceAll("[^ -~]", "?");
       String who = person == null || status == 401 ? peer : person.name() + " at " + peer;
       gate.trust().people().refused(shown + " from " + who + " with status " + status);

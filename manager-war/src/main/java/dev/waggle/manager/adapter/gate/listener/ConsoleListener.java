@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
-/** The console's port: plain HTTP on loopback, or TLS 1.3. It asks nobody for a certificate. */
+/** Listens on the console's port: plain HTTP on loopback, or TLS 1.3 without client auth. */
 public final class ConsoleListener {
   private static final String OPTION = "--console";
 
@@ -40,7 +40,7 @@ public final class ConsoleListener {
     TcpPort port = new TcpPort(front.unauthenticated, front::serve);
     port.bind(listen, OPTION, accepting, io);
     if (tls.isEmpty()) {
-      // Browsers try ::1 first for *.localhost, so no other program may listen there.
+      // Also bind ::1, which browsers try first for *.localhost, so no other program can.
       try {
         InetSocketAddress twin = new InetSocketAddress(NetUtil.LOCALHOST6, listen.getPort());
         port.bind(twin, OPTION, accepting, io);

@@ -112,7 +112,7 @@ final class FrontInitializer {
   private void letIn(Channel channel, Caller caller, String peer) {
     if (caller.withCurrentRole(context.trust().managers()).isManager()) {
       unauthenticated.favour(peer);
-      // No limit: a manager forwards for others, whom its own listeners have counted.
+      // No limit for a manager, because it has already counted the clients it forwards for.
       FrontHandler.install(channel, context, caller, peer);
       return;
     }

@@ -16,8 +16,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 
 /**
- * The port of {@code --metrics}: plain HTTP without authentication, one request a connection. It is
- * no proxy: nothing of a request reaches the server. See {@link MonitoringPages}.
+ * The port of {@code --metrics}: plain HTTP without authentication, one request per connection.
+ * Requests are never forwarded to the server. See {@link MonitoringPages}.
  */
 public final class MetricsListener {
   private static final int CONNECTIONS = 64;
@@ -32,7 +32,7 @@ public final class MetricsListener {
   }
 
   /**
-   * Binds the port, and accepts nobody before {@link #letIn}.
+   * Binds the port, but accepts no connection before {@link #letIn}.
    *
    * @throws GateException if the port cannot be bound
    */
@@ -82,7 +82,7 @@ public final class MetricsListener {
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, HttpRequest request) {
       if (taken) {
-        ctx.close(); // the codec would remember each further request
+        ctx.close(); // pipelined requests would pile up in the codec
         return;
       }
       taken = true;

@@ -69,7 +69,7 @@ final class MonitoringPages {
   private final Map<String, Long> fetchedAt = new HashMap<>();
 
   /**
-   * @param server gets a path, and completes on the same event loop within a time limit
+   * @param server fetches a path, and completes on the same event loop within a time limit
    */
   MonitoringPages(Function<String, CompletableFuture<DockerAnswer>> server, LongSupplier nanoTime) {
     this.server = server;

@@ -38,7 +38,7 @@ import java.util.concurrent.TimeUnit;
 public final class SocketListener {
   private static final Logger LOG = System.getLogger(SocketListener.class.getName());
 
-  /** The kernel's limit is 107. The temporary name is shorter than the final one. */
+  /** The longest socket path, in bytes. The kernel's limit is 107. */
   private static final int PATH_BYTES = 100;
 
   private final Path socket;
@@ -120,8 +120,8 @@ public final class SocketListener {
   }
 
   /**
-   * Linux gives the file the mode of the unbound socket. A private directory would keep others out,
-   * too, but a full disk has no block for it.
+   * Sets mode 0600 before the bind, because Linux creates the file with the socket's mode. Binding
+   * in a private directory would also keep others out, but fails on a full disk.
    */
   private void bindPrivately(Path path) throws IOException {
     EpollServerDomainSocketChannel channel =
@@ -164,7 +164,7 @@ public final class SocketListener {
 
   private static void clear(Path hidden) throws IOException {
     if (Files.isDirectory(hidden, LinkOption.NOFOLLOW_LINKS)) {
-      Files.deleteIfExists(hidden.resolve("s")); // left by 0.3
+      Files.deleteIfExists(hidden.resolve("s")); // release 0.3 bound its socket here
     }
     Files.deleteIfExists(hidden);
   }

@@ -89,7 +89,7 @@ final class TcpPort {
 
   private void admit(Channel channel) {
     open.add(channel);
-    // Require an address: later code takes a peer without one for the API socket.
+    // Require an address, because later code treats a peer without one as the local socket.
     if (!(channel.remoteAddress() instanceof InetSocketAddress from)
         || !unauthenticated.enter(channel, NetUtil.toAddressString(from.getAddress()))) {
       channel.close();

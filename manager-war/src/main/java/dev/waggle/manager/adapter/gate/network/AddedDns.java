@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The DNS settings that a node adds so that a container resolves swarm names. They are hidden from
- * clients, or a tool that recreates the container would pin the host's nameservers.
+ * clients, because otherwise a tool that recreates the container would pin the host's nameservers.
  */
 public final class AddedDns {
   /** The label of a standalone container that holds, as JSON, the original and added values. */
@@ -30,7 +30,7 @@ public final class AddedDns {
   private AddedDns() {}
 
   /**
-   * Labels the request to create a container.
+   * Records the DNS additions in a label of the request that creates the container.
    *
    * @param asked its {@code HostConfig} as the client sent it
    * @param filled its {@code HostConfig} with the additions
@@ -41,7 +41,7 @@ public final class AddedDns {
       Map<String, @Nullable Object> filled) {
     Object given = request.get("Labels");
     if (given != null && !(given instanceof Map)) {
-      return; // the engine says what is wrong
+      return; // let the engine report the malformed labels
     }
     Map<String, @Nullable Object> noted = new LinkedHashMap<>();
     SETTINGS.forEach(setting -> noted.put(setting, asked.get(setting)));

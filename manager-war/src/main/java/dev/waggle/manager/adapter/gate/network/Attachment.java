@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Attaches a standalone container to swarm networks, for one request. The container joins each
- * network's stand-in ({@link ListedNetwork}). The agent reserves its address by a ticket. Confined
- * to the request's event loop.
+ * network's stand-in: the engine network that implements it. The agent issues a ticket, which
+ * reserves the address until the container exists. Confined to the request's event loop.
  */
 final class Attachment {
   private static final Set<String> MODES = Set.of("", "default", "bridge", "host", "none");
@@ -57,7 +57,7 @@ final class Attachment {
           .flatMap(pool -> ip.filter(text -> Ipv4.parse(text).isPresent()).map(pool::address));
     }
 
-    /** The settings of an endpoint, for the stand-in and with the address. */
+    /** Returns a copy of the endpoint's settings with this address filled in. */
     Map<String, @Nullable Object> settings(@Nullable Object endpoint) {
       Map<String, @Nullable Object> settings = JsonTree.object(endpoint);
       settings.remove("NetworkID");
@@ -113,7 +113,7 @@ final class Attachment {
         : find(reference, Duration.ZERO);
   }
 
-  /** A network that the request names twice gets one address. */
+  /** Gets an address on the network. A network that the request names twice gets only one. */
   CompletableFuture<Place> join(NetworkSearch.OfSwarm found, Optional<String> ip, Step step) {
     NetworkInspect network = found.network();
     Place known = places.get(network.id());
@@ -133,14 +133,11 @@ final class Attachment {
         });
   }
 
-  /** Whether the gate must tell the agent how the request ends. */
   boolean hasTickets() {
     return !tickets.isEmpty();
   }
 
-  /**
-   * Completes when the engine's containers can resolve the swarm's names, or that takes too long.
-   */
+  /** Completes when containers can resolve swarm names, or after a timeout. */
   CompletableFuture<?> awaitDns() {
     return upstreams.agent(AgentSocket.NAMES, Map.of());
   }
@@ -166,7 +163,7 @@ final class Attachment {
 
   /**
    * Gets a ticket, retrying while the agent starts or does not know the network yet. After a while
-   * an existing stand-in is enough: the engine picks an address from the node's slice.
+   * an existing stand-in is enough: the engine picks an address from this node's IP range.
    */
   private CompletableFuture<Place> ticket(
       NetworkSearch.OfSwarm found, Optional<String> ip, Step step, Duration waited) {
@@ -216,7 +213,7 @@ final class Attachment {
                       .thenCompose(over -> find(reference, waited.plus(STEP)));
                 }
                 if (unknown.leftover().isPresent()) {
-                  // Clients take a 404 for a missing image.
+                  // Not 404, because clients interpret that as a missing image.
                   throw refusal(400, reference, "network " + reference + " not found");
                 }
               }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * {@code docker build --network}: has the agent create the swarm network on this engine. The engine
- * picks the build containers' addresses from the node's slice. The reservation just expires.
+ * picks the build containers' addresses itself, so the agent's reservation is left to expire.
  */
 public final class BuildNetwork implements Handler {
   @Override

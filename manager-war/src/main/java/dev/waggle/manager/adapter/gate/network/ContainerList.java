@@ -28,7 +28,7 @@ public record ContainerList(KnownNetworks known) implements Handler {
         .thenCombine(
             known.all(request.upstreams()),
             (onEngine, ofSwarm) -> {
-              // A stopped container may name a stand-in that is gone.
+              // Include networks that the engine lacks: a stopped container may name one.
               Stream<SwarmNetwork> all =
                   Stream.concat(
                       search.standIns(onEngine).stream().map(SwarmNetwork::of), ofSwarm.stream());

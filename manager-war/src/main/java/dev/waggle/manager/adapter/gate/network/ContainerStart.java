@@ -139,7 +139,7 @@ public final class ContainerStart implements Handler {
     return last;
   }
 
-  /** Falls back to any address if the one that the gate chose is taken or out of range. */
+  /** Joins the overlay. Takes a new address if an auto-assigned one is taken or out of range. */
   private static CompletableFuture<Place> join(
       Attachment attachment,
       InspectedContainer container,

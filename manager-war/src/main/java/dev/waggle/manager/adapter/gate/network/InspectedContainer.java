@@ -44,7 +44,7 @@ record InspectedContainer(Upstreams upstreams, Object json) {
     return Boolean.TRUE.equals(JsonTree.at(json, "State", "Running"));
   }
 
-  /** Returns the start notice for the agent; empty if created with the swarm's nameserver. */
+  /** Returns a request for the agent to add DNS at start; empty if it was added at creation. */
   Optional<Starting> lackingNameserver() {
     long pid = JsonTree.at(json, "State", "Pid") instanceof Number number ? number.longValue() : 0;
     return Optional.of(new Starting(JsonTree.text(json, "Id"), pid))

@@ -112,7 +112,7 @@ public final class KnownNetworks {
       this.swarm = upstreams.swarm();
     }
 
-    /** Learns the engine's ids, so that they are known after their networks are gone. */
+    /** Caches the engine's network ids, so that they still resolve after a network's removal. */
     public void learn() {
       if (swarm.isPresent()) {
         CompletableFuture<?> unused = listed();
@@ -149,7 +149,7 @@ public final class KnownNetworks {
                               SwarmNetwork.named(name, known).or(() -> SwarmNetwork.marked(name))))
           .thenApply(
               swarmNetwork -> {
-                // An engine that answers lists at least its default networks.
+                // An empty list means that the engine did not answer, so cache nothing.
                 if (!onEngine.isEmpty()) {
                   remember(swarm.orElse(""), id, swarmNetwork);
                 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The attachable networks in the agent's table, including unused ones that the engine lacks. */
+/** The attachable swarm networks that the agent knows, including those that the engine lacks. */
 record KnownOverlays(List<NetworkInspect> all) {
   /** Fetches the networks from the agent; none if it does not answer. */
   static CompletableFuture<KnownOverlays> of(Upstreams upstreams) {

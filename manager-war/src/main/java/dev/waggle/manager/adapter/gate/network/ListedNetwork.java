@@ -68,7 +68,7 @@ record ListedNetwork(Object json) {
     return texts;
   }
 
-  /** Whether this is a stand-in of the swarm. Other swarms' count as the host's: removable. */
+  /** Whether this is a stand-in of the given swarm. Those of another count as host networks. */
   boolean standsInFor(Optional<String> swarm) {
     return !swarmId().isEmpty()
         && swarm.filter(id -> !isOverlay() || id.equals(label(OverlayLabels.SWARM))).isPresent();

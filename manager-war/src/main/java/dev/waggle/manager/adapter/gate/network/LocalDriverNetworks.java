@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 record LocalDriverNetworks(Upstreams upstreams) {
   private static final Duration STEP = Duration.ofMillis(200);
 
-  /** How long a new network may take to reach the agent's table. */
+  /** How long it may take until the leader has told the agent about a new network. */
   private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Asks even if the engine has the network, so that the agent keeps it for the container. */
+  /** Asks the agent even if the engine has the network, so that the agent does not remove it. */
   CompletableFuture<ListedNetwork> provide(NetworkInspect network) {
     return provide(network, Duration.ZERO);
   }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The refusal of a service on a network that the swarm does not have. The leader cannot know
- * whether it is a network of the client's host, for which Docker has another error.
+ * Corrects the error for a service on a network that the swarm lacks. Docker has a different error
+ * if it is a network of the client's host, which the leader cannot know.
  */
 public final class MissingNetwork implements Handler {
   @Override

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** {@code docker network connect}: maps a swarm network to its stand-in on the engine. */
+/** {@code docker network connect}: maps a swarm network to its engine network (stand-in). */
 public final class NetworkConnect implements Handler {
   private static final String ENDPOINT = "EndpointConfig";
 

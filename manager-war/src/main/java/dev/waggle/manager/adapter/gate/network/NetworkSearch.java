@@ -20,15 +20,15 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Resolves a network reference by full id, then name, then id prefix. The host's networks take
- * precedence over the swarm's, so they work without a leader.
+ * precedence over the swarm's, so they work without a leader. A stand-in is the engine network that
+ * implements a swarm network.
  *
  * @param version the version prefix of the client's request, such as {@code /v1.41}
  */
 record NetworkSearch(Upstreams upstreams, String version) {
-  /** The shortest prefix that matches a stand-in's hidden engine id, so that "db" does not. */
+  /** The shortest id prefix that matches a stand-in, so that a name like "db" is no id. */
   static final int SHORT_ID = 12;
 
-  /** The result of a search. */
   sealed interface NetworkMatch {}
 
   /** A network of the host, or several: the engine decides. */
@@ -111,7 +111,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
             });
   }
 
-  /** A manager that has not caught up must not say of a network that it does not exist. */
+  /** Answers 503 instead of "not found" while this manager's state has not caught up. */
   private NetworkMatch refuseUnknownIfStarting(NetworkMatch match, String reference) {
     if (match instanceof Unknown && upstreams.isStarting()) {
       throw new Refusal(
@@ -157,7 +157,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
               if (answer.status() != 404) {
                 return withoutManager(answer, reference, standIns);
               }
-              // A container shows the id and the name that its network has on the engine.
+              // The reference may be a stand-in's id or name, so retry with its swarm id.
               return standIn(reference, standIns)
                   .map(known -> read(known.swarmId(), verbose))
                   .orElseGet(() -> completedFuture(answer))
@@ -183,9 +183,8 @@ record NetworkSearch(Upstreams upstreams, String version) {
                     .orElseGet(() -> match(failure, reference, standIns)));
   }
 
-  /** Asks the swarm for one network. */
   CompletableFuture<DockerAnswer> read(String reference, String verbose) {
-    // Other characters are in no name or id of the swarm, and a server might read them as a path.
+    // No swarm name or id has other characters, and a server might read them as a path.
     return reference.matches("[\\w-]{1,100}")
         ? upstreams.read(
             version + "/networks/" + reference + "?scope=swarm&verbose=" + encoded(verbose))
@@ -238,7 +237,6 @@ record NetworkSearch(Upstreams upstreams, String version) {
             + " matches found based on ID prefix)");
   }
 
-  /** A query with these filters, from its question mark on. */
   static String query(Map<String, List<String>> filters) {
     return "?filters=" + encoded(EngineJson.api().toJson(filters));
   }

@@ -55,7 +55,7 @@ public record ShownContainers(
     private final Optional<SharedSocket> socket;
     private final boolean inSwarm;
 
-    /** The {@code NetworkMode} that Docker shows for tasks, which have only endpoints. */
+    /** The {@code NetworkMode} that Docker shows for a task, whatever its networks. */
     private final String modeOfTasks;
 
     Filter(

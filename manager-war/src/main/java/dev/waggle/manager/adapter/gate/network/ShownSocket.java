@@ -45,7 +45,7 @@ final class ShownSocket {
       Map<String, Object> fields,
       SharedSocket socket) {
     List<@Nullable Object> mounts = new ArrayList<>(JsonTree.list(owner.get("Mounts")));
-    // An image can fake the label, and a copy of the container would then get the socket.
+    // Require the real mount: with a faked label, a copy of the container would get the socket.
     if (!mounts.removeIf(
         mount ->
             JsonTree.text(mount, place).equals(SharedSocket.INSIDE)

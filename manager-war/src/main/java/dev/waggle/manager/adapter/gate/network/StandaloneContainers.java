@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a standalone container on swarm networks. Replaces each network by its stand-in on the
- * engine, and assigns the addresses.
+ * Creates a standalone container on swarm networks. Replaces each network by the engine network
+ * that implements it (its stand-in), and assigns the addresses.
  *
  * @param creation the request's last handler, which is called from here to see its result
  */

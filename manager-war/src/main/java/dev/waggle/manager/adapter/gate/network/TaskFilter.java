@@ -36,13 +36,13 @@ public record TaskFilter() implements Handler {
     List<String> values = filters.getOrDefault(IS_TASK, List.of());
     boolean tasks = values.stream().anyMatch(YES::contains);
     if (tasks == values.stream().anyMatch(NO::contains)) {
-      return NextHop.unchanged(); // the engine says what is wrong
+      return NextHop.unchanged(); // let the engine report the invalid filter
     }
     filters.remove(IS_TASK);
     ApiRequest others = with(request, "filters", EngineJson.api().toJson(filters));
     String limit = request.value("limit");
     boolean limited = limit.matches("[1-9]\\d{0,8}");
-    // The limit counts after the filter, and with one the engine lists stopped containers, too.
+    // Apply the limit after filtering. In Docker a limit implies all=1.
     String target = (limited ? with(with(others, "limit", "0"), "all", "1") : others).target();
     return request
         .upstreams()

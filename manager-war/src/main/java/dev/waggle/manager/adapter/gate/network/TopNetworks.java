@@ -42,7 +42,7 @@ public final class TopNetworks implements Handler {
     try {
       spec = EngineJson.api().fromClient(body, ServiceSpec.class);
     } catch (MalformedJsonException e) {
-      return Optional.empty(); // the leader says what is wrong with it
+      return Optional.empty(); // let the leader report the malformed spec
     }
     if (spec.networks().orElse(List.of()).isEmpty()
         || !spec.taskTemplateOrEmpty().networksOrEmpty().isEmpty()) {

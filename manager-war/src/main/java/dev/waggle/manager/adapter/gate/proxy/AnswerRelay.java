@@ -18,10 +18,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The relay of one answer to the client, part by part.
+ * Relays one response from the backend to the client (the front), part by part.
  *
- * <p>waiting (→ interim → waiting) → started → ended; or upgrading → tunnel; or, for an answer of
- * the engine that has neither length nor chunks, at once tunnel.
+ * <p>Interim (1xx) responses are dropped. The connection becomes a raw tunnel after a 101, or after
+ * an engine response that has neither a length nor chunks.
  */
 final class AnswerRelay {
 
@@ -84,7 +84,7 @@ final class AnswerRelay {
     front.write(response);
   }
 
-  /** The body that follows this head is rewritten, so it has another length and is no tunnel. */
+  /** Removes the content length and rules out a tunnel, because the body will be rewritten. */
   void forgetLength(HttpResponse head) {
     rewritten = true;
     head.headers().remove(HttpHeaderNames.CONTENT_LENGTH);

@@ -38,8 +38,7 @@ final class BodyAdmission {
   }
 
   /**
-   * @param sender the key of the share that the body is charged to; empty if the budget has no
-   *     shares
+   * @param sender whose quota the body counts against; empty if the budget has no quotas
    */
   private record Terms(BodyBudget budget, String sender, long limit) {}
 

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The delivery of a request to its {@link Target}, and of the answer back. Touched by the client
  * connection's event loop only.
  *
- * <p>(searching the leader) → dialing → sent → answering; back from sent to dialing or searching as
- * {@link Tries} allows.
+ * <p>It finds the leader if needed, connects and sends. {@link Tries} limits the retries.
  */
 final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   private static final DockerAnswer UNKNOWN = DockerAnswer.error(500, Undecided.DEADLINE.message());
@@ -65,7 +64,6 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     this.answer = answer;
   }
 
-  /** The connection that carries the request now. */
   @Nullable BackHandler back() {
     return back;
   }
@@ -120,8 +118,8 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   }
 
   /**
-   * An idle connection to the leader may be dead. A write sent on it would have an unknown outcome,
-   * and a read must not spend its tries or the last of its time on such connections.
+   * An idle connection to the leader may be dead, so only a read's first attempt uses one. A write
+   * would have an unknown outcome, and a retry has no time to waste.
    */
   private boolean mayUsePool(Target target) {
     boolean freshRead = isRead() && outgoing.isKept() && search != null && search.isFirstAttempt();
@@ -263,7 +261,6 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     return false;
   }
 
-  /** Handles a broken backend connection. */
   @Override
   public void failed(Throwable cause) {
     if (exchange.isFinished() || (filtered != null && filtered.isWhole())) {
@@ -285,7 +282,6 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     }
   }
 
-  /** Prepares the request for a retry on another connection. */
   private void prepareRetry() {
     drop();
     body.rewind();

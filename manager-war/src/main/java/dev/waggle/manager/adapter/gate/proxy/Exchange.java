@@ -216,7 +216,6 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
     front.answered(answer.closesFront() || !body.hasEnded());
   }
 
-  /** Called when the client has disconnected. */
   void gone() {
     if (!finished) {
       finish();

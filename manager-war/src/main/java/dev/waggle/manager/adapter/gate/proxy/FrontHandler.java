@@ -81,7 +81,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Resets a stream once its manager or its original caller has lost the right to read it. */
+  /** Resets a forwarded stream if the forwarding manager or the original caller lost access. */
   private void cutIfExpired() {
     if (current != null && channel().isOpen() && current.routing().isExpiredRead()) {
       ClientGuard.reset(channel());

@@ -18,7 +18,7 @@ public record GateContext(
     this(limits, trust, backends, handlers, BodyBudgets.of(limits), new RequestCounts());
   }
 
-  /** Returns a copy with its own budget for unauthenticated bodies, which cannot block joins. */
+  /** Returns a copy with a separate budget, so that anonymous bodies cannot block node joins. */
   public GateContext withOwnUnauthenticatedBudget() {
     return new GateContext(
         limits, trust, backends, handlers, bodies.withOwnUnauthenticatedBudget(), requests);

@@ -25,7 +25,6 @@ final class HeadTimeout extends ChannelInboundHandlerAdapter {
     ctx.fireChannelRead(bytes);
   }
 
-  /** Stops the timer, because the head is complete. */
   void headComplete() {
     awaitingHead = false;
     stop();

@@ -135,7 +135,7 @@ final class IncomingBody {
   }
 
   /**
-   * Drops the whole body of a read or a removal. Docker ignores it; the server would refuse the
+   * Drops the whole body of a GET, HEAD or DELETE. Docker ignores it; the server would refuse the
    * request without a reason.
    */
   void dropIfMeaningless() {
@@ -217,7 +217,6 @@ final class IncomingBody {
     }
   }
 
-  /** Forgets the backend connection. */
   void detach() {
     back = null;
   }

@@ -19,7 +19,7 @@ public final class RequestCounts {
   enum Api {
     SWARM,
     ENGINE,
-    /** From another node. So a forwarded request counts as the swarm's only once. */
+    /** Requests from other nodes, so that a forwarded one is not counted as SWARM twice. */
     CLUSTER;
 
     String label() {
@@ -37,7 +37,7 @@ public final class RequestCounts {
   private final Map<Api, Durations> times = new ConcurrentHashMap<>();
 
   /**
-   * @param nanos from the head of the request to that of its answer; a stream may last for ever
+   * @param nanos the time until the response's head, because a stream may never end
    */
   void answered(Api api, String method, int status, long nanos) {
     counts.merge(new Kind(api, METHODS.contains(method) ? method : "other", status), 1L, Long::sum);

@@ -88,8 +88,8 @@ final class Routing implements HandlerChain.Client {
   }
 
   /**
-   * Without a leader this manager's state may be stale. It must not tell a healthy node to leave
-   * the swarm: that node may be the last manager that has the data.
+   * Replaces "unknown key: leave the swarm" by "no leader" if there is no leader. This manager's
+   * state may then be stale, and the caller may be the last manager that has the data.
    */
   private String reason(Route.Refused refused) {
     LeaderView leaders = backends.leaders();
@@ -238,7 +238,7 @@ final class Routing implements HandlerChain.Client {
     return exchange.isFinished();
   }
 
-  /** A handler may complete on any thread, also after the gate has closed. */
+  /** Runs the action on the event loop. May be called from any thread, even after shutdown. */
   @Override
   public void execute(Runnable action) {
     if (front.loop().inEventLoop()) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Tunnel extends ChannelInboundHandlerAdapter {
   private static final Duration LINGER = Duration.ofSeconds(5);
 
-  /** Over TCP, input after the close draws a reset, which drops output that is not sent yet. */
+  /** Long, because input after a TCP close causes a reset, which drops unsent output. */
   private static final Duration REMOTE_LINGER = Duration.ofMinutes(10);
 
   private final Channel peer;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionPool {
   private static final int MAX_IDLE = 4;
 
-  /** The idle timeout: the leader rechecks every connection once a second, even an idle one. */
+  /** Idle connections to the leader expire, because it rechecks each one every second. */
   private static final long AT_LEADER_SECONDS = 60;
 
   private record Idle(BackHandler back, @Nullable Future<?> expiry) {}

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Touched by the connection's event loop only.
  */
 final class ContextRoot extends ChannelDuplexHandler {
-  /** Servers close an idle connection after 30 s or more, and a write in that moment would fail. */
+  /** Close idle connections before the server does (30 s), so that no write races with it. */
   static final Duration IDLE = Duration.ofSeconds(5);
 
   private static final List<String> NOT_DOCKERS =
@@ -51,7 +51,7 @@ final class ContextRoot extends ChannelDuplexHandler {
         closing.cancel(false);
       }
       headOnly = head.method().equals(HttpMethod.HEAD);
-      // A server may take these for the peer's address, which the filter checks.
+      // The server may read the peer address from these, and GateFilter checks that address.
       head.headers().remove("X-Forwarded-For").remove("Forwarded");
       head.setUri(root + head.uri());
     }

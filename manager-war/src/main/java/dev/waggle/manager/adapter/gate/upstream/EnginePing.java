@@ -18,11 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The poll of the engine's API version, on an event loop. */
+/** Polls the engine for its API versions, on an event loop. */
 public final class EnginePing implements EngineVersions {
   private static final int ANSWER_SECONDS = 2;
 
-  /** Engines before 29 serve all old versions that Waggle does. */
+  /** The API of Docker 29, the first engine that drops old versions which Waggle serves. */
   private static final String DROPS_OLD_VERSIONS = "1.52";
 
   /** Short, because a restarted engine refuses newer clients until its version is known here. */

@@ -44,8 +44,8 @@ public final class LeaderChanges {
   }
 
   /**
-   * Whether this manager is starting, and opened its log less than {@code limit} ago. Without a
-   * quorum it may not catch up for days, so after the limit it answers from its own state.
+   * Whether this manager is starting, and opened its Raft log less than {@code limit} ago. Without
+   * a quorum it may not catch up for days, so after the limit it answers from its own state.
    */
   public synchronized boolean isStartingWithin(Duration limit) {
     note();

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * unreachable, and notices if it loses leadership before it answers. Touched by the exchange's
  * event loop only.
  *
- * <p>searching → asked (→ searching, after a broken connection or an answer that decides nothing) →
- * ended
+ * <p>The search restarts if the connection breaks, or the leader did not process the request.
  */
 public final class LeaderSearch {
   private static final String NOT_HERE =
@@ -101,7 +100,7 @@ public final class LeaderSearch {
     checkAgain(0);
   }
 
-  /** Searches again after an answer that decided nothing. Returns false if it gives up. */
+  /** Searches again after the leader did not process the request. False if it gives up. */
   public boolean undecided() {
     long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
     if (hereOnly || left <= RETRY_MILLIS) {

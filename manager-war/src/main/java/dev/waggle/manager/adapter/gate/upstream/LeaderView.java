@@ -12,11 +12,11 @@ public interface LeaderView {
 
   boolean thisNodeLeads();
 
-  /** Whether this node is a manager that takes part in the swarm's log. */
+  /** Whether this node is a manager that takes part in Raft. */
   boolean isManager();
 
   /**
-   * Whether this node is a manager that does not know the swarm's state yet: its log is being
+   * Whether this node is a manager that does not know the swarm's state yet: its Raft log is being
    * opened, or has not caught up with a leader since. False if it is locked or has failed. {@link
    * #changed} does not signal this value.
    */

@@ -11,7 +11,7 @@ public interface LocalServer {
     return "127.0.0.1";
   }
 
-  /** The manager's context root, such as {@code /waggle}; empty on the node's own server. */
+  /** The manager's context root, such as {@code /waggle}; empty on Waggle's bundled server. */
   default String root() {
     return "";
   }

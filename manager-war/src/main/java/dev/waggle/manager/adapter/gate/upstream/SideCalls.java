@@ -35,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Requests that the gate makes for a client, each on a connection of its own. */
+/** Sends the extra requests that a handler needs to serve a client, each on a new connection. */
 public record SideCalls(Backends backends, Duration startWait, EventLoop loop, Caller caller)
     implements Upstreams {
   private static final Duration LEADER_READ = Duration.ofSeconds(2);

@@ -21,7 +21,7 @@ public interface Upstreams {
   /** Whether this node is a manager that forwards to another. */
   boolean isFollower();
 
-  /** As {@link LeaderChanges#isStartingWithin}. */
+  /** Whether this manager started recently and has not caught up with the leader yet. */
   boolean isStarting();
 
   boolean hasEngine();
@@ -55,8 +55,8 @@ public interface Upstreams {
   CompletableFuture<?> pause(Duration time);
 
   /**
-   * Reads from the leader, or from this manager if none answers. A leader of the version before
-   * overlay networks answers 403.
+   * Reads from the leader, or from this manager if none answers. It also falls back on 403, the
+   * answer of a leader that is too old for overlay networks.
    */
   default CompletableFuture<DockerAnswer> read(String target) {
     return leader(HttpMethod.GET, target)

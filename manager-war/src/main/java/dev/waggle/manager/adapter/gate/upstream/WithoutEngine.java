@@ -79,7 +79,7 @@ public final class WithoutEngine {
     if (path.isEmpty() || !OF_AN_ENGINE.contains(path.get(0))) {
       return notFound("page not found");
     }
-    // Clients take a 500 for an unreachable registry, and continue without a digest.
+    // Clients read a 500 as an unreachable registry, and continue without a digest.
     return DockerAnswer.error(
         path.get(0).equals("distribution") || path.get(0).equals("auth") ? 500 : 400,
         "this node has no container engine, it runs its tasks as processes: use a node that runs"

@@ -37,7 +37,7 @@ public class LocalVolumesResource {
     return limiter.run(this::ask, LocalVolumesResource::busy);
   }
 
-  /** Reads the state first, or a volume pinned after the nodes answered would seem missing. */
+  /** Reads the state first, or a volume recorded after the nodes answered would seem missing. */
   private VolumeListing ask() {
     VolumeSurvey survey = new VolumeSurvey(proposals.read());
     return survey.listing(disks.ask(survey.nodes(), survey.query()));

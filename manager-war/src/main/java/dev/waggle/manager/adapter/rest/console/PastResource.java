@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.time.InstantSource;
 import java.util.Map;
 
-/** The views at an earlier moment, from this manager's own state and history. */
+/** Serves the console's views for a past time, from this manager's own state and history. */
 @RestResource
 @Path(Paths.PAST)
 public class PastResource {

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers views of the past, one request at a time. It keeps the moment that was asked for last,
- * because each page of the console asks for the same one. Thread-safe.
+ * Computes the console's views for a past time, one request at a time. It caches the last
+ * reconstructed state, because all pages of the console ask for the same time. Thread-safe.
  */
 final class PastViews {
   /** How far a client's clock may be ahead. Times within this margin mean now. */
@@ -36,7 +36,7 @@ final class PastViews {
   private static final int WAITING = 7;
 
   private record Kept(Past past, Views views) {
-    /** Whether the cache is valid. For a time after the newest row, a new entry invalidates it. */
+    /** Whether the cache is valid. For a time after the last history row, any write outdates it. */
     boolean shows(Instant at, ClusterState now) {
       return past.at().equals(at)
           && past.state().cluster().map(Cluster::key).equals(now.cluster().map(Cluster::key))

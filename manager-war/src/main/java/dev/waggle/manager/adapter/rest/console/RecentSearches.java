@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /**
  * Caches the results of recent history searches. An open page repeats its request every two
- * seconds, and while no entry is applied the answer stays the same. Thread-safe.
+ * seconds, and the answer stays the same until the state changes. Thread-safe.
  */
 public final class RecentSearches {
   private static final int KEPT = 8;

@@ -19,7 +19,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 
-/** Links to the console and their sessions. The manager that gets the request answers it. */
+/** The console's sign-in links and sessions. The manager that gets the request answers it. */
 @RestResource
 @Path(Paths.CONSOLE)
 public class SessionsResource {
@@ -56,7 +56,7 @@ public class SessionsResource {
     return logins.own();
   }
 
-  /** The cookie stays: it is worthless now, and another tab may have replaced it already. */
+  /** Ends the session but leaves its cookie, because another tab may have set a new one. */
   @DELETE
   @Path("session")
   public Response signOut() {

@@ -12,8 +12,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Stored objects as clients see them. An element is computed on access, and written only if its
- * JSON is not in the cache.
+ * A list of stored objects in their API form. An element is converted on access, and serialized
+ * only if its JSON is not cached.
  *
  * @param <C> the context: all that an element depends on beside its stored object
  */

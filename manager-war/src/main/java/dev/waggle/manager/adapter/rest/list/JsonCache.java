@@ -33,7 +33,6 @@ public final class JsonCache {
   private final LongSupplier nanoTime;
   private volatile SoftReference<@Nullable Entries> entries = new SoftReference<>(null);
 
-  /** A cache of a 64th of the heap. */
   public JsonCache() {
     this(Hosting.heap() / 64, System::nanoTime);
   }

@@ -17,7 +17,6 @@ public final class ServiceForms {
 
   private record Form(int minor, Optional<ServiceStatus> status) {}
 
-  /** One service, without the counts of its tasks. */
   public static Service shown(Service stored, ApiVersion version) {
     return inForm(stored, new Form(version.minor(), Optional.empty()));
   }

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The node's checks in the format of MicroProfile Health. Used only on a shared server: on the
- * node's own, the server's servlet handles this path.
+ * Serves the node's checks in the format of MicroProfile Health, on a server shared with other
+ * applications. On the bundled server, the server's own servlet handles this path.
  */
 @RestResource
 @Path("/health")

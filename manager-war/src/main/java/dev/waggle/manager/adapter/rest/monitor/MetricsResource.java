@@ -11,7 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
 /**
- * The node's metrics without the server's. Used only on a shared server: on the node's own, the
+ * Serves the node's metrics on a server shared with other applications. On the bundled server, the
  * servlet of MicroProfile Metrics handles this path.
  */
 @RestResource

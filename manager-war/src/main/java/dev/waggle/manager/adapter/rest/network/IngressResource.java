@@ -21,7 +21,6 @@ public class IngressResource {
     this.proposals = proposals;
   }
 
-  /** The body may be empty. */
   @POST
   public IngressExtensions.Extension enlarge(byte[] body) {
     return proposals.submit(

@@ -17,7 +17,7 @@ import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.Paths;
 import java.util.Map;
 
-/** The engine's operations to which Waggle adds something. */
+/** The OpenAPI description of the Docker Engine operations that Waggle extends. */
 final class HostOperations {
   private static final String ONE = "/containers/{id}";
   private static final String TAR = "application/x-tar";

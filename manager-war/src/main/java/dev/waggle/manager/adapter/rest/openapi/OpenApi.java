@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Puts the document together: operations as they are described here, schemas from the model. */
+/** Builds the OpenAPI document from the operations in this package and the model's schemas. */
 public final class OpenApi {
   private static final String ABOUT =
       """
@@ -29,7 +29,7 @@ public final class OpenApi {
     this.schemas = schemas;
   }
 
-  /** A new document in OpenAPI 3.0, of maps and lists; the same text each time it is written. */
+  /** Builds the OpenAPI 3.0 document as maps and lists, sorted so that its text is stable. */
   public static Map<String, Object> document() {
     return document(new ApiSchemas());
   }

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** One method of one path, while it is being described. */
+/** Builds the OpenAPI description of one method of one path. */
 final class Operation {
   static final String JSON = "application/json";
 

@@ -7,7 +7,7 @@ import dev.waggle.manager.core.reading.history.rewind.PastMoment;
 import dev.waggle.protocol.Paths;
 import java.util.Map;
 
-/** The console's views at an earlier moment. */
+/** The OpenAPI description of the console's views of the past. */
 final class PastOperations {
   private PastOperations() {}
 

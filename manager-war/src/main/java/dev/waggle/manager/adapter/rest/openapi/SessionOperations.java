@@ -6,7 +6,7 @@ import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.protocol.Paths;
 
-/** The operations by which people get into the console. */
+/** The OpenAPI description of the console's sign-in links and sessions. */
 final class SessionOperations {
   private SessionOperations() {}
 

@@ -11,7 +11,7 @@ import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.protocol.Paths;
 
-/** Stacks from Compose files. */
+/** The OpenAPI description of the routes for stacks. */
 final class StackOperations {
   private static final String STACK = Paths.STACKS + "/{stack}/";
   private static final String REFUSED =

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The views of the console. */
+/** The OpenAPI description of the console's views. */
 final class ViewOperations {
   private ViewOperations() {}
 

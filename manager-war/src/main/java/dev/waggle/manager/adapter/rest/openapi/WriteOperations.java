@@ -14,7 +14,7 @@ import dev.waggle.manager.adapter.rest.write.Requests;
 import dev.waggle.protocol.Paths;
 import java.util.Map;
 
-/** The writes that Docker does not have. */
+/** The OpenAPI description of the write routes that Docker does not have. */
 final class WriteOperations {
   private static final String CHANGED = "It has changed since Version. Nothing was done.";
 

@@ -27,8 +27,8 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 
 /**
- * The membership routes of the cluster port: fetch the root CA, join, renew a certificate, and
- * become or stop being a Raft voter. The gate identifies the calling node by its certificate.
+ * The membership routes of the cluster port: fetch the root CA, join, renew a certificate, and take
+ * or leave a seat (a vote in Raft). The gate identifies the calling node by its certificate.
  */
 @RestResource
 @Path("/")

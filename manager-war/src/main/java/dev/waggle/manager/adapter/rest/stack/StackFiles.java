@@ -72,7 +72,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
                         "message", first.located(), "Notes", notes, "Missing", loaded.missing())));
   }
 
-  /** Asks the registries and the nodes first, which may take seconds. */
+  /** Builds the deploy command. Queries the registries and nodes, which may take seconds. */
   public StackCommand command(HostEngine engine, NodeDisks disks) {
     Dialect dialect = request.dialect().orElseThrow();
     int rules = request.rules().orElseGet(() -> stack.rules(dialect));

@@ -50,7 +50,7 @@ public class StacksResource {
   private final HostEngine engine;
   private final NodeDisks disks;
 
-  /** A file at the limits takes tens of megabytes while it is loaded. */
+  /** One load at a time, because the largest Compose file takes tens of megabytes to load. */
   private final WorkLimiter loads = new WorkLimiter(1, 8, Duration.ofSeconds(30));
 
   /** Limits deploys, because each holds a server thread while it waits for registries. */

@@ -14,7 +14,7 @@ final class Ignored {
 
   Ignored() {}
 
-  /** Begins with the fields that this version does not know. */
+  /** Starts with a warning for each field that this version of Waggle does not know. */
   Ignored(Record sent) {
     StatedFields.of(sent).unknown().forEach(path -> field(path, "Waggle does not know this field"));
   }

@@ -78,7 +78,7 @@ public final class PayloadWrite<S extends PayloadSpec> {
   public Command<?> update(String id, String version, byte[] body, Consumer<String> requireDriver) {
     S spec = RequestBody.decode(body, specType);
     if (spec.labelsOrEmpty().containsKey(Label.ON_CHANGE.key())) {
-      spec.driverName().ifPresent(requireDriver); // it may become a new secret
+      spec.driverName().ifPresent(requireDriver); // with this label, an update may create a secret
     }
     return update.of(id, VersionParameter.parseShort(kind, version), spec);
   }

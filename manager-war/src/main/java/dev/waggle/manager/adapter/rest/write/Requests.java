@@ -52,7 +52,7 @@ public final class Requests {
   /**
    * Checks all that can be checked without the state.
    *
-   * @param log asked on the control thread, before a manager is demoted
+   * @param log the Raft members; read on the control thread before a manager is demoted
    * @param requireDriver throws if that secret driver cannot be used
    * @param administrator false for a caller who must not learn specs and secrets: a plan would say
    *     whether a guess differs from them
@@ -139,7 +139,7 @@ public final class Requests {
     }
   }
 
-  /** All requests in order, or none. It is pure, and may be decided on any state. */
+  /** Returns a command that applies all requests in order, or none. It has no side effects. */
   public Command<AllOrNone.Results> command() {
     AllOrNone all = AllOrNone.of(writes.stream().map(Write::command).toList());
     return Command.of(

@@ -15,9 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * An object as a plan saw it. If it has changed since, the plan no longer says what will happen.
- */
+/** The version of an object at the time of a plan (dry run). Apply fails if it has changed. */
 record SeenVersion(String type, String id, long version) {
   private static final Map<String, ObjectKind> KINDS =
       Map.of(

@@ -83,7 +83,6 @@ public record ServiceWrite(
         .warning(ServiceWarnings.of(asked, wanted));
   }
 
-  /** Returns a copy with further warnings. */
   public ServiceWrite warning(List<String> more) {
     return more.isEmpty()
         ? this
@@ -135,7 +134,7 @@ public record ServiceWrite(
     };
   }
 
-  /** Fields that are newer than the asked version are dropped, as Docker does. */
+  /** Drops the fields that are newer than the client's API version, as Docker does. */
   private static ServiceSpec known(ServiceSpec spec, Sent sent) {
     return sent.versionNamed()
         ? OlderApi.request(spec, sent.version().minor())
