@@ -134,7 +134,7 @@ final class Connections {
 
   private int connectMillis() {
     Duration leeway = SessionStepper.leeway(swarmSize.getAsInt());
-    return Math.toIntExact(SessionStepper.connectLimit(leeway).toMillis());
+    return Math.toIntExact(SessionStepper.connectTimeout(leeway).toMillis());
   }
 
   private static final class Call {

@@ -102,7 +102,7 @@ final class PlayedAgent {
 
   private void measure() {
     hasSample = true;
-    stepper.confirm();
+    stepper.requestEarlyBeat();
     step();
   }
 
@@ -133,7 +133,7 @@ final class PlayedAgent {
   /** Counts a second towards the stream's timeout. Event loop stalls do not count. */
   void tick() {
     Session current = session;
-    Duration limit = SessionStepper.SILENCE.plus(SessionStepper.leeway(swarmSize()));
+    Duration limit = SessionStepper.READ_TIMEOUT.plus(SessionStepper.leeway(swarmSize()));
     if (current != null && ++current.silentSeconds > limit.toSeconds()) {
       end(current, Ending.BROKEN);
     }
@@ -169,12 +169,12 @@ final class PlayedAgent {
               status == 200 || status == 421
                   ? EngineJson.log().fromJson(body, ManagerMessage.class)
                   : status;
-          if (answer instanceof ManagerMessage.SessionStarted started && !stepper.isOver()) {
+          if (answer instanceof ManagerMessage.SessionStarted started && !stepper.isClosed()) {
             opened(new Session(route, started), started);
           } else if (answer instanceof ManagerMessage.NotLeader elsewhere) {
-            stepper.redirected(elsewhere.leader());
+            stepper.onRedirect(elsewhere.leader());
           } else {
-            stepper.ended(Ending.NO_SESSION, nowMillis());
+            stepper.onEnded(Ending.NO_SESSION, nowMillis());
           }
           step();
         });
@@ -185,7 +185,7 @@ final class PlayedAgent {
     session = opened;
     managers = started.managers();
     announcedSize = started.nodes().orElse(0);
-    stepper.opened(started.heartbeatPeriod(), nowMillis());
+    stepper.onOpened(started.heartbeatPeriod(), nowMillis());
     EventLines lines = new EventLines(texts, text -> onEvent(opened, text));
     opened.hangUp =
         connections.send(
@@ -206,8 +206,8 @@ final class PlayedAgent {
       session = null;
       ended.hangUp.run();
       ended.closeBeats.run();
-      stepper.swarmHas(swarmSize());
-      stepper.ended(how, nowMillis());
+      stepper.setSwarmSize(swarmSize());
+      stepper.onEnded(how, nowMillis());
       step();
     }
   }
@@ -218,7 +218,7 @@ final class PlayedAgent {
     }
     ManagerMessage message = text.message(table);
     if (message instanceof ManagerMessage.KeepAlive) {
-      stepper.keptAlive(swarmSize(), nowMillis());
+      stepper.onKeepAlive(swarmSize(), nowMillis());
       step();
     } else if (message instanceof ManagerMessage.Complete complete) {
       from.sequence = complete.set().sequence();
@@ -242,7 +242,7 @@ final class PlayedAgent {
       members.forEach(row -> tasks.drained(row.id()));
     }
     if (applied != networks.fence().index() && !networks.unhurried()) {
-      stepper.hurry();
+      stepper.requestUrgentBeat();
       loop.execute(this::step);
     }
     applied = networks.fence().index();
@@ -295,7 +295,7 @@ final class PlayedAgent {
         in.route,
         in.path + Paths.HEARTBEAT,
         beat,
-        SessionStepper.BEAT_LIMIT.plus(SessionStepper.leeway(swarmSize())),
+        SessionStepper.BEAT_TIMEOUT.plus(SessionStepper.leeway(swarmSize())),
         (status, body) -> {
           stepper.heartbeatDone(nowMillis());
           endIfOver(in, status);
@@ -338,7 +338,7 @@ final class PlayedAgent {
 
   /** The idle connection on which a manager would call for logs and exec. */
   private void standBy(ManagerAddress manager) {
-    if (stepper.isOver()) {
+    if (stepper.isClosed()) {
       return;
     }
 

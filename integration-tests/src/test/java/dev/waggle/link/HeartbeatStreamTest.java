@@ -125,7 +125,7 @@ class HeartbeatStreamTest {
 
   @AfterEach
   void close() {
-    agent.ended(session);
+    agent.release(session);
     gate.close();
     server.stop(0);
   }
@@ -140,7 +140,7 @@ class HeartbeatStreamTest {
     assertThat(sent(session, sampled)).isEqualTo(Way.QUIET);
     assertThat(sent(session, FIRST)).isEqualTo(Way.QUIET);
     assertThat(sent(session, SECOND)).isEqualTo(Way.NEWS);
-    agent.ended(session);
+    agent.release(session);
     assertThat(sent(session, SECOND)).isEqualTo(Way.REQUEST);
   }
 
@@ -158,7 +158,7 @@ class HeartbeatStreamTest {
     HttpManagers renewed = client();
     renewed.heartbeat(session, SECOND);
     assertThat(taken.take().way()).isEqualTo(Way.NEWS);
-    renewed.ended(session);
+    renewed.release(session);
 
     beatUntil(Way.REQUEST);
     beatUntil(Way.NEWS);
@@ -202,7 +202,7 @@ class HeartbeatStreamTest {
   }
 
   private HttpManagers client() throws GeneralSecurityException {
-    HttpManagers client = HttpManagers.over(NodeTls.of(credentials(Role.WORKER), SWARM));
+    HttpManagers client = HttpManagers.withTls(NodeTls.of(credentials(Role.WORKER), SWARM));
     client.extendTimeouts(Duration.ofMinutes(1));
     return client;
   }

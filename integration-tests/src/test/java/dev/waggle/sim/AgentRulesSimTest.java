@@ -37,7 +37,10 @@ class AgentRulesSimTest {
   private static final long GRACE = Cluster.Settings.DEFAULT.grace().toMillis();
 
   private static Optional<ShownStatus> shown(Simulation world, SimHost host) {
-    return world.leader().map(l -> l.dispatcher().shown(l.state())).map(all -> all.get(host.id()));
+    return world
+        .leader()
+        .map(l -> l.dispatcher().liveStatuses(l.state()))
+        .map(all -> all.get(host.id()));
   }
 
   private static void endsWell(Workload work) {

@@ -67,7 +67,7 @@ class CleanupSimTest {
                     Optional.empty())
                 .command());
 
-    world.pass(3 * ImageSweeper.ASK_MILLIS);
+    world.pass(3 * ImageSweeper.QUERY_MILLIS);
     world.faults().everything();
     for (int i = 0; i < 12; i++) {
       work.trouble();
@@ -81,7 +81,7 @@ class CleanupSimTest {
 
     world.await(
         "only the loaded image is left, and the swarm has counted the others",
-        Budgets.STUCK + 4 * ImageSweeper.ASK_MILLIS + RELEASES * SimImages.REMOVAL_TAKES,
+        Budgets.STUCK + 4 * ImageSweeper.QUERY_MILLIS + RELEASES * SimImages.REMOVAL_TAKES,
         () -> world.hosts().stream().allMatch(host -> isClean(world, host)));
   }
 

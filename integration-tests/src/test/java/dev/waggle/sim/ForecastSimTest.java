@@ -123,7 +123,7 @@ class ForecastSimTest {
       SimManager leader = world.leader().orElseThrow();
       return new Forecast(
           mistake.apply(leader.state()),
-          new Forecast.Surroundings(
+          new Forecast.Environment(
               leader.context(),
               leader.dispatcher()::takesTasks,
               ControlLimits.DEFAULT,

@@ -177,7 +177,7 @@ class InvariantsTest {
         .withBookkeeping(
             service
                 .bookkeeping()
-                .withUpdateRun(Optional.of(UpdateRun.over(service.version().index()))));
+                .withUpdateRun(Optional.of(UpdateRun.pending(service.version().index()))));
   }
 
   private static UpdateStatus status(UpdateState state, String message) {
@@ -186,7 +186,7 @@ class InvariantsTest {
 
   private static Task onTrial(Task task, long run) {
     Task waiting = task.withStatus(task.status().withState(TaskState.READY));
-    return waiting.withBookkeeping(waiting.bookkeeping().withTrial(Optional.of(Trial.in(run))));
+    return waiting.withBookkeeping(waiting.bookkeeping().withTrial(Optional.of(Trial.of(run))));
   }
 
   @Test

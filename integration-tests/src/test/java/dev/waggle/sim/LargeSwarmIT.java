@@ -5,7 +5,7 @@ import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -93,7 +93,7 @@ class LargeSwarmIT {
     Simulation world = new Simulation(seed);
     Workload work = new Workload(world);
     work.begin(2, 1);
-    world.swarm().joinAll(names("w", 100, 102 + Pace.FEW_NODES));
+    world.swarm().joinAll(names("w", 100, 102 + SwarmThrottle.SMALL_SWARM));
     world.beginNetworks();
     world.pass(Budgets.SESSION);
     Operator operator = work.operator();

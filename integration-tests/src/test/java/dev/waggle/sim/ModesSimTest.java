@@ -77,7 +77,7 @@ class ModesSimTest {
   private static Set<String> done(Simulation world, String job) {
     Service service = Operator.service(world.state(), job);
     return world.state().tasksOf(service.id()).stream()
-        .filter(task -> DesiredState.isOfThisRun(service, task) && DesiredState.isReached(task))
+        .filter(task -> DesiredState.isOfThisRun(service, task) && DesiredState.isJobDone(task))
         .map(task -> world.invariants().placeOf(task).toString())
         .collect(Collectors.toSet());
   }
@@ -170,7 +170,7 @@ class ModesSimTest {
           Service job = Operator.service(world.state(), JOB);
           assertThat(world.state().tasksOf(job.id()))
               .as("seed " + seed)
-              .filteredOn(task -> DesiredState.isWanted(task) && !DesiredState.isReached(task))
+              .filteredOn(task -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
               .noneMatch(task -> task.nodeId().equals(Optional.of(dead.id())));
           awaitDone(world, JOB, COMPLETIONS, COMPLETIONS * (JOB_ENDS + Budgets.ATTEMPT));
           assertThat(done(world, JOB)).hasSize((int) COMPLETIONS);

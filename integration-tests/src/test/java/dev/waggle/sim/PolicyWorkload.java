@@ -1,7 +1,7 @@
 package dev.waggle.sim;
 
 import dev.waggle.manager.core.commands.service.ServiceCommands;
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.policy.MoveSupervisor;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.state.ClusterState;
@@ -173,7 +173,7 @@ final class PolicyWorkload {
 
   /** Drains a node while no new task can start. Halfway, changes the leader and a service. */
   private void drainWhilePullsStall(SimHost host) {
-    long limit = MoveSupervisor.DRAIN_LIMIT.toMillis();
+    long limit = MoveSupervisor.DRAIN_TIMEOUT.toMillis();
     long stall = limit + 3 * PolicyCheck.REACTS_WITHIN;
     world.hosts().forEach(one -> one.engine().stallPulls(stall));
     operator.availability(host, Availability.DRAIN);
@@ -347,7 +347,8 @@ final class PolicyWorkload {
         && wanted.stream()
             .allMatch(
                 task ->
-                    task.state() == TaskState.RUNNING && !TaskDirt.isDirty(state, service, task));
+                    task.state() == TaskState.RUNNING
+                        && !TaskStaleness.isDirty(state, service, task));
   }
 
   private boolean until(long max, BooleanSupplier condition) {

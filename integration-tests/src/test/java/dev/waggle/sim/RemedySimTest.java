@@ -1,6 +1,6 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
@@ -124,7 +124,8 @@ class RemedySimTest {
               .filter(state -> state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED);
       world.invariants().require(paused.isEmpty(), "ended " + edge().updateStatus());
       for (Task task : world.state().tasksOf(edge().id())) {
-        boolean outdated = Invariants.wanted(task) && TaskDirt.isDirty(world.state(), edge(), task);
+        boolean outdated =
+            Invariants.wanted(task) && TaskStaleness.isDirty(world.state(), edge(), task);
         world.invariants().require(!outdated, "not updated after " + mishap + ": " + task);
       }
       world.invariants().settled(edge().id());

@@ -78,7 +78,7 @@ class RepeatedWritesSimTest {
         return sent;
       }
       answer.ifPresent(verdict -> requireUndecided(world, verdict));
-      request = request.again();
+      request = request.asRetry();
     }
     throw new Invariants.Broken("no answer to a write", world);
   }

@@ -2,7 +2,7 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
@@ -183,7 +183,7 @@ class RollingUpdateSimTest {
               name + " ended " + service.updateStatus());
       world.invariants().settled(service.id());
       for (Task task : world.state().tasksOf(service.id())) {
-        boolean clean = !TaskDirt.isDirty(world.state(), service, task);
+        boolean clean = !TaskStaleness.isDirty(world.state(), service, task);
         boolean over = task.desiredState().isAfter(TaskState.RUNNING);
         world.invariants().require(clean || over, "not updated: " + task);
       }

@@ -61,7 +61,7 @@ class StartAnnouncerTest {
     }
     kept(NODE + " " + address + "\n");
     String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
-    ProbeResult heard = new ProbeResult(NODE, LEADER.nodeId(), true, 1).starting(boot);
+    ProbeResult heard = new ProbeResult(NODE, LEADER.nodeId(), true, 1).withStarting(boot);
     List<ProbeResult> results = new CopyOnWriteArrayList<>();
 
     StartAnnouncer announcer = StartAnnouncer.open(data);
@@ -74,10 +74,12 @@ class StartAnnouncerTest {
                 probes.probe(LEADER, List.of(new ProbeRequest(NODE, address, 1)), results::add);
                 return results.contains(heard);
               });
-      assertThat(Greetings.starting(LEADER.nodeId(), address)).as("of another node").isEmpty();
+      assertThat(Greetings.bootIdIfStarting(LEADER.nodeId(), address))
+          .as("of another node")
+          .isEmpty();
     }
 
-    await().atMost(TIMEOUT).until(() -> Greetings.starting(NODE, address).isEmpty());
+    await().atMost(TIMEOUT).until(() -> Greetings.bootIdIfStarting(NODE, address).isEmpty());
   }
 
   @Test

@@ -16,7 +16,7 @@ import org.eclipse.microprofile.config.Config;
  * @param hostname the node's name; empty for the host's
  * @param nanoCpus share of the engine's CPUs that is this node's; empty for all
  * @param memoryBytes share of its memory; empty for all
- * @param measures whether the node reports usage
+ * @param reportsUsage whether the node reports usage
  * @param exitOnFailure whether a node that cannot start ends its JVM
  */
 record AgentConfig(
@@ -27,7 +27,7 @@ record AgentConfig(
     Optional<String> hostname,
     Optional<Long> nanoCpus,
     Optional<Long> memoryBytes,
-    boolean measures,
+    boolean reportsUsage,
     boolean exitOnFailure) {
 
   AgentConfig {
@@ -41,27 +41,27 @@ record AgentConfig(
     DOCKER("docker"),
     PROCESS("process");
 
-    private final String word;
+    private final String setting;
 
-    Runtime(String word) {
-      this.word = word;
+    Runtime(String setting) {
+      this.setting = setting;
     }
 
-    String word() {
-      return word;
+    String setting() {
+      return setting;
     }
 
-    static boolean isKnown(String word) {
-      return Stream.of(values()).anyMatch(runtime -> runtime.word.equals(word));
+    static boolean isKnown(String setting) {
+      return Stream.of(values()).anyMatch(runtime -> runtime.setting.equals(setting));
     }
 
-    private static Runtime of(String word) {
+    private static Runtime of(String setting) {
       for (Runtime runtime : values()) {
-        if (runtime.word.equals(word)) {
+        if (runtime.setting.equals(setting)) {
           return runtime;
         }
       }
-      throw new IllegalArgumentException("waggle.runtime is docker or process, not " + word);
+      throw new IllegalArgumentException("waggle.runtime is docker or process, not " + setting);
     }
   }
 
@@ -72,12 +72,12 @@ record AgentConfig(
     return new AgentConfig(
         Path.of(text(config, "waggle.data.dir").orElse("/var/lib/waggle")).toAbsolutePath(),
         URI.create(text(config, "waggle.engine").orElse("unix:///var/run/docker.sock")),
-        Runtime.of(text(config, "waggle.runtime").orElse(Runtime.DOCKER.word())),
+        Runtime.of(text(config, "waggle.runtime").orElse(Runtime.DOCKER.setting())),
         networks(text(config, "waggle.networks").orElse("mesh")),
         text(config, "waggle.hostname"),
         text(config, "waggle.cpus").map(AgentConfig::nanoCpus),
         text(config, "waggle.memory").map(AgentConfig::bytes),
-        measures(text(config, "waggle.usage").orElse("on")),
+        reportsUsage(text(config, "waggle.usage").orElse("on")),
         text(config, "waggle.exit.on.failure").filter("true"::equals).isPresent());
   }
 
@@ -85,20 +85,20 @@ record AgentConfig(
     return config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
   }
 
-  private static NetworkForm networks(String word) {
-    return switch (word) {
+  private static NetworkForm networks(String setting) {
+    return switch (setting) {
       case "mesh" -> NetworkForm.MESH;
       case "local" -> NetworkForm.LOCAL;
       default ->
-          throw new IllegalArgumentException("waggle.networks is mesh or local, not " + word);
+          throw new IllegalArgumentException("waggle.networks is mesh or local, not " + setting);
     };
   }
 
-  private static boolean measures(String word) {
-    return switch (word) {
+  private static boolean reportsUsage(String setting) {
+    return switch (setting) {
       case "on" -> true;
       case "off" -> false;
-      default -> throw new IllegalArgumentException("waggle.usage is on or off, not " + word);
+      default -> throw new IllegalArgumentException("waggle.usage is on or off, not " + setting);
     };
   }
 

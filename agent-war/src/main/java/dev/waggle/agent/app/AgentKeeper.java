@@ -22,7 +22,7 @@ final class AgentKeeper implements AutoCloseable {
   private final AgentPorts ports;
   private final SelfDescription self;
   private AgentLoop loop;
-  private long begunNanos;
+  private long startNanos;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private volatile boolean closed;
 
@@ -31,20 +31,20 @@ final class AgentKeeper implements AutoCloseable {
     this.config = config;
     this.ports = ports;
     this.self = new SelfDescription(config);
-    this.loop = new AgentLoop(config, ports, self, Optional.empty(), this::failed);
+    this.loop = new AgentLoop(config, ports, self, Optional.empty(), this::onFailure);
   }
 
   synchronized void start() {
-    begunNanos = System.nanoTime();
+    startNanos = System.nanoTime();
     loop.start();
   }
 
   /** Restarts the loop after a backoff. Runs on the failed loop's thread. */
-  private void failed(Throwable fault) {
+  private void onFailure(Throwable fault) {
     Throwable last = fault;
     while (!closed) {
-      ports.condition().failed("the agent has failed: " + last);
-      long pause = pause();
+      ports.condition().setDown("the agent has failed: " + last);
+      long pause = nextBackoff();
       LOG.log(
           Level.ERROR,
           "the agent has failed and restarts in "
@@ -65,8 +65,8 @@ final class AgentKeeper implements AutoCloseable {
     }
   }
 
-  private synchronized long pause() {
-    boolean wasStable = System.nanoTime() - begunNanos > STABLE_AFTER.toNanos();
+  private synchronized long nextBackoff() {
+    boolean wasStable = System.nanoTime() - startNanos > STABLE_AFTER.toNanos();
     long pause = wasStable ? FIRST_PAUSE_MILLIS : pauseMillis;
     pauseMillis = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
     return pause;
@@ -75,7 +75,7 @@ final class AgentKeeper implements AutoCloseable {
   private synchronized void restart(Throwable fault) {
     if (!closed) {
       String remark = "its agent has failed and was restarted: " + fault;
-      loop = new AgentLoop(config, ports, self, Optional.of(remark), this::failed);
+      loop = new AgentLoop(config, ports, self, Optional.of(remark), this::onFailure);
       start();
     }
   }

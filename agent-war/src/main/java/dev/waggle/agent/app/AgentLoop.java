@@ -51,13 +51,13 @@ import java.util.stream.Stream;
 final class AgentLoop
     implements EngineLink.Listener, SwarmLink.Listener, EffectRunner.Outcomes, AutoCloseable {
   private static final Logger LOG = System.getLogger(AgentLoop.class.getName());
-  private static final long MEMBERSHIP_MILLIS = 250;
+  private static final long MEMBER_POLL_MILLIS = 250;
 
   /** The interval between steps while there are no events and no deadlines. */
   private static final long IDLE_MILLIS = 1_000;
 
   /** Longer than the timeout of the farewell, the last report that says that the node stops. */
-  private static final Duration END = Duration.ofSeconds(12);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(12);
 
   /** How long the node's status reports that the previous loop has failed. */
   private static final long REMARK_MILLIS = TimeUnit.HOURS.toMillis(1);
@@ -67,7 +67,7 @@ final class AgentLoop
   private final SelfDescription self;
   private final Optional<String> remark;
   private final long remarkUntilMillis;
-  private final Consumer<Throwable> failed;
+  private final Consumer<Throwable> onFailure;
   private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
   private final EngineRunner runner;
   private final EngineLink engine;
@@ -83,37 +83,38 @@ final class AgentLoop
   private final Thread thread = Threads.daemon("waggle-agent", this::run);
   private Optional<Member> member = Optional.empty();
   private Optional<Link> link = Optional.empty();
-  private final List<Effect> wanted = new ArrayList<>();
+  private final List<Effect> queuedEffects = new ArrayList<>();
   private boolean knowsMembership;
   private long pollMembershipAtMillis = Long.MIN_VALUE;
-  private long turnAtMillis = nowMillis();
+  private long stepAtMillis = nowMillis();
   private volatile boolean closed;
 
   /**
    * Loads the state saved by the previous loop. Nothing runs before {@link #start}.
    *
    * @param remark a temporary note for the node's status; the node still runs tasks
-   * @param failed called last, on the loop's thread, if the loop ends other than by {@link #close}
+   * @param onFailure called last, on the loop's thread, if the loop ends other than by {@link
+   *     #close}
    */
   AgentLoop(
       AgentConfig config,
       AgentPorts ports,
       SelfDescription self,
       Optional<String> remark,
-      Consumer<Throwable> failed) {
+      Consumer<Throwable> onFailure) {
     this.config = config;
     this.ports = ports;
     this.self = self;
     this.remark = remark;
     this.remarkUntilMillis = nowMillis() + REMARK_MILLIS;
-    this.failed = failed;
+    this.onFailure = onFailure;
     this.runner = new EngineRunner(ports.engine(), ports.engineCalls(), config.nanoCpus());
     this.engine = new EngineLink(ports.engine(), runner, inbox::add, this);
     this.swarm = new SwarmLink(ports.store(), inbox::add, this, new SplittableRandom());
-    List<LocalTask> kept = ports.store().tasks();
-    this.effects = new EffectRunner(ports.store(), kept, ports.engine(), runner, this);
+    List<LocalTask> stored = ports.store().tasks();
+    this.effects = new EffectRunner(ports.store(), stored, ports.engine(), runner, this);
     this.membership = new Membership(ports.directory());
-    this.tasks = new NodeTasks(ports.store().fence(), kept);
+    this.tasks = new NodeTasks(ports.store().fence(), stored);
     this.disks = new DiskWatch(config.dataDir(), DiskWatch::measure);
     this.images =
         new ImageCleaner(
@@ -123,7 +124,7 @@ final class AgentLoop
             config.dataDir(), ports.storage(), runner::runBlocking, inbox::add, this::nowMillis);
     this.epochs = new EpochChoice(config.dataDir(), tasks, swarm);
     runner.use(new DriverValues(swarm::secretValue));
-    engine.restoreContainerIds(kept);
+    engine.restoreContainerIds(stored);
     ports.networks().onReport(() -> inbox.add(() -> {})); // wakes the loop to publish the report
   }
 
@@ -142,17 +143,17 @@ final class AgentLoop
       closed = true;
       thread.interrupt();
     }
-    Threads.join(END, thread);
+    Threads.join(CLOSE_TIMEOUT, thread);
   }
 
   private void run() {
     Optional<Throwable> fault = Optional.empty();
     try {
       pollMembership();
-      perform(tasks.resume(now()));
+      enqueue(tasks.resume(now()));
       flush();
       while (!closed) {
-        turn();
+        runOnce();
       }
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the agent stops");
@@ -160,19 +161,22 @@ final class AgentLoop
       // Ignore errors after close(), because its interrupt aborts any file I/O in progress.
       fault = closed ? Optional.empty() : Optional.of(e);
     }
-    boolean stops = fault.isEmpty();
+    boolean cleanStop = fault.isEmpty();
     // Clear any interrupt from close(), or it would abort the farewell.
     synchronized (this) {
       if (Thread.interrupted()) {
         LOG.log(Level.DEBUG, "interrupted while busy; still telling the managers that it stops");
       }
     }
-    end(stops ? swarm::stop : swarm, engine, runner); // runner last: it closes the engine's watch
-    fault.ifPresent(failed);
+    closeAll(
+        cleanStop ? swarm::stop : swarm,
+        engine,
+        runner); // runner last: it closes the engine's watch
+    fault.ifPresent(onFailure);
   }
 
   /** Closes all parts even if one fails. A surviving part would interfere with the next loop. */
-  private static void end(AutoCloseable... parts) {
+  private static void closeAll(AutoCloseable... parts) {
     for (AutoCloseable part : parts) {
       try {
         part.close();
@@ -182,7 +186,7 @@ final class AgentLoop
     }
   }
 
-  private void turn() throws InterruptedException {
+  private void runOnce() throws InterruptedException {
     Runnable first = inbox.poll(waitMillis(), TimeUnit.MILLISECONDS);
     if (first != null) {
       List<Runnable> events = new ArrayList<>(List.of(first));
@@ -190,7 +194,7 @@ final class AgentLoop
       events.forEach(Runnable::run);
       flush();
     }
-    if (pollMembership() || first != null || nowMillis() >= turnAtMillis) {
+    if (pollMembership() || first != null || nowMillis() >= stepAtMillis) {
       step();
     } else {
       engine.tick(nowMillis(), tasks);
@@ -198,25 +202,25 @@ final class AgentLoop
   }
 
   private void step() {
-    perform(tasks.tick(now()));
-    perform(epochs.steer(member.map(Member::identity), now()));
+    enqueue(tasks.tick(now()));
+    enqueue(epochs.chooseManagers(member.map(Member::identity), now()));
     flush();
     engine.tick(nowMillis(), tasks);
     shutdown.step(tasks, volumes.core(), swarm, engine.trouble().isEmpty(), nowMillis());
     swarm.report(tasks);
     Map<TaskId, LocalTask> all = tasks.tasks();
-    ports.meter().measure(all.values(), swarm::measured);
+    ports.meter().measure(all.values(), swarm::sendUsage);
     images.step(all, engineDirectories().stream().findFirst());
     volumes.step(all, swarm.hasSession(), engine.trouble().isEmpty());
     boolean healthy = publishStatus();
     requireEngineUnlessMember();
-    turnAtMillis =
+    stepAtMillis =
         LongStream.concat(tasks.nextWakeUp().stream(), swarm.nextReportMillis(tasks).stream())
-            .reduce(nowMillis() + (healthy ? IDLE_MILLIS : MEMBERSHIP_MILLIS), Math::min);
+            .reduce(nowMillis() + (healthy ? IDLE_MILLIS : MEMBER_POLL_MILLIS), Math::min);
   }
 
   private long waitMillis() {
-    return Math.max(1, Math.min(pollMembershipAtMillis, turnAtMillis) - nowMillis());
+    return Math.max(1, Math.min(pollMembershipAtMillis, stepAtMillis) - nowMillis());
   }
 
   /** Returns whether the membership files have changed. */
@@ -224,55 +228,57 @@ final class AgentLoop
     if (nowMillis() < pollMembershipAtMillis) {
       return false;
     }
-    pollMembershipAtMillis = nowMillis() + MEMBERSHIP_MILLIS;
-    Optional<Membership.Found> found = membership.poll();
-    found.ifPresent(news -> follow(news.member()));
+    pollMembershipAtMillis = nowMillis() + MEMBER_POLL_MILLIS;
+    Optional<Membership.PollResult> found = membership.poll();
+    found.ifPresent(result -> updateMembership(result.member()));
     return found.isPresent();
   }
 
-  private void follow(Optional<Member> now) {
-    if (member.isPresent() && now.filter(member.get()::isSameNode).isEmpty()) {
+  private void updateMembership(Optional<Member> latest) {
+    if (member.isPresent() && latest.filter(member.get()::isSameNode).isEmpty()) {
       if (!membership.hasEnded(member.map(m -> m.identity().nodeId()))) {
         return;
       }
       leave();
     }
     if (!knowsMembership) {
-      StoredTaskOwner kept =
-          StoredTaskOwner.of(tasks, now.map(Member::identity), membership::hasEnded);
-      if (kept == StoredTaskOwner.UNKNOWN) {
+      StoredTaskOwner stored =
+          StoredTaskOwner.of(tasks, latest.map(Member::identity), membership::hasEnded);
+      if (stored == StoredTaskOwner.UNKNOWN) {
         return;
       }
-      if (kept == StoredTaskOwner.ENDED_MEMBERSHIP) {
+      if (stored == StoredTaskOwner.ENDED_MEMBERSHIP) {
         leave();
       }
-      now.ifPresent(m -> perform(tasks.disown(m.identity().nodeId(), m.identity().clusterId())));
+      latest.ifPresent(
+          m -> enqueue(tasks.dropForeign(m.identity().nodeId(), m.identity().clusterId())));
     }
     knowsMembership = true;
     if (member.isPresent()
-        && now.filter(member.get()::isSameNode)
+        && latest
+            .filter(member.get()::isSameNode)
             .filter(m -> m.credentials().isEmpty())
             .isPresent()) {
       return; // the key is being encrypted, or the process is exiting: keep the session
     }
-    if (now.isPresent() && !now.equals(member)) {
-      now.get().credentials().ifPresent(shown -> dial(now.get(), shown));
+    if (latest.isPresent() && !latest.equals(member)) {
+      latest.get().credentials().ifPresent(keys -> dial(latest.get(), keys));
     }
-    member = now;
-    engine.follow(now.map(m -> m.identity().nodeId()));
+    member = latest;
+    engine.watchNode(latest.map(m -> m.identity().nodeId()));
   }
 
-  private void dial(Member now, NodeCredentials credentials) {
+  private void dial(Member latest, NodeCredentials credentials) {
     try {
-      Link dialed = ports.dialer().dial(now.identity(), credentials);
+      Link dialed = ports.dialer().dial(latest.identity(), credentials);
       link = Optional.of(dialed);
-      swarm.follow(now, dialed.managers());
+      swarm.connect(latest, dialed.managers());
       if (member.isEmpty()) {
         LOG.log(
             Level.INFO,
             "node {0} of swarm {1}",
-            now.identity().nodeId(),
-            now.identity().clusterId());
+            latest.identity().nodeId(),
+            latest.identity().clusterId());
       }
     } catch (ManagerFailure e) {
       LOG.log(Level.ERROR, "{0}: join the swarm again", e.getMessage());
@@ -282,54 +288,55 @@ final class AgentLoop
   private void leave() {
     LOG.log(Level.INFO, "this node has left the swarm: stopping and removing its tasks");
     swarm.leave();
-    images.sweeper().left();
-    volumes.core().left();
+    images.sweeper().onSwarmLeft();
+    volumes.core().onSwarmLeft();
     link = Optional.empty();
-    perform(tasks.left(now()));
+    enqueue(tasks.onSwarmLeft(now()));
     flush();
   }
 
-  private void perform(List<Effect> more) {
+  private void enqueue(List<Effect> more) {
     if (more.contains(new Effect.Resync())) {
       swarm.resync();
     }
-    wanted.addAll(more);
+    queuedEffects.addAll(more);
   }
 
   /** Performs the queued effects as one batch, because each fsync is expensive. */
   private void flush() {
     runner.use(self.supply(engine.facts(), tasks.work()));
     runner.use(volumes.core().mounts());
-    effects.perform(List.copyOf(wanted), member.map(m -> m.identity().nodeId()), nowMillis());
-    wanted.clear();
+    effects.perform(
+        List.copyOf(queuedEffects), member.map(m -> m.identity().nodeId()), nowMillis());
+    queuedEffects.clear();
   }
 
   /** Publishes the node's status. Returns true if all is healthy, so that the loop may idle. */
   private boolean publishStatus() {
     swarm.setHighestFence(tasks.work().highest());
     Optional<String> notReady =
-        effects.trouble().or(engine::trouble).or(runner::trouble).or(ports.condition()::deadPart);
-    NodeFaults faults = engine.absence().faults(ports.networks().broken(), nowMillis());
+        effects.trouble().or(engine::trouble).or(runner::trouble).or(ports.condition()::deadThread);
+    NodeFaults faults = engine.outage().faults(ports.networks().brokenNetworks(), nowMillis());
     ports.networks().blind(faults.engineAway() || shutdown.hasBegun());
     if (knowsMembership) {
       ports
           .networks()
-          .node(
+          .updateNode(
               member.map(m -> NetworkCoordinator.Self.of(m.identity())),
               swarm.hasSession(),
               tasks.tasks().values(),
-              engine.unexplainedExits());
+              engine.uninspectedExits());
     }
     swarm.publish(
-        self.hello(member, link, engine.facts()).map(volumes::completed),
+        self.hello(member, link, engine.facts()).map(volumes::withCsiPlugins),
         new AgentMessage.Heartbeat(
                 tasks.sequence(),
-                tasks.refused(),
+                tasks.refusingFence(),
                 notReady.or(tasks::whyNotReady),
                 tasks.otherNodes(),
                 remarks(),
                 ports.networks().report())
-            .with(faults)
+            .withFaults(faults)
             .withVolumes(volumes.core().outcomes())
             .withImages(images.sweeper().question()));
     ports
@@ -354,7 +361,7 @@ final class AgentLoop
             disks.warnings(engineDirectories(), nowMillis()).stream(),
             images.sweeper().warning().stream(),
             volumes.warning().stream(),
-            remark.filter(said -> nowMillis() < remarkUntilMillis).stream())
+            remark.filter(text -> nowMillis() < remarkUntilMillis).stream())
         .flatMap(some -> some)
         .reduce((one, another) -> one + "; " + another);
   }
@@ -362,7 +369,7 @@ final class AgentLoop
   /** Exits if a node outside any swarm finds no engine. A member waits for its engine. */
   private void requireEngineUnlessMember() {
     if (config.exitOnFailure() && knowsMembership && member.isEmpty() && engine.neverAnswered()) {
-      StartFailure.end(
+      StartFailure.abort(
           "no Docker Engine answers at "
               + config.engine()
               + ": start it, or give its address with --engine, or start with --runtime process");
@@ -370,8 +377,8 @@ final class AgentLoop
   }
 
   @Override
-  public void finished(TaskId task, TaskAction action, StepOutcome outcome) {
-    inbox.add(() -> perform(tasks.finished(task, action, outcome, now())));
+  public void onOutcome(TaskId task, TaskAction action, StepOutcome outcome) {
+    inbox.add(() -> enqueue(tasks.onOutcome(task, action, outcome, now())));
   }
 
   @Override
@@ -380,25 +387,25 @@ final class AgentLoop
   }
 
   @Override
-  public void seen(TaskId task, Optional<ContainerView> container) {
-    perform(tasks.seen(task, container, now()));
+  public void onInspected(TaskId task, Optional<ContainerView> container) {
+    enqueue(tasks.onInspected(task, container, now()));
   }
 
   @Override
-  public void found(Set<TaskId> containers) {
-    perform(tasks.found(containers));
+  public void onListed(Set<TaskId> containers) {
+    enqueue(tasks.onListed(containers));
   }
 
   @Override
-  public void foundOfOtherNodes(SortedMap<NodeId, Set<TaskId>> containers) {
-    perform(tasks.foundOfOtherNodes(containers));
+  public void onOtherNodesListed(SortedMap<NodeId, Set<TaskId>> containers) {
+    enqueue(tasks.onOtherNodesListed(containers));
   }
 
   @Override
   public void sessionOpened() {
     tasks.sessionStarted();
     volumes.core().sessionStarted(nowMillis());
-    ports.networks().expectWhole();
+    ports.networks().expectFullTable();
   }
 
   @Override
@@ -406,13 +413,13 @@ final class AgentLoop
     if (member.filter(m -> epochs.rejects(message, m.identity().nodeId())).isPresent()) {
       swarm.reject();
     } else if (message instanceof ManagerMessage.UnusedImages answer) {
-      images.sweeper().answered(answer, tasks.work());
+      images.sweeper().onAnswer(answer, tasks.work());
     } else if (!(message instanceof ManagerMessage.Networks table)) {
-      perform(tasks.onMessage(message, now()));
+      enqueue(tasks.onMessage(message, now()));
       volumes.core().onMessage(message, tasks.work(), nowMillis());
       member.ifPresent(m -> epochs.onLeaderMessage(m.identity().nodeId(), now()));
     } else if (!AssignmentReducer.isAdmitted(tasks.work(), table.fence())) {
-      ports.networks().expectWhole();
+      ports.networks().expectFullTable();
     } else if (member.isPresent()
         && !ports.networks().onTable(table, member.get().identity().nodeId())) {
       swarm.resync();
@@ -426,18 +433,18 @@ final class AgentLoop
 
   @Override
   public void refusedByLaterEpoch(long epoch, ManagerAddress by) {
-    epochs.offered(epoch, by, now());
+    epochs.onLaterEpoch(epoch, by, now());
   }
 
   @Override
-  public void removed() {
+  public void onRemoved() {
     leave();
-    member.ifPresent(m -> swarm.noteRemoval(m.identity().nodeId()));
+    member.ifPresent(m -> swarm.saveRemoval(m.identity().nodeId()));
   }
 
   @Override
-  public void acknowledged(List<TaskStatusUpdate> statuses) {
-    tasks.outbox().acknowledged(statuses);
+  public void onAcknowledged(List<TaskStatusUpdate> statuses) {
+    tasks.outbox().acknowledge(statuses);
   }
 
   @Override

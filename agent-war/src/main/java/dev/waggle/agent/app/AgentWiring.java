@@ -78,7 +78,7 @@ public class AgentWiring {
   private volatile Optional<LeaseKeeper> leases = Optional.empty();
   private volatile Optional<UsageMeter> usage = Optional.empty();
   private volatile Optional<GateSocket> socket = Optional.empty();
-  private volatile Optional<DockerEngine> clients = Optional.empty();
+  private volatile Optional<DockerEngine> dockerEngine = Optional.empty();
 
   /** For the container's proxy only. */
   AgentWiring() {
@@ -102,14 +102,14 @@ public class AgentWiring {
     Config settings = ConfigProvider.getConfig();
     try {
       AgentConfig config = AgentConfig.from(settings);
-      start = Optional.of(ServerStart.when(Hosting::hasManager, () -> begin(config)));
+      start = Optional.of(ServerStart.when(Hosting::hasManager, () -> startOrReport(config)));
     } catch (IllegalArgumentException e) {
-      StartFailure.end(String.valueOf(e.getMessage()));
+      StartFailure.abort(String.valueOf(e.getMessage()));
       throw e;
     }
   }
 
-  private void begin(AgentConfig config) {
+  private void startOrReport(AgentConfig config) {
     try {
       start(config);
     } catch (UncheckedIOException | EngineFailure | IllegalStateException e) {
@@ -122,52 +122,57 @@ public class AgentWiring {
 
   private static void cannotStart(AgentConfig config, String why) {
     if (config.exitOnFailure() && !Hosting.shared()) {
-      StartFailure.end("the agent cannot start: " + why);
+      StartFailure.abort("the agent cannot start: " + why);
     }
     LOG.log(Level.ERROR, "the agent cannot start: {0}", why);
   }
 
   private void start(AgentConfig config) {
     LocalTaskStore store = new LocalTaskStore(config.dataDir());
-    keepRuntime(config, store);
-    Engine chosen = engineOf(config);
-    clients = chosen instanceof DockerEngine docker ? Optional.of(docker) : Optional.empty();
+    checkAndSaveRuntime(config, store);
+    Engine runtime = engineOf(config);
+    dockerEngine = runtime instanceof DockerEngine docker ? Optional.of(docker) : Optional.empty();
     NetworkCoordinator coordinator = new NetworkCoordinator();
-    engine.use(new NetworkedEngine(chosen, coordinator, config.networks()));
+    engine.use(new NetworkedEngine(runtime, coordinator, config.networks()));
     NetworkFile file = new NetworkFile(config.dataDir());
     NetworkKeeper wiring =
-        new NetworkKeeper(coordinator, planeOf(config, chosen, file), file, HostSurvey::scan);
+        new NetworkKeeper(coordinator, planeOf(config, runtime, file), file, HostSurvey::scan);
     networks = Optional.of(wiring);
     wiring.start();
-    condition.needs("networks", wiring::isAlive);
+    condition.watchThread("networks", wiring::isAlive);
     LeaseKeeper keeper =
         new LeaseKeeper(
             coordinator,
-            chosen instanceof DockerEngine docker
+            runtime instanceof DockerEngine docker
                 ? docker.standaloneAddresses()
                 : StandaloneAddresses.NONE);
     leases = Optional.of(keeper);
     keeper.start();
-    condition.needs("leases", keeper::isAlive);
+    condition.watchThread("leases", keeper::isAlive);
     Consumer<Network> provider =
-        chosen instanceof DockerEngine docker ? docker::provide : network -> {};
+        runtime instanceof DockerEngine docker ? docker::provide : network -> {};
     listen(AgentSocket.in(config.dataDir()), new GateRequests(coordinator, keeper, provider));
-    LogSender logs = new LogSender((TaskOutput.Source) chosen, config.dataDir().resolve("agent"));
+    LogSender logs = new LogSender((TaskOutput.Source) runtime, config.dataDir().resolve("agent"));
     ContainerCalls containers =
         new ContainerCalls(
-            chosen instanceof TaskContainers own ? Optional.of(own) : Optional.empty());
+            runtime instanceof TaskContainers own ? Optional.of(own) : Optional.empty());
     DataCalls data =
         new DataCalls(
-            chosen instanceof DockerEngine docker ? docker::report : new ProcessDisks()::report);
+            runtime instanceof DockerEngine docker ? docker::report : new ProcessDisks()::report);
     Standby standby =
         new Standby(
             Map.of(
-                LogQuestion.PURPOSE, logs, ExecFrame.PURPOSE, containers, DataFrame.PURPOSE, data));
-    managers.takeCalls(standby);
-    ManagerClient reached = guarded(ManagerClient.class, managers);
-    UsageMeter meter = new UsageMeter(gaugesOf(chosen), UsageReport.PERIOD);
+                LogQuestion.CALL_TYPE,
+                logs,
+                ExecFrame.CALL_TYPE,
+                containers,
+                DataFrame.CALL_TYPE,
+                data));
+    managers.setCallHandler(standby);
+    ManagerClient managerClient = guarded(ManagerClient.class, managers);
+    UsageMeter meter = new UsageMeter(gaugesOf(runtime), UsageReport.PERIOD);
     usage = Optional.of(meter);
-    if (config.measures()) {
+    if (config.reportsUsage()) {
       meter.start();
     }
     AgentKeeper started =
@@ -178,23 +183,23 @@ public class AgentWiring {
                 new EngineCalls(guarded(Breaker.class, breaker), Guards::nowMillis),
                 (identity, credentials) -> {
                   NodeTls tls = NodeTls.of(credentials, identity.clusterId());
-                  managers.use(HttpManagers.over(tls));
-                  standby.use(identity.nodeId(), tls);
-                  return new AgentPorts.Link(reached, tls.tlsInfo());
+                  managers.use(HttpManagers.withTls(tls));
+                  standby.setIdentity(identity.nodeId(), tls);
+                  return new AgentPorts.Link(managerClient, tls.tlsInfo());
                 },
                 store,
                 new NodeDirectory(config.dataDir()),
                 condition,
                 coordinator,
-                clients.map(DockerEngine::imageStore).orElse(ImageStore.NONE),
+                dockerEngine.map(DockerEngine::imageStore).orElse(ImageStore.NONE),
                 meter,
-                clients
+                dockerEngine
                     .map(any -> Path.of(config.engine().getPath()))
                     .map(at -> new EngineStorage(at, new EnginePlugins(at)))));
     agent = Optional.of(started);
     started.start();
     if (!Hosting.shared()) {
-      SystemShutdown.before(started::handOver);
+      SystemShutdown.runBefore(started::handOver);
     }
   }
 
@@ -239,9 +244,9 @@ public class AgentWiring {
     leases = Optional.empty();
     networks.ifPresent(NetworkKeeper::close);
     networks = Optional.empty();
-    managers.forget();
-    clients.ifPresent(AgentWiring::close);
-    clients = Optional.empty();
+    managers.dropClient();
+    dockerEngine.ifPresent(AgentWiring::close);
+    dockerEngine = Optional.empty();
   }
 
   private static void close(DockerEngine docker) {
@@ -257,39 +262,39 @@ public class AgentWiring {
         ? new ProcessEngine(
             config.dataDir().resolve("agent").resolve("tasks"), BootId.read().orElse(""))
         : new DockerEngine(config.engine(), config.dataDir().resolve("agent"))
-            .networked(config.networks())
-            .sharing(new SharedSocket(config.dataDir(), Path.of(config.engine().getPath())));
+            .enableNetworks(config.networks())
+            .shareSocket(new SharedSocket(config.dataDir(), Path.of(config.engine().getPath())));
   }
 
-  private static Gauges gaugesOf(Engine chosen) {
-    return chosen instanceof DockerEngine docker
+  private static Gauges gaugesOf(Engine runtime) {
+    return runtime instanceof DockerEngine docker
         ? docker.gauges()
-        : ((ProcessEngine) chosen).gauges();
+        : ((ProcessEngine) runtime).gauges();
   }
 
-  private static DataPlane planeOf(AgentConfig config, Engine chosen, NetworkFile file) {
-    if (chosen instanceof DockerEngine docker) {
+  private static DataPlane planeOf(AgentConfig config, Engine runtime, NetworkFile file) {
+    if (runtime instanceof DockerEngine docker) {
       return config.networks() == NetworkForm.LOCAL
           ? new LocalPlane(docker.bridges(), docker.aliases())
           : new MeshPlane(docker.bridges(), file.tunnelKey());
     }
-    return new MeshPlane(((ProcessEngine) chosen).bridges(), file.tunnelKey());
+    return new MeshPlane(((ProcessEngine) runtime).bridges(), file.tunnelKey());
   }
 
   /** Tasks of one runtime cannot be taken over by another. */
-  private static void keepRuntime(AgentConfig config, LocalTaskStore store) {
-    Optional<String> kept = store.runtime().filter(AgentConfig.Runtime::isKnown);
-    if (kept.equals(Optional.of(config.runtime().word()))) {
+  private static void checkAndSaveRuntime(AgentConfig config, LocalTaskStore store) {
+    Optional<String> saved = store.runtime().filter(AgentConfig.Runtime::isKnown);
+    if (saved.equals(Optional.of(config.runtime().setting()))) {
       return;
     }
-    if (kept.isPresent() && !store.tasks().isEmpty()) {
+    if (saved.isPresent() && !store.tasks().isEmpty()) {
       throw new IllegalStateException(
           "this node runs tasks with --runtime "
-              + kept.get()
+              + saved.get()
               + ": to change the runtime, first start it with that option and leave the swarm");
     }
     try {
-      store.putRuntime(config.runtime().word());
+      store.putRuntime(config.runtime().setting());
     } catch (UncheckedIOException e) {
       LOG.log(Level.WARNING, "cannot save the --runtime setting: {0}", e.getCause());
     }

@@ -13,32 +13,32 @@ import java.util.concurrent.Executor;
 
 /**
  * Inspects containers that may have changed, one inspection at a time for each. Confined to the
- * loop's thread, except for the methods of {@link Engine.Changes}.
+ * loop's thread, except for the methods of {@link Engine.ChangeListener}.
  */
-final class ContainerChecks implements Engine.Changes {
+final class ContainerChecks implements Engine.ChangeListener {
   private final Engine engine;
   private final EngineRunner runner;
   private final Executor loop;
   private final EngineLink.Listener listener;
-  private final Runnable unexpected;
+  private final Runnable onUnexpectedStop;
   private final Set<TaskId> checking = new HashSet<>();
   private final Set<TaskId> checkAgain = new HashSet<>();
   private final Set<TaskId> exited = new HashSet<>();
 
   /**
-   * @param unexpected called when a container that should run gets a signal or exits
+   * @param onUnexpectedStop called when a container that should run gets a signal or exits
    */
   ContainerChecks(
       Engine engine,
       EngineRunner runner,
       Executor loop,
       EngineLink.Listener listener,
-      Runnable unexpected) {
+      Runnable onUnexpectedStop) {
     this.engine = engine;
     this.runner = runner;
     this.loop = loop;
     this.listener = listener;
-    this.unexpected = unexpected;
+    this.onUnexpectedStop = onUnexpectedStop;
   }
 
   @Override
@@ -51,7 +51,7 @@ final class ContainerChecks implements Engine.Changes {
     loop.execute(
         () -> {
           if (shouldRun(task)) {
-            unexpected.run();
+            onUnexpectedStop.run();
           }
         });
   }
@@ -62,14 +62,14 @@ final class ContainerChecks implements Engine.Changes {
         () -> {
           if (shouldRun(task)) {
             exited.add(task);
-            unexpected.run();
+            onUnexpectedStop.run();
           }
           check(task);
         });
   }
 
   /** Returns the tasks whose exit event has arrived, but whose inspection is still pending. */
-  Set<TaskId> unexplainedExits() {
+  Set<TaskId> uninspectedExits() {
     exited.removeIf(task -> running(task).isEmpty());
     return Set.copyOf(exited);
   }
@@ -83,23 +83,23 @@ final class ContainerChecks implements Engine.Changes {
   }
 
   void check(TaskId task) {
-    Optional<LocalTask> known = listener.task(task);
-    if (known.isEmpty()) {
+    Optional<LocalTask> local = listener.task(task);
+    if (local.isEmpty()) {
       return;
     }
     if (!checking.add(task)) {
       checkAgain.add(task);
       return;
     }
-    TaskRef ref = TaskRef.of(known.get().assigned());
-    runner.ask(
+    TaskRef ref = TaskRef.of(local.get().assigned());
+    runner.runShort(
         () -> {
-          Optional<Optional<ContainerView>> seen = inspected(ref);
-          loop.execute(() -> checked(task, seen));
+          Optional<Optional<ContainerView>> result = tryInspect(ref);
+          loop.execute(() -> onInspected(task, result));
         });
   }
 
-  private Optional<Optional<ContainerView>> inspected(TaskRef ref) {
+  private Optional<Optional<ContainerView>> tryInspect(TaskRef ref) {
     try {
       return Optional.of(engine.inspect(ref));
     } catch (RuntimeException | Error e) {
@@ -107,12 +107,13 @@ final class ContainerChecks implements Engine.Changes {
     }
   }
 
-  private void checked(TaskId task, Optional<Optional<ContainerView>> seen) {
+  private void onInspected(TaskId task, Optional<Optional<ContainerView>> result) {
     checking.remove(task);
-    seen.ifPresent(container -> listener.seen(task, container));
+    result.ifPresent(container -> listener.onInspected(task, container));
     if (checkAgain.remove(task)) {
       check(task);
-    } else if (seen.flatMap(container -> container)
+    } else if (result
+        .flatMap(container -> container)
         .filter(view -> view.phase() == ContainerView.Phase.RUNNING)
         .isPresent()) {
       exited.remove(task); // somebody has restarted it

@@ -26,7 +26,7 @@ final class DataCalls implements Standby.Callee {
   /** Limits the threads that a hung engine can block. */
   private static final int MAX_AT_ONCE = 4;
 
-  private final Semaphore turns = new Semaphore(MAX_AT_ONCE, true);
+  private final Semaphore permits = new Semaphore(MAX_AT_ONCE, true);
   private final Function<DataQuery, DataReport> disks;
 
   DataCalls(Function<DataQuery, DataReport> disks) {
@@ -43,12 +43,12 @@ final class DataCalls implements Standby.Callee {
     }
     DataQuery query = EngineJson.log().fromJson(in.readNBytes(length), DataQuery.class);
     try {
-      if (turns.tryAcquire(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (permits.tryAcquire(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         byte[] frame;
         try {
           frame = frameFor(query);
         } finally {
-          turns.release();
+          permits.release();
         }
         call.getOutputStream().write(frame);
         in.read(); // the manager closes first, when it has read all

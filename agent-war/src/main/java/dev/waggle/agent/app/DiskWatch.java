@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  */
 final class DiskWatch {
   private static final Logger LOG = System.getLogger(DiskWatch.class.getName());
-  private static final long EVERY_MILLIS = 5_000;
+  private static final long INTERVAL_MILLIS = 5_000;
   private static final long MB = 1_000_000;
 
-  private final Path data;
+  private final Path dataDir;
   private final Function<Path, Optional<Space>> measure;
   private List<String> warnings = List.of();
   private long checkAtMillis = Long.MIN_VALUE;
@@ -30,8 +30,8 @@ final class DiskWatch {
   /** The free and total bytes of one file system. */
   record Space(long free, long size) {}
 
-  DiskWatch(Path data, Function<Path, Optional<Space>> measure) {
-    this.data = data;
+  DiskWatch(Path dataDir, Function<Path, Optional<Space>> measure) {
+    this.dataDir = dataDir;
     this.measure = measure;
   }
 
@@ -43,24 +43,24 @@ final class DiskWatch {
         : Optional.of(new Space(free.getAsLong(), directory.toFile().getTotalSpace()));
   }
 
-  List<String> warnings(List<Path> ofEngine, long nowMillis) {
+  List<String> warnings(List<Path> engineDirs, long nowMillis) {
     if (nowMillis >= checkAtMillis) {
-      checkAtMillis = nowMillis + EVERY_MILLIS;
-      warnings = check(ofEngine);
+      checkAtMillis = nowMillis + INTERVAL_MILLIS;
+      warnings = check(engineDirs);
     }
     return warnings;
   }
 
-  private List<String> check(List<Path> ofEngine) {
+  private List<String> check(List<Path> engineDirs) {
     List<String> found = new ArrayList<>();
     Set<Long> sizes = new HashSet<>(); // one warning per disk, identified by its size
-    for (Path directory : Stream.concat(Stream.of(data), ofEngine.stream()).toList()) {
+    for (Path directory : Stream.concat(Stream.of(dataDir), engineDirs.stream()).toList()) {
       Optional<Space> space = measure.apply(directory);
       Optional<String> warning = space.flatMap(it -> warning(directory, it));
       if (warning.isPresent() && sizes.add(space.orElseThrow().size())) {
         found.add(warning.get());
         // The manager WAR, which every node has, logs the data directory's warning.
-        if (!directory.equals(data) && !warnings.contains(warning.get())) {
+        if (!directory.equals(dataDir) && !warnings.contains(warning.get())) {
           LOG.log(Level.WARNING, "{0}", warning.get());
         }
       }

@@ -14,9 +14,9 @@ import java.util.function.Function;
 /** Fetches the values of a task's secrets that have a driver. It keeps none. Thread-safe. */
 final class DriverValues {
   /** Limited, because each call takes a connection to the leader, which the session needs too. */
-  private static final int MAX_OF_DRIVER = 16;
+  private static final int MAX_CALLS_PER_DRIVER = 16;
 
-  private static final int MAX_OF_SECRET = 4;
+  private static final int MAX_CALLS_PER_SECRET = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final Function<SecretValue.Wanted, SecretValue> leader;
@@ -34,14 +34,14 @@ final class DriverValues {
   NodeSupply addedTo(NodeSupply supply, AssignedTask task) {
     NodeSupply filled = supply;
     for (Secret secret : DriverSecrets.of(task, supply)) {
-      filled = DriverSecrets.filled(filled, secret, fetch(task, secret));
+      filled = DriverSecrets.withValue(filled, secret, fetch(task, secret));
     }
     return filled;
   }
 
   private SecretValue fetch(AssignedTask task, Secret secret) {
     Map<Object, Integer> limits =
-        Map.of(secret.id(), MAX_OF_SECRET, secret.spec().driverName(), MAX_OF_DRIVER);
+        Map.of(secret.id(), MAX_CALLS_PER_SECRET, secret.spec().driverName(), MAX_CALLS_PER_DRIVER);
     if (!calls.enter(limits, TIMEOUT)) {
       return SecretValue.BUSY;
     }

@@ -37,24 +37,24 @@ final class EffectRunner {
   private final Engine engine;
   private final EngineRunner runner;
   private final Outcomes outcomes;
-  private final PendingEffects unwritten;
+  private final PendingEffects pending;
   private final Set<TaskRef> removing = ConcurrentHashMap.newKeySet();
   private Optional<String> trouble = Optional.empty();
   private long retryAtMillis;
 
   /** Receives the outcome of each action, on the thread that ran it. */
   interface Outcomes {
-    void finished(TaskId task, TaskAction action, StepOutcome outcome);
+    void onOutcome(TaskId task, TaskAction action, StepOutcome outcome);
   }
 
   EffectRunner(
       LocalTaskStore store,
-      Collection<LocalTask> kept,
+      Collection<LocalTask> stored,
       Engine engine,
       EngineRunner runner,
       Outcomes outcomes) {
     this.store = store;
-    this.unwritten = new PendingEffects(kept);
+    this.pending = new PendingEffects(stored);
     this.engine = engine;
     this.runner = runner;
     this.outcomes = outcomes;
@@ -67,32 +67,32 @@ final class EffectRunner {
 
   /** Performs the effects, after any that are still waiting for the disk. */
   void perform(List<Effect> effects, Optional<NodeId> node, long nowMillis) {
-    unwritten.add(effects);
-    if (unwritten.isEmpty()) {
+    pending.add(effects);
+    if (pending.isEmpty()) {
       return;
     }
-    if (isWritten(nowMillis)) {
-      unwritten.written().forEach(effect -> begin(effect, node));
+    if (trySave(nowMillis)) {
+      pending.onWritten().forEach(effect -> begin(effect, node));
       return;
     }
-    PendingEffects.Refused refused = unwritten.refused(nowMillis);
-    refused.now().forEach(effect -> begin(effect, node));
-    StepOutcome waits = new StepOutcome.Progress("waiting for the node's disk", trouble);
-    refused.heldUp().forEach(held -> report(held, waits));
-    refused.brokenOff().forEach(held -> report(held, NOT_BEGUN));
-    refused.givenUp().forEach(held -> report(held, StepOutcome.fatal(trouble.orElse(""))));
+    PendingEffects.Refused failure = pending.onWriteFailed(nowMillis);
+    failure.toStart().forEach(effect -> begin(effect, node));
+    StepOutcome waitStatus = new StepOutcome.Progress("waiting for the node's disk", trouble);
+    failure.newlyDelayed().forEach(delayed -> report(delayed, waitStatus));
+    failure.cancelled().forEach(delayed -> report(delayed, NOT_BEGUN));
+    failure.timedOut().forEach(delayed -> report(delayed, StepOutcome.fatal(trouble.orElse(""))));
   }
 
-  private void report(Effect.Begin held, StepOutcome outcome) {
-    outcomes.finished(held.task().id(), held.action(), outcome);
+  private void report(Effect.Begin delayed, StepOutcome outcome) {
+    outcomes.onOutcome(delayed.task().id(), delayed.action(), outcome);
   }
 
-  private boolean isWritten(long nowMillis) {
+  private boolean trySave(long nowMillis) {
     if (trouble.isPresent() && nowMillis < retryAtMillis) {
       return false;
     }
     try {
-      keep();
+      save();
       trouble = Optional.empty();
       return true;
     } catch (UncheckedIOException e) {
@@ -107,15 +107,15 @@ final class EffectRunner {
   }
 
   /** Saves the pending changes. Deletes come first, because they free disk space. */
-  private void keep() {
-    Map<TaskId, Optional<LocalTask>> tasks = unwritten.tasks();
+  private void save() {
+    Map<TaskId, Optional<LocalTask>> tasks = pending.tasks();
     tasks.forEach(
-        (id, kept) -> {
-          if (kept.isEmpty()) {
+        (id, stored) -> {
+          if (stored.isEmpty()) {
             store.forget(id);
           }
         });
-    unwritten.fence().ifPresent(highest -> store.putFence(highest.fence()));
+    pending.fence().ifPresent(highest -> store.putFence(highest.fence()));
     store.put(tasks.values().stream().flatMap(Optional::stream).toList());
   }
 
@@ -125,7 +125,7 @@ final class EffectRunner {
       runner.begin(
           begin.task(),
           begin.action(),
-          outcome -> outcomes.finished(begin.task().id(), begin.action(), outcome));
+          outcome -> outcomes.onOutcome(begin.task().id(), begin.action(), outcome));
     } else if (effect instanceof Effect.Cancel cancel) {
       runner.cancel(cancel.task());
     } else if (effect instanceof Effect.RemoveStray stray) {
@@ -134,7 +134,8 @@ final class EffectRunner {
       runner.runBlocking(() -> removeStray(new TaskRef(orphan.node(), orphan.task())));
     } else if (effect instanceof Effect.Store put) {
       LOG.log(Level.DEBUG, "task {0} is {1}", put.task().id(), put.task().state());
-    } else if (!effect.isKept() && !(effect instanceof Effect.Resync)) { // handled by the loop
+    } else if (!effect.writesToDisk()
+        && !(effect instanceof Effect.Resync)) { // handled by the loop
       throw new AssertionError("no such effect: " + effect);
     }
   }
@@ -157,7 +158,7 @@ final class EffectRunner {
         stray.task(),
         stray.node());
     try {
-      engine.remove(stray, StopRule.OF_UNKNOWN);
+      engine.remove(stray, StopRule.UNKNOWN_TASK);
     } catch (EngineFailure e) {
       LOG.log(Level.WARNING, "cannot remove the container; will retry: {0}", e.text());
     } catch (RuntimeException e) {

@@ -22,7 +22,7 @@ final class EngineCalls {
   private final Breaker breaker;
   private final LongSupplier millis;
   private int pending;
-  private long manySinceMillis;
+  private long backlogSinceMillis;
   private String lastError = "";
   private long failedMillis;
 
@@ -38,57 +38,57 @@ final class EngineCalls {
 
   /** A rejected call fails with the engine's last error, so the task's status keeps the cause. */
   StepOutcome call(Supplier<StepOutcome> call) {
-    long began = millis.getAsLong();
+    long startMillis = millis.getAsLong();
     boolean trial;
     synchronized (this) {
       trial = isOpen();
       if (trial) {
-        if (began < trialUntilMillis) {
+        if (startMillis < trialUntilMillis) {
           return StepOutcome.temporary(lastError);
         }
-        trialUntilMillis = began + TRIAL_MILLIS;
+        trialUntilMillis = startMillis + TRIAL_MILLIS;
       }
       if (++pending <= Breaker.FAILURES) {
-        manySinceMillis = began;
+        backlogSinceMillis = startMillis;
       }
     }
     try {
       StepOutcome outcome = breaker.call(call);
-      succeeded(trial);
+      onSuccess(trial);
       return outcome;
     } catch (EngineFailure.Temporary e) {
-      failed(trial, e.text());
+      onFailure(trial, e.text());
       return StepOutcome.temporary(e.text());
     } catch (CircuitBreakerOpenException e) {
-      return rejected();
+      return onRejected();
     } finally {
-      ended(trial, began);
+      onCallEnded(trial, startMillis);
     }
   }
 
   /** Why the node should take no new task. Expires, because only a new task can test the engine. */
   synchronized Optional<String> trouble() {
     long now = millis.getAsLong();
-    if (pending >= Breaker.FAILURES && now - manySinceMillis >= STUCK_MILLIS) {
+    if (pending >= Breaker.FAILURES && now - backlogSinceMillis >= STUCK_MILLIS) {
       return Optional.of(
           "it has not created or started any of " + pending + " pending containers for a minute");
     }
-    boolean current = now < trialUntilMillis || now < failedMillis + 2 * Breaker.DELAY_MILLIS;
-    return isOpen() && current ? Optional.of(lastError) : Optional.empty();
+    boolean recent = now < trialUntilMillis || now < failedMillis + 2 * Breaker.DELAY_MILLIS;
+    return isOpen() && recent ? Optional.of(lastError) : Optional.empty();
   }
 
   private boolean isOpen() {
     return failuresInARow >= Breaker.FAILURES;
   }
 
-  private synchronized void succeeded(boolean trial) {
-    manySinceMillis = millis.getAsLong();
+  private synchronized void onSuccess(boolean trial) {
+    backlogSinceMillis = millis.getAsLong();
     if (trial || !isOpen()) {
       failuresInARow = 0; // a call from before the breaker opened does not close it
     }
   }
 
-  private synchronized void failed(boolean trial, String error) {
+  private synchronized void onFailure(boolean trial, String error) {
     if (trial || !isOpen()) {
       failuresInARow++;
       failedMillis = millis.getAsLong();
@@ -96,14 +96,15 @@ final class EngineCalls {
     }
   }
 
-  private synchronized StepOutcome rejected() {
+  private synchronized StepOutcome onRejected() {
     failuresInARow = Breaker.FAILURES; // concurrent calls may reach the two counts in any order
     return StepOutcome.temporary(lastError);
   }
 
-  private synchronized void ended(boolean trial, long began) {
+  private synchronized void onCallEnded(boolean trial, long startMillis) {
     pending--;
-    if (trial && trialUntilMillis == began + TRIAL_MILLIS) { // else a later trial has taken over
+    if (trial
+        && trialUntilMillis == startMillis + TRIAL_MILLIS) { // else a later trial has taken over
       trialUntilMillis = Long.MIN_VALUE;
     }
   }

@@ -4,7 +4,7 @@ import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFacts;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
-import dev.waggle.agent.core.node.EngineAbsence;
+import dev.waggle.agent.core.node.EngineOutage;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
@@ -33,24 +33,24 @@ final class EngineLink implements AutoCloseable {
   private static final long RETRY_MILLIS = 1_000;
 
   /** Short, because clients are sent to dead tasks meanwhile. A false alarm only shifts traffic. */
-  private static final Duration SUSPECT_AFTER = Duration.ofMillis(250);
+  private static final Duration QUICK_PING_TIMEOUT = Duration.ofMillis(250);
 
-  private static final Duration AWAY_AFTER = Duration.ofSeconds(5);
+  private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
 
   private final Engine engine;
   private final EngineRunner runner;
   private final Executor loop;
   private final Listener listener;
-  private final EngineAbsence absence = new EngineAbsence();
+  private final EngineOutage outage = new EngineOutage();
   private final ContainerChecks checks;
   private Optional<EngineFacts> facts = Optional.empty();
   private Optional<String> trouble = Optional.of("the engine has not answered yet");
   private Optional<NodeId> node = Optional.empty();
-  private Optional<Begun> watch = Optional.empty();
-  private boolean asked;
+  private Optional<ActiveWatch> watch = Optional.empty();
+  private boolean hasQueried;
   private boolean describing;
   private boolean pinging;
-  private volatile boolean refuses;
+  private volatile boolean connectionRefused;
   private boolean beginningToWatch;
   private long describeAtMillis;
   private long watchAtMillis;
@@ -58,20 +58,20 @@ final class EngineLink implements AutoCloseable {
   private long pollAtMillis;
 
   /** A started watch. Its {@code broken} flag may be set before the loop learns of the start. */
-  private record Begun(Engine.Watch watch, AtomicBoolean broken) {}
+  private record ActiveWatch(Engine.Watch watch, AtomicBoolean broken) {}
 
   /** Receives what the engine reports. Called on the loop's thread. */
   interface Listener {
     /** The task, if the node still has it. */
     Optional<LocalTask> task(TaskId id);
 
-    void seen(TaskId task, Optional<ContainerView> container);
+    void onInspected(TaskId task, Optional<ContainerView> container);
 
     /** Tasks that have containers with this node's label. */
-    void found(Set<TaskId> tasks);
+    void onListed(Set<TaskId> tasks);
 
     /** Tasks that have containers with the labels of other nodes. */
-    void foundOfOtherNodes(SortedMap<NodeId, Set<TaskId>> tasks);
+    void onOtherNodesListed(SortedMap<NodeId, Set<TaskId>> tasks);
 
     long nowMillis();
   }
@@ -85,8 +85,8 @@ final class EngineLink implements AutoCloseable {
   }
 
   /** Registers the container ids of the stored tasks with the engine adapter. */
-  void restoreContainerIds(Collection<LocalTask> kept) {
-    kept.forEach(task -> restoreContainerIds(engine, task));
+  void restoreContainerIds(Collection<LocalTask> stored) {
+    stored.forEach(task -> restoreContainerIds(engine, task));
   }
 
   /** Registers the container id from the task's status, if any, with the engine adapter. */
@@ -110,23 +110,23 @@ final class EngineLink implements AutoCloseable {
     return trouble;
   }
 
-  Set<TaskId> unexplainedExits() {
-    return checks.unexplainedExits();
+  Set<TaskId> uninspectedExits() {
+    return checks.uninspectedExits();
   }
 
-  EngineAbsence absence() {
-    return absence;
+  EngineOutage outage() {
+    return outage;
   }
 
   boolean neverAnswered() {
-    return asked && facts.isEmpty();
+    return hasQueried && facts.isEmpty();
   }
 
   /** Sets the node whose containers are watched; empty stops the watch. */
-  void follow(Optional<NodeId> followed) {
-    if (!followed.equals(node)) {
+  void watchNode(Optional<NodeId> newNode) {
+    if (!newNode.equals(node)) {
       close();
-      node = followed;
+      node = newNode;
       watchAtMillis = 0;
       listAtMillis = 0;
     }
@@ -134,7 +134,7 @@ final class EngineLink implements AutoCloseable {
 
   @Override
   public void close() {
-    Optional<Begun> ended = watch;
+    Optional<ActiveWatch> ended = watch;
     watch = Optional.empty();
     ended.ifPresent(w -> runner.query(w.watch()::close));
   }
@@ -144,7 +144,7 @@ final class EngineLink implements AutoCloseable {
     if (!describing && now >= describeAtMillis) {
       describing = true;
       boolean known = facts.isPresent();
-      queryAsync(() -> describe(known), this::described, this::notDescribed);
+      queryAsync(() -> describe(known), this::onDescribed, this::onDescribeFailed);
     }
     node.ifPresent(n -> tick(now, n, tasks));
   }
@@ -155,18 +155,18 @@ final class EngineLink implements AutoCloseable {
     }
     if (now >= listAtMillis) {
       listAtMillis = now + NodeTasks.LIST_MILLIS;
-      queryAsync(() -> engine.tasksOf(current), listener::found, this::logFailure);
+      queryAsync(() -> engine.tasksOf(current), listener::onListed, this::logFailure);
       queryAsync(
-          () -> engine.tasksOfOtherNodes(current), listener::foundOfOtherNodes, this::logFailure);
+          () -> engine.tasksOfOtherNodes(current), listener::onOtherNodesListed, this::logFailure);
     }
     if (now >= pollAtMillis) {
       pollAtMillis = now + NodeTasks.POLL_MILLIS;
       queryAsync(
-          () -> engine.runningOf(current),
+          () -> engine.runningTasks(current),
           running -> {
             tasks.toInspect(running).forEach(checks::check);
-            checks.unexplainedExits().forEach(checks::check);
-            absence.listed(listener.nowMillis());
+            checks.uninspectedExits().forEach(checks::check);
+            outage.onListed(listener.nowMillis());
           },
           this::logFailure);
     }
@@ -174,25 +174,25 @@ final class EngineLink implements AutoCloseable {
 
   /** Runs on a query thread. The first call skips the ping: at boot the engine may be slow. */
   private EngineFacts describe(boolean known) {
-    refuses = false;
+    connectionRefused = false;
     try {
       if (known) {
-        engine.ping(AWAY_AFTER);
+        engine.ping(PING_TIMEOUT);
       }
       return engine.describe();
     } catch (EngineFailure e) {
-      refuses = e.isRefusedConnection();
+      connectionRefused = e.isRefusedConnection();
       throw e;
     }
   }
 
-  private void described(EngineFacts answer) {
-    if (absence.isAway()) {
+  private void onDescribed(EngineFacts answer) {
+    if (outage.isDown()) {
       pollAtMillis = 0;
     }
-    absence.answered();
+    outage.onResponse();
     describing = false;
-    asked = true;
+    hasQueried = true;
     facts = Optional.of(answer);
     if (trouble.isPresent()) {
       LOG.log(
@@ -204,10 +204,10 @@ final class EngineLink implements AutoCloseable {
     describeAtMillis = listener.nowMillis() + DESCRIBE_MILLIS;
   }
 
-  private void notDescribed(String why) {
-    absence.failed(refuses && facts.filter(known -> !known.liveRestore()).isPresent());
+  private void onDescribeFailed(String why) {
+    outage.onFailure(connectionRefused && facts.filter(known -> !known.liveRestore()).isPresent());
     describing = false;
-    asked = true;
+    hasQueried = true;
     if (!trouble.equals(Optional.of(why))) {
       LOG.log(Level.WARNING, "{0}", why);
     }
@@ -220,7 +220,7 @@ final class EngineLink implements AutoCloseable {
     AtomicBoolean broken = new AtomicBoolean();
     queryAsync(
         () -> engine.watch(current, checks, () -> loop.execute(() -> broken(broken))),
-        begun -> watching(current, new Begun(begun, broken)),
+        started -> onWatchStarted(current, new ActiveWatch(started, broken)),
         why -> {
           beginningToWatch = false;
           watchAtMillis = listener.nowMillis() + RETRY_MILLIS;
@@ -228,19 +228,19 @@ final class EngineLink implements AutoCloseable {
         });
   }
 
-  private void watching(NodeId watched, Begun begun) {
+  private void onWatchStarted(NodeId watched, ActiveWatch started) {
     beginningToWatch = false;
-    if (begun.broken().get() || !node.equals(Optional.of(watched))) {
-      runner.query(begun.watch()::close);
+    if (started.broken().get() || !node.equals(Optional.of(watched))) {
+      runner.query(started.watch()::close);
       return;
     }
-    watch = Optional.of(begun);
+    watch = Optional.of(started);
     pollAtMillis = 0; // catch up on changes from before the watch began
   }
 
-  private void broken(AtomicBoolean which) {
-    which.set(true);
-    if (watch.filter(begun -> !begun.broken().get()).isEmpty()) {
+  private void broken(AtomicBoolean brokenFlag) {
+    brokenFlag.set(true);
+    if (watch.filter(started -> !started.broken().get()).isEmpty()) {
       close();
     }
     watchAtMillis = listener.nowMillis() + RETRY_MILLIS;
@@ -254,34 +254,34 @@ final class EngineLink implements AutoCloseable {
       pinging = true;
       queryAsync(
           () -> {
-            engine.ping(SUSPECT_AFTER);
+            engine.ping(QUICK_PING_TIMEOUT);
             return true;
           },
-          this::pinged,
-          why -> pinged(false));
+          this::onPingResult,
+          why -> onPingResult(false));
     }
   }
 
-  private void pinged(boolean answered) {
+  private void onPingResult(boolean answered) {
     pinging = false;
     if (!answered && trouble.isEmpty()) {
-      absence.failed(false);
+      outage.onFailure(false);
       describeAtMillis = 0;
     }
   }
 
-  private <T> void queryAsync(Supplier<T> question, Consumer<T> answer, Consumer<String> failed) {
+  private <T> void queryAsync(Supplier<T> query, Consumer<T> answer, Consumer<String> onError) {
     runner.query(
         () -> {
           try {
-            T result = question.get();
+            T result = query.get();
             loop.execute(() -> answer.accept(result));
           } catch (RuntimeException e) {
-            String why = GuardedEngine.words(e);
-            loop.execute(() -> failed.accept(why));
+            String why = GuardedEngine.errorMessage(e);
+            loop.execute(() -> onError.accept(why));
           } catch (Error fault) {
             // without an answer the loop would wait for ever
-            loop.execute(() -> failed.accept("internal error on this node: " + fault));
+            loop.execute(() -> onError.accept("internal error on this node: " + fault));
           }
         });
   }

@@ -56,15 +56,15 @@ final class EngineRunner implements AutoCloseable {
   private static final int CHANGES_AT_ONCE = 16;
   private static final int QUERIES_AT_ONCE = 16;
 
-  private static final StepOutcome.Failed BROKEN_OFF = new StepOutcome.Failed(true, "interrupted");
+  private static final StepOutcome.Failed INTERRUPTED = new StepOutcome.Failed(true, "interrupted");
 
   private final Engine engine;
-  private final ExecutorService changes;
-  private final ExecutorService queries = threads("waggle-query", QUERIES_AT_ONCE);
-  private final ExecutorService waits = waiting("waggle-wait");
-  private final StartLimiter starts;
+  private final ExecutorService shortPool;
+  private final ExecutorService queryPool = threads("waggle-query", QUERIES_AT_ONCE);
+  private final ExecutorService blockingPool = unboundedPool("waggle-wait");
+  private final StartLimiter startLimiter;
   private final EngineCalls calls;
-  private final Map<TaskId, Operation> underWay = new ConcurrentHashMap<>();
+  private final Map<TaskId, Operation> operations = new ConcurrentHashMap<>();
   private volatile NodeSupply supply = NodeSupply.NOTHING;
   private volatile DriverValues drivers = new DriverValues(wanted -> SecretValue.NO_LEADER);
   private volatile TaskMounts mounts = TaskMounts.NONE;
@@ -73,24 +73,28 @@ final class EngineRunner implements AutoCloseable {
    * @param nanoCpus the node's share of the machine's processors, in billionths; empty for all
    */
   EngineRunner(Engine engine, EngineCalls calls, Optional<Long> nanoCpus) {
-    this(engine, calls, StartLimiter.atOnce(HostFacts.processors(), nanoCpus), HostFacts::idle);
+    this(
+        engine,
+        calls,
+        StartLimiter.maxStarts(HostFacts.processors(), nanoCpus),
+        HostFacts::idleTime);
   }
 
   /**
-   * @param atOnce how many containers are created or started at once, unless CPUs are idle
+   * @param maxStarts how many containers are created or started at once, unless CPUs are idle
    * @param idle the CPUs' total idle time, for {@link StartLimiter}
    */
-  EngineRunner(Engine engine, EngineCalls calls, int atOnce, Supplier<Duration> idle) {
+  EngineRunner(Engine engine, EngineCalls calls, int maxStarts, Supplier<Duration> idle) {
     this.engine = engine;
     this.calls = calls;
-    int max = Math.min(MAX_CHANGES, Math.max(CHANGES_AT_ONCE, atOnce));
-    changes = threads("waggle-engine", max);
-    starts = new StartLimiter(Math.min(max, atOnce), idle);
+    int max = Math.min(MAX_CHANGES, Math.max(CHANGES_AT_ONCE, maxStarts));
+    shortPool = threads("waggle-engine", max);
+    startLimiter = new StartLimiter(Math.min(max, maxStarts), idle);
   }
 
   /** Sets the node facts, secrets and configs for later actions. */
-  void use(NodeSupply now) {
-    supply = now;
+  void use(NodeSupply inputs) {
+    supply = inputs;
   }
 
   /** Where the values of secrets with a driver come from. */
@@ -98,8 +102,8 @@ final class EngineRunner implements AutoCloseable {
     drivers = source;
   }
 
-  void use(TaskMounts now) {
-    mounts = now;
+  void use(TaskMounts inputs) {
+    mounts = inputs;
   }
 
   /**
@@ -110,42 +114,42 @@ final class EngineRunner implements AutoCloseable {
    */
   void begin(LocalTask task, TaskAction action, Consumer<StepOutcome> whenDone) {
     Operation operation = new Operation(task.id(), whenDone);
-    underWay.put(task.id(), operation);
+    operations.put(task.id(), operation);
     EngineLink.restoreContainerIds(engine, task);
-    AssignedTask assigned = mounts.bound(task.assigned());
-    NodeSupply now = supply;
-    Optional<String> obstacle = mounts.obstacle(assigned, action);
-    if (obstacle.isPresent()) {
-      operation.run(waits, () -> StepOutcome.temporary(obstacle.get()), operation::end);
+    AssignedTask assigned = mounts.withBindMounts(task.assigned());
+    NodeSupply inputs = supply;
+    Optional<String> waitReason = mounts.waitReason(assigned, action);
+    if (waitReason.isPresent()) {
+      operation.run(blockingPool, () -> StepOutcome.temporary(waitReason.get()), operation::end);
     } else if (action instanceof TaskAction.Prepare) {
       operation.run(
-          waits, () -> pulled(assigned, whenDone), () -> prepare(assigned, now, operation));
+          blockingPool, () -> pull(assigned, whenDone), () -> prepare(assigned, inputs, operation));
     } else if (action instanceof TaskAction.Stop || action instanceof TaskAction.Remove) {
-      operation.run(waits, () -> stop(assigned, action), operation::end);
+      operation.run(blockingPool, () -> stop(assigned, action), operation::end);
     } else if (action instanceof TaskAction.Start) {
-      start(assigned, now, operation);
+      start(assigned, inputs, operation);
     } else {
-      operation.run(changes, () -> change(assigned, action, now), operation::end);
+      operation.run(shortPool, () -> acceptOrInspect(assigned, action, inputs), operation::end);
     }
   }
 
   /** Cancels the task's running action, unless a container start was already requested. */
   void cancel(TaskId task) {
-    Optional.ofNullable(underWay.get(task)).ifPresent(Operation::cancel);
+    Optional.ofNullable(operations.get(task)).ifPresent(Operation::cancel);
   }
 
-  void ask(Runnable question) {
-    changes.execute(question);
+  void runShort(Runnable job) {
+    shortPool.execute(job);
   }
 
   /** Runs a query on a separate pool, so that decisions never wait behind changes. */
-  void query(Runnable question) {
-    queries.execute(question);
+  void query(Runnable job) {
+    queryPool.execute(job);
   }
 
   /** Runs a call that may block for long, on its own thread. */
-  void runBlocking(Runnable question) {
-    waits.execute(question);
+  void runBlocking(Runnable job) {
+    blockingPool.execute(job);
   }
 
   /** Returns why the node should take no new task: engine calls keep failing or hang. */
@@ -155,48 +159,51 @@ final class EngineRunner implements AutoCloseable {
 
   @Override
   public void close() {
-    changes.shutdownNow();
-    queries.shutdownNow();
-    waits.shutdownNow();
+    shortPool.shutdownNow();
+    queryPool.shutdownNow();
+    blockingPool.shutdownNow();
   }
 
-  private StepOutcome pulled(AssignedTask task, Consumer<StepOutcome> progress) {
+  private StepOutcome pull(AssignedTask task, Consumer<StepOutcome> progress) {
     engine.pull(task, progress::accept);
     return StepOutcome.done();
   }
 
-  private void prepare(AssignedTask task, NodeSupply now, Operation operation) {
-    limited(
+  private void prepare(AssignedTask task, NodeSupply inputs, Operation operation) {
+    runWithPermit(
         operation,
         () -> {
-          AssignedTask expanded = TaskContent.expanded(task, now);
+          AssignedTask expanded = TaskContent.expanded(task, inputs);
           return throughBreaker(operation, () -> engine.create(expanded));
         });
   }
 
   /** Fetches secrets first, so that a slow driver holds no {@link StartLimiter} permit. */
-  private void start(AssignedTask task, NodeSupply now, Operation operation) {
-    AtomicReference<NodeSupply> own = new AtomicReference<>(now);
+  private void start(AssignedTask task, NodeSupply inputs, Operation operation) {
+    AtomicReference<NodeSupply> taskSupply = new AtomicReference<>(inputs);
     Runnable start =
-        () -> limited(operation, () -> started(task, Objects.requireNonNull(own.get()), operation));
-    if (DriverSecrets.of(task, now).isEmpty()) {
+        () ->
+            runWithPermit(
+                operation,
+                () -> startContainer(task, Objects.requireNonNull(taskSupply.get()), operation));
+    if (DriverSecrets.of(task, inputs).isEmpty()) {
       start.run();
       return;
     }
     operation.run(
-        waits,
+        blockingPool,
         () -> {
-          own.set(drivers.addedTo(now, task));
+          taskSupply.set(drivers.addedTo(inputs, task));
           return StepOutcome.done();
         },
         start);
   }
 
-  private StepOutcome started(AssignedTask task, NodeSupply now, Operation operation) {
-    AssignedTask expanded = TaskContent.expanded(task, now);
+  private StepOutcome startContainer(AssignedTask task, NodeSupply inputs, Operation operation) {
+    AssignedTask expanded = TaskContent.expanded(task, inputs);
     List<ContainerFile> files;
     try {
-      files = TaskContent.files(task, now);
+      files = TaskContent.files(task, inputs);
     } catch (ContentFault fault) {
       return fault.isTemporary()
           ? StepOutcome.temporary(fault.text())
@@ -218,36 +225,36 @@ final class EngineRunner implements AutoCloseable {
     return new StepOutcome.Done(engine.stop(TaskRef.of(task), StopRule.of(task)));
   }
 
-  private StepOutcome change(AssignedTask task, TaskAction action, NodeSupply now) {
+  private StepOutcome acceptOrInspect(AssignedTask task, TaskAction action, NodeSupply inputs) {
     if (action instanceof TaskAction.Accept) {
-      engine.accept(TaskContent.expanded(task, now));
+      engine.accept(TaskContent.expanded(task, inputs));
       return StepOutcome.done();
     }
     if (action instanceof TaskAction.Await) {
-      Optional<ContainerView> seen = engine.inspect(TaskRef.of(task));
-      return new StepOutcome.Done(seen);
+      Optional<ContainerView> container = engine.inspect(TaskRef.of(task));
+      return new StepOutcome.Done(container);
     }
     throw new AssertionError("not the engine's: " + action);
   }
 
   /** Runs the last part of an operation once the {@link StartLimiter} grants a permit. */
-  private void limited(Operation operation, Supplier<StepOutcome> call) {
+  private void runWithPermit(Operation operation, Supplier<StepOutcome> call) {
     operation.run(
-        changes,
+        shortPool,
         () -> {
           try {
-            operation.take(starts.take());
+            operation.setPermit(startLimiter.acquire());
             return StepOutcome.done();
           } catch (InterruptedException e) {
-            return BROKEN_OFF;
+            return INTERRUPTED;
           }
         },
-        () -> operation.run(waits, call, operation::end));
+        () -> operation.run(blockingPool, call, operation::end));
   }
 
   private StepOutcome throughBreaker(Operation operation, Supplier<ContainerView> call) {
     try {
-      return calls.call(() -> answerTo(operation, call));
+      return calls.call(() -> callEngine(operation, call));
     } catch (TimeoutException e) {
       return StepOutcome.temporary("the engine has not started the container yet");
     } catch (CancellationException e) {
@@ -256,7 +263,7 @@ final class EngineRunner implements AutoCloseable {
   }
 
   /** Returns a refusal as a value: the engine has answered, and only a value closes the breaker. */
-  private static StepOutcome answerTo(Operation operation, Supplier<ContainerView> call) {
+  private static StepOutcome callEngine(Operation operation, Supplier<ContainerView> call) {
     try {
       return StepOutcome.done(call.get());
     } catch (EngineFailure.Temporary e) {
@@ -286,7 +293,7 @@ final class EngineRunner implements AutoCloseable {
           : StepOutcome.fatal(fault.text());
     } catch (RuntimeException e) {
       // A Fault Tolerance limit or a bug of ours. The task is not at fault, so retry it.
-      return StepOutcome.temporary(GuardedEngine.words(e));
+      return StepOutcome.temporary(GuardedEngine.errorMessage(e));
     } catch (Error fault) {
       LOG.log(Level.ERROR, "internal error on this node: retrying the task", fault);
       return StepOutcome.temporary("internal error on this node: " + fault);
@@ -311,7 +318,7 @@ final class EngineRunner implements AutoCloseable {
     void run(ExecutorService threads, Supplier<StepOutcome> work, Runnable then) {
       threads.execute(
           () -> {
-            StepOutcome outcome = claim() ? outcomeOf(work) : BROKEN_OFF;
+            StepOutcome outcome = claim() ? outcomeOf(work) : INTERRUPTED;
             release();
             last = outcome;
             if (outcome instanceof StepOutcome.Failed) {
@@ -322,13 +329,13 @@ final class EngineRunner implements AutoCloseable {
           });
     }
 
-    void take(StartLimiter.Permit taken) {
+    void setPermit(StartLimiter.Permit taken) {
       permit = Optional.of(taken);
     }
 
     void end() {
-      permit.ifPresent(StartLimiter.Permit::end);
-      underWay.remove(task, this);
+      permit.ifPresent(StartLimiter.Permit::release);
+      operations.remove(task, this);
       whenDone.accept(last);
     }
 
@@ -349,7 +356,7 @@ final class EngineRunner implements AutoCloseable {
      */
     synchronized void commit() {
       if (cancelled) {
-        throw EngineFailure.temporary(BROKEN_OFF.text());
+        throw EngineFailure.temporary(INTERRUPTED.text());
       }
       worker = Optional.empty();
     }
@@ -373,7 +380,7 @@ final class EngineRunner implements AutoCloseable {
     return pool(name, max, max, new LinkedBlockingQueue<>());
   }
 
-  private static ExecutorService waiting(String name) {
+  private static ExecutorService unboundedPool(String name) {
     return pool(name, 0, Integer.MAX_VALUE, new SynchronousQueue<>());
   }
 

@@ -26,32 +26,32 @@ import java.util.OptionalLong;
 final class EpochChoice {
   private static final Logger LOG = System.getLogger(EpochChoice.class.getName());
 
-  private final Path data;
+  private final Path dataDir;
   private final NodeTasks tasks;
   private final SwarmLink swarm;
   private final EpochSteering steering;
 
-  EpochChoice(Path data, NodeTasks tasks, SwarmLink swarm) {
-    this.data = data;
+  EpochChoice(Path dataDir, NodeTasks tasks, SwarmLink swarm) {
+    this.dataDir = dataDir;
     this.tasks = tasks;
     this.swarm = swarm;
     this.steering = new EpochSteering(tasks);
   }
 
-  void offered(long epoch, ManagerAddress by, Tick now) {
-    steering.offered(epoch, by, now);
+  void onLaterEpoch(long epoch, ManagerAddress by, Tick now) {
+    steering.onLaterEpoch(epoch, by, now);
   }
 
   /** Whether the message comes from a swarm that this node has refused. */
   boolean rejects(ManagerMessage message, NodeId self) {
-    return steering.rejects(message, () -> RestoreFiles.refused(data, self));
+    return steering.rejects(message, () -> RestoreFiles.refused(dataDir, self));
   }
 
   void onLeaderMessage(NodeId self, Tick now) {
     OptionalLong epoch = steering.onLeaderMessage(now);
     if (epoch.isPresent()) {
       try {
-        LastLeader.file(data).write(LastLeader.now(self, epoch.getAsLong()));
+        LastLeader.file(dataDir).write(LastLeader.now(self, epoch.getAsLong()));
       } catch (IOException e) {
         LOG.log(Level.DEBUG, "cannot save when the leader was last heard: {0}", e.toString());
       }
@@ -59,23 +59,25 @@ final class EpochChoice {
   }
 
   /** Picks the managers to follow. Returns the effects of going back to an earlier epoch. */
-  List<Effect> steer(Optional<NodeIdentity> self, Tick now) {
+  List<Effect> chooseManagers(Optional<NodeIdentity> self, Tick now) {
     if (steering.isReadDue(self.isPresent(), now)) {
-      steering.read(
-          self.map(node -> RestoreFiles.refused(data, node.nodeId())),
-          self.flatMap(node -> RestoreFiles.called(data, node.nodeId(), tasks.work().highest())),
+      steering.setRestores(
+          self.map(node -> RestoreFiles.refused(dataDir, node.nodeId())),
+          self.flatMap(
+              node -> RestoreFiles.pending(dataDir, node.nodeId(), tasks.work().highest())),
           now);
     }
-    EpochSteering.Choice choice = steering.steer(self.map(node -> node.epoch().count()), now);
+    EpochSteering.Choice choice =
+        steering.chooseManagers(self.map(node -> node.epoch().count()), now);
     swarm.follows(choice.follows());
 
-    choice.turnTo().ifPresent(this::turnTo);
+    choice.switchTo().ifPresent(this::switchTo);
     return choice.effects();
   }
 
-  private void turnTo(ManagerAddress manager) {
+  private void switchTo(ManagerAddress manager) {
     LOG.log(Level.INFO, "this node goes back to the swarm of manager {0}", manager.addr());
-    swarm.turnTo(manager);
+    swarm.switchTo(manager);
   }
 
   /** Returns the status note that tells the leader of a refused restore. */

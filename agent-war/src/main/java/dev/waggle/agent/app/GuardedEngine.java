@@ -54,7 +54,7 @@ public class GuardedEngine implements Engine {
   }
 
   /** Returns a readable message. Fault Tolerance's own timeout message names a Java class. */
-  static String words(RuntimeException thrown) {
+  static String errorMessage(RuntimeException thrown) {
     if (thrown instanceof EngineFailure failure) {
       return failure.text();
     }
@@ -65,8 +65,8 @@ public class GuardedEngine implements Engine {
   }
 
   /** Sets the engine; called once, before anything else. */
-  public void use(Engine chosen) {
-    engine = Optional.of(chosen);
+  public void use(Engine delegate) {
+    engine = Optional.of(delegate);
   }
 
   private Engine engine() {
@@ -124,21 +124,21 @@ public class GuardedEngine implements Engine {
 
   @Override
   public Optional<ContainerView> stop(TaskRef task, StopRule rule) {
-    return limited(rule, "stopped", () -> engine().stop(task, rule));
+    return withStopTimeout(rule, "stopped", () -> engine().stop(task, rule));
   }
 
   /** Limits the call to the grace period plus a minute. A timeout is reported and retried. */
-  private <T> T limited(StopRule rule, String done, Supplier<T> call) {
+  private <T> T withStopTimeout(StopRule rule, String verb, Supplier<T> call) {
     Duration max = rule.graceOrDefault().plus(afterGrace);
     return limit.within(
         max,
-        "the engine has not " + done + " the container for " + max.toSeconds() + " s: retrying",
+        "the engine has not " + verb + " the container for " + max.toSeconds() + " s: retrying",
         call);
   }
 
   @Override
   public void remove(TaskRef task, StopRule rule) {
-    limited(
+    withStopTimeout(
         rule,
         "removed",
         () -> {
@@ -179,12 +179,12 @@ public class GuardedEngine implements Engine {
       jitter = 50,
       retryOn = EngineFailure.class,
       abortOn = EngineFailure.Fatal.class)
-  public Map<TaskId, Boolean> runningOf(NodeId node) {
-    return engine().runningOf(node);
+  public Map<TaskId, Boolean> runningTasks(NodeId node) {
+    return engine().runningTasks(node);
   }
 
   @Override
-  public Watch watch(NodeId node, Changes changed, Runnable broken) {
+  public Watch watch(NodeId node, ChangeListener changed, Runnable broken) {
     return engine().watch(node, changed, broken);
   }
 }

@@ -30,40 +30,40 @@ public class GuardedManagers implements ManagerClient {
   private static final long REPORT_MILLIS = 12_000 + SessionStepper.LONGEST_LEEWAY_MILLIS;
 
   /** Room for the current report, the last one at a stop, and hung ones of earlier sessions. */
-  private static final int REPORTS = 8;
+  private static final int MAX_REPORTS = 8;
 
   private volatile Optional<ManagerClient> managers = Optional.empty();
   private volatile Optional<Standby> standby = Optional.empty();
 
   /** Sets the client for later calls. Running calls keep the old one. */
-  public void use(ManagerClient reached) {
-    managers = Optional.of(reached);
+  public void use(ManagerClient client) {
+    managers = Optional.of(client);
   }
 
   /** Drops the client. The JDK's HttpClient keeps its threads until it is garbage collected. */
-  public void forget() {
+  public void dropClient() {
     managers = Optional.empty();
     standby = Optional.empty();
   }
 
   /** Sets the handler of calls from managers. It outlives a change of the certificate. */
-  public void takeCalls(Standby by) {
-    standby = Optional.of(by);
+  public void setCallHandler(Standby handler) {
+    standby = Optional.of(handler);
   }
 
   @Override
-  public void standBy(List<ManagerAddress> callers) {
-    standby.ifPresent(by -> by.keep(callers));
+  public void acceptCallsFrom(List<ManagerAddress> callers) {
+    standby.ifPresent(handler -> handler.setManagers(callers));
   }
 
   @Override
   public void extendTimeouts(Duration leeway) {
-    managers.ifPresent(reached -> reached.extendTimeouts(leeway));
+    managers.ifPresent(client -> client.extendTimeouts(leeway));
   }
 
   @Override
-  public void ended(Session session) {
-    managers.ifPresent(reached -> reached.ended(session));
+  public void release(Session session) {
+    managers.ifPresent(client -> client.release(session));
   }
 
   private ManagerClient managers() {
@@ -100,7 +100,7 @@ public class GuardedManagers implements ManagerClient {
 
   @Override
   @Timeout(REPORT_MILLIS)
-  @Bulkhead(REPORTS)
+  @Bulkhead(MAX_REPORTS)
   public void report(Session session, AgentMessage.Statuses statuses) {
     managers().report(session, statuses);
   }

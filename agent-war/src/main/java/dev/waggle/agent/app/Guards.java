@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Guards implements InvocationHandler {
   private final Object target;
   private final TimeLimit limit = new TimeLimit();
-  private final Map<Method, Semaphore> places = new ConcurrentHashMap<>();
+  private final Map<Method, Semaphore> bulkheads = new ConcurrentHashMap<>();
   private final Map<Method, Circuit> circuits = new ConcurrentHashMap<>();
   private final LongSupplier millis;
 
@@ -61,9 +61,11 @@ final class Guards implements InvocationHandler {
   public @Nullable Object invoke(Object proxy, Method called, Object @Nullable [] arguments)
       throws NoSuchMethodException {
     Method method = target.getClass().getMethod(called.getName(), called.getParameterTypes());
-    Supplier<Optional<Object>> bounded = () -> bounded(method, () -> call(called, arguments));
-    Supplier<Optional<Object>> timed = () -> timed(method.getAnnotation(Timeout.class), bounded);
-    return retried(method.getAnnotation(Retry.class), () -> inCircuit(method, timed)).orElse(null);
+    Supplier<Optional<Object>> bounded = () -> withBulkhead(method, () -> call(called, arguments));
+    Supplier<Optional<Object>> timed =
+        () -> withTimeout(method.getAnnotation(Timeout.class), bounded);
+    return withRetry(method.getAnnotation(Retry.class), () -> inCircuit(method, timed))
+        .orElse(null);
   }
 
   private <T> T inCircuit(Method method, Supplier<T> call) {
@@ -73,7 +75,7 @@ final class Guards implements InvocationHandler {
         : circuits.computeIfAbsent(method, any -> new Circuit(rule, millis)).call(call);
   }
 
-  private static <T> T retried(@Nullable Retry retry, Supplier<T> call) {
+  private static <T> T withRetry(@Nullable Retry retry, Supplier<T> call) {
     long began = System.nanoTime();
     for (int retries = 0; ; retries++) {
       try {
@@ -102,25 +104,25 @@ final class Guards implements InvocationHandler {
     }
   }
 
-  private <T> T timed(@Nullable Timeout timeout, Supplier<T> call) {
+  private <T> T withTimeout(@Nullable Timeout timeout, Supplier<T> call) {
     return timeout == null
         ? call.get()
         : limit.within(Duration.of(timeout.value(), timeout.unit()), TimeoutException::new, call);
   }
 
-  private <T> T bounded(Method method, Supplier<T> call) {
+  private <T> T withBulkhead(Method method, Supplier<T> call) {
     Bulkhead bulkhead = method.getAnnotation(Bulkhead.class);
     if (bulkhead == null) {
       return call.get();
     }
-    Semaphore free = places.computeIfAbsent(method, any -> new Semaphore(bulkhead.value()));
-    if (!free.tryAcquire()) {
+    Semaphore permits = bulkheads.computeIfAbsent(method, any -> new Semaphore(bulkhead.value()));
+    if (!permits.tryAcquire()) {
       throw new BulkheadException("too many calls of " + method.getName());
     }
     try {
       return call.get();
     } finally {
-      free.release();
+      permits.release();
     }
   }
 

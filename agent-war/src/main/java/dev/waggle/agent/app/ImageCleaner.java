@@ -41,9 +41,9 @@ final class ImageCleaner {
     long now = clock.getAsLong();
     if (now >= measureAtMillis) {
       measureAtMillis = now + MEASURE_MILLIS;
-      sweeper.diskIsAt(imageDirectory.map(DiskSpace::percentUsed).orElse(0));
+      sweeper.setDiskUsage(imageDirectory.map(DiskSpace::percentUsed).orElse(0));
     }
-    store.takePulls().forEach(pull -> sweeper.pulled(pull, now));
+    store.takePulls().forEach(pull -> sweeper.onPulled(pull, now));
     sweeper.next(tasks, now).ifPresent(removal -> worker.execute(() -> remove(removal)));
     sweeper.takeUnsaved(now).ifPresent(file::write);
   }
@@ -56,7 +56,7 @@ final class ImageCleaner {
       ImageStore.Result outcome = result;
       loop.execute(
           () -> {
-            sweeper.finished(removal, outcome, clock.getAsLong());
+            sweeper.onRemovalResult(removal, outcome, clock.getAsLong());
             measureAtMillis = Long.MIN_VALUE;
           });
     }

@@ -16,7 +16,7 @@ final class MachineShutdown {
   /** Ends the wait if the loop hangs or has failed. */
   private static final long LIMIT_MILLIS = Handover.LIMIT_MILLIS + 2_000;
 
-  private final CountDownLatch over = new CountDownLatch(1);
+  private final CountDownLatch finished = new CountDownLatch(1);
   private volatile Optional<Handover> handover = Optional.empty();
 
   /** Begins the handover, and blocks until its end. */
@@ -24,8 +24,8 @@ final class MachineShutdown {
     LOG.log(Level.INFO, "the machine shuts down: handing over its tasks");
     handover = Optional.of(new Handover(nowMillis));
     try {
-      if (!over.await(LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
-        incomplete("the agent makes no progress");
+      if (!finished.await(LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
+        warnIncomplete("the agent makes no progress");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -44,7 +44,7 @@ final class MachineShutdown {
       boolean engineAnswers,
       long nowMillis) {
     handover
-        .filter(any -> over.getCount() > 0)
+        .filter(any -> finished.getCount() > 0)
         .flatMap(
             own ->
                 own.step(
@@ -55,14 +55,14 @@ final class MachineShutdown {
   private void end(Handover.End end) {
     switch (end) {
       case DONE -> LOG.log(Level.INFO, "the tasks are handed over");
-      case NO_LEADER -> incomplete("no leader answers");
+      case NO_LEADER -> warnIncomplete("no leader answers");
       case TASKS_STILL_STOP ->
-          incomplete("some tasks have not stopped, or their cluster volumes are still mounted");
+          warnIncomplete("some tasks have not stopped, or their cluster volumes are still mounted");
     }
-    over.countDown();
+    finished.countDown();
   }
 
-  private static void incomplete(String why) {
+  private static void warnIncomplete(String why) {
     LOG.log(
         Level.WARNING,
         "the handover is incomplete: {0}; the remaining tasks are replaced when this node is Down or back",

@@ -15,7 +15,7 @@ final class Membership {
 
   private final NodeDirectory directory;
   private String stamp = "";
-  private String complaint = "";
+  private String lastWarning = "";
 
   /** The node's identity and TLS credentials. The credentials are empty while it is locked. */
   record Member(NodeIdentity identity, Optional<NodeCredentials> credentials) {
@@ -26,24 +26,24 @@ final class Membership {
   }
 
   /** The result of a poll. {@code member} is empty if the node is in no swarm. */
-  record Found(Optional<Member> member) {}
+  record PollResult(Optional<Member> member) {}
 
   Membership(NodeDirectory directory) {
     this.directory = directory;
   }
 
   /** Returns the membership if its files have changed; empty if unchanged or unreadable. */
-  Optional<Found> poll() {
+  Optional<PollResult> poll() {
     try {
-      String now = directory.stamp();
-      if (now.equals(stamp)) {
+      String newStamp = directory.stamp();
+      if (newStamp.equals(stamp)) {
         return Optional.empty();
       }
-      Found found = new Found(member());
-      stamp = now;
+      PollResult found = new PollResult(member());
+      stamp = newStamp;
       return Optional.of(found);
     } catch (UncheckedIOException e) {
-      complain(String.valueOf(e.getMessage()));
+      warnOnce(String.valueOf(e.getMessage()));
       return Optional.empty();
     }
   }
@@ -57,19 +57,19 @@ final class Membership {
       if (directory.hasEnded(node)) {
         return true;
       }
-      complain("this node's identity is missing from its data directory");
+      warnOnce("this node's identity is missing from its data directory");
     } catch (UncheckedIOException e) {
-      complain(String.valueOf(e.getMessage()));
+      warnOnce(String.valueOf(e.getMessage()));
     }
     stamp = "";
     return false;
   }
 
-  private void complain(String what) {
-    if (!what.equals(complaint)) {
-      LOG.log(Level.WARNING, "{0}; keeping the last known membership", what);
+  private void warnOnce(String message) {
+    if (!message.equals(lastWarning)) {
+      LOG.log(Level.WARNING, "{0}; keeping the last known membership", message);
     }
-    complaint = what;
+    lastWarning = message;
   }
 
   /**

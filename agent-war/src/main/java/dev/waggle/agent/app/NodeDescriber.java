@@ -43,7 +43,7 @@ final class NodeDescriber {
         Extra.NONE);
   }
 
-  private static long share(Optional<Long> asked, long there) {
-    return asked.map(max -> Math.min(max, there)).orElse(there);
+  private static long share(Optional<Long> limit, long available) {
+    return limit.map(max -> Math.min(max, available)).orElse(available);
   }
 }

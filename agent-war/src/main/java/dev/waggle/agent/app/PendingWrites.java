@@ -18,16 +18,16 @@ final class PendingWrites {
   private long retryAtMillis = Long.MIN_VALUE;
 
   /**
-   * @param what names the file, in words for the log
+   * @param description names the file, in words for the log
    * @param write fails with an {@link UncheckedIOException}
    */
-  void write(String what, Runnable write) {
+  void write(String description, Runnable write) {
     try {
       write.run();
-      pending.remove(what);
+      pending.remove(description);
     } catch (UncheckedIOException e) {
-      if (pending.put(what, write) == null) {
-        LOG.log(Level.WARNING, "cannot save {0}; will retry: {1}", what, e.getMessage());
+      if (pending.put(description, write) == null) {
+        LOG.log(Level.WARNING, "cannot save {0}; will retry: {1}", description, e.getMessage());
       }
     }
   }

@@ -33,10 +33,10 @@ final class SelfDescription implements AutoCloseable {
       Optional<Member> member, Optional<Link> link, Optional<EngineFacts> facts) {
     return hello.from(
         List.of(member, link, facts),
-        () -> member.flatMap(m -> link.flatMap(l -> facts.map(f -> introduce(m, l, f)))));
+        () -> member.flatMap(m -> link.flatMap(l -> facts.map(f -> buildHello(m, l, f)))));
   }
 
-  private AgentMessage.Hello introduce(Member member, Link link, EngineFacts facts) {
+  private AgentMessage.Hello buildHello(Member member, Link link, EngineFacts facts) {
     return new AgentMessage.Hello(
             AgentMessage.FORMAT,
             member.identity().nodeId(),
@@ -44,7 +44,7 @@ final class SelfDescription implements AutoCloseable {
             BootId.read(),
             Optional.of(probe.address(member.identity().listeners().advertise())),
             NodeDescriber.describe(facts, config, link.tls()))
-        .withTrust(member.credentials().map(NodeCredentials::trust));
+        .withTrust(member.credentials().map(NodeCredentials::trustMark));
   }
 
   /** Returns the node facts, secrets and configs that tasks may use. */
@@ -65,20 +65,20 @@ final class SelfDescription implements AutoCloseable {
 
   /** Caches a value until one of its inputs changes, compared by identity. */
   private static final class Memoized<T> {
-    private List<Object> parts = List.of();
-    private Optional<T> made = Optional.empty();
+    private List<Object> lastInputs = List.of();
+    private Optional<T> cached = Optional.empty();
 
-    T from(List<Object> now, Supplier<T> make) {
-      if (made.isEmpty() || !same(now)) {
-        made = Optional.of(make.get());
-        parts = now;
+    T from(List<Object> inputs, Supplier<T> make) {
+      if (cached.isEmpty() || !isUnchanged(inputs)) {
+        cached = Optional.of(make.get());
+        lastInputs = inputs;
       }
-      return made.get();
+      return cached.get();
     }
 
-    private boolean same(List<Object> now) {
-      for (int i = 0; i < now.size(); i++) {
-        if (now.get(i) != parts.get(i)) {
+    private boolean isUnchanged(List<Object> inputs) {
+      for (int i = 0; i < inputs.size(); i++) {
+        if (inputs.get(i) != lastInputs.get(i)) {
           return false;
         }
       }

@@ -23,11 +23,11 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
   private final Executor loop;
 
   /** The node's state at close. The session still needs it to report that it stops or leaves. */
-  private volatile Optional<FrozenState> last = Optional.empty();
+  private volatile Optional<FrozenState> frozen = Optional.empty();
 
   private record FrozenState(
       Optional<Hello> hello,
-      EpochSteering.Follows follows,
+      EpochSteering.EpochFilter follows,
       Heartbeat heartbeat,
       List<ManagerAddress> managers) {}
 
@@ -39,7 +39,7 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
   /** Stops delivery and freezes the state that the session reads. Called on the loop's thread. */
   @Override
   public void close() {
-    last =
+    frozen =
         Optional.of(
             new FrozenState(link.hello(), link.follows(), link.heartbeat(), link.knownManagers()));
   }
@@ -48,7 +48,7 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
   void post(Runnable event) {
     loop.execute(
         () -> {
-          if (last.isEmpty()) {
+          if (frozen.isEmpty()) {
             event.run();
           }
         });
@@ -56,33 +56,33 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
 
   @Override
   public Optional<Hello> hello() {
-    return last.map(FrozenState::hello).orElseGet(link::hello);
+    return frozen.map(FrozenState::hello).orElseGet(link::hello);
   }
 
   @Override
-  public OptionalLong follows(ManagerAddress asked) {
-    return last.map(FrozenState::follows).orElseGet(link::follows).at(asked);
+  public OptionalLong maxEpoch(ManagerAddress manager) {
+    return frozen.map(FrozenState::follows).orElseGet(link::follows).at(manager);
   }
 
   @Override
-  public NetworkTable heldTable() {
+  public NetworkTable networkTable() {
     return link.heldTable();
   }
 
   @Override
   public Heartbeat heartbeat() {
-    return last.map(FrozenState::heartbeat).orElseGet(link::takeHeartbeat);
+    return frozen.map(FrozenState::heartbeat).orElseGet(link::takeHeartbeat);
   }
 
   @Override
   public List<ManagerAddress> knownManagers() {
-    return last.map(FrozenState::managers).orElseGet(link::knownManagers);
+    return frozen.map(FrozenState::managers).orElseGet(link::knownManagers);
   }
 
   @Override
-  public void opened(ManagerClient.Session open, ManagerMessage.SessionStarted started) {
+  public void onOpened(ManagerClient.Session open, ManagerMessage.SessionStarted started) {
     Optional<Hello> sent = link.hello();
-    post(() -> link.opened(open, started, sent));
+    post(() -> link.onOpened(open, started, sent));
   }
 
   @Override
@@ -91,8 +91,8 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
   }
 
   @Override
-  public void ended(ManagerClient.Session ended, String why) {
-    post(() -> link.ended(ended, why));
+  public void onEnded(ManagerClient.Session ended, String why) {
+    post(() -> link.onEnded(ended, why));
   }
 
   @Override
@@ -106,12 +106,12 @@ final class SessionMailbox implements SessionEvents, AutoCloseable {
   }
 
   @Override
-  public void unlisted() {
-    post(() -> link.noteUnlisted(true));
+  public void onKeyUnlisted() {
+    post(() -> link.saveKeyRefused(true));
   }
 
   @Override
-  public void removed() {
-    post(link::removed);
+  public void onRemoved() {
+    post(link::onRemoved);
   }
 }

@@ -12,7 +12,7 @@ final class StartFailure {
   private StartFailure() {}
 
   /** Writes one line that says why, and ends the JVM unless other applications run in it. */
-  static void end(String line) {
+  static void abort(String line) {
     LOG.log(Level.ERROR, "{0}", line);
     if (Hosting.shared()) {
       return;

@@ -26,24 +26,24 @@ final class StartLimiter {
   /** A permit that is older than this does not count any more. */
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final int atOnce;
-  private final Supplier<Duration> idle;
+  private final int maxStarts;
+  private final Supplier<Duration> idleTime;
   private final LongSupplier nanoTime;
-  private final Deque<Permit> underWay = new ArrayDeque<>(); // oldest first
+  private final Deque<Permit> permits = new ArrayDeque<>(); // oldest first
   private int waiting;
   private long sampledAt;
-  private Duration idleThen = Duration.ZERO;
+  private Duration sampledIdle = Duration.ZERO;
 
   /**
-   * @param idle the total idle time of all CPUs so far; never decreases
+   * @param idleTime the total idle time of all CPUs so far; never decreases
    */
-  StartLimiter(int atOnce, Supplier<Duration> idle) {
-    this(atOnce, idle, System::nanoTime);
+  StartLimiter(int maxStarts, Supplier<Duration> idleTime) {
+    this(maxStarts, idleTime, System::nanoTime);
   }
 
-  StartLimiter(int atOnce, Supplier<Duration> idle, LongSupplier nanoTime) {
-    this.atOnce = atOnce;
-    this.idle = idle;
+  StartLimiter(int maxStarts, Supplier<Duration> idleTime, LongSupplier nanoTime) {
+    this.maxStarts = maxStarts;
+    this.idleTime = idleTime;
     this.nanoTime = nanoTime;
   }
 
@@ -54,7 +54,7 @@ final class StartLimiter {
    * @param processors the machine's CPU count
    * @param nanoCpus the node's share; empty for all CPUs, in which case the limit is at least two
    */
-  static int atOnce(int processors, Optional<Long> nanoCpus) {
+  static int maxStarts(int processors, Optional<Long> nanoCpus) {
     return nanoCpus
         .map(share -> (int) Math.min(processors, Math.ceil(share / NANOS_PER_PROCESSOR)))
         .orElse(Math.max(2, processors));
@@ -62,22 +62,22 @@ final class StartLimiter {
 
   /** The permission for one create or start. */
   final class Permit {
-    private final long began = nanoTime.getAsLong();
+    private final long startNanos = nanoTime.getAsLong();
 
     private Permit() {}
 
-    void end() {
-      ended(this);
+    void release() {
+      remove(this);
     }
   }
 
   /** Blocks until a permit is available. An interrupted caller gets none. */
-  synchronized Permit take() throws InterruptedException {
-    if (underWay.size() >= atOnce) {
+  synchronized Permit acquire() throws InterruptedException {
+    if (permits.size() >= maxStarts) {
       await();
     }
     Permit permit = new Permit();
-    underWay.addLast(permit);
+    permits.addLast(permit);
     return permit;
   }
 
@@ -85,8 +85,8 @@ final class StartLimiter {
     return waiting;
   }
 
-  private synchronized void ended(Permit permit) {
-    underWay.remove(permit);
+  private synchronized void remove(Permit permit) {
+    permits.remove(permit);
     notifyAll();
   }
 
@@ -96,9 +96,9 @@ final class StartLimiter {
     }
     waiting++;
     try {
-      while (underWay.size() >= atOnce && !processorsIdle()) {
-        if (nanoTime.getAsLong() - underWay.getFirst().began >= TIMEOUT.toNanos()) {
-          underWay.removeFirst();
+      while (permits.size() >= maxStarts && !processorsIdle()) {
+        if (nanoTime.getAsLong() - permits.getFirst().startNanos >= TIMEOUT.toNanos()) {
+          permits.removeFirst();
         } else {
           TimeUnit.NANOSECONDS.timedWait(this, SAMPLE_INTERVAL.toNanos());
         }
@@ -110,17 +110,17 @@ final class StartLimiter {
 
   /** Admits one extra start per sample, so that the next sample sees its load. */
   private boolean processorsIdle() {
-    long past = nanoTime.getAsLong() - sampledAt;
-    if (past < SAMPLE_INTERVAL.toNanos()) {
+    long elapsed = nanoTime.getAsLong() - sampledAt;
+    if (elapsed < SAMPLE_INTERVAL.toNanos()) {
       return false;
     }
-    Duration before = idleThen;
+    Duration before = sampledIdle;
     sample();
-    return idleThen.minus(before).toNanos() > past / IDLE_SHARE;
+    return sampledIdle.minus(before).toNanos() > elapsed / IDLE_SHARE;
   }
 
   private void sample() {
     sampledAt = nanoTime.getAsLong();
-    idleThen = idle.get();
+    sampledIdle = idleTime.get();
   }
 }

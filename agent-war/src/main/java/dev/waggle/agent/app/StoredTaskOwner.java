@@ -17,29 +17,33 @@ enum StoredTaskOwner {
   UNKNOWN;
 
   /**
-   * @param now the node's identity; empty if it is in no swarm, or if that is not known
+   * @param identity the node's identity; empty if it is in no swarm, or if that is not known
    * @param hasEnded whether the end of that membership is on disk; an empty argument means any
    */
   static StoredTaskOwner of(
-      NodeTasks tasks, Optional<NodeIdentity> now, Predicate<Optional<NodeId>> hasEnded) {
+      NodeTasks tasks, Optional<NodeIdentity> identity, Predicate<Optional<NodeId>> hasEnded) {
     Set<NodeId> nodes = tasks.nodes();
     if (nodes.isEmpty()) {
       boolean sameSwarm =
           tasks
               .work()
               .highest()
-              .map(f -> now.filter(self -> self.clusterId().equals(f.swarm())).isPresent())
+              .map(f -> identity.filter(self -> self.clusterId().equals(f.swarm())).isPresent())
               .orElse(true);
-      return sameSwarm ? OURS : former(now.isPresent() || hasEnded.test(Optional.empty()));
+      return sameSwarm
+          ? OURS
+          : endedOrUnknown(identity.isPresent() || hasEnded.test(Optional.empty()));
     }
-    if (now.filter(self -> nodes.contains(self.nodeId())).isPresent()) {
+    if (identity.filter(self -> nodes.contains(self.nodeId())).isPresent()) {
       return OURS;
     }
     boolean ended = nodes.stream().allMatch(node -> hasEnded.test(Optional.of(node)));
-    return ended || now.isEmpty() ? former(ended) : OURS; // another node id means corrupt files
+    return ended || identity.isEmpty()
+        ? endedOrUnknown(ended)
+        : OURS; // another node id means corrupt files
   }
 
-  private static StoredTaskOwner former(boolean ended) {
+  private static StoredTaskOwner endedOrUnknown(boolean ended) {
     return ended ? ENDED_MEMBERSHIP : UNKNOWN;
   }
 }

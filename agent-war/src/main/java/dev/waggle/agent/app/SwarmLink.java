@@ -48,15 +48,15 @@ final class SwarmLink implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SwarmLink.class.getName());
 
   /** The timeout of the farewell, the node's last report. It allows for a leader election. */
-  private static final Duration STOPPING = Duration.ofSeconds(8);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(8);
 
   /** How long the farewell of a leaving node may delay stopping its tasks. */
   private static final Duration FIRST_LEAVE_WAIT = Duration.ofSeconds(1);
 
-  private static final Duration LEAVING = Duration.ofSeconds(30);
+  private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(30);
 
   /** The leader dates a sample by its arrival, so one that has waited longer is dropped. */
-  private static final long FRESH_MILLIS = UsageReport.PERIOD.toMillis() / 2;
+  private static final long MAX_SAMPLE_AGE_MILLIS = UsageReport.PERIOD.toMillis() / 2;
 
   private static final String MANAGERS = "the list of managers";
   private static final String PROBE = "the probe address";
@@ -66,24 +66,25 @@ final class SwarmLink implements AutoCloseable {
   private final Listener listener;
   private final RandomGenerator random;
   private final PendingWrites files = new PendingWrites();
-  private final AtomicReference<Optional<Sample>> unsent = new AtomicReference<>(Optional.empty());
+  private final AtomicReference<Optional<Sample>> pendingSample =
+      new AtomicReference<>(Optional.empty());
   private volatile Optional<ManagerSession> session = Optional.empty();
-  private Optional<ManagerSession> leaving = Optional.empty();
-  private Optional<SessionMailbox> mail = Optional.empty();
+  private Optional<ManagerSession> leavingSession = Optional.empty();
+  private Optional<SessionMailbox> sessionMailbox = Optional.empty();
   private volatile Optional<ManagerClient> managers = Optional.empty();
   private volatile Optional<ManagerClient.Session> current = Optional.empty();
-  private Optional<Hello> introduced = Optional.empty();
+  private Optional<Hello> sentHello = Optional.empty();
   private Optional<String> probe = Optional.empty();
   private StatusReporter reporter = new StatusReporter();
-  private boolean unhurried;
+  private boolean lazyConfirms;
   private volatile Optional<Hello> hello = Optional.empty();
-  private volatile EpochSteering.Follows follows = EpochSteering.Follows.ANY;
+  private volatile EpochSteering.EpochFilter follows = EpochSteering.EpochFilter.ANY;
   private volatile Heartbeat heartbeat =
       new Heartbeat(0, Optional.empty(), Optional.empty(), List.of());
-  private volatile List<ManagerAddress> known = List.of();
-  private List<ManagerAddress> knownBeforeSession = List.of();
-  private volatile Optional<Fence> highest = Optional.empty();
-  private volatile Optional<ManagerAddress> own = Optional.empty();
+  private volatile List<ManagerAddress> managerList = List.of();
+  private List<ManagerAddress> managersBeforeSession = List.of();
+  private volatile Optional<Fence> highestFence = Optional.empty();
+  private volatile Optional<ManagerAddress> ownManager = Optional.empty();
 
   private record Sample(UsageReport report, long atMillis) {}
 
@@ -97,9 +98,9 @@ final class SwarmLink implements AutoCloseable {
     void refusedByLaterEpoch(long epoch, ManagerAddress by);
 
     /** The managers say that this node is no longer part of the swarm. */
-    void removed();
+    void onRemoved();
 
-    void acknowledged(List<TaskStatusUpdate> statuses);
+    void onAcknowledged(List<TaskStatusUpdate> statuses);
 
     /** Callable from any thread. */
     long nowMillis();
@@ -126,7 +127,7 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Starts a session as this member, or keeps the current one if the client is unchanged. */
-  void follow(Member member, ManagerClient reached) {
+  void connect(Member member, ManagerClient client) {
     List<ManagerAddress> remembered = rememberedManagers();
     Set<ManagerAddress> all = new LinkedHashSet<>();
     // Skip managers from before a restore: one that runs again would offer a useless session.
@@ -134,8 +135,8 @@ final class SwarmLink implements AutoCloseable {
       all.addAll(member.identity().managers());
     }
     all.addAll(remembered);
-    known = List.copyOf(all);
-    own =
+    managerList = List.copyOf(all);
+    ownManager =
         member
             .identity()
             .seat()
@@ -143,16 +144,16 @@ final class SwarmLink implements AutoCloseable {
                 seat ->
                     new ManagerAddress(
                         member.identity().nodeId(), member.identity().listeners().localAddress()));
-    if (managers.filter(m -> m == reached).isPresent() && session.isPresent()) {
+    if (managers.filter(m -> m == client).isPresent() && session.isPresent()) {
       return;
     }
     close();
-    leaving.ifPresent(ManagerSession::close);
-    leaving = Optional.empty();
+    leavingSession.ifPresent(ManagerSession::close);
+    leavingSession = Optional.empty();
     SessionMailbox mailbox = new SessionMailbox(this, loop);
-    ManagerSession fresh = new ManagerSession(reached, mailbox, random);
-    managers = Optional.of(reached);
-    mail = Optional.of(mailbox);
+    ManagerSession fresh = new ManagerSession(client, mailbox, random);
+    managers = Optional.of(client);
+    sessionMailbox = Optional.of(mailbox);
     session = Optional.of(fresh);
     fresh.start();
   }
@@ -187,28 +188,31 @@ final class SwarmLink implements AutoCloseable {
    */
   void leave() {
     boolean notifies = hasOtherManager();
-    Optional<ManagerSession> left = detached();
-    if (notifies && left.filter(s -> !s.farewell(Farewell.LEAVING, FIRST_LEAVE_WAIT)).isPresent()) {
-      leaving = left;
-      left.ifPresent(SwarmLink::goOnLeaving);
+    Optional<ManagerSession> oldSession = detach();
+    if (notifies
+        && oldSession
+            .filter(s -> !s.sendFarewell(Farewell.LEAVING, FIRST_LEAVE_WAIT))
+            .isPresent()) {
+      leavingSession = oldSession;
+      oldSession.ifPresent(SwarmLink::leaveInBackground);
     } else {
-      left.ifPresent(ManagerSession::close);
+      oldSession.ifPresent(ManagerSession::close);
     }
     hello = Optional.empty();
-    known = List.of();
-    own = Optional.empty();
+    managerList = List.of();
+    ownManager = Optional.empty();
     remember(Optional.empty());
     probe = Optional.empty();
     files.write(PROBE, store::forgetProbe);
     files.write(MANAGERS, () -> store.putManagers(List.of()));
   }
 
-  private static void goOnLeaving(ManagerSession left) {
+  private static void leaveInBackground(ManagerSession oldSession) {
     Threads.daemon(
             "waggle-agent-farewell",
             () -> {
-              left.farewell(Farewell.LEAVING, LEAVING);
-              left.close();
+              oldSession.sendFarewell(Farewell.LEAVING, LEAVE_TIMEOUT);
+              oldSession.close();
             })
         .start();
   }
@@ -216,31 +220,31 @@ final class SwarmLink implements AutoCloseable {
   /** Tells the managers that this process stops and will be back, and ends the session. */
   void stop() {
     boolean notifies = hasOtherManager();
-    Optional<ManagerSession> ended = detached();
+    Optional<ManagerSession> ended = detach();
     if (notifies) {
-      ended.ifPresent(s -> s.farewell(Farewell.STOPPING, STOPPING));
+      ended.ifPresent(s -> s.sendFarewell(Farewell.STOPPING, STOP_TIMEOUT));
     }
     ended.ifPresent(ManagerSession::close);
   }
 
   private boolean hasOtherManager() {
     Optional<NodeId> self = hello.map(Hello::nodeId);
-    return known.stream().anyMatch(manager -> !self.equals(Optional.of(manager.nodeId())));
+    return managerList.stream().anyMatch(manager -> !self.equals(Optional.of(manager.nodeId())));
   }
 
   /** Ends the session without a farewell. The managers notice the missing heartbeats. */
   @Override
   public void close() {
-    detached().ifPresent(ManagerSession::close);
+    detach().ifPresent(ManagerSession::close);
   }
 
   /** Stops event delivery and returns the session, which the caller must close. */
-  private Optional<ManagerSession> detached() {
+  private Optional<ManagerSession> detach() {
     Optional<ManagerSession> ended = session;
-    mail.ifPresent(SessionMailbox::close);
-    managers.ifPresent(reached -> reached.standBy(List.of()));
+    sessionMailbox.ifPresent(SessionMailbox::close);
+    managers.ifPresent(client -> client.acceptCallsFrom(List.of()));
     session = Optional.empty();
-    mail = Optional.empty();
+    sessionMailbox = Optional.empty();
     managers = Optional.empty();
     current = Optional.empty();
     reporter = new StatusReporter();
@@ -248,13 +252,13 @@ final class SwarmLink implements AutoCloseable {
   }
 
   void setHighestFence(Optional<Fence> fence) {
-    highest = fence;
+    highestFence = fence;
   }
 
   /** Whether a message is neither from a deposed leader nor from a refused restore; any thread. */
   boolean isCurrent(Optional<Fence> from) {
     return from.map(
-            offered -> AssignmentReducer.isAdmitted(highest, offered) && !isRefused(offered))
+            offered -> AssignmentReducer.isAdmitted(highestFence, offered) && !isRefused(offered))
         .orElse(true);
   }
 
@@ -263,55 +267,56 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Sets the hello and heartbeat that the session's threads send from now on. */
-  void publish(Optional<Hello> introduction, Heartbeat beat) {
-    hello = introduction;
-    boolean awaited =
-        !urgent(beat).equals(urgent(heartbeat))
+  void publish(Optional<Hello> newHello, Heartbeat beat) {
+    hello = newHello;
+    boolean isUrgent =
+        !urgentPart(beat).equals(urgentPart(heartbeat))
             || !beat.faults().equals(heartbeat.faults())
             || beat.volumes().isPresent() && !beat.volumes().equals(heartbeat.volumes());
-    boolean confirms = !applied(beat).equals(applied(heartbeat));
+    boolean confirms = !appliedIndex(beat).equals(appliedIndex(heartbeat));
     // Send an image query early, because it may expire before a long heartbeat period ends.
-    boolean asks = beat.images().isPresent() && !beat.images().equals(heartbeat.images());
+    boolean hasImageQuery = beat.images().isPresent() && !beat.images().equals(heartbeat.images());
     heartbeat = beat;
-    if (awaited) {
-      session.ifPresent(ManagerSession::hurry); // stopping a task elsewhere may depend on it
-    } else if (confirms || asks) {
-      session.ifPresent(ManagerSession::confirm);
+    if (isUrgent) {
+      session.ifPresent(
+          ManagerSession::heartbeatEarly); // stopping a task elsewhere may depend on it
+    } else if (confirms || hasImageQuery) {
+      session.ifPresent(ManagerSession::heartbeatSoon);
     }
-    if (current.isPresent() && !introduction.equals(introduced)) {
+    if (current.isPresent() && !newHello.equals(sentHello)) {
       resync(); // only a new session carries the changed node description
     }
   }
 
   /** Omits the applied index in a large swarm, so that a new table causes no heartbeat storm. */
-  private Optional<NetworkReport> urgent(Heartbeat beat) {
-    return beat.network().map(report -> unhurried ? report.withApplied(0) : report);
+  private Optional<NetworkReport> urgentPart(Heartbeat beat) {
+    return beat.network().map(report -> lazyConfirms ? report.withApplied(0) : report);
   }
 
-  private static Optional<Long> applied(Heartbeat beat) {
+  private static Optional<Long> appliedIndex(Heartbeat beat) {
     return beat.network().map(NetworkReport::applied);
   }
 
-  void follows(EpochSteering.Follows from) {
+  void follows(EpochSteering.EpochFilter from) {
     follows = from;
   }
 
   /** Callable from any thread. */
-  EpochSteering.Follows follows() {
+  EpochSteering.EpochFilter follows() {
     return follows;
   }
 
   /** Ends the session, and forgets the managers that it has named. */
   void reject() {
-    remember(knownBeforeSession);
-    standBy();
+    remember(managersBeforeSession);
+    updateCallers();
     resync();
   }
 
   /** Ends the session, and knows only this manager from now on. */
-  void turnTo(ManagerAddress manager) {
+  void switchTo(ManagerAddress manager) {
     remember(List.of(manager));
-    standBy();
+    updateCallers();
     resync();
   }
 
@@ -333,14 +338,16 @@ final class SwarmLink implements AutoCloseable {
   }
 
   private void send(Statuses sent) {
-    SessionMailbox answers = mail.orElseThrow();
-    session.orElseThrow().report(sent, taken -> answers.post(() -> reported(sent, taken)));
+    SessionMailbox answers = sessionMailbox.orElseThrow();
+    session
+        .orElseThrow()
+        .report(sent, committed -> answers.post(() -> onReportResult(sent, committed)));
   }
 
-  private void reported(Statuses sent, boolean taken) {
-    reporter.answered(sent, taken, listener.nowMillis());
-    if (taken) {
-      listener.acknowledged(sent.updates());
+  private void onReportResult(Statuses sent, boolean committed) {
+    reporter.onResult(sent, committed, listener.nowMillis());
+    if (committed) {
+      listener.onAcknowledged(sent.updates());
     }
   }
 
@@ -348,10 +355,10 @@ final class SwarmLink implements AutoCloseable {
   SecretValue secretValue(SecretValue.Wanted wanted) {
     try {
       return current
-          .flatMap(open -> managers.map(reached -> reached.secretValue(open.route(), wanted)))
+          .flatMap(open -> managers.map(client -> client.secretValue(open.route(), wanted)))
           .orElse(SecretValue.NO_LEADER);
     } catch (ManagerFailure e) {
-      return SecretValue.later("cannot ask the leader: " + e.getMessage());
+      return SecretValue.retryLater("cannot ask the leader: " + e.getMessage());
     }
   }
 
@@ -366,17 +373,17 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Sends the sample within a second, however long the heartbeat period is; any thread. */
-  void measured(UsageReport report) {
-    unsent.set(Optional.of(new Sample(report, listener.nowMillis())));
-    session.ifPresent(ManagerSession::confirm);
+  void sendUsage(UsageReport report) {
+    pendingSample.set(Optional.of(new Sample(report, listener.nowMillis())));
+    session.ifPresent(ManagerSession::heartbeatSoon);
   }
 
   /** Returns the next heartbeat and consumes the pending usage sample; any thread. */
   Heartbeat takeHeartbeat() {
     return heartbeat.withUsage(
-        unsent
+        pendingSample
             .getAndSet(Optional.empty())
-            .filter(sample -> listener.nowMillis() - sample.atMillis() <= FRESH_MILLIS)
+            .filter(sample -> listener.nowMillis() - sample.atMillis() <= MAX_SAMPLE_AGE_MILLIS)
             .map(Sample::report));
   }
 
@@ -391,19 +398,19 @@ final class SwarmLink implements AutoCloseable {
    */
   List<ManagerAddress> knownManagers() {
     Optional<ManagerAddress> restored =
-        hello.flatMap(self -> store.restoredManager(self.nodeId(), highest));
+        hello.flatMap(self -> store.restoredManager(self.nodeId(), highestFence));
     return Stream.concat(followedManagers().stream(), restored.stream()).distinct().toList();
   }
 
   /** Excludes a restored manager that is not followed yet: it must not reach the containers. */
   private List<ManagerAddress> followedManagers() {
-    Optional<ManagerAddress> here = own;
-    return known.stream()
+    Optional<ManagerAddress> here = ownManager;
+    return managerList.stream()
         .map(manager -> here.filter(self -> self.nodeId().equals(manager.nodeId())).orElse(manager))
         .toList();
   }
 
-  void opened(
+  void onOpened(
       ManagerClient.Session open, ManagerMessage.SessionStarted started, Optional<Hello> sent) {
     LOG.log(
         Level.INFO,
@@ -412,13 +419,13 @@ final class SwarmLink implements AutoCloseable {
         open.route().manager().nodeId(),
         open.route().manager().addr());
     current = Optional.of(open);
-    introduced = sent;
-    reporter.opened(listener.nowMillis());
-    knownBeforeSession = known;
+    sentHello = sent;
+    reporter.onSessionOpened(listener.nowMillis());
+    managersBeforeSession = managerList;
     remember(started.managers());
-    sent.ifPresent(this::rememberProbe);
-    noteUnlisted(false);
-    standBy();
+    sent.ifPresent(this::saveProbeAddress);
+    saveKeyRefused(false);
+    updateCallers();
     listener.sessionOpened();
   }
 
@@ -427,11 +434,11 @@ final class SwarmLink implements AutoCloseable {
       return;
     }
     if (message instanceof ManagerMessage.Networks table) {
-      unhurried = table.unhurried();
+      lazyConfirms = table.unhurried();
     }
     if (message instanceof ManagerMessage.ManagersChanged changed) {
       remember(changed.managers());
-      standBy();
+      updateCallers();
     } else if (message instanceof ManagerMessage.RoleAssigned assigned) {
       remember(
           Optional.of(new AssignedRole(AssignedRole.FORMAT, assigned.role(), assigned.trust())));
@@ -440,37 +447,37 @@ final class SwarmLink implements AutoCloseable {
     }
   }
 
-  void ended(ManagerClient.Session ended, String why) {
+  void onEnded(ManagerClient.Session ended, String why) {
     if (current.equals(Optional.of(ended))) {
       LOG.log(Level.INFO, "session {0} closed: {1}", ended.id(), why);
       clearSession();
     }
   }
 
-  private void standBy() {
-    managers.ifPresent(reached -> reached.standBy(followedManagers()));
+  private void updateCallers() {
+    managers.ifPresent(client -> client.acceptCallsFrom(followedManagers()));
   }
 
   private void clearSession() {
     current = Optional.empty();
-    reporter.ended();
+    reporter.onSessionEnded();
   }
 
   void refusedByLaterEpoch(long epoch, ManagerAddress by) {
     listener.refusedByLaterEpoch(epoch, by);
   }
 
-  void removed() {
-    listener.removed();
+  void onRemoved() {
+    listener.onRemoved();
   }
 
   /** Saved for {@code docker info}, which this node's manager WAR answers. */
-  void noteRemoval(NodeId self) {
+  void saveRemoval(NodeId self) {
     files.write("that this node was removed", () -> store.putRemoval(self));
   }
 
   /** Saved for {@code docker info}, which this node's manager WAR answers. */
-  void noteUnlisted(boolean refused) {
+  void saveKeyRefused(boolean refused) {
     Optional<NodeId> self = hello.map(Hello::nodeId);
     files.write(
         "whether this node's key is refused",
@@ -478,7 +485,7 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /** Saved only once a session is open. Until then the managers probe the old process's port. */
-  private void rememberProbe(Hello sent) {
+  private void saveProbeAddress(Hello sent) {
     if (!sent.probeAddress().equals(probe)) {
       probe = sent.probeAddress();
       probe.ifPresent(address -> files.write(PROBE, () -> store.putProbe(sent.nodeId(), address)));
@@ -490,8 +497,8 @@ final class SwarmLink implements AutoCloseable {
   }
 
   private void remember(List<ManagerAddress> managersNow) {
-    if (!managersNow.isEmpty() && !managersNow.equals(known)) {
-      known = List.copyOf(managersNow);
+    if (!managersNow.isEmpty() && !managersNow.equals(managerList)) {
+      managerList = List.copyOf(managersNow);
       files.write(MANAGERS, () -> store.putManagers(managersNow));
     }
   }

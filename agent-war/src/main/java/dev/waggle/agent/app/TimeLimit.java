@@ -14,63 +14,63 @@ import java.util.function.UnaryOperator;
  * because the HTTP client's own timeout has no effect on a unix socket. Thread-safe.
  */
 final class TimeLimit {
-  private final ScheduledThreadPoolExecutor clock =
+  private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, work -> Threads.daemon("waggle-limit", work));
 
   TimeLimit() {
-    clock.setRemoveOnCancelPolicy(true);
-    clock.setKeepAliveTime(30, TimeUnit.SECONDS);
-    clock.allowCoreThreadTimeOut(true);
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setKeepAliveTime(30, TimeUnit.SECONDS);
+    timer.allowCoreThreadTimeOut(true);
   }
 
   /**
    * Runs {@code call} on the caller's thread.
    *
-   * @param late the error message for a timeout
+   * @param onTimeout the error message for a timeout
    * @throws EngineFailure a temporary one if it takes longer
    */
-  <T> T within(Duration limit, String late, Supplier<T> call) {
-    return within(limit, broken -> EngineFailure.temporary(late, broken), call);
+  <T> T within(Duration limit, String onTimeout, Supplier<T> call) {
+    return within(limit, cause -> EngineFailure.temporary(onTimeout, cause), call);
   }
 
-  /** Runs {@code call}. On a timeout, {@code late} maps the interrupted call's exception. */
-  <T> T within(Duration limit, UnaryOperator<RuntimeException> late, Supplier<T> call) {
-    Call underWay = new Call(Thread.currentThread());
-    Future<?> alarm = clock.schedule(underWay::giveUp, limit.toMillis(), TimeUnit.MILLISECONDS);
+  /** Runs {@code call}. On a timeout, {@code onTimeout} maps the interrupted call's exception. */
+  <T> T within(Duration limit, UnaryOperator<RuntimeException> onTimeout, Supplier<T> call) {
+    Call running = new Call(Thread.currentThread());
+    Future<?> alarm = timer.schedule(running::timeOut, limit.toMillis(), TimeUnit.MILLISECONDS);
     try {
       return call.get();
     } catch (RuntimeException e) {
-      throw underWay.isGivenUp() ? late.apply(e) : e;
+      throw running.hasTimedOut() ? onTimeout.apply(e) : e;
     } finally {
       alarm.cancel(false);
-      underWay.end();
+      running.end();
     }
   }
 
   private static final class Call {
     private final Thread caller;
     private boolean ended;
-    private boolean givenUp;
+    private boolean timedOut;
 
     Call(Thread caller) {
       this.caller = caller;
     }
 
-    synchronized void giveUp() {
+    synchronized void timeOut() {
       if (!ended) {
-        givenUp = true;
+        timedOut = true;
         caller.interrupt();
       }
     }
 
-    synchronized boolean isGivenUp() {
-      return givenUp;
+    synchronized boolean hasTimedOut() {
+      return timedOut;
     }
 
     /** Clears the timeout's interrupt, so that it does not affect the thread's later work. */
     synchronized void end() {
       ended = true;
-      if (givenUp) {
+      if (timedOut) {
         Thread.interrupted();
       }
     }

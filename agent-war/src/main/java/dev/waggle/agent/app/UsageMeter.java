@@ -38,7 +38,7 @@ import java.util.function.Consumer;
  */
 final class UsageMeter implements AutoCloseable {
   /** Engine 20.10 takes a second per stats request, however many run in parallel. */
-  static final int AT_ONCE = 64;
+  static final int MAX_ENGINE_CALLS = 64;
 
   /** The backoff for an unresponsive container ends at one request in 32 samples. */
   private static final int MAX_DOUBLINGS = 5;
@@ -51,10 +51,10 @@ final class UsageMeter implements AutoCloseable {
   private final Thread thread = Threads.daemon("waggle-usage", this::run);
   private final ThreadPoolExecutor kernel = pool("waggle-usage-kernel", 1);
   private final ThreadPoolExecutor disk = pool("waggle-usage-disk", 1);
-  private final ThreadPoolExecutor engine = pool("waggle-usage-engine", AT_ONCE);
+  private final ThreadPoolExecutor engine = pool("waggle-usage-engine", MAX_ENGINE_CALLS);
 
   /** When each task's stats were last requested. The oldest go first, in case time runs out. */
-  private final Map<TaskId, Long> askedAt = new ConcurrentHashMap<>();
+  private final Map<TaskId, Long> queriedAt = new ConcurrentHashMap<>();
 
   /** Backoff for unanswered requests, which may keep running inside the engine. */
   private final Map<TaskId, Backoff> unanswered = new ConcurrentHashMap<>();
@@ -98,10 +98,10 @@ final class UsageMeter implements AutoCloseable {
       while (true) {
         TimeUnit.NANOSECONDS.sleep(Math.max(1, due - System.nanoTime()));
         due = System.nanoTime() + periodNanos;
-        Optional<Order> now = order;
+        Optional<Order> current = order;
         try {
-          if (now.isPresent()) {
-            now.get().sink().accept(sample(UsageRates.running(now.get().tasks())));
+          if (current.isPresent()) {
+            current.get().sink().accept(sample(UsageRates.running(current.get().tasks())));
           }
         } catch (RuntimeException | Error e) {
           LOG.log(Level.WARNING, "cannot measure usage; trying again: {0}", e.toString());
@@ -114,55 +114,60 @@ final class UsageMeter implements AutoCloseable {
 
   /** Returns within the period, with the figures that have come by then. */
   UsageReport sample(Map<TaskId, ContainerStatus> running) throws InterruptedException {
-    long half = System.nanoTime() + periodNanos / 2;
-    long end = half + periodNanos * 3 / 10;
+    long halfTime = System.nanoTime() + periodNanos / 2;
+    long end = halfTime + periodNanos * 3 / 10;
     Future<Optional<DiskUse>> space = disk.submit(gauges::disk);
     Optional<Counters> machine = gauges.machine();
-    Map<TaskId, Counters> read = new HashMap<>();
-    awaited(kernel.submit(() -> Optional.of(gauges.read(running))), half).ifPresent(read::putAll);
-    for (var asked : askForOthers(running, read.keySet()).entrySet()) {
-      awaited(asked.getValue(), end).ifPresent(counters -> read.put(asked.getKey(), counters));
+    Map<TaskId, Counters> readings = new HashMap<>();
+    awaitResult(kernel.submit(() -> Optional.of(gauges.read(running))), halfTime)
+        .ifPresent(readings::putAll);
+    for (var queries : queryEngine(running, readings.keySet()).entrySet()) {
+      awaitResult(queries.getValue(), end)
+          .ifPresent(counters -> readings.put(queries.getKey(), counters));
     }
-    UsageReport report = rates.next(machine, awaited(space, half), running.keySet(), read);
+    UsageReport report =
+        rates.next(machine, awaitResult(space, halfTime), running.keySet(), readings);
     List.of(kernel, disk, engine).forEach(ThreadPoolExecutor::purge);
-    return machine.isPresent() ? report.withSize(new HostGauges(Path.of("/")).size()) : report;
+    return machine.isPresent() ? report.withSize(new HostGauges(Path.of("/")).capacity()) : report;
   }
 
   /** Queries the unread tasks. Returns the last call first, so cancelling starts no queued one. */
-  private Map<TaskId, Future<Optional<Counters>>> askForOthers(
-      Map<TaskId, ContainerStatus> running, Set<TaskId> read) {
+  private Map<TaskId, Future<Optional<Counters>>> queryEngine(
+      Map<TaskId, ContainerStatus> running, Set<TaskId> readings) {
     samples.incrementAndGet();
     unanswered.keySet().retainAll(running.keySet());
-    askedAt.keySet().retainAll(running.keySet());
-    Map<TaskId, Long> before = Map.copyOf(askedAt);
-    Comparator<TaskId> turn =
+    queriedAt.keySet().retainAll(running.keySet());
+    Map<TaskId, Long> before = Map.copyOf(queriedAt);
+    Comparator<TaskId> oldestFirst =
         Comparator.comparing((TaskId task) -> before.getOrDefault(task, Long.MIN_VALUE))
             .thenComparing(Comparator.naturalOrder());
-    Map<TaskId, Future<Optional<Counters>>> asked = new TreeMap<>(turn.reversed());
+    Map<TaskId, Future<Optional<Counters>>> queries = new TreeMap<>(oldestFirst.reversed());
     running.entrySet().stream()
-        .filter(task -> !read.contains(task.getKey()))
-        .sorted(Map.Entry.comparingByKey(turn))
+        .filter(task -> !readings.contains(task.getKey()))
+        .sorted(Map.Entry.comparingByKey(oldestFirst))
         .forEachOrdered(
             task ->
-                asked.put(task.getKey(), engine.submit(() -> ask(task.getKey(), task.getValue()))));
-    return asked;
+                queries.put(
+                    task.getKey(),
+                    engine.submit(() -> queryStats(task.getKey(), task.getValue()))));
+    return queries;
   }
 
-  private Optional<Counters> ask(TaskId task, ContainerStatus container) {
+  private Optional<Counters> queryStats(TaskId task, ContainerStatus container) {
     Backoff last = unanswered.get(task);
     if (last != null && samples.get() - last.askedInSample() < (1L << last.doublings())) {
       return Optional.empty();
     }
-    askedAt.put(task, System.nanoTime());
+    queriedAt.put(task, System.nanoTime());
     int doublings = last == null ? 0 : Math.min(last.doublings() + 1, MAX_DOUBLINGS);
     // Noted first, because the call may never return.
     unanswered.put(task, new Backoff(samples.get(), doublings));
-    Optional<Counters> answer = gauges.ask(container);
+    Optional<Counters> answer = gauges.queryEngine(container);
     answer.ifPresent(any -> unanswered.remove(task));
     return answer;
   }
 
-  private static <T> Optional<T> awaited(Future<Optional<T>> call, long untilNanos)
+  private static <T> Optional<T> awaitResult(Future<Optional<T>> call, long untilNanos)
       throws InterruptedException {
     try {
       return call.get(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);

@@ -38,7 +38,7 @@ final class VolumeRunner {
   private final Executor worker;
   private final Executor loop;
   private final LongSupplier clock;
-  private final Map<String, CsiInfo> described = new TreeMap<>();
+  private final Map<String, CsiInfo> infoByPlugin = new TreeMap<>();
   private boolean hasUnsavedPlugins;
   private List<Plugin> plugins = List.of();
   private long listAtMillis = Long.MIN_VALUE;
@@ -48,11 +48,11 @@ final class VolumeRunner {
       Path data, Optional<Storage> storage, Executor worker, Executor loop, LongSupplier clock) {
     this.storage = storage;
     this.file = new VolumeFile(data);
-    VolumeFile.KeptVolumes kept = file.read();
-    this.volumes = new NodeVolumes(kept.volumes());
+    VolumeFile.KeptVolumes stored = file.read();
+    this.volumes = new NodeVolumes(stored.volumes());
     if (storage.isPresent()) {
-      plugins = kept.plugins();
-      kept.infos().forEach(info -> described.put(info.pluginName().orElse(""), info));
+      plugins = stored.plugins();
+      stored.infos().forEach(info -> infoByPlugin.put(info.pluginName().orElse(""), info));
     }
     this.worker = worker;
     this.loop = loop;
@@ -69,28 +69,29 @@ final class VolumeRunner {
 
   void step(Map<TaskId, LocalTask> tasks, boolean hasSession, boolean hasEngine) {
     if (storage.isEmpty() || !hasEngine) {
-      volumes.engineAway();
+      volumes.onEngineDown();
       return;
     }
-    Storage own = storage.get();
+    Storage csi = storage.get();
     long now = clock.getAsLong();
     if (now >= listAtMillis) {
       listAtMillis = now + LIST_MILLIS;
-      ask(own::plugins, found -> found.ifPresent(all -> listed(own, all)));
+      runAsync(csi::plugins, found -> found.ifPresent(all -> onPluginsListed(csi, all)));
     }
-    warning = hasUnsavedPlugins || volumes.hasUnsavedNotes() ? save() : Optional.empty();
+    warning = hasUnsavedPlugins || volumes.hasUnsavedRecords() ? save() : Optional.empty();
     if (!volumes.isIdle()) {
       for (VolumeCall call : volumes.next(tasks, hasSession, now)) {
-        ask(() -> own.carryOut(call), result -> volumes.finished(call, result, clock.getAsLong()));
+        runAsync(
+            () -> csi.execute(call), result -> volumes.onResult(call, result, clock.getAsLong()));
       }
     }
   }
 
   private Optional<String> save() {
     try {
-      file.write(volumes.notes(), plugins, infos());
+      file.write(volumes.mountRecords(), plugins, infos());
       hasUnsavedPlugins = false;
-      volumes.saved();
+      volumes.markSaved();
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of("no cluster volume is mounted until the data directory can be written");
@@ -98,23 +99,24 @@ final class VolumeRunner {
   }
 
   /** A failing plugin keeps its last description, so that its error shows in a task's status. */
-  private void listed(Storage own, List<Plugin> all) {
+  private void onPluginsListed(Storage csi, List<Plugin> all) {
     hasUnsavedPlugins |= !Set.copyOf(all).equals(Set.copyOf(plugins));
     plugins = all;
-    described.keySet().retainAll(all.stream().map(Plugin::name).toList());
+    infoByPlugin.keySet().retainAll(all.stream().map(Plugin::name).toList());
     for (Plugin plugin : plugins) {
       if (plugin.capabilities().contains(VolumeOrder.NODE)) {
-        ask(
-            () -> own.describe(plugin),
+        runAsync(
+            () -> csi.describe(plugin),
             info ->
                 info.ifPresent(
                     latest ->
-                        hasUnsavedPlugins |= !latest.equals(described.put(plugin.name(), latest))));
+                        hasUnsavedPlugins |=
+                            !latest.equals(infoByPlugin.put(plugin.name(), latest))));
       }
     }
   }
 
-  Hello completed(Hello hello) {
+  Hello withCsiPlugins(Hello hello) {
     if (plugins.isEmpty()) {
       return hello;
     }
@@ -141,15 +143,15 @@ final class VolumeRunner {
             .withCsiInfo(Optional.of(infos()).filter(some -> !some.isEmpty())));
   }
 
-  private <T> void ask(Supplier<T> question, Consumer<T> then) {
+  private <T> void runAsync(Supplier<T> work, Consumer<T> then) {
     worker.execute(
         () -> {
-          T answer = question.get();
+          T answer = work.get();
           loop.execute(() -> then.accept(answer));
         });
   }
 
   private List<CsiInfo> infos() {
-    return List.copyOf(described.values());
+    return List.copyOf(infoByPlugin.values());
   }
 }

@@ -119,7 +119,7 @@ public final class Programs {
     // Clear the environment: it may hold a join token, or a locale that translates the output.
     builder.environment().keySet().retainAll(Set.of("PATH"));
     try {
-      return ended(program, builder.start(), input);
+      return awaitExit(program, builder.start(), input);
     } catch (IOException | ExecutionException e) {
       throw new NetworkFailure("cannot run " + program + ": " + e.getMessage(), e);
     } catch (TimeoutException e) {
@@ -130,7 +130,7 @@ public final class Programs {
     }
   }
 
-  private static Ended ended(String program, Process process, String input)
+  private static Ended awaitExit(String program, Process process, String input)
       throws InterruptedException, ExecutionException, TimeoutException {
     try {
       CompletableFuture<String> out = read(process.getInputStream());

@@ -21,7 +21,7 @@ public final class SystemShutdown {
   private SystemShutdown() {}
 
   /** In a unit of systemd, runs {@code action} before the JVM exits for a reboot or a poweroff. */
-  public static void before(Runnable action) {
+  public static void runBefore(Runnable action) {
     if (System.getenv("INVOCATION_ID") == null) {
       return;
     }
@@ -31,7 +31,7 @@ public final class SystemShutdown {
           () -> {
             Thread.currentThread().setContextClassLoader(application); // by which CDI finds beans
             try {
-              if (isUnderWay()) {
+              if (isShuttingDown()) {
                 action.run();
               }
             } catch (RuntimeException | Error e) {
@@ -47,7 +47,7 @@ public final class SystemShutdown {
   }
 
   /** Checks the output, because the exit status is ambiguous. As root this needs no D-Bus. */
-  private static boolean isUnderWay() {
+  private static boolean isShuttingDown() {
     try {
       return Programs.run("systemctl is-system-running").out().strip().equals("stopping");
     } catch (NetworkFailure e) {

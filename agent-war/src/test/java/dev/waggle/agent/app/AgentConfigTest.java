@@ -54,8 +54,8 @@ class AgentConfigTest {
 
   @Test
   void usage_is_measured_unless_it_is_off() {
-    assertThat(from(Map.of()).measures()).isTrue();
-    assertThat(from(Map.of("waggle.usage", "off")).measures()).isFalse();
+    assertThat(from(Map.of()).reportsUsage()).isTrue();
+    assertThat(from(Map.of("waggle.usage", "off")).reportsUsage()).isFalse();
     assertThatThrownBy(() -> from(Map.of("waggle.usage", "no")))
         .hasMessage("waggle.usage is on or off, not no");
   }

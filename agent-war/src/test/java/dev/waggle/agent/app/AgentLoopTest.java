@@ -349,7 +349,7 @@ class AgentLoopTest {
     join();
     awaitSession(1);
 
-    condition.needs("networks", () -> false);
+    condition.watchThread("networks", () -> false);
 
     Optional<String> why =
         Optional.of("the agent's thread for networks has died: restart the node");
@@ -443,7 +443,7 @@ class AgentLoopTest {
 
     assertThat(manager.reports).anyMatch(report -> report.shutdown().orElse(false));
     assertThat(reported(id(1)).map(TaskStatus::state)).contains(TaskState.SHUTDOWN);
-    assertThat(engine.runningOf(NODE)).containsOnlyKeys(id(2));
+    assertThat(engine.runningTasks(NODE)).containsOnlyKeys(id(2));
   }
 
   /** An interrupt closes the file that its thread reads or writes. */

@@ -140,9 +140,9 @@ class DamagedFilesTest {
   /** Returns the container actions and reported task ends, through the first assignment set. */
   private static List<Object> whatBecomesOf(NodeTasks tasks) {
     Tick now = new Tick(0, TestTasks.THEN);
-    Deque<Effect> effects = new ArrayDeque<>(tasks.disown(NODE, SWARM));
+    Deque<Effect> effects = new ArrayDeque<>(tasks.dropForeign(NODE, SWARM));
     effects.addAll(tasks.resume(now));
-    effects.addAll(tasks.found(Set.of(id(1), id(2))));
+    effects.addAll(tasks.onListed(Set.of(id(1), id(2))));
     List<Object> done = new ArrayList<>(carriedOut(tasks, effects, now));
     AssignmentSet wanted =
         new AssignmentSet(
@@ -151,7 +151,7 @@ class DamagedFilesTest {
             List.of(assigned(1, TaskState.RUNNING), assigned(2, TaskState.RUNNING)),
             List.of(),
             List.of());
-    effects.addAll(tasks.assigned(wanted, now));
+    effects.addAll(tasks.assign(wanted, now));
     done.addAll(carriedOut(tasks, effects, now));
     tasks.tasks().values().stream()
         .filter(task -> task.id().equals(id(1)) || task.id().equals(id(2)))
@@ -171,7 +171,7 @@ class DamagedFilesTest {
             || begin.action() instanceof TaskAction.Remove) {
           harm.add(effect);
         }
-        effects.addAll(tasks.finished(begin.task().id(), begin.action(), seen(begin.task()), now));
+        effects.addAll(tasks.onOutcome(begin.task().id(), begin.action(), seen(begin.task()), now));
       }
     }
     return harm;

@@ -55,7 +55,7 @@ class EngineLinkTest implements EngineLink.Listener {
   @Test
   void only_what_does_not_run_well_is_checked_closely() {
     engine.started.addAll(List.of(running.id(), starting.id()));
-    link.follow(Optional.of(TestTasks.NODE));
+    link.watchNode(Optional.of(TestTasks.NODE));
     link.tick(1, tasks);
     await().atMost(BUDGET).until(this::checkedTwo);
     assertThat(engine.inspected).containsOnly(lost.id(), starting.id());
@@ -67,7 +67,7 @@ class EngineLinkTest implements EngineLink.Listener {
     LocalTask gone = TestTasks.local(5, TaskState.SHUTDOWN, TaskState.FAILED);
     engine.started.add(ended.id());
     engine.unhealthy.add(ended.id());
-    link.follow(Optional.of(TestTasks.NODE));
+    link.watchNode(Optional.of(TestTasks.NODE));
     NodeTasks some = new NodeTasks(Optional.empty(), List.of(ended, gone, lost));
     kept = some;
     link.tick(1, some);
@@ -116,7 +116,7 @@ class EngineLinkTest implements EngineLink.Listener {
 
   private void watchAnEngineThatAnswers() {
     engine.started.add(running.id());
-    link.follow(Optional.of(TestTasks.NODE));
+    link.watchNode(Optional.of(TestTasks.NODE));
     await()
         .atMost(BUDGET)
         .until(
@@ -149,7 +149,7 @@ class EngineLinkTest implements EngineLink.Listener {
   private NodeFaults faultsAfterTick() {
     link.tick(1, tasks);
     turn();
-    return link.absence().faults(List.of(), LATER);
+    return link.outage().faults(List.of(), LATER);
   }
 
   @Test
@@ -159,13 +159,13 @@ class EngineLinkTest implements EngineLink.Listener {
     engine.changes.exited(running.id());
     turn();
 
-    assertThat(link.unexplainedExits()).containsExactly(running.id());
+    assertThat(link.uninspectedExits()).containsExactly(running.id());
     await()
         .atMost(BUDGET)
         .until(
             () -> {
               turn();
-              return link.unexplainedExits().isEmpty();
+              return link.uninspectedExits().isEmpty();
             });
   }
 
@@ -189,7 +189,7 @@ class EngineLinkTest implements EngineLink.Listener {
             () -> {
               link.tick(now.addAndGet(LATER), tasks);
               turn();
-              return link.unexplainedExits().isEmpty();
+              return link.uninspectedExits().isEmpty();
             });
   }
 
@@ -199,14 +199,14 @@ class EngineLinkTest implements EngineLink.Listener {
           throw EngineFailure.temporary("refused", new ConnectException());
         };
     await().atMost(BUDGET).until(() -> troubleAfterTick().contains("refused"));
-    return link.absence().faults(List.of(), LATER).engineGone();
+    return link.outage().faults(List.of(), LATER).engineGone();
   }
 
   /** This happens when the engine stops again right after starting. */
   @Test
   void a_watch_that_breaks_off_before_it_is_known_to_have_begun_is_followed_by_another() {
     engine.duringWatch = Runnable::run;
-    link.follow(Optional.of(TestTasks.NODE));
+    link.watchNode(Optional.of(TestTasks.NODE));
     await().atMost(BUDGET).until(() -> watchesAfterTick() >= 3);
     engine.duringWatch = broken -> {};
     int before = engine.watching.size();
@@ -234,17 +234,17 @@ class EngineLinkTest implements EngineLink.Listener {
   }
 
   @Override
-  public void seen(TaskId task, Optional<ContainerView> container) {
+  public void onInspected(TaskId task, Optional<ContainerView> container) {
     seen.add(task);
   }
 
   @Override
-  public void found(Set<TaskId> containers) {
+  public void onListed(Set<TaskId> containers) {
     // orphaned containers are tested elsewhere
   }
 
   @Override
-  public void foundOfOtherNodes(SortedMap<NodeId, Set<TaskId>> containers) {
+  public void onOtherNodesListed(SortedMap<NodeId, Set<TaskId>> containers) {
     // containers of other nodes are tested elsewhere
   }
 

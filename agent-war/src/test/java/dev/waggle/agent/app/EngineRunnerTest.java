@@ -418,7 +418,7 @@ class EngineRunnerTest {
       assertThat(engine.given.get(id(2))).map(ContainerFile::bytes).containsExactly(value);
 
       outcomes.clear();
-      slow.complete(SecretValue.later("silent"));
+      slow.complete(SecretValue.retryLater("silent"));
       assertThat(outcome())
           .isEqualTo(StepOutcome.temporary("waiting for secret pw: driver vault: silent"));
       assertThat(engine.started).containsExactly(id(2));

@@ -23,7 +23,7 @@ class FakeGauges implements Gauges {
   }
 
   @Override
-  public Optional<Counters> ask(ContainerStatus container) {
+  public Optional<Counters> queryEngine(ContainerStatus container) {
     return Optional.of(holding(ASKED));
   }
 

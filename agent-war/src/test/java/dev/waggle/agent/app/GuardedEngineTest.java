@@ -62,8 +62,10 @@ class GuardedEngineTest {
   /** The server's fault tolerance interceptors put class names into their messages. */
   @Test
   void what_is_told_of_a_silent_engine_names_no_class() {
-    assertThat(GuardedEngine.words(new TimeoutException("dev.waggle.EngineFailure$Temporary: no")))
+    assertThat(
+            GuardedEngine.errorMessage(
+                new TimeoutException("dev.waggle.EngineFailure$Temporary: no")))
         .isEqualTo("the engine does not answer in time");
-    assertThat(GuardedEngine.words(EngineFailure.temporary("no room"))).isEqualTo("no room");
+    assertThat(GuardedEngine.errorMessage(EngineFailure.temporary("no room"))).isEqualTo("no room");
   }
 }

@@ -37,7 +37,7 @@ class StartLimiterTest {
   }
 
   private Future<StartLimiter.Permit> takes(StartLimiter limiter) {
-    return threads.submit(limiter::take);
+    return threads.submit(limiter::acquire);
   }
 
   private static void awaitTurn(Future<?> turn) {
@@ -52,26 +52,26 @@ class StartLimiterTest {
 
   @Test
   void a_node_with_a_share_of_the_machine_begins_as_many_as_its_share_has_processors() {
-    assertThat(StartLimiter.atOnce(2, Optional.of(666_000_000L))).isEqualTo(1);
-    assertThat(StartLimiter.atOnce(8, Optional.of(2_666_000_000L))).isEqualTo(3);
-    assertThat(StartLimiter.atOnce(8, Optional.of(64_000_000_000L))).isEqualTo(8);
+    assertThat(StartLimiter.maxStarts(2, Optional.of(666_000_000L))).isEqualTo(1);
+    assertThat(StartLimiter.maxStarts(8, Optional.of(2_666_000_000L))).isEqualTo(3);
+    assertThat(StartLimiter.maxStarts(8, Optional.of(64_000_000_000L))).isEqualTo(8);
   }
 
   @Test
   void a_node_with_a_machine_of_its_own_begins_one_for_each_processor_and_two_at_least() {
-    assertThat(StartLimiter.atOnce(8, Optional.empty())).isEqualTo(8);
-    assertThat(StartLimiter.atOnce(1, Optional.empty())).isEqualTo(2);
+    assertThat(StartLimiter.maxStarts(8, Optional.empty())).isEqualTo(8);
+    assertThat(StartLimiter.maxStarts(1, Optional.empty())).isEqualTo(2);
   }
 
   @Test
   void as_many_as_there_are_processors_begin_and_the_next_when_one_ends() throws Exception {
     StartLimiter limiter = limiter(2);
-    StartLimiter.Permit first = limiter.take();
-    limiter.take();
+    StartLimiter.Permit first = limiter.acquire();
+    limiter.acquire();
     List<Future<StartLimiter.Permit>> waiting =
         new ArrayList<>(List.of(takes(limiter), takes(limiter)));
     assertWaiting(waiting);
-    first.end();
+    first.release();
     await().atMost(BUDGET).until(() -> waiting.removeIf(Future::isDone));
     assertThat(waiting).hasSize(1);
     assertWaiting(waiting);
@@ -80,18 +80,18 @@ class StartLimiterTest {
   @Test
   void a_turn_that_ends_twice_makes_way_once() throws Exception {
     StartLimiter limiter = limiter(2);
-    StartLimiter.Permit first = limiter.take();
-    limiter.take();
-    first.end();
-    first.end();
-    limiter.take();
+    StartLimiter.Permit first = limiter.acquire();
+    limiter.acquire();
+    first.release();
+    first.release();
+    limiter.acquire();
     assertWaiting(List.of(takes(limiter)));
   }
 
   @Test
   void while_processors_stand_idle_each_glance_lets_one_begin() throws Exception {
     StartLimiter limiter = limiter(1);
-    limiter.take();
+    limiter.acquire();
     List<Future<StartLimiter.Permit>> waiting =
         new ArrayList<>(List.of(takes(limiter), takes(limiter), takes(limiter)));
     await().atMost(BUDGET).until(() -> limiter.waiting() == 3);
@@ -107,7 +107,7 @@ class StartLimiterTest {
   @Test
   void processors_that_hardly_rest_let_nobody_begin() throws Exception {
     StartLimiter limiter = limiter(1);
-    limiter.take();
+    limiter.acquire();
     Future<StartLimiter.Permit> second = takes(limiter);
     await().atMost(BUDGET).until(() -> limiter.waiting() == 1);
     glance(StartLimiter.SAMPLE_INTERVAL.dividedBy(3));
@@ -117,7 +117,7 @@ class StartLimiterTest {
   @Test
   void what_was_idle_before_anyone_waited_does_not_count() throws Exception {
     StartLimiter limiter = limiter(1);
-    limiter.take();
+    limiter.acquire();
     glance(Duration.ofHours(1));
     assertWaiting(List.of(takes(limiter)));
   }
@@ -125,26 +125,26 @@ class StartLimiterTest {
   @Test
   void who_is_under_way_for_long_makes_way() throws Exception {
     StartLimiter limiter = limiter(1);
-    StartLimiter.Permit stuck = limiter.take();
+    StartLimiter.Permit stuck = limiter.acquire();
     Future<StartLimiter.Permit> second = takes(limiter);
     assertWaiting(List.of(second));
     now.addAndGet(StartLimiter.TIMEOUT.toNanos());
     awaitTurn(second);
     Future<StartLimiter.Permit> third = takes(limiter);
-    stuck.end();
+    stuck.release();
     assertWaiting(List.of(third));
   }
 
   @Test
   void who_is_broken_off_while_waiting_has_no_turn() throws Exception {
     StartLimiter limiter = limiter(1);
-    StartLimiter.Permit first = limiter.take();
+    StartLimiter.Permit first = limiter.acquire();
     AtomicReference<Optional<Throwable>> end = new AtomicReference<>(Optional.empty());
     Thread waiting =
         new Thread(
             () -> {
               try {
-                limiter.take();
+                limiter.acquire();
               } catch (InterruptedException e) {
                 end.set(Optional.of(e));
               }
@@ -154,7 +154,7 @@ class StartLimiterTest {
     waiting.interrupt();
     waiting.join(BUDGET.toMillis());
     assertThat(end.get()).containsInstanceOf(InterruptedException.class);
-    first.end();
+    first.release();
     awaitTurn(takes(limiter));
   }
 }

@@ -81,7 +81,7 @@ class SwarmLinkTest {
         }
 
         @Override
-        public void removed() {
+        public void onRemoved() {
           told.add("removed");
         }
 
@@ -91,7 +91,7 @@ class SwarmLinkTest {
         }
 
         @Override
-        public void acknowledged(List<TaskStatusUpdate> statuses) {
+        public void onAcknowledged(List<TaskStatusUpdate> statuses) {
           told.add("acknowledged");
         }
 
@@ -116,7 +116,7 @@ class SwarmLinkTest {
         Optional.of(
             new Hello(1, NODE, "p", Optional.empty(), Optional.empty(), NodeDescription.EMPTY)),
         new Heartbeat(0, Optional.empty(), Optional.empty(), List.of()));
-    fresh.follow(member(), managers);
+    fresh.connect(member(), managers);
     return fresh;
   }
 
@@ -199,7 +199,7 @@ class SwarmLinkTest {
     ManagerAddress told = new ManagerAddress(NODE, "203.0.113.5:2377");
     SwarmLink following = following(managers);
 
-    following.follow(
+    following.connect(
         new Membership.Member(
             TestTasks.worker(told).withSeat(new RaftSeat(NODE + ".1", List.of())),
             Optional.of(new NodeCredentials("cert", "key", "ca"))),
@@ -229,7 +229,7 @@ class SwarmLinkTest {
     following(
         new OneSession() {
           @Override
-          public void standBy(List<ManagerAddress> managers) {
+          public void acceptCallsFrom(List<ManagerAddress> managers) {
             callers.addAll(managers);
           }
         });
@@ -267,7 +267,7 @@ class SwarmLinkTest {
     following.report(tasks);
     assertThat(managers.reports).isEmpty();
 
-    tasks.outbox().hurry(TestTasks.id(2), listener.nowMillis());
+    tasks.outbox().advanceDeadline(TestTasks.id(2), listener.nowMillis());
     following.report(tasks);
     assertThat(managers.nextReport().updates())
         .extracting(TaskStatusUpdate::taskId)
@@ -355,7 +355,7 @@ class SwarmLinkTest {
     Runnable removed = onItsWay();
 
     following.leave();
-    following.follow(member(), new OneSession());
+    following.connect(member(), new OneSession());
     removed.run();
 
     assertThat(told).isEmpty();
@@ -419,7 +419,7 @@ class SwarmLinkTest {
             });
     assertThat(sent.take()).isEmpty();
 
-    following.measured(sampleOf(1));
+    following.sendUsage(sampleOf(1));
 
     assertThat(sent.poll(60, TimeUnit.SECONDS)).contains(sampleOf(1));
     assertThat(following.takeHeartbeat().usage()).isEmpty();
@@ -428,7 +428,7 @@ class SwarmLinkTest {
   @Test
   void a_sample_that_has_waited_for_a_session_is_dropped() {
     SwarmLink apart = withoutSession();
-    apart.measured(sampleOf(1));
+    apart.sendUsage(sampleOf(1));
     skippedMillis = 6_000;
     assertThat(apart.takeHeartbeat().usage()).isEmpty();
   }
@@ -437,13 +437,13 @@ class SwarmLinkTest {
   void the_largest_sample_fits_a_heartbeat_unless_that_is_crowded() {
     SwarmLink apart = withoutSession();
     UsageReport largest = sampleOf(UsageReport.MAX_TASKS);
-    apart.measured(largest);
+    apart.sendUsage(largest);
     assertThat(sentSample(apart)).contains(largest);
 
     apart.publish(
         Optional.empty(),
         new Heartbeat(0, Optional.empty(), Optional.of("x".repeat(200_000)), List.of()));
-    apart.measured(largest);
+    apart.sendUsage(largest);
     assertThat(sentSample(apart)).contains(sampleOf(0));
   }
 

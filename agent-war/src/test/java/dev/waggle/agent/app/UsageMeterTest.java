@@ -46,11 +46,11 @@ class UsageMeterTest {
     Gauges gauges =
         new FakeGauges() {
           @Override
-          public Optional<Counters> ask(ContainerStatus container) {
+          public Optional<Counters> queryEngine(ContainerStatus container) {
             if (container.containerId().equals("c1")) {
               throw EngineFailure.temporary("no answer");
             }
-            return super.ask(container);
+            return super.queryEngine(container);
           }
         };
     try (UsageMeter meter = new UsageMeter(gauges, BUDGET)) {
@@ -68,9 +68,9 @@ class UsageMeterTest {
     Gauges gauges =
         new FakeGauges() {
           @Override
-          public Optional<Counters> ask(ContainerStatus container) {
+          public Optional<Counters> queryEngine(ContainerStatus container) {
             stuck.acquireUninterruptibly();
-            return super.ask(container);
+            return super.queryEngine(container);
           }
 
           @Override
@@ -84,7 +84,7 @@ class UsageMeterTest {
         assertThat(meter.sample(tasks(200)).disk()).isEmpty();
       }
       await().atMost(BUDGET).until(() -> meter.sample(tasks(200)).tasks().size() == 1);
-      assertThat(stuck.getQueueLength()).isLessThanOrEqualTo(UsageMeter.AT_ONCE + 1);
+      assertThat(stuck.getQueueLength()).isLessThanOrEqualTo(UsageMeter.MAX_ENGINE_CALLS + 1);
 
       release();
       await()
@@ -97,17 +97,17 @@ class UsageMeterTest {
 
   @Test
   void containers_that_never_answer_do_not_starve_the_others() {
-    int last = 2 * UsageMeter.AT_ONCE + 1;
+    int last = 2 * UsageMeter.MAX_ENGINE_CALLS + 1;
     Gauges gauges =
         new FakeGauges() {
           @Override
-          public Optional<Counters> ask(ContainerStatus container) {
+          public Optional<Counters> queryEngine(ContainerStatus container) {
             try {
               stuck.acquire(container.containerId().equals("c" + last) ? 0 : 1);
             } catch (InterruptedException e) {
               throw EngineFailure.interrupted(e);
             }
-            return super.ask(container);
+            return super.queryEngine(container);
           }
         };
     try (UsageMeter meter = new UsageMeter(gauges, SHORT)) {
@@ -124,11 +124,11 @@ class UsageMeterTest {
     Gauges gauges =
         new FakeGauges() {
           @Override
-          public Optional<Counters> ask(ContainerStatus container) {
+          public Optional<Counters> queryEngine(ContainerStatus container) {
             if (asked.incrementAndGet() <= 7) {
               throw EngineFailure.temporary("timed out");
             }
-            return super.ask(container);
+            return super.queryEngine(container);
           }
         };
     try (UsageMeter meter = new UsageMeter(gauges, BUDGET)) {

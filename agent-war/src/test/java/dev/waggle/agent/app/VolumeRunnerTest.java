@@ -48,7 +48,7 @@ class VolumeRunnerTest implements Storage {
 
     VolumeRunner next = started();
     assertThat(
-            next.completed(
+            next.withCsiPlugins(
                     new AgentMessage.Hello(
                         1,
                         TestTasks.NODE,
@@ -59,7 +59,7 @@ class VolumeRunnerTest implements Storage {
                 .description()
                 .csiInfo())
         .contains(List.of(INFO));
-    next.core().left();
+    next.core().onSwarmLeft();
     next.step(Map.of(), false, true);
     assertThat(called).map(VolumeOrder::volume).containsExactly(DATA);
   }
@@ -79,7 +79,7 @@ class VolumeRunnerTest implements Storage {
   }
 
   @Override
-  public VolumeCall.Result carryOut(VolumeCall call) {
+  public VolumeCall.Result execute(VolumeCall call) {
     called.add(call.order());
     return new VolumeCall.Result(VolumeOutcome.done(call.order()));
   }

@@ -45,7 +45,7 @@ final class WillingEngine implements Engine {
   volatile Runnable beforeDescribe = () -> {};
   volatile Consumer<TaskId> duringInspect = task -> {};
   volatile Runnable duringPing = () -> {};
-  volatile Changes changes = task -> {};
+  volatile ChangeListener changes = task -> {};
   volatile Runnable beforeStart = () -> {};
   volatile CountDownLatch creates = new CountDownLatch(0);
   volatile CountDownLatch pulls = new CountDownLatch(0);
@@ -142,13 +142,13 @@ final class WillingEngine implements Engine {
   }
 
   @Override
-  public Map<TaskId, Boolean> runningOf(NodeId node) {
+  public Map<TaskId, Boolean> runningTasks(NodeId node) {
     return tasksOf(node).stream()
         .collect(Collectors.toMap(task -> task, task -> !unhealthy.contains(task)));
   }
 
   @Override
-  public Watch watch(NodeId node, Changes changed, Runnable broken) {
+  public Watch watch(NodeId node, ChangeListener changed, Runnable broken) {
     changes = changed;
     watching.add(node);
     duringWatch.accept(broken);

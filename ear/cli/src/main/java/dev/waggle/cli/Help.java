@@ -14,7 +14,7 @@ public final class Help {
 
   /** All groups and commands. The first topic is empty: the overview. */
   public static List<String> topics() {
-    return Waggle.below("").stream()
+    return Waggle.commandsIn("").stream()
         .flatMap(name -> Stream.of("", name.split(" ", 2)[0], name))
         .distinct()
         .toList();
@@ -22,7 +22,7 @@ public final class Help {
 
   public static String of(String topic) {
     StringBuilder list = new StringBuilder();
-    for (String name : Waggle.below(topic)) {
+    for (String name : Waggle.commandsIn(topic)) {
       list.append("  %-16s%s\n".formatted(name, TEXTS.getString(name + ".usage.header")));
     }
     String commands = "Commands (for options and examples: waggle help COMMAND):\n" + list;

@@ -89,10 +89,10 @@ record Parser(CommandSpec model) {
   private Failure unexpected(String word) {
     String name = word.split("=", 2)[0];
     // These commands do not echo the word, because it may be a passphrase.
-    String shown = model.name().matches("backup|restore|rejoin") ? "" : ": " + name;
+    String detail = model.name().matches("backup|restore|rejoin") ? "" : ": " + name;
     if (!word.startsWith("-")) {
-      String meant = suggestion(model.name() + " " + word, Waggle.below(model.name()));
-      return Failure.usage("unexpected argument" + shown + meant);
+      String hint = suggestion(model.name() + " " + word, Waggle.commandsIn(model.name()));
+      return Failure.usage("unexpected argument" + detail + hint);
     }
     String advice =
         ((Subcommand) model.userObject())
@@ -101,19 +101,19 @@ record Parser(CommandSpec model) {
                 .map(row -> "; " + row.getValue())
                 .findAny()
                 .orElseGet(() -> suggestion(name, model.optionsMap().keySet()));
-    return Failure.usage("unknown option" + shown + advice);
+    return Failure.usage("unknown option" + detail + advice);
   }
 
   /** Returns ". Did you mean X?" if a candidate is similar, or else an empty string. */
-  static String suggestion(String typed, Collection<String> known) {
-    if (known.isEmpty() || typed.length() < 3) {
+  static String suggestion(String typed, Collection<String> candidates) {
+    if (candidates.isEmpty() || typed.length() < 3) {
       return "";
     }
-    String nearest = Spelling.nearest(typed, known);
-    return known.stream()
+    String nearest = Spelling.nearest(typed, candidates);
+    return candidates.stream()
         .filter(word -> word.startsWith(typed))
         .findFirst()
-        .or(() -> Optional.of(nearest).filter(word -> Spelling.edits(typed, word) <= 2))
+        .or(() -> Optional.of(nearest).filter(word -> Spelling.distance(typed, word) <= 2))
         .map(word -> ". Did you mean " + word + "?")
         .orElse("");
   }

@@ -66,7 +66,7 @@ public final class Waggle {
           ScriptCommand.Clean.class,
           ScriptCommand.Version.class);
 
-  private static final String DOCKERS =
+  private static final String DOCKER_COMMANDS =
       "(service|secret|config|network|swarm|context|system|container|image|plugin)( [a-z-]+)?"
           + "|ps|logs|exec|run|inspect|info|events|stats|login|volume (create|inspect|rm|prune|update)"
           + "|node (ls|list|ps|inspect|update|promote|demote|rm|remove)"
@@ -84,16 +84,18 @@ public final class Waggle {
     List<String> rest = words.stream().dropWhile(word -> word.matches("help|--help|-h")).toList();
     boolean help = words.isEmpty() || rest.size() < words.size();
     Map<String, Class<? extends Subcommand>> commands = commands();
-    String one = rest.isEmpty() ? "" : rest.get(0);
-    String two =
-        rest.size() < 2 ? one : (one + " " + rest.get(1)).replace("volume list", "volume ls");
-    String name = commands.containsKey(two) ? two : one;
-    boolean known = commands.containsKey(name) || !below(name).isEmpty();
+    String oneWord = rest.isEmpty() ? "" : rest.get(0);
+    String twoWords =
+        rest.size() < 2
+            ? oneWord
+            : (oneWord + " " + rest.get(1)).replace("volume list", "volume ls");
+    String name = commands.containsKey(twoWords) ? twoWords : oneWord;
+    boolean known = commands.containsKey(name) || !commandsIn(name).isEmpty();
     Failure failure;
     try {
-      for (String typed : List.of(two, one)) {
+      for (String typed : List.of(twoWords, oneWord)) {
         Failure.require(
-            !typed.matches(DOCKERS),
+            !typed.matches(DOCKER_COMMANDS),
             "use \"docker " + typed + "\", with DOCKER_HOST or a context set to a Waggle node");
       }
       if (known && (help || rest.contains("--help") || rest.contains("-h"))) {
@@ -102,9 +104,11 @@ public final class Waggle {
       }
       if (!commands.containsKey(name)) {
         // An option's value may be a secret.
-        throw unknown((known ? two : one).split("=", 2)[0], known ? below(name) : Help.topics());
+        throw unknown(
+            (known ? twoWords : oneWord).split("=", 2)[0],
+            known ? commandsIn(name) : Help.topics());
       }
-      List<String> arguments = rest.subList(name.equals(one) ? 1 : 2, rest.size());
+      List<String> arguments = rest.subList(name.equals(oneWord) ? 1 : 2, rest.size());
       return adapt.apply(new Parser(model(name)).parse(arguments)).run(call);
     } catch (Failure e) {
       failure = e;
@@ -117,28 +121,28 @@ public final class Waggle {
     } catch (InterruptedException e) {
       return 0; // the JVM is shutting down, and exits with the signal's status
     }
-    String see = " (see: waggle help" + (known ? " " + name : "") + ")";
-    call.terminal().say(failure.line() + (failure.status == Failure.USAGE ? see : ""));
+    String helpHint = " (see: waggle help" + (known ? " " + name : "") + ")";
+    call.terminal().printErr(failure.line() + (failure.status == Failure.USAGE ? helpHint : ""));
     return failure.status;
   }
 
   private static Failure unknown(String typed, List<String> known) {
-    if (!typed.isEmpty() && !below(typed).isEmpty()) {
+    if (!typed.isEmpty() && !commandsIn(typed).isEmpty()) {
       return Failure.usage("use one of: " + String.join(", ", known));
     }
-    String meant = commands().containsKey("stack " + typed) ? "stack " + typed : typed;
-    return Failure.usage("unknown command: " + typed + Parser.suggestion(meant, known));
+    String guess = commands().containsKey("stack " + typed) ? "stack " + typed : typed;
+    return Failure.usage("unknown command: " + typed + Parser.suggestion(guess, known));
   }
 
   /** All commands by their names, such as {@code stack deploy}. */
   public static Map<String, Class<? extends Subcommand>> commands() {
-    Map<String, Class<? extends Subcommand>> named = new LinkedHashMap<>();
-    COMMANDS.forEach(type -> named.put(type.getAnnotation(Command.class).name(), type));
-    return named;
+    Map<String, Class<? extends Subcommand>> byName = new LinkedHashMap<>();
+    COMMANDS.forEach(type -> byName.put(type.getAnnotation(Command.class).name(), type));
+    return byName;
   }
 
   /** The names of a group's commands. The empty group has all. */
-  public static List<String> below(String group) {
+  public static List<String> commandsIn(String group) {
     return commands().keySet().stream()
         .filter(name -> group.isEmpty() || name.startsWith(group + " "))
         .toList();

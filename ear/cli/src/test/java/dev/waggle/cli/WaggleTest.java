@@ -36,7 +36,7 @@ class WaggleTest {
   }
 
   static List<String> commands() {
-    return Waggle.below("");
+    return Waggle.commandsIn("");
   }
 
   @ParameterizedTest

@@ -66,7 +66,7 @@ final class Completion {
         offer(typed, "");
       }
     }
-    for (String name : Waggle.below("")) {
+    for (String name : Waggle.commandsIn("")) {
       Waggle.model(name).args().forEach(argument -> add("waggle " + name, argument));
     }
   }

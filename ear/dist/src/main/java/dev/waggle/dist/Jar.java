@@ -42,14 +42,14 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
   /** Reads a jar and all jars nested in it. */
   static List<Jar> read(String path, byte[] bytes) throws IOException {
     SortedMap<String, byte[]> entries = relevantEntries(bytes);
-    List<Library> libraries = new ArrayList<>(unlabelled(path, entries));
+    List<Library> libraries = new ArrayList<>(fromTable(path, entries));
     List<String> notices = new ArrayList<>();
     List<Jar> jars = new ArrayList<>();
     for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
       if (isArchive(entry.getKey())) {
         jars.addAll(read(path + "!/" + entry.getKey(), entry.getValue()));
       } else if (entry.getKey().endsWith("/pom.properties")) {
-        libraries.add(labelled(entry.getValue()));
+        libraries.add(fromPom(entry.getValue()));
       } else if (!entry.getKey().equals(MANIFEST)) {
         notices.add(new String(entry.getValue(), StandardCharsets.UTF_8).replace("\r", "").strip());
       }
@@ -79,7 +79,7 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
     return entries;
   }
 
-  private static Library labelled(byte[] pom) throws IOException {
+  private static Library fromPom(byte[] pom) throws IOException {
     Properties label = new Properties();
     label.load(new ByteArrayInputStream(pom));
     return Library.of(
@@ -88,7 +88,7 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
         label.getProperty("version", ""));
   }
 
-  private static List<Library> unlabelled(String path, Map<String, byte[]> entries)
+  private static List<Library> fromTable(String path, Map<String, byte[]> entries)
       throws IOException {
     Matcher file = ARCHIVE.matcher(path);
     String name = file.matches() ? file.group(1) : path;

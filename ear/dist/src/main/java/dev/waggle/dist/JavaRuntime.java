@@ -27,7 +27,7 @@ record JavaRuntime(String vendor, String version) {
    * Excluded files. A JDK's cacerts often comes from the build machine, and a node uses Payara's
    * trust store. The native libraries would need X11 and ALSA.
    */
-  private static final String LEFT_OUT =
+  private static final String EXCLUDED =
       "**/cacerts,**/jexec,**/libawt_xawt.so,**/libjawt.so,**/libsplashscreen.so,**/libjsound.so";
 
   static JavaRuntime linkInto(Path tree) throws IOException, InterruptedException {
@@ -39,7 +39,7 @@ record JavaRuntime(String vendor, String version) {
         List.of(
             jdk + "/bin/jlink",
             "--add-modules=" + MODULES,
-            "--exclude-files=" + LEFT_OUT,
+            "--exclude-files=" + EXCLUDED,
             "--no-header-files",
             "--no-man-pages",
             "--output=" + home));

@@ -50,7 +50,7 @@ final class ManualPage {
     String[] overview = Help.of("").split("\n\n", 2);
     page.append(".SH NAME\nwaggle \\- ").append(line(overview[0]));
     page.append(".SH DESCRIPTION\n").append(verbatim(overview[1])).append(".SH COMMANDS\n");
-    for (String name : Waggle.below("")) {
+    for (String name : Waggle.commandsIn("")) {
       page.append(".SS waggle ").append(line(name)).append(verbatim(Help.of(name)));
     }
     return page.append(END).toString();

@@ -21,7 +21,7 @@ class HelpTest {
   @Test
   void the_manual_page_has_every_option_and_example() {
     String page = ManualPage.of("1", LocalDate.EPOCH).replace("\\-", "-");
-    for (String name : Waggle.below("")) {
+    for (String name : Waggle.commandsIn("")) {
       CommandSpec command = Waggle.model(name);
       assertThat(page).contains(".SS waggle " + name).contains("Examples:\n  waggle " + name);
       command.options().forEach(option -> assertThat(page).contains(option.names()));

@@ -4,7 +4,7 @@ package dev.waggle.up;
 public final class Console {
   private Console() {}
 
-  public static void say(String line) {
+  public static void print(String line) {
     System.err.println("waggle: " + line);
   }
 }

@@ -29,15 +29,15 @@ public final class LogFile extends Handler {
   private static final long FILE_BYTES = 10 << 20;
 
   /** The buffer's limit. Later records are dropped, since the first ones explain a fault best. */
-  static final int WAITING_BYTES = 512 << 10;
+  static final int BUFFER_BYTES = 512 << 10;
 
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final Path directory;
   private final long fileBytes;
   private final Consumer<String> console;
-  private final Deque<byte[]> waiting = new ArrayDeque<>();
-  private int waitingBytes;
+  private final Deque<byte[]> buffer = new ArrayDeque<>();
+  private int bufferedBytes;
   private long dropped;
   private boolean failing;
   private boolean closed;
@@ -55,7 +55,7 @@ public final class LogFile extends Handler {
             .asSubclass(Formatter.class)
             .getConstructor()
             .newInstance(),
-        Console::say);
+        Console::print);
   }
 
   LogFile(Path directory, long fileBytes, Formatter formatter, Consumer<String> console) {
@@ -84,31 +84,31 @@ public final class LogFile extends Handler {
     if (closed) {
       return;
     }
-    if (failing && (dropped > 0 || waitingBytes + text.length > WAITING_BYTES)) {
+    if (failing && (dropped > 0 || bufferedBytes + text.length > BUFFER_BYTES)) {
       dropped++;
       return;
     }
-    hold(text);
+    enqueue(text);
     if (!failing) {
-      writeOrWait();
+      writeOrRetry();
     }
   }
 
-  private void hold(byte[] text) {
-    waiting.addLast(text);
-    waitingBytes += text.length;
+  private void enqueue(byte[] text) {
+    buffer.addLast(text);
+    bufferedBytes += text.length;
   }
 
-  private void writeOrWait() {
+  private void writeOrRetry() {
     try {
-      writeWaiting();
+      writeBuffer();
     } catch (IOException e) {
       failing = true;
-      console.accept("cannot write " + named(0) + "; will retry: " + e.getMessage());
-      Thread retrying = new Thread(this::retry, "log-retry");
-      retrying.setDaemon(true);
-      retrying.setContextClassLoader(LogFile.class.getClassLoader());
-      retrying.start();
+      console.accept("cannot write " + pathOf(0) + "; will retry: " + e.getMessage());
+      Thread thread = new Thread(this::retry, "log-retry");
+      thread.setDaemon(true);
+      thread.setContextClassLoader(LogFile.class.getClassLoader());
+      thread.start();
     }
   }
 
@@ -128,25 +128,25 @@ public final class LogFile extends Handler {
       return true;
     }
     try {
-      writeWaiting();
+      writeBuffer();
       if (dropped > 0) {
         String gap = dropped + " records are missing here: the log could not be written";
-        hold(formatted(new LogRecord(Level.WARNING, gap)));
+        enqueue(formatted(new LogRecord(Level.WARNING, gap)));
         dropped = 0;
-        writeWaiting();
+        writeBuffer();
       }
     } catch (IOException e) {
       return false;
     }
     failing = false;
-    console.accept("writing " + named(0) + " again");
+    console.accept("writing " + pathOf(0) + " again");
     return true;
   }
 
-  private void writeWaiting() throws IOException {
-    while (!waiting.isEmpty()) {
-      append(waiting.getFirst());
-      waitingBytes -= waiting.removeFirst().length;
+  private void writeBuffer() throws IOException {
+    while (!buffer.isEmpty()) {
+      append(buffer.getFirst());
+      bufferedBytes -= buffer.removeFirst().length;
     }
   }
 
@@ -166,7 +166,7 @@ public final class LogFile extends Handler {
       try {
         out.setLength(end);
       } finally {
-        release(); // so that deleting the file frees its space
+        closeFile(); // so that deleting the file frees its space
       }
       throw e;
     }
@@ -174,21 +174,21 @@ public final class LogFile extends Handler {
 
   private RandomAccessFile open() throws IOException {
     if (file == null) {
-      file = new RandomAccessFile(named(0).toFile(), "rw");
+      file = new RandomAccessFile(pathOf(0).toFile(), "rw");
     }
     return file;
   }
 
   private void rotate() throws IOException {
-    release();
+    closeFile();
     for (int age = FILES - 1; age > 0; age--) {
-      if (Files.exists(named(age - 1))) {
-        Files.move(named(age - 1), named(age), StandardCopyOption.ATOMIC_MOVE);
+      if (Files.exists(pathOf(age - 1))) {
+        Files.move(pathOf(age - 1), pathOf(age), StandardCopyOption.ATOMIC_MOVE);
       }
     }
   }
 
-  private void release() throws IOException {
+  private void closeFile() throws IOException {
     RandomAccessFile open = file;
     file = null;
     if (open != null) {
@@ -196,7 +196,7 @@ public final class LogFile extends Handler {
     }
   }
 
-  private Path named(int age) {
+  private Path pathOf(int age) {
     return directory.resolve("server." + age + ".log");
   }
 
@@ -210,9 +210,9 @@ public final class LogFile extends Handler {
     catchUp();
     closed = true;
     try {
-      release();
+      closeFile();
     } catch (IOException e) {
-      console.accept("cannot close " + named(0) + ": " + e.getMessage());
+      console.accept("cannot close " + pathOf(0) + ": " + e.getMessage());
     }
   }
 }

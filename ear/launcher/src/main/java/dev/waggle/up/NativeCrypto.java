@@ -70,7 +70,7 @@ public final class NativeCrypto {
         new Thread(
             () ->
                 install(lib)
-                    .ifPresent(why -> Console.say("TLS runs without its native library: " + why)),
+                    .ifPresent(why -> Console.print("TLS runs without its native library: " + why)),
             "waggle-crypto");
     thread.setDaemon(true);
     thread.start();

@@ -46,29 +46,29 @@ public final class NodeLauncher {
   private NodeLauncher() {}
 
   public static void main(String[] arguments) {
-    int mark = Arrays.asList(arguments).indexOf("--");
-    Map<String, String> settings = Arguments.settings(Arrays.copyOf(arguments, mark));
+    int dashes = Arrays.asList(arguments).indexOf("--");
+    Map<String, String> settings = Arguments.settings(Arrays.copyOf(arguments, dashes));
     Path data = Path.of(settings.getOrDefault("data", "."));
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try {
-      RunDirectory run = RunDirectory.take(data, temporary);
+      RunDirectory run = RunDirectory.acquire(data, temporary);
       run.holdUntilExit();
       Optional.ofNullable(settings.get("in-memory")).map(Path::of).ifPresent(run::sweepMemory);
       Preflight preflight = new Preflight(settings);
       preflight.check();
-      preflight.warning().ifPresent(Console::say);
+      preflight.warning().ifPresent(Console::print);
       StartAnnouncer announcer = StartAnnouncer.open(data);
-      Console.say(
+      Console.print(
           "starting a node in " + data + " (log: " + data.resolve("log/server.0.log") + ")");
       if (settings.containsKey("archive")) {
-        Console.say(
+        Console.print(
             "no class archive for this build and this Java: run "
                 + settings.getOrDefault("typed", "waggle")
                 + " prepare for a faster start");
       }
       Path server = Path.of(settings.getOrDefault("server", "."));
       if (!temporary.startsWith(data)) {
-        Console.say(
+        Console.print(
             "the disk of "
                 + data
                 + " is full or nearly so: this run keeps its temporary files in "
@@ -76,21 +76,21 @@ public final class NodeLauncher {
       }
       NativeCrypto.installInBackground(server.resolveSibling("lib"));
       Path root = rootDirectory(server, temporary.resolve("server"));
-      String[] ofServer =
-          unpacked(Arrays.copyOfRange(arguments, mark + 1, arguments.length), data, temporary);
+      String[] serverArgs =
+          unpackWars(Arrays.copyOfRange(arguments, dashes + 1, arguments.length), data, temporary);
       StartGuard.watch(data);
       ReadyNotice.sendWhenReady(
           data, settings.getOrDefault("root", ""), settings.getOrDefault("engine", ""));
       System.setProperty(LIBRARIES, server.toString());
       System.setProperty(BOOT_JAR, server.resolve("launch-micro.jar").toFile().toURI().toString());
       int port = ServerPorts.first(data, ThreadLocalRandom.current().nextInt());
-      start(root, port, ofServer);
+      start(root, port, serverArgs);
       TimeUnit.SECONDS.sleep(ANNOUNCED_SECONDS);
       announcer.close();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (CannotStart e) {
-      Console.say(e.line());
+      Console.print(e.line());
       // If locking the data directory failed, no shutdown hook removes this directory.
       temporary.toFile().delete();
       System.exit(1);
@@ -117,7 +117,7 @@ public final class NodeLauncher {
    * Unpacks each {@code --deploy NAME.war:CONTEXT} and returns the rewritten arguments. The new
    * paths are relative to the data (and working) directory, whose own path may contain a colon.
    */
-  static String[] unpacked(String[] arguments, Path data, Path run) {
+  static String[] unpackWars(String[] arguments, Path data, Path run) {
     String[] changed = arguments.clone();
     for (int at = 1; at < arguments.length; at++) {
       Matcher war = WAR.matcher(arguments[at]);
@@ -132,10 +132,10 @@ public final class NodeLauncher {
 
   /** Unpacks into the data directory or, if the disk is full, the in-memory run directory. */
   private static Path unpack(Path war, String name, Path data, Path run) {
-    Path kept = RunDirectory.APPLICATIONS.resolve(name);
+    Path onDisk = RunDirectory.APPLICATIONS.resolve(name);
     try {
-      UnpackedWar.reconcile(war, data.resolve(kept));
-      return kept;
+      UnpackedWar.reconcile(war, data.resolve(onDisk));
+      return onDisk;
     } catch (CannotStart e) {
       if (run.startsWith(data)) {
         throw e;

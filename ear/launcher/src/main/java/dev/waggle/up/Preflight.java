@@ -26,7 +26,7 @@ import java.util.Optional;
 final class Preflight {
   private static final int PRIVILEGED_PORTS = 1024;
   private static final int DEFAULT_PORT = 2377;
-  private static final Duration INFO = Duration.ofSeconds(5);
+  private static final Duration INFO_TIMEOUT = Duration.ofSeconds(5);
 
   private final Map<String, String> settings;
 
@@ -71,7 +71,7 @@ final class Preflight {
   private boolean engineManagesOn(int port) {
     try {
       LocalHttp engine = new LocalHttp(socketOf(setting("engine").orElseThrow()));
-      String info = new String(engine.get("/info", INFO).body(), StandardCharsets.UTF_8);
+      String info = new String(engine.get("/info", INFO_TIMEOUT).body(), StandardCharsets.UTF_8);
       return info.contains("\"ControlAvailable\":true") && info.contains(":" + port + "\"");
     } catch (IOException e) {
       return false;

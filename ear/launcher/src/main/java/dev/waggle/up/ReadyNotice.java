@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * a data directory only if the package was the last to run it. A failed start does neither.
  */
 final class ReadyNotice {
-  private static final Duration STEP = Duration.ofMillis(100);
+  private static final Duration POLL = Duration.ofMillis(100);
 
   private ReadyNotice() {}
 
@@ -34,7 +34,7 @@ final class ReadyNotice {
     LocalHttp node = new LocalHttp(data.resolve("waggle.sock"));
     try {
       while (!node.answersPing()) {
-        TimeUnit.NANOSECONDS.sleep(STEP.toNanos());
+        TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
       }
       write(data.resolve("log/started-by"), startedBy);
       if (System.getenv("NOTIFY_SOCKET") != null) {
@@ -42,7 +42,7 @@ final class ReadyNotice {
         new ProcessBuilder("systemd-notify", "--ready").inheritIO().start().waitFor();
       }
     } catch (IOException e) {
-      Console.say("cannot tell systemd that the node is ready: " + e.getMessage());
+      Console.print("cannot tell systemd that the node is ready: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -32,37 +32,37 @@ final class RunDirectory implements AutoCloseable {
   private static final String LOCK = "lock";
   private static final int LONGEST_PID = 20;
 
-  private final FileChannel held;
-  private final Path own;
+  private final FileChannel lockFile;
+  private final Path runDir;
 
-  private RunDirectory(FileChannel held, Path own) {
-    this.held = held;
-    this.own = own;
+  private RunDirectory(FileChannel lockFile, Path runDir) {
+    this.lockFile = lockFile;
+    this.runDir = runDir;
   }
 
   /**
    * Locks the data directory and removes the files that killed runs left behind.
    *
    * @param data the node's data directory
-   * @param own this run's temporary directory
+   * @param runDir this run's temporary directory
    * @return the lock's holder; closing or garbage-collecting it releases the lock
    * @throws CannotStart if another node runs in the data directory
    */
-  static RunDirectory take(Path data, Path own) {
+  static RunDirectory acquire(Path data, Path runDir) {
     try {
-      Path all = Files.createDirectories(data.resolve("tmp"));
-      FileChannel held = locked(data, all.resolve(LOCK));
+      Path parent = Files.createDirectories(data.resolve("tmp"));
+      FileChannel lockFile = openLocked(data, parent.resolve(LOCK));
       try {
-        requireNoOther(data);
-        requireExists(own);
+        requireNoOtherNode(data);
+        requireExists(runDir);
         Path applications = data.resolve(APPLICATIONS);
         if (!Files.isDirectory(applications, LinkOption.NOFOLLOW_LINKS)) {
           delete(applications); // the lock does not cover a symlink's target
         }
-        sweep(all, List.of(own, all.resolve(LOCK), applications));
-        return new RunDirectory(held, own);
+        sweep(parent, List.of(runDir, parent.resolve(LOCK), applications));
+        return new RunDirectory(lockFile, runDir);
       } catch (IOException | RuntimeException e) {
-        held.close();
+        lockFile.close();
         throw e;
       }
     } catch (IOException e) {
@@ -70,7 +70,7 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
-  private static FileChannel locked(Path data, Path file) throws IOException {
+  private static FileChannel openLocked(Path data, Path file) throws IOException {
     FileChannel channel =
         FileChannel.open(
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -98,7 +98,7 @@ final class RunDirectory implements AutoCloseable {
    * Tests {@code DATA/lock}, to detect a node started without this launcher. The channel is closed
    * before this node takes that lock, because closing it later would release the node's lock.
    */
-  private static void requireNoOther(Path data) throws IOException {
+  private static void requireNoOtherNode(Path data) throws IOException {
     try (FileChannel channel =
         FileChannel.open(data.resolve(LOCK), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       requireLock(data, channel);
@@ -127,18 +127,18 @@ final class RunDirectory implements AutoCloseable {
   }
 
   /** If two nodes start at once, one may delete the other's run directory as a leftover. */
-  private static void requireExists(Path own) {
-    if (!Files.isDirectory(own)) {
-      throw new CannotStart(own + " is gone: another node started at the same time; try again");
+  private static void requireExists(Path runDir) {
+    if (!Files.isDirectory(runDir)) {
+      throw new CannotStart(runDir + " is gone: another node started at the same time; try again");
     }
   }
 
-  private static void sweep(Path all, List<Path> kept) throws IOException {
-    List<Path> left;
-    try (Stream<Path> entries = Files.list(all)) {
-      left = entries.filter(entry -> !kept.contains(entry)).toList();
+  private static void sweep(Path parent, List<Path> kept) throws IOException {
+    List<Path> leftovers;
+    try (Stream<Path> entries = Files.list(parent)) {
+      leftovers = entries.filter(entry -> !kept.contains(entry)).toList();
     }
-    for (Path old : left) {
+    for (Path old : leftovers) {
       delete(old);
     }
   }
@@ -152,8 +152,8 @@ final class RunDirectory implements AutoCloseable {
     try (DirectoryStream<Path> runs =
         Files.newDirectoryStream(prefix.resolveSibling(""), prefix.getFileName() + "*")) {
       for (Path run : runs) {
-        if (!run.equals(own)
-            && Files.getOwner(run, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own))) {
+        if (!run.equals(runDir)
+            && Files.getOwner(run, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(runDir))) {
           delete(run);
         }
       }
@@ -178,14 +178,14 @@ final class RunDirectory implements AutoCloseable {
 
   /** Holds the lock until the JVM exits, and then removes the directory. */
   void holdUntilExit() {
-    own.toFile().deleteOnExit(); // registered first, so deleted after the files in it
+    runDir.toFile().deleteOnExit(); // registered first, so deleted after the files in it
 
     Runtime.getRuntime().addShutdownHook(new Thread(this::markForDeletion, "run-directory"));
   }
 
   /** Defers deletion until all shutdown hooks have run, as the server is still stopping. */
   private void markForDeletion() {
-    try (Stream<Path> walked = Files.walk(own)) {
+    try (Stream<Path> walked = Files.walk(runDir)) {
       walked.forEach(path -> path.toFile().deleteOnExit());
     } catch (IOException | UncheckedIOException e) {
       // The next start removes the rest.
@@ -194,6 +194,6 @@ final class RunDirectory implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    held.close();
+    lockFile.close();
   }
 }

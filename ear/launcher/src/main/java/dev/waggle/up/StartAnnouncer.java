@@ -48,7 +48,7 @@ final class StartAnnouncer implements AutoCloseable {
       thread.start();
       return new StartAnnouncer(Optional.of(listener));
     } catch (IOException | IllegalArgumentException e) {
-      Console.say(
+      Console.print(
           "cannot announce this start on port "
               + probe.group(3)
               + " ("
@@ -101,7 +101,7 @@ final class StartAnnouncer implements AutoCloseable {
         listener.get().close();
       }
     } catch (IOException e) {
-      Console.say("cannot close the port that announced this start: " + e.getMessage());
+      Console.print("cannot close the port that announced this start: " + e.getMessage());
     }
   }
 }

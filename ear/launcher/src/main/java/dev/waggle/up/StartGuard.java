@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class StartGuard {
   private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration STEP = Duration.ofMillis(100);
+  private static final Duration POLL = Duration.ofMillis(100);
 
   /** CPU time that counts as progress. An idle server uses less than this within the timeout. */
   private static final Duration PROGRESS_CPU_TIME = Duration.ofSeconds(1);
@@ -36,7 +36,7 @@ final class StartGuard {
   private void exitIfNoSocket(Thread starter) {
     try {
       if (!opensItsSocket(starter)) {
-        Console.say(
+        Console.print(
             "the server runs, but the node in it did not start; see "
                 + data.resolve("log/server.0.log"));
         System.exit(1);
@@ -55,16 +55,16 @@ final class StartGuard {
   boolean opensItsSocket(Thread starter) throws InterruptedException {
     starter.join();
     long lastProgress = System.nanoTime();
-    Duration worked = processorTime();
+    Duration lastCpuTime = processorTime();
     while (!Files.exists(data.resolve("waggle.sock"))) {
-      if (processorTime().minus(worked).compareTo(PROGRESS_CPU_TIME) > 0) {
-        worked = processorTime();
+      if (processorTime().minus(lastCpuTime).compareTo(PROGRESS_CPU_TIME) > 0) {
+        lastCpuTime = processorTime();
         lastProgress = System.nanoTime();
       }
       if (System.nanoTime() - lastProgress > limit.toNanos()) {
         return false;
       }
-      TimeUnit.NANOSECONDS.sleep(STEP.toNanos());
+      TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
     }
     return true;
   }

@@ -49,8 +49,8 @@ final class UnpackedWar {
       for (ZipEntry entry : Collections.list(zip.entries())) {
         copy.expect(entry);
       }
-      copy.keepWhatIsRight(copy.directory);
-      copy.writeTheRest(zip);
+      copy.deleteMismatches(copy.directory);
+      copy.writeMissing(zip);
     } catch (ZipException e) {
       throw new CannotStart(
           war + " is damaged (" + e.getMessage() + "): install or build Waggle again");
@@ -67,20 +67,20 @@ final class UnpackedWar {
     if (!entry.isDirectory()) {
       files.put(path, entry);
     }
-    Path above = entry.isDirectory() ? path : path.getParent();
-    while (above != null && directories.add(above)) {
-      above = above.getParent();
+    Path parent = entry.isDirectory() ? path : path.getParent();
+    while (parent != null && directories.add(parent)) {
+      parent = parent.getParent();
     }
   }
 
   /** Deletes files that differ from the WAR, and takes matching ones off the list to write. */
-  private void keepWhatIsRight(Path path) throws IOException {
+  private void deleteMismatches(Path path) throws IOException {
     ZipEntry entry = files.get(path);
     if (entry != null && matches(path, entry)) {
       files.remove(path);
     } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && directories.remove(path)) {
       for (Path child : children(path)) {
-        keepWhatIsRight(child);
+        deleteMismatches(child);
       }
     } else {
       RunDirectory.delete(path);
@@ -110,7 +110,7 @@ final class UnpackedWar {
     return size == entry.getSize() && sum.getValue() == entry.getCrc();
   }
 
-  private void writeTheRest(ZipFile zip) throws IOException {
+  private void writeMissing(ZipFile zip) throws IOException {
     for (Path missing : directories) {
       Files.createDirectories(missing);
     }

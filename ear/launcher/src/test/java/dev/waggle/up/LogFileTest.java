@@ -65,7 +65,7 @@ class LogFileTest {
   @Test
   void records_wait_for_the_disk_and_those_beyond_the_limit_are_counted() throws IOException {
     log = new LogFile(directory, Long.MAX_VALUE, LINES, said::add);
-    write("one", "two", "x".repeat(LogFile.WAITING_BYTES), "four");
+    write("one", "two", "x".repeat(LogFile.BUFFER_BYTES), "four");
     assertThat(said).singleElement().asString().startsWith("cannot write " + directory);
 
     Files.createDirectory(directory);

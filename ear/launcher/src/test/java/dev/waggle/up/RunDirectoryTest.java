@@ -31,7 +31,7 @@ class RunDirectoryTest {
     Path same = Files.createDirectories(data.resolve("tmp/" + ProcessHandle.current().pid()));
     Path unpacked = Files.createDirectories(data.resolve("tmp/applications/manager"));
 
-    RunDirectory.take(data, own).close();
+    RunDirectory.acquire(data, own).close();
 
     assertThat(hosts).exists();
     assertThat(unpacked).exists();
@@ -42,15 +42,15 @@ class RunDirectoryTest {
   @Test
   void what_a_living_node_uses_is_left_alone() throws IOException {
     Path second = data.resolve("tmp/second");
-    try (RunDirectory living = RunDirectory.take(data, own)) {
+    try (RunDirectory living = RunDirectory.acquire(data, own)) {
       Files.createDirectories(second);
       assertThat(living).isNotNull();
-      assertThatThrownBy(() -> RunDirectory.take(data, second))
+      assertThatThrownBy(() -> RunDirectory.acquire(data, second))
           .isInstanceOf(CannotStart.class)
           .hasMessageContaining("process " + ProcessHandle.current().pid());
       assertThat(own).exists();
     }
-    RunDirectory.take(data, second).close();
+    RunDirectory.acquire(data, second).close();
     assertThat(own).doesNotExist();
   }
 
@@ -60,7 +60,7 @@ class RunDirectoryTest {
     Path shared = Files.createDirectories(data.resolve("elsewhere/manager"));
     Path link = Files.createSymbolicLink(data.resolve("tmp/applications"), shared.getParent());
 
-    RunDirectory.take(data, own).close();
+    RunDirectory.acquire(data, own).close();
 
     assertThat(link).doesNotExist();
     assertThat(shared).exists();
@@ -68,12 +68,12 @@ class RunDirectoryTest {
 
   @Test
   void a_garbage_collection_lets_no_second_node_in() throws IOException {
-    RunDirectory.take(data, own).holdUntilExit();
+    RunDirectory.acquire(data, own).holdUntilExit();
     Path second = Files.createDirectories(data.resolve("tmp/second"));
 
     System.gc();
 
-    assertThatThrownBy(() -> RunDirectory.take(data, second)).isInstanceOf(CannotStart.class);
+    assertThatThrownBy(() -> RunDirectory.acquire(data, second)).isInstanceOf(CannotStart.class);
     assertThat(own).exists();
   }
 
@@ -85,9 +85,9 @@ class RunDirectoryTest {
                 data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = home.lock()) {
       assertThat(lock.isValid()).isTrue();
-      assertThatThrownBy(() -> RunDirectory.take(data, own)).isInstanceOf(CannotStart.class);
+      assertThatThrownBy(() -> RunDirectory.acquire(data, own)).isInstanceOf(CannotStart.class);
     }
     assertThat(server).exists();
-    RunDirectory.take(data, own).close();
+    RunDirectory.acquire(data, own).close();
   }
 }

@@ -113,7 +113,7 @@ class UnpackedWarTest {
     Path data = directory.resolve("a:b");
     String[] given = {"--nohazelcast", "--deploy", war + ":/"};
 
-    assertThat(NodeLauncher.unpacked(given, data, data.resolve("tmp/run")))
+    assertThat(NodeLauncher.unpackWars(given, data, data.resolve("tmp/run")))
         .containsExactly("--nohazelcast", "--deploy", "tmp/applications/manager:/");
     assertThat(data.resolve("tmp/applications/manager/ui/app.js")).hasContent("js");
   }

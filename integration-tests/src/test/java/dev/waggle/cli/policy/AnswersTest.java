@@ -57,8 +57,9 @@ class AnswersTest {
   void a_setting_that_is_off_does_not_look_unknown() {
     Setting.Values values = read(Cluster.Settings.DEFAULT, Setting.Values.class);
 
-    assertThat(Setting.values()).allMatch(setting -> setting.in(values).isPresent());
-    assertThat(Setting.GRACE.in(values)).isEqualTo(Optional.of(Cluster.Settings.DEFAULT.grace()));
+    assertThat(Setting.values()).allMatch(setting -> setting.valueIn(values).isPresent());
+    assertThat(Setting.GRACE.valueIn(values))
+        .isEqualTo(Optional.of(Cluster.Settings.DEFAULT.grace()));
   }
 
   @Test

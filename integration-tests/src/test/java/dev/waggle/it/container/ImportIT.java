@@ -213,7 +213,8 @@ class ImportIT {
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
-    Caller caller = new Caller(socket.getParent(), Map.of(), socket.getParent(), "docker");
+    Caller caller =
+        new Caller("", Map.of(), socket.getParent().toString(), socket.getParent(), "docker");
     Terminal terminal = new Terminal(System.in, out, out, false, false);
     Invocation call = new Invocation(Map.of(), arguments, caller, terminal);
     return new Ended(Waggle.run(call, command -> command), bytes.toString(UTF_8));

@@ -3,7 +3,7 @@ package dev.waggle.sim.agent;
 import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.node.Effect;
-import dev.waggle.agent.core.node.EngineAbsence;
+import dev.waggle.agent.core.node.EngineOutage;
 import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.node.Tick;
@@ -51,7 +51,7 @@ public final class SimAgent {
   private final SimAlarm nextTick;
   private final SimTable table;
   private final SimVolumes volumes;
-  private final EngineAbsence absence = new EngineAbsence();
+  private final EngineOutage absence = new EngineOutage();
   private final EpochSteering steering;
   private boolean left;
   private boolean shutsDown;
@@ -86,7 +86,7 @@ public final class SimAgent {
   /** Returns the faults for a heartbeat. The real agent detects them sooner. */
   public NodeFaults faults() {
     if (!host.engine().answers()) {
-      absence.failed(host.engine().isGone());
+      absence.onFailure(host.engine().isGone());
     }
     NodeFaults faults = absence.faults(List.copyOf(host.kernel().broken()), host.millis());
     if (world.hasNetworks()) {
@@ -119,7 +119,7 @@ public final class SimAgent {
 
   private void takeDiskForCompleteSet(Fence fence) {
     List<AssignedTask> kept = host.disk().tasks().stream().map(LocalTask::assigned).toList();
-    run(tasks.assigned(new AssignmentSet(fence, 0, kept, List.of(), List.of()), tick()));
+    run(tasks.assign(new AssignmentSet(fence, 0, kept, List.of(), List.of()), tick()));
   }
 
   /** Lists the engine's containers periodically, sooner if the engine does not answer. */
@@ -127,8 +127,8 @@ public final class SimAgent {
     if (host.engine().answers()) {
       Set<TaskId> known = host.containers().known();
       SortedMap<NodeId, Set<TaskId>> beside = host.containers().beside();
-      afterAnswer(() -> run(tasks.found(known)));
-      afterAnswer(() -> run(tasks.foundOfOtherNodes(beside)));
+      afterAnswer(() -> run(tasks.onListed(known)));
+      afterAnswer(() -> run(tasks.onOtherNodesListed(beside)));
     }
     host.later(host.engine().answers() ? NodeTasks.LIST_MILLIS : LIST_AGAIN, this::list);
   }
@@ -147,11 +147,11 @@ public final class SimAgent {
     if (host.engine().answers()) {
       Map<TaskId, Boolean> running =
           host.containers().running().stream().collect(Collectors.toMap(id -> id, id -> true));
-      absence.answered();
+      absence.onResponse();
       afterAnswer(
           () -> {
             tasks.toInspect(running).forEach(this::inspect);
-            absence.listed(host.millis());
+            absence.onListed(host.millis());
           });
     }
   }
@@ -159,7 +159,7 @@ public final class SimAgent {
   void inspect(TaskId task) {
     if (host.engine().answers()) {
       Optional<ContainerView> seen = host.containers().inspect(task);
-      afterAnswer(() -> run(tasks.seen(task, seen, tick())));
+      afterAnswer(() -> run(tasks.onInspected(task, seen, tick())));
     }
   }
 
@@ -171,9 +171,10 @@ public final class SimAgent {
   /** Returns which managers and epochs the next session may use. */
   EpochSteering.Choice steer() {
     if (steering.isReadDue(true, tick())) {
-      steering.read(Optional.of(refusals()), host.rejoin().called(), tick());
+      steering.setRestores(Optional.of(refusals()), host.rejoin().called(), tick());
     }
-    return steering.steer(host.home().identity().map(self -> self.epoch().count()), tick());
+    return steering.chooseManagers(
+        host.home().identity().map(self -> self.epoch().count()), tick());
   }
 
   private RefusedRestores refusals() {
@@ -218,8 +219,8 @@ public final class SimAgent {
     world.trace().line(host.name(), "hears that its node was removed");
     session.close();
     host.disk().storeRemoval();
-    volumes.core().left();
-    run(tasks.left(tick()));
+    volumes.core().onSwarmLeft();
+    run(tasks.onSwarmLeft(tick()));
     return true;
   }
 
@@ -261,12 +262,12 @@ public final class SimAgent {
     world.trace().line(host.name(), "leaves the swarm");
     host.troubled();
     session.farewell(Farewell.LEAVING, session::close);
-    volumes.core().left();
-    run(tasks.left(tick()));
+    volumes.core().onSwarmLeft();
+    run(tasks.onSwarmLeft(tick()));
   }
 
   void refusedByLaterEpoch(long epoch, ManagerAddress by) {
-    steering.offered(epoch, by, tick());
+    steering.onLaterEpoch(epoch, by, tick());
   }
 
   private void receive(ManagerMessage message) {
@@ -358,14 +359,15 @@ public final class SimAgent {
   private void begin(LocalTask task, TaskAction action) {
     reach.begins(host, task, action, tasks.work());
     Consumer<StepOutcome> ended =
-        outcome -> run(tasks.finished(task.id(), action, outcome, tick()));
+        outcome -> run(tasks.onOutcome(task.id(), action, outcome, tick()));
     TaskMounts mounts = volumes.core().mounts();
     mounts
-        .obstacle(task.assigned(), action)
+        .waitReason(task.assigned(), action)
         .ifPresentOrElse(
             why -> host.later(1, () -> ended.accept(StepOutcome.temporary(why))),
             () ->
                 host.engine()
-                    .begin(task.withAssigned(mounts.bound(task.assigned())), action, ended));
+                    .begin(
+                        task.withAssigned(mounts.withBindMounts(task.assigned())), action, ended));
   }
 }

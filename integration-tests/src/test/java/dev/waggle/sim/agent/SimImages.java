@@ -85,7 +85,7 @@ public final class SimImages {
   void pull(String image) {
     if (image.startsWith(REGISTRY)) {
       released.remove(image);
-      sweeper.pulled(
+      sweeper.onPulled(
           new ImageStore.Pulled(image, image, List.of(image), 1, present.add(image)),
           host.millis());
       if (!ticks) {
@@ -101,7 +101,7 @@ public final class SimImages {
 
   void answered(ManagerMessage.UnusedImages answer) {
     List<String> ids = world.has(Bug.KEPT_IMAGES_SWEPT) ? List.copyOf(present) : answer.ids();
-    sweeper.answered(
+    sweeper.onAnswer(
         new ManagerMessage.UnusedImages(answer.fence(), answer.number(), answer.after(), ids),
         tasks.work());
     step();
@@ -138,7 +138,7 @@ public final class SimImages {
         () -> {
           boolean goes = host.engine().answers() && present.remove(image);
           removed += goes ? 1 : 0;
-          sweeper.finished(
+          sweeper.onRemovalResult(
               removal, goes ? ImageStore.Result.REMOVED : ImageStore.Result.FAILED, host.millis());
           removing = Optional.empty();
           step();

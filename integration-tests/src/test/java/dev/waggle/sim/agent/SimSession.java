@@ -113,7 +113,7 @@ final class SimSession {
     Optional<SimHost> found =
         stepper.pick(candidates, host.id()).flatMap(route -> world.hostAt(route.manager().addr()));
     if (found.isEmpty()) {
-      stepper.ended(Ending.NO_SESSION, host.millis());
+      stepper.onEnded(Ending.NO_SESSION, host.millis());
       return;
     }
     SimHost manager = found.get();
@@ -187,7 +187,7 @@ final class SimSession {
     } else if (message instanceof ManagerMessage.NodeRemoved removed && agent.removed(removed)) {
       world.trace().line(host.name(), "opens no session any more");
     } else if (message instanceof ManagerMessage.NotLeader other) {
-      stepper.redirected(other.leader());
+      stepper.onRedirect(other.leader());
       step();
     } else {
       if (message instanceof ManagerMessage.LaterLife later) {
@@ -203,8 +203,8 @@ final class SimSession {
     beats =
         Optional.of(new SimHeartbeatStream(world, host, open.manager(), open.id()))
             .filter(any -> started.heartbeatStream() && open.id().toString().hashCode() % 3 != 0);
-    stepper.opened(started.heartbeatPeriod(), host.millis());
-    reporter.opened(host.millis());
+    stepper.onOpened(started.heartbeatPeriod(), host.millis());
+    reporter.onSessionOpened(host.millis());
     knownBeforeSession = known;
     remember(started.managers());
     agent.sessionStarted();
@@ -238,7 +238,7 @@ final class SimSession {
 
   /** Ends the session when its stream has been idle for too long. */
   private void watch(Session open) {
-    long silence = withLeeway(SessionStepper.SILENCE);
+    long silence = withLeeway(SessionStepper.READ_TIMEOUT);
     host.later(
         open.heard()[0] + silence - world.now(),
         () -> {
@@ -258,7 +258,7 @@ final class SimSession {
   }
 
   void keptAlive() {
-    stepper.keptAlive(agent.table().nodes(), host.millis());
+    stepper.onKeepAlive(agent.table().nodes(), host.millis());
     step();
   }
 
@@ -275,8 +275,8 @@ final class SimSession {
   private void ended(int which, Ending how) {
     if (which == attempt) {
       over();
-      stepper.swarmHas(agent.table().nodes());
-      stepper.ended(how, host.millis());
+      stepper.setSwarmSize(agent.table().nodes());
+      stepper.onEnded(how, host.millis());
       step();
     }
   }
@@ -284,7 +284,7 @@ final class SimSession {
   private void over() {
     attempt++;
     session = Optional.empty();
-    reporter.ended();
+    reporter.onSessionEnded();
   }
 
   /** Sends a heartbeat. With {@code again} it retries once, as the real agent does. */
@@ -292,12 +292,12 @@ final class SimSession {
     Heartbeat beat =
         new Heartbeat(
                 tasks.sequence(),
-                tasks.refused(),
+                tasks.refusingFence(),
                 notReady(),
                 tasks.otherNodes(),
                 Optional.empty(),
                 agent.table().report())
-            .with(agent.faults())
+            .withFaults(agent.faults())
             .withVolumes(agent.volumes().core().outcomes())
             .withImages(host.engine().images().question())
             .withTimeout(SessionStepper.timeout(agent.table().nodes()))
@@ -319,7 +319,7 @@ final class SimSession {
             step();
           }
         };
-    host.later(withLeeway(SessionStepper.BEAT_LIMIT), () -> beaten.accept(false));
+    host.later(withLeeway(SessionStepper.BEAT_TIMEOUT), () -> beaten.accept(false));
     byte[] bytes = Wire.of(beat);
     world
         .network()
@@ -384,12 +384,12 @@ final class SimSession {
   }
 
   private void reported(Session in, Statuses said, boolean taken) {
-    reporter.answered(said, taken, host.millis());
+    reporter.onResult(said, taken, host.millis());
     if (taken) {
       if (in.manager().log() == world.log()) {
         world.invariants().acknowledged(host, said.updates());
       }
-      tasks.outbox().acknowledged(said.updates());
+      tasks.outbox().acknowledge(said.updates());
     }
     report();
   }
@@ -417,8 +417,8 @@ final class SimSession {
   /** Announces a stop or leave. Retries until it is committed or no manager is left. */
   void farewell(Farewell why, Runnable done) {
     Runnable again =
-        () -> host.later(SessionStepper.FAREWELL_AGAIN_MILLIS, () -> farewell(why, done));
-    if (stepper.isOver() || stepper.managersAreGone()) {
+        () -> host.later(SessionStepper.FAREWELL_RETRY_MILLIS, () -> farewell(why, done));
+    if (stepper.isClosed() || stepper.managersAreGone()) {
       done.run();
     } else if (session.isEmpty()) {
       again.run();

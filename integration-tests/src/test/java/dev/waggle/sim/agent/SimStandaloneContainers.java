@@ -49,7 +49,7 @@ public final class SimStandaloneContainers {
             granted
                 .ip()
                 .ifPresent(ip -> host.standaloneAddresses().add(MemberRow.Address.of(network, ip)));
-            book.done(ticket);
+            book.complete(ticket);
           });
     } else if (admission instanceof AttachAnswer.Waiting) {
       host.later(POLL, () -> await(ticket, network));
@@ -62,8 +62,9 @@ public final class SimStandaloneContainers {
             told -> {
               Map<NetworkId, AddressUse> found = new HashMap<>();
               LeaseBook.networksOf(told).forEach(row -> found.put(row.id(), tenancy(row)));
-              book.listed(found, book.ending(world.now()));
-              return book.claims(IdleNetworks.marked(told, book.awaited()), Optional.of(told));
+              book.onListed(found, book.finishedTickets(world.now()));
+              return book.claims(
+                  IdleNetworks.marked(told, book.awaitedNetworks()), Optional.of(told));
             });
   }
 

@@ -121,7 +121,7 @@ public final class SimTable {
             fence.filter(news.fence()::isBelow).isEmpty(),
             () -> host + " takes the table of " + news.fence() + " after " + fence);
     fence = Optional.of(news.fence());
-    rows = (news.whole() ? NetworkTable.EMPTY : rows).changed(news.put(), news.removed());
+    rows = (news.whole() ? NetworkTable.EMPTY : rows).apply(news.put(), news.removed());
     List<MemberRow.Address> addresses =
         rows.members().stream().flatMap(member -> member.addresses().stream()).toList();
     world

@@ -67,10 +67,10 @@ final class SimVolumes {
     if (!world.storage().isInstalled()) {
       return;
     }
-    host.disk().storeVolumes(core.notes());
-    core.saved();
+    host.disk().storeVolumes(core.mountRecords());
+    core.markSaved();
     if (!host.engine().answers()) {
-      core.engineAway();
+      core.onEngineDown();
     } else if (underWay == 0 || !world.has(Bug.ONE_VOLUME_AT_A_TIME)) {
       core.next(tasks.tasks(), hasSession.getAsBoolean(), host.millis()).forEach(this::begin);
     }
@@ -118,7 +118,7 @@ final class SimVolumes {
         takes + takes / 20 + 2,
         () -> {
           underWay--;
-          core.finished(call, new VolumeCall.Result(outcome, Optional.of(name)), host.millis());
+          core.onResult(call, new VolumeCall.Result(outcome, Optional.of(name)), host.millis());
         });
   }
 }

@@ -37,7 +37,7 @@ public final class StatedTables {
 
   /** Compares a table with the state. All tasks are on ingress, so each node has them all. */
   private static boolean fits(NetworkTable table, ClusterState state, NodeId node) {
-    Set<NetworkId> networks = new TreeSet<>(state.holdings().everywhere().keys().toList());
+    Set<NetworkId> networks = new TreeSet<>(state.holdings().onAllNodes().keys().toList());
     state
         .tasksOn(node)
         .forEach(task -> task.attachmentsOrEmpty().forEach(on -> networks.add(on.network().id())));

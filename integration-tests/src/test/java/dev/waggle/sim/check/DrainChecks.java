@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /** Checks that a drain honours a service's start-first order and ends in time. */
 final class DrainChecks implements PolicyCheck {
-  private static final long LIMIT = MoveSupervisor.DRAIN_LIMIT.toMillis();
+  private static final long LIMIT = MoveSupervisor.DRAIN_TIMEOUT.toMillis();
 
   private final Invariants invariants;
   private final Set<Met> met;
@@ -39,7 +39,7 @@ final class DrainChecks implements PolicyCheck {
   public void applied(Step step) {
     for (Node node : step.after().nodes()) {
       if (node.spec().availabilityOrDefault() == Availability.DRAIN
-          && !RestoreHold.holds(step.after())) {
+          && !RestoreHold.isActive(step.after())) {
         drainedSince.putIfAbsent(node.id(), step.now());
       } else {
         drainedSince.remove(node.id());

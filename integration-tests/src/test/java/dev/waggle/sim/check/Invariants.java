@@ -1,6 +1,6 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
@@ -253,7 +253,8 @@ public final class Invariants {
     boolean oneFollowsTheOther =
         live.size() == 2
             && service.filter(Invariants::startsFirst).isPresent()
-            && live.stream().filter(t -> TaskDirt.isDirty(newest, service.get(), t)).count() == 1;
+            && live.stream().filter(t -> TaskStaleness.isDirty(newest, service.get(), t)).count()
+                == 1;
     require(
         live.size() <= 1 || oneFollowsTheOther || isMove(live),
         () -> live.size() + " tasks are wanted in slot " + place);
@@ -282,7 +283,7 @@ public final class Invariants {
 
   /** Returns whether the task is neither told to stop nor a completed job task. */
   public static boolean wanted(Task task) {
-    return DesiredState.isWanted(task) && !DesiredState.isReached(task);
+    return DesiredState.isWanted(task) && !DesiredState.isJobDone(task);
   }
 
   private void checkReplicas(Service service) {
@@ -294,7 +295,7 @@ public final class Invariants {
             .count();
     long allowed = allowed(service.spec().modeOrDefault());
     require(
-        wanted <= allowed || RestoreHold.holds(newest),
+        wanted <= allowed || RestoreHold.isActive(newest),
         () -> wanted + " slots wanted of " + allowed + " of " + service.name());
   }
 

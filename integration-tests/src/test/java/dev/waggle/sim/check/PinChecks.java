@@ -59,7 +59,7 @@ public final class PinChecks implements PolicyCheck {
     }
     for (Task task : step.put(Task.class)) {
       Use use = uses.get(task.id());
-      if (use != null && Step.serves(task) && !RestoreHold.holds(state)) {
+      if (use != null && Step.serves(task) && !RestoreHold.isActive(state)) {
         invariants.require(
             holders(state, use.volume()).equals(List.of(use.node())),
             () -> "a task runs, and its node is not the one with the label: " + use);

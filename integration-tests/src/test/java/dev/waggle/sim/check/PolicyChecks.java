@@ -57,7 +57,8 @@ public final class PolicyChecks {
             .leader()
             .filter(
                 one ->
-                    world.log().group().hasMajority(one.host()) && !RestoreHold.holds(one.state()));
+                    world.log().group().hasMajority(one.host())
+                        && !RestoreHold.isActive(one.state()));
     if (leader.isEmpty() || leader.get().term() != term) {
       term = world.log().term();
       worksSince = world.now();

@@ -83,7 +83,7 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
     }
     Node.Bookkeeping kept = listed.get().bookkeeping();
     submit(
-        ClusterCommands.renewed(
+        ClusterCommands.recordRenewal(
             caller.id(), signed.certificate(), Optional.of(caller.listeners().raft())),
         id ->
             new Issued(
@@ -127,7 +127,9 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
   void moved(Consumer<Optional<NodeId>> reply) {
     Listeners at = caller.listeners();
     submit(
-        RoleCommands.moved(caller.id(), caller.name(), at.advertise(), at.raft()), id -> id, reply);
+        RoleCommands.updateAddresses(caller.id(), caller.name(), at.advertise(), at.raft()),
+        id -> id,
+        reply);
   }
 
   private boolean canSpare(String raftId) {

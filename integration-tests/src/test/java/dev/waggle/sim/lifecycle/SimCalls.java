@@ -111,7 +111,7 @@ record SimCalls(Simulation world, SimHost host) {
 
   private Optional<EpochStatus> epochStatus(SimHost other) {
     SimNode node = other.node().orElseThrow();
-    Optional<ClusterState> state = node.facts().applied();
+    Optional<ClusterState> state = node.facts().appliedState();
     return other
         .home()
         .identity()

@@ -29,7 +29,7 @@ record SimFacts(Simulation world, SimHost host) implements NodeFacts {
   }
 
   @Override
-  public double chance() {
+  public double random() {
     return world.nodeDice().between(0, 999) / 1_000.0;
   }
 

@@ -4,28 +4,28 @@ import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
 import dev.waggle.manager.core.membership.lifecycle.JoinAnswer;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AddressCheck;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentRole;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ConfiguredJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.HeldCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SigningRequest;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Undecided;
@@ -65,7 +65,7 @@ final class SimQueries {
       job.of(ask).accept(agent.role());
     } else if (query instanceof AgentFence ask) {
       job.of(ask).accept(agent.fence());
-    } else if (query instanceof AgentNews ask) {
+    } else if (query instanceof ReadAgentReport ask) {
       Optional<ManagerAddress> restored = host.rejoin().called().map(RestoredManager::manager);
       job.of(ask)
           .accept(
@@ -77,12 +77,12 @@ final class SimQueries {
                   agent.isRemoved(),
                   false));
     } else if (query instanceof MachineAddresses ask) {
-      job.of(ask).accept(new Whereabouts(host.listeners(), false));
+      job.of(ask).accept(new AddressCheck(host.listeners(), false));
     } else if (query instanceof CheckDisk ask) {
       job.of(ask).accept(host.manager().isPresent() && world.faults().strikes(Fault.LOG_REOPENED));
     } else if (query instanceof ConfiguredJoin ask) {
       job.of(ask).accept(Optional.empty());
-    } else if (query instanceof HeldCertificate ask) {
+    } else if (query instanceof ReadCertificate ask) {
       job.of(ask).accept(SimAdmission.validity(host.home().credentials().orElseThrow()));
     } else if (query instanceof NextKey ask) {
       job.of(ask).accept(new SigningRequest("key", "request"));

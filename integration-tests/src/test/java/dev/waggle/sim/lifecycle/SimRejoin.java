@@ -68,10 +68,10 @@ public final class SimRejoin {
 
   /** Calls the absent nodes. Never detects old managers, so only the nodes' checks apply. */
   private void callAll(SimManager leader) {
-    for (Node absent : CallList.absent(leader.state(), host.wallClock())) {
+    for (Node absent : CallList.nodesToCall(leader.state(), host.wallClock())) {
       Optional<Instant> at = CallList.restoration(leader.state()).orElseThrow().restoredAt();
       if (at.isEmpty()) {
-        leader.submit(BackupCommands.restored(), Optional.empty(), verdict -> {});
+        leader.submit(BackupCommands.recordRestore(), Optional.empty(), verdict -> {});
         return;
       }
       long age = Duration.between(at.get(), host.wallClock()).toSeconds();
@@ -96,14 +96,14 @@ public final class SimRejoin {
     }
     Outlived outlived =
         lastLeader
-            .filter(last -> last.epoch() == rule().held())
+            .filter(last -> last.epoch() == rule().agentEpoch())
             .map(
                 last ->
                     Outlived.of(
                         call, last.at(), !last.bootId().equals(host.bootId()), host.wallClock()))
             .orElse(Outlived.NO);
     rule()
-        .screen(restored, outlived, host.wallClock())
+        .precheck(restored, outlived, host.wallClock())
         .ifPresentOrElse(
             this::apply,
             () ->
@@ -113,18 +113,18 @@ public final class SimRejoin {
   }
 
   private void sight(RestoredManager restored, Consumer<Sighting> then) {
-    LongPredicate counts = rule().countsBelow(restored.epoch());
+    LongPredicate counts = rule().ownEpochsBelow(restored.epoch());
     List<ManagerAddress> managers = host.knownManagers();
     List<Sighting> all = new ArrayList<>();
     calls.epochStatuses(
         managers,
         true,
         statuses -> {
-          statuses.forEach((by, status) -> all.add(Sighting.answered(by.addr(), status, counts)));
+          statuses.forEach((by, status) -> all.add(Sighting.ofAnswer(by.addr(), status, counts)));
           calls.locked(
               managers,
               locked -> {
-                locked.forEach((by, epoch) -> all.add(Sighting.locked(by.addr(), epoch, counts)));
+                locked.forEach((by, epoch) -> all.add(Sighting.ofLocked(by.addr(), epoch, counts)));
                 then.accept(Sighting.ofAll(all));
               });
         });
@@ -135,8 +135,10 @@ public final class SimRejoin {
   }
 
   private void apply(RejoinRule.Decision decision) {
-    called = decision.called().or(() -> called.filter(any -> !decision.forgetCall()));
-    decision.called().ifPresent(call -> world.trace().line(host.name(), "accepts " + call.epoch()));
+    called = decision.acceptedCall().or(() -> called.filter(any -> !decision.forgetCall()));
+    decision
+        .acceptedCall()
+        .ifPresent(call -> world.trace().line(host.name(), "accepts " + call.epoch()));
     if (decision.refused().isPresent()) {
       refused = decision.refused().get();
       world.trace().line(host.name(), "refuses " + refused.refusals());

@@ -26,7 +26,7 @@ record PolicyMistakes(Simulation world) implements Decider {
           .filter(old -> !NodeStanding.losesTasks(state, old.nodeId().orElseThrow()))
           .forEach(old -> draft.put(Stamps.desired(old, TaskState.SHUTDOWN, context)));
     }
-    if (world.has(Bug.DRAIN_WAITS_ANEW) && draft.isAboutEverything()) {
+    if (world.has(Bug.DRAIN_WAITS_ANEW) && draft.isFullCheck()) {
       state
           .movingTasks()
           .forEach(
@@ -59,7 +59,7 @@ record PolicyMistakes(Simulation world) implements Decider {
   }
 
   private static void inNewTerm(Draft draft, UnaryOperator<PolicyState> change) {
-    if (draft.isAboutEverything()) {
+    if (draft.isFullCheck()) {
       draft
           .state()
           .servicesWithPolicies()

@@ -36,7 +36,7 @@ public final class SimLog {
   public static final long ELECTED_WITHIN = 2_000;
 
   /** The interval at which a manager refreshes which other managers it reaches. */
-  public static final long HEARD_EVERY = RaftContacts.EVERY_MILLIS;
+  public static final long HEARD_EVERY = RaftContacts.POLL_MILLIS;
 
   /** One committed entry; empty bytes are a leader's first entry. */
   public static final class Entry {

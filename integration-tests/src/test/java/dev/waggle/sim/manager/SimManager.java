@@ -175,8 +175,8 @@ public final class SimManager {
     if (log() == world.log()) {
       world.invariants().applied(this, applied);
     }
-    clock.notBefore(state.clusterMillis());
-    leader.applied(world.has(Bug.NODE_CHANGES_OVERLOOKED) ? withoutNodes(applied) : applied);
+    clock.advanceTo(state.clusterMillis());
+    leader.onApplied(world.has(Bug.NODE_CHANGES_OVERLOOKED) ? withoutNodes(applied) : applied);
     searches.stateChanged();
     poke();
   }
@@ -227,22 +227,22 @@ public final class SimManager {
     if (log() == world.log()) {
       world.invariants().installed(this);
     }
-    clock.notBefore(state.clusterMillis());
-    leader.restored(state);
+    clock.advanceTo(state.clusterMillis());
+    leader.onRestored(state);
     poke();
   }
 
   void leading(long newTerm) {
     term = newTerm;
     forgetful.newTerm();
-    leader.leading(newTerm, clock.millis());
+    leader.onElected(newTerm, clock.millis());
     poke();
   }
 
   public void following() {
     if (leader.isLeading()) {
       world.trace().line(host.name(), "follows");
-      leader.following();
+      leader.onDeposed();
       poke();
     }
   }
@@ -276,7 +276,7 @@ public final class SimManager {
   }
 
   private void carryOut(Leader.Turn turn) {
-    againAtMillis = turn.againAtMillis();
+    againAtMillis = turn.nextTurnMillis();
     turn.probes().forEach(probes::send);
     turn.stepDown().ifPresent(why -> host.later(1, () -> log().stepDown(host, why)));
     if (turn.pollRaft() && (leader.isLeading() || !world.has(Bug.EARLIER_SILENCE_FORGOTTEN))) {
@@ -293,7 +293,7 @@ public final class SimManager {
             proposal.transaction(),
             outcome -> {
               world.trace().line(host.name(), "outcome " + outcome);
-              leader.proposalDone(proposal.number(), outcome);
+              leader.onProposalDone(proposal.number(), outcome);
               poke();
             });
   }
@@ -352,7 +352,7 @@ public final class SimManager {
   }
 
   private void probed(ProbeResult result) {
-    leader.probed(result);
+    leader.onProbeResult(result);
     poke();
   }
 
@@ -413,14 +413,14 @@ public final class SimManager {
   /** Receives a line of a heartbeat stream. Returns false if this manager does not lead. */
   public boolean note(SimHost from, SessionId id, HeartbeatCodec.Read read) {
     unread.add(from.id(), id, withPlantedBug(read.beat()), host.millis());
-    if (read.hasNews()) {
+    if (read.changed()) {
       poke();
     }
     return isLeading();
   }
 
   private void readBeats() {
-    leader.heartbeats(unread.take(), host.millis(), clock.millis());
+    leader.heartbeats(unread.drain(), host.millis(), clock.millis());
   }
 
   private Heartbeat withPlantedBug(Heartbeat beat) {

@@ -45,9 +45,9 @@ final class SimProbes {
     ProbeResult found =
         new ProbeResult(request.node(), judge.id(), answers, request.sentAtMillis());
     boolean greeted = answers && judge == leader && target.isStarting();
-    ProbeResult said = greeted ? found.starting(target.bootId()) : found;
+    ProbeResult said = greeted ? found.withStarting(target.bootId()) : found;
     ProbeResult result =
-        answers && judge == leader && target.isLocked() ? said.locked(target.bootId()) : said;
+        answers && judge == leader && target.isLocked() ? said.withLocked(target.bootId()) : said;
     world
         .queue()
         .after(

@@ -70,7 +70,7 @@ public final class SimRoles {
       handOvers++;
       leader.log().stepDown(leader.host(), "is to be a worker");
     } else if (step instanceof RoleStep.Demoted demoted) {
-      leader.submit(RoleCommands.demoted(demoted.node()), Optional.empty(), verdict -> {});
+      leader.submit(RoleCommands.finishDemotion(demoted.node()), Optional.empty(), verdict -> {});
     }
   }
 

@@ -135,7 +135,7 @@ final class SimSearches {
                   + ", silent: "
                   + inventory.silent().size());
       search
-          .conclusion(manager.state(), inventory)
+          .resultCommand(manager.state(), inventory)
           .ifPresent(command -> manager.submit(command, Optional.empty(), verdict -> {}));
     }
   }

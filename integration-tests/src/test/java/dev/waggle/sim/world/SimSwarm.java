@@ -74,8 +74,8 @@ public final class SimSwarm {
     achieve(
         first,
         () ->
-            new NodeRequest.Found(
-                install, Optional.empty(), List.of(ClusterCommands.found(founded))),
+            new NodeRequest.CreateSwarm(
+                install, Optional.empty(), List.of(ClusterCommands.create(founded))),
         () -> true);
     return first;
   }
@@ -94,7 +94,7 @@ public final class SimSwarm {
     RestoredState restored = new RestoredState(backup, world.wallClock());
     Epoch epoch = new Epoch(restored.epoch(List.of(), world.wallClock()), world.idDice().id());
     ClusterState state =
-        restored.with(
+        restored.withManager(
             joining(host, Role.MANAGER),
             epoch.count(),
             Set.of(),
@@ -105,7 +105,7 @@ public final class SimSwarm {
       state = draft.state();
     }
     String raftId = Operator.node(state, host).bookkeeping().raftId().orElseThrow();
-    return new NodeRequest.Found(
+    return new NodeRequest.CreateSwarm(
         founder(host, state.cluster().orElseThrow().id(), epoch, raftId),
         Optional.of(state),
         List.of());

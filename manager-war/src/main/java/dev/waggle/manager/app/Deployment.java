@@ -12,12 +12,12 @@ import org.eclipse.microprofile.config.Config;
 /** Starts and stops the node with its application, on its own server or a shared one. */
 final class Deployment implements AutoCloseable {
   private final ManagerNode node;
-  private final ServerStart opening;
+  private final ServerStart pendingOpen;
 
   private Deployment(ManagerNode node, BooleanSupplier ready, ServletContext servlets) {
     this.node = node;
     servlets.setAttribute(GateFilter.SECRET, node.secret());
-    this.opening = ServerStart.when(ready, this::open);
+    this.pendingOpen = ServerStart.when(ready, this::open);
   }
 
   /**
@@ -34,10 +34,10 @@ final class Deployment implements AutoCloseable {
         SharedServer.heap(
             ManagerConfig.text(settings, "waggle.heap"), Runtime.getRuntime().maxMemory()));
     ClassLoaderLeaks.startJdkThreads();
-    return new Deployment(startAside(settings, server), server::listens, servlets);
+    return new Deployment(startOnOwnThread(settings, server), server::isListening, servlets);
   }
 
-  private static ManagerNode startAside(Config settings, LocalServer server) {
+  private static ManagerNode startOnOwnThread(Config settings, LocalServer server) {
     return ClassLoaderLeaks.onOwnThread(() -> ManagerNode.start(settings, server));
   }
 
@@ -56,7 +56,7 @@ final class Deployment implements AutoCloseable {
 
   @Override
   public void close() {
-    opening.close();
+    pendingOpen.close();
     if (Hosting.shared()) {
       ClassLoaderLeaks.onOwnThread(
           () -> {

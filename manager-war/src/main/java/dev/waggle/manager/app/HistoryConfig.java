@@ -39,10 +39,10 @@ final class HistoryConfig {
                         url.strip(), text(config, "waggle.history.user"), password(config))));
   }
 
-  private static long number(Config config, String key, long otherwise, long max) {
+  private static long number(Config config, String key, long fallback, long max) {
     Optional<String> text = text(config, key);
     if (text.isEmpty()) {
-      return otherwise;
+      return fallback;
     }
     long number = text.get().matches("\\d{1,9}") ? Long.parseLong(text.get()) : 0;
     if (number < 1 || number > max) {

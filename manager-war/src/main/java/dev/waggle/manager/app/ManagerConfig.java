@@ -52,7 +52,7 @@ public record ManagerConfig(
           "waggle.runtime must be docker or process, not " + runtime);
     }
     boolean process = runtime.equals("process");
-    ManagerConfig read =
+    ManagerConfig parsed =
         new ManagerConfig(
             Path.of(text(config, "waggle.data.dir").orElse("/var/lib/waggle")).toAbsolutePath(),
             text(config, "waggle.listen"),
@@ -70,8 +70,8 @@ public record ManagerConfig(
                 text(config, "waggle.console.cert"),
                 text(config, "waggle.console.key")),
             text(config, "waggle.metrics").map(ManagerConfig::metricsAddress));
-    read.joinRequest();
-    return read;
+    parsed.joinRequest();
+    return parsed;
   }
 
   /**

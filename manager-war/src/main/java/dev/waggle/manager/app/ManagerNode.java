@@ -98,9 +98,9 @@ final class ManagerNode implements AutoCloseable {
     this.host = new LocalHost(config.engineSocket(), config.hostname(), home.directory());
     this.clients = membership.clients();
     CurrentManager current = membership.current();
-    KnownSessions sessions = new KnownSessions(current::known, config.hostname(), clock);
+    KnownSessions sessions = new KnownSessions(current::localState, config.hostname(), clock);
     ConsoleCertificate certificate =
-        new ConsoleCertificate(config.console(), home.directory(), clients::named);
+        new ConsoleCertificate(config.console(), home.directory(), clients::tlsWithHosts);
     this.console =
         new LoginService.Parts(
             sessions,
@@ -127,10 +127,10 @@ final class ManagerNode implements AutoCloseable {
                 membership::swarmId,
                 Optional.of(home.directory())),
             secret);
-    gate.callNodesOf(membership.current()::known);
+    gate.setStateSource(membership.current()::localState);
     this.searchers = DataSearcher.of(current, gate.disks());
     this.views = membership.newViews();
-    gate.streamViewsOf(views, ViewStreams.PERIOD);
+    gate.setViewSource(views, ViewStreams.PERIOD);
   }
 
   /**
@@ -145,7 +145,7 @@ final class ManagerNode implements AutoCloseable {
         ManagerConfig.text(settings, "waggle.socket.group").map(SocketGroup::named);
     NodeHome home = NodeHome.open(config.dataDir(), config.moved());
     try {
-      group.ifPresent(home::admit);
+      group.ifPresent(home::setSocketGroup);
       return new ManagerNode(config, history, home, server, Steps.logged(), InstantSource.system());
     } catch (RuntimeException e) {
       home.close();
@@ -228,8 +228,8 @@ final class ManagerNode implements AutoCloseable {
     return membership.externalCa();
   }
 
-  List<Metric> requests() {
-    return gate.requests();
+  List<Metric> requestMetrics() {
+    return gate.requestMetrics();
   }
 
   NodeDisks disks() {
@@ -249,9 +249,9 @@ final class ManagerNode implements AutoCloseable {
   }
 
   /** Appends this node's id to a local user: a uid is meaningful only on its machine. */
-  String onThisNode(String actor) {
-    boolean elsewhere = actor.contains("@") || !actor.startsWith("uid ");
-    return elsewhere
+  String qualifyActor(String actor) {
+    boolean isQualified = actor.contains("@") || !actor.startsWith("uid ");
+    return isQualified
         ? actor
         : actor + membership.identity().map(self -> " @ " + self.nodeId().value()).orElse("");
   }

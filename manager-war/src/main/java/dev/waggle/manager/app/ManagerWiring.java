@@ -87,7 +87,7 @@ public class ManagerWiring {
         node().current(),
         new RequestProposals.Facts(
             Optional.ofNullable(request.getHeader(Headers.REQUEST)),
-            actor(request).map(node()::onThisNode),
+            actor(request).map(node()::qualifyActor),
             session(request),
             "stale".equalsIgnoreCase(request.getHeader(Headers.READ))),
         index -> request.setAttribute(EngineHeaders.SHOWN_INDEX, index));
@@ -97,7 +97,7 @@ public class ManagerWiring {
   @RequestScoped
   ConsoleLogins consoleLogins(HttpServletRequest request) {
     return node()
-        .console(new Asker(actor(request).map(node()::onThisNode).orElse(""), session(request)));
+        .console(new Asker(actor(request).map(node()::qualifyActor).orElse(""), session(request)));
   }
 
   private static Optional<ConsoleSessionId> session(HttpServletRequest request) {

@@ -83,17 +83,17 @@ final class NodeMonitor implements Monitor {
             "waggle_agent_network_problems",
             "Problems of this node's networks, such as a machine that they do not reach.",
             agent.troubles().size()));
-    metrics.addAll(ofDisk(parts.dataDir()));
-    parts.certificate().ifPresent(own -> metrics.addAll(ofCertificates(own)));
+    metrics.addAll(diskMetrics(parts.dataDir()));
+    parts.certificate().ifPresent(own -> metrics.addAll(certificateMetrics(own)));
     metrics.addAll(parts.current().usageMetrics());
     parts.externalCa().metric().ifPresent(metrics::add);
-    metrics.addAll(parts.requests());
+    metrics.addAll(parts.requestMetrics());
     metrics.add(
         gauge(
             "waggle_console_refusals",
             "Requests to the console that got 401 or 403.",
             (double) parts.consoleRefusals()));
-    metrics.addAll(ofHistory(parts.history()));
+    metrics.addAll(historyMetrics(parts.history()));
     return metrics;
   }
 
@@ -114,7 +114,7 @@ final class NodeMonitor implements Monitor {
     return Condition.down("the agent does not answer: " + why);
   }
 
-  private static List<Metric> ofDisk(Path data) {
+  private static List<Metric> diskMetrics(Path data) {
     return List.of(
         gauge(
             "waggle_disk_free_bytes",
@@ -123,7 +123,7 @@ final class NodeMonitor implements Monitor {
         flag("waggle_disk_low", "1 while that disk is nearly full.", DiskSpace.isLow(data)));
   }
 
-  private static List<Metric> ofCertificates(NodeCertificate own) {
+  private static List<Metric> certificateMetrics(NodeCertificate own) {
     X509Certificate root = own.root().certificate();
     return Validity.metrics(
         List.of(
@@ -132,7 +132,7 @@ final class NodeMonitor implements Monitor {
         Instant.now());
   }
 
-  private static List<Metric> ofHistory(HistoryProjector history) {
+  private static List<Metric> historyMetrics(HistoryProjector history) {
     return List.of(
         flag(
             "waggle_history_writing",
@@ -140,7 +140,9 @@ final class NodeMonitor implements Monitor {
             history.isWriting()),
         flag("waggle_history_copying", "1 while copying to PostgreSQL works.", history.isCopying()),
         gauge(
-            "waggle_history_waiting", "Rows that wait to be written.", (double) history.waiting()),
+            "waggle_history_waiting",
+            "Rows that wait to be written.",
+            (double) history.queueSize()),
         gauge(
             "waggle_history_failures",
             "Failures of the history's database.",

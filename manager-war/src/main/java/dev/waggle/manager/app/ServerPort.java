@@ -10,16 +10,16 @@ import org.eclipse.microprofile.config.ConfigProvider;
  * port. Uses reflection, so that the application does not depend on Payara.
  */
 final class ServerPort implements LocalServer {
-  private volatile Optional<Integer> found = Optional.empty();
+  private volatile Optional<Integer> cached = Optional.empty();
 
   @Override
   public int port() {
-    Optional<Integer> known = found;
-    if (known.isEmpty()) {
-      known = Optional.of(find());
-      found = known;
+    Optional<Integer> port = cached;
+    if (port.isEmpty()) {
+      port = Optional.of(find());
+      cached = port;
     }
-    return known.get();
+    return port.get();
   }
 
   private static Integer find() {

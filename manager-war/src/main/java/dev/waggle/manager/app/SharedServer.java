@@ -35,7 +35,7 @@ final class SharedServer implements LocalServer {
   private final String root;
   private final List<Integer> ports;
   private final long sinceNanos = System.nanoTime();
-  private volatile Optional<Listener> found = Optional.empty();
+  private volatile Optional<Listener> listener = Optional.empty();
   private volatile boolean warned;
 
   SharedServer(String root, Optional<Integer> port) {
@@ -58,9 +58,9 @@ final class SharedServer implements LocalServer {
    *
    * @throws IllegalArgumentException if the setting is not a size, or too small
    */
-  static long heap(Optional<String> setting, long whole) {
+  static long heap(Optional<String> setting, long maxHeap) {
     if (setting.isEmpty()) {
-      return whole / 2;
+      return maxHeap / 2;
     }
     Matcher size = SIZE.matcher(setting.get().strip().toLowerCase(Locale.ROOT));
     double bytes =
@@ -71,44 +71,44 @@ final class SharedServer implements LocalServer {
       throw new IllegalArgumentException(
           "waggle.heap must be a size of at least 128m, such as 512m or 2g, not " + setting.get());
     }
-    return Math.min((long) bytes, whole);
+    return Math.min((long) bytes, maxHeap);
   }
 
   /** Returns whether the server's port is open. After a long wait, logs once what to set. */
-  boolean listens() {
-    List<Listener> own = OwnListeners.now();
-    found =
+  boolean isListening() {
+    List<Listener> listeners = OwnListeners.list();
+    listener =
         ports.stream()
-            .flatMap(port -> own.stream().filter(at -> at.address().getPort() == port))
+            .flatMap(port -> listeners.stream().filter(at -> at.address().getPort() == port))
             .findFirst();
-    if (found.isEmpty() && !warned && System.nanoTime() - sinceNanos > WARN_AFTER.toNanos()) {
+    if (listener.isEmpty() && !warned && System.nanoTime() - sinceNanos > WARN_AFTER.toNanos()) {
       warned = true;
       LOG.log(
           Level.WARNING,
           "the node waits for the server's HTTP port "
               + ports
               + ", but the server listens on "
-              + own.stream().map(at -> at.address().getPort()).distinct().sorted().toList()
+              + listeners.stream().map(at -> at.address().getPort()).distinct().sorted().toList()
               + ": set waggle.http.port to its port for plain HTTP, and deploy again");
     }
-    return found.isPresent();
+    return listener.isPresent();
   }
 
   /** If the server has reopened the port, this call returns false and the next one true. */
   @Override
   public boolean holdsPort() {
-    if (found.filter(Listener::isOpen).isPresent()) {
+    if (listener.filter(Listener::isOpen).isPresent()) {
       return true;
     }
-    OwnListeners.now().stream()
-        .filter(again -> again.address().getPort() == port())
+    OwnListeners.list().stream()
+        .filter(reopened -> reopened.address().getPort() == port())
         .findFirst()
-        .ifPresent(again -> found = Optional.of(again));
+        .ifPresent(reopened -> listener = Optional.of(reopened));
     return false;
   }
 
   private InetSocketAddress address() {
-    return found
+    return listener
         .map(Listener::address)
         .orElseThrow(() -> new IllegalStateException("the server does not listen yet"));
   }

@@ -66,7 +66,7 @@ class AutolockIT {
         .atMost(TIMEOUT)
         .untilAsserted(
             () ->
-                assertThat(String.valueOf(swarm.leader().current().shown().get(node.id())))
+                assertThat(String.valueOf(swarm.leader().current().liveStatuses().get(node.id())))
                     .as("%s", swarm.leader().state().nodes().get(node.id()))
                     .contains("locked"));
   }
@@ -84,7 +84,7 @@ class AutolockIT {
   private String fetched() {
     String key = key();
     LoopbackNode leader = swarm.leader();
-    leader.lifecycle().handedOut(key);
+    leader.lifecycle().onKeyFetched(key);
     await()
         .atMost(TIMEOUT)
         .until(

@@ -152,7 +152,7 @@ class FormerManagerIT {
   private boolean isTakenForWorker() {
     return other
         .current()
-        .known()
+        .localState()
         .filter(state -> other.current().leaderNode().isPresent())
         .flatMap(state -> state.nodes().get(other.id()))
         .filter(node -> node.role() == Role.WORKER)
@@ -294,7 +294,7 @@ class FormerManagerIT {
 
   private int takesSeat(SSLContext shown) throws Exception {
     return new PeerHttp(() -> Optional.of(shown))
-        .ask(
+        .send(
             leader.clusterAddress(),
             "/waggle/v1/seat/take",
             TIMEOUT,

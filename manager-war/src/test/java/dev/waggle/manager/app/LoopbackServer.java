@@ -109,7 +109,7 @@ final class LoopbackServer implements AutoCloseable {
         admission.leaveSeat(caller(exchange));
         return new byte[0];
       case "/waggle/v1/seat/address":
-        admission.moved(caller(exchange), decoded(body, AddressChange.class));
+        admission.updateAddresses(caller(exchange), decoded(body, AddressChange.class));
         return new byte[0];
       case "/waggle/v1/raft/epoch":
         return JSON.toJsonBytes(admission.epochStatus(Optional.of(caller(exchange))));

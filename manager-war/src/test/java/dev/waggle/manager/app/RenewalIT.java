@@ -109,7 +109,7 @@ class RenewalIT {
 
   @Test
   void a_rotation_outlasts_restarts_and_then_the_old_root_opens_nothing() throws Exception {
-    report(Optional.of(swarm().bookkeeping().trust()));
+    report(Optional.of(swarm().bookkeeping().trustMark()));
     Cluster before = swarm();
     long version = before.version().index();
     ClusterSpec spec =
@@ -118,7 +118,7 @@ class RenewalIT {
     leader
         .current()
         .submit(
-            RootCommands.rotating(
+            RootCommands.withRotation(
                 ClusterCommands.update(version, spec, TokenRotation.NONE),
                 before,
                 version,
@@ -143,7 +143,7 @@ class RenewalIT {
   }
 
   private int ping(PeerHttp by) throws IOException, InterruptedException {
-    return by.ask(leader.clusterAddress(), "/_ping", TIMEOUT, HttpRequest.newBuilder())
+    return by.send(leader.clusterAddress(), "/_ping", TIMEOUT, HttpRequest.newBuilder())
         .orElseThrow()
         .status();
   }
@@ -162,13 +162,13 @@ class RenewalIT {
 
   /** Triggers a renewal as the node's agent would, and returns the new trust mark. */
   private Optional<String> fetch(LoopbackNode node) throws IOException {
-    Optional<String> trust = Optional.of(swarm().bookkeeping().trust());
+    Optional<String> trust = Optional.of(swarm().bookkeeping().trustMark());
     Files.write(
         AssignedRole.file(node.directory()),
         EngineJson.log().toJsonBytes(new AssignedRole(AssignedRole.FORMAT, Role.MANAGER, trust)));
     await()
         .atMost(TIMEOUT)
-        .until(() -> node.home().credentials().map(NodeCredentials::trust).equals(trust));
+        .until(() -> node.home().credentials().map(NodeCredentials::trustMark).equals(trust));
     await()
         .atMost(TIMEOUT)
         .until(() -> shown(node).equals(certificate(node.home().credentials().orElseThrow())));

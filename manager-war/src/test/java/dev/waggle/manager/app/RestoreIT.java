@@ -104,7 +104,7 @@ class RestoreIT {
   }
 
   private static Optional<String> calledBy(LoopbackNode worker) {
-    return RestoreFiles.called(worker.directory(), worker.id(), Optional.empty())
+    return RestoreFiles.pending(worker.directory(), worker.id(), Optional.empty())
         .map(called -> called.manager().addr());
   }
 

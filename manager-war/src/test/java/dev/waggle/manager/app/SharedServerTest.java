@@ -31,7 +31,7 @@ class SharedServerTest {
     SharedServer server;
     try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2"))) {
       server = new SharedServer("/waggle", Optional.of(own.getLocalPort()));
-      assertThat(server.listens()).isTrue();
+      assertThat(server.isListening()).isTrue();
       assertThat(server.holdsPort()).isTrue();
       assertThat(server.host() + ":" + server.port()).isEqualTo("127.0.0.2:" + own.getLocalPort());
     }
@@ -42,6 +42,6 @@ class SharedServerTest {
       assertThat(server.holdsPort()).isTrue();
       assertThat(server.host()).isEqualTo(again.getInetAddress().getHostAddress());
     }
-    assertThat(server.listens()).isFalse();
+    assertThat(server.isListening()).isFalse();
   }
 }

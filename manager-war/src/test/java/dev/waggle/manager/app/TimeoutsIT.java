@@ -158,7 +158,7 @@ class TimeoutsIT {
     try (LoopbackNode other = new LoopbackNode(dir, "m2").start()) {
       other.join(leader, Role.MANAGER);
       raftThread(leader)
-          .event(
+          .submit(
               (node, now) -> {
                 node.resign(now);
                 mayVote.join();

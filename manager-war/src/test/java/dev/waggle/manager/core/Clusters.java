@@ -88,7 +88,7 @@ public final class Clusters {
   /** A draft in which everything must be checked, as a new leader's first one. */
   public static Draft draftOf(ClusterState state) {
     Draft draft = new Draft(state);
-    draft.markEverything();
+    draft.requestFullCheck();
     state.tasks().stream().flatMap(task -> task.nodeId().stream()).forEach(draft::markDirty);
     return draft;
   }
@@ -96,16 +96,16 @@ public final class Clusters {
   /** Returns the deciders' next deadline, or {@link Long#MAX_VALUE} if there is none. */
   public static long nextMillis(ClusterState state, long afterMillis) {
     Deadlines deadlines = new Deadlines();
-    deadlines.restored(state);
+    deadlines.rebuild(state);
     return deadlines.next(state, afterMillis);
   }
 
   /** Returns a draft in which only the deadlines at this time are due. */
   public static Draft when(ClusterState state, long clusterMillis) {
     Deadlines deadlines = new Deadlines();
-    deadlines.restored(state);
+    deadlines.rebuild(state);
     Draft draft = new Draft(state);
-    deadlines.mark(draft, clusterMillis - 1, clusterMillis);
+    deadlines.markDue(draft, clusterMillis - 1, clusterMillis);
     return draft;
   }
 

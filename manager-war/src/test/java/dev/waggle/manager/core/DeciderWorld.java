@@ -98,7 +98,7 @@ final class DeciderWorld {
     this.state = state;
     state.nodes().keys().forEach(sessions::add);
     deciders = deciders(scheduler.apply(sessions::contains));
-    deadlines.restored(state);
+    deadlines.rebuild(state);
   }
 
   ClusterState state() {
@@ -121,7 +121,7 @@ final class DeciderWorld {
   void round(Consumer<Draft> incoming) {
     Draft draft = new Draft(state);
     unseen.forEach(draft::markDirty);
-    deadlines.mark(draft, lastRoundMillis, now());
+    deadlines.markDue(draft, lastRoundMillis, now());
     lastRoundMillis = now();
     incoming.accept(draft);
     deciders.forEach(decider -> decider.decide(draft, context));
@@ -138,7 +138,7 @@ final class DeciderWorld {
               });
       unseen.addAll(applied.events());
       state = applied.state();
-      deadlines.applied(applied.events());
+      deadlines.onApplied(applied.events());
     }
     assertThat(deadlines.next(state, now())).isEqualTo(Clusters.nextMillis(state, now()));
   }
@@ -291,8 +291,8 @@ final class DeciderWorld {
       containers.remove(task.id());
       if (!task.state().isTerminal()) {
         report(draft, task, TaskState.SHUTDOWN);
-      } else if (RestartRule.isEndAwaited(task)) {
-        draft.put(RestartRule.ended(task, context.clusterMillis()));
+      } else if (RestartRule.isStopUnconfirmed(task)) {
+        draft.put(RestartRule.confirmStop(task, context.clusterMillis()));
       }
     } else if (task.state() == TaskState.ASSIGNED) {
       report(draft, task, TaskState.READY);

@@ -233,7 +233,7 @@ class DecidersPropertyTest {
     Map<String, List<TaskId>> running = new TreeMap<>();
     for (Task task : world.state().tasks()) {
       String slot = place(task);
-      if (DesiredState.isWanted(task) && !DesiredState.isReached(task)) {
+      if (DesiredState.isWanted(task) && !DesiredState.isJobDone(task)) {
         wanted.computeIfAbsent(slot, s -> new ArrayList<>()).add(task.id());
       }
       if (world.containers().containsKey(task.id())
@@ -251,10 +251,10 @@ class DecidersPropertyTest {
         world.state().tasksOf(batch.id()).stream()
             .filter(task -> DesiredState.isOfThisRun(batch, task))
             .toList();
-    long done = ofThisRun.stream().filter(DesiredState::isReached).count();
+    long done = ofThisRun.stream().filter(DesiredState::isJobDone).count();
     long underWay =
         ofThisRun.stream()
-            .filter(t -> DesiredState.isWanted(t) && !DesiredState.isReached(t))
+            .filter(t -> DesiredState.isWanted(t) && !DesiredState.isJobDone(t))
             .count();
     assertThat(underWay).as(where).isEqualTo(Math.min(CONCURRENT, COMPLETIONS - done));
     assertThat(ofThisRun).as(where).allMatch(task -> task.slot() < COMPLETIONS);
@@ -403,7 +403,7 @@ class DecidersPropertyTest {
   private long completedSlots(String job) {
     Service service = world.state().services().get(serviceId(job)).orElseThrow();
     return world.state().tasksOf(service.id()).stream()
-        .filter(task -> DesiredState.isOfThisRun(service, task) && DesiredState.isReached(task))
+        .filter(task -> DesiredState.isOfThisRun(service, task) && DesiredState.isJobDone(task))
         .map(Task::slot)
         .distinct()
         .count();

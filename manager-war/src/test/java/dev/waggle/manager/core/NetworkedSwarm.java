@@ -181,7 +181,7 @@ public final class NetworkedSwarm {
     size = change -> bytesOfChange;
     leader = leaderOf(ClusterState.empty());
     done(
-        ClusterCommands.found(
+        ClusterCommands.create(
             new NewCluster(
                 new ClusterId(Clusters.id("swarm")),
                 Optional.empty(),
@@ -203,8 +203,8 @@ public final class NetworkedSwarm {
 
   private Leader leaderOf(ClusterState state) {
     Leader next = Leader.of(SELF, ControlLimits.DEFAULT, size);
-    next.restored(StateReducer.skip(state, state.appliedIndex() + 1, ++term));
-    next.leading(term, context.clusterMillis());
+    next.onRestored(StateReducer.skip(state, state.appliedIndex() + 1, ++term));
+    next.onElected(term, context.clusterMillis());
     return next;
   }
 
@@ -221,7 +221,7 @@ public final class NetworkedSwarm {
     leader.closeStreams();
     RestoredState restored = new RestoredState(backup, context.wallClock());
     long epoch = restored.epoch(List.of(), context.wallClock());
-    leader = leaderOf(restored.with(newNode("n1", Role.MANAGER), epoch, Set.of(), context));
+    leader = leaderOf(restored.withManager(newNode("n1", Role.MANAGER), epoch, Set.of(), context));
     settle();
   }
 
@@ -297,7 +297,7 @@ public final class NetworkedSwarm {
                   List.of(),
                   agent.remark,
                   agent.report.map(report -> report.withApplied(agent.applied)))
-              .with(agent.faults)
+              .withFaults(agent.faults)
               .withTimeout(agent.timeout);
       agent.session.ifPresent(
           id -> unread.add(Clusters.nodeId(name), id, beat, context.clusterMillis()));
@@ -316,7 +316,7 @@ public final class NetworkedSwarm {
             NodeDescription.EMPTY.withHostname(Optional.of(name)));
     leader.open(
         hello
-            .following(agent.follows)
+            .withEpoch(agent.follows)
             .withTable(Optional.of(agent.table).filter(any -> agent.offers).map(TableDigest::of)),
         agent.source.orElse(name),
         verdict -> {
@@ -353,7 +353,7 @@ public final class NetworkedSwarm {
   }
 
   public Map<NodeId, ShownStatus> shown() {
-    return leader.shown();
+    return leader.liveStatuses();
   }
 
   /** One heartbeat of one agent, and the turn that follows it. */
@@ -470,23 +470,23 @@ public final class NetworkedSwarm {
   private void settle() {
     for (int turns = 0; turns < 1_000; turns++) {
       turnsTaken++;
-      leader.heartbeats(unread.take(), context.clusterMillis(), context.clusterMillis());
+      leader.heartbeats(unread.drain(), context.clusterMillis(), context.clusterMillis());
       List<Proposal> proposed = new ArrayList<>();
       long before = THREADS.getCurrentThreadAllocatedBytes();
       Leader.Turn turn = leader.turn(context, proposed::add);
       List<ProbeRequest> probes = turn.probes();
-      againAtMillis = turn.againAtMillis();
+      againAtMillis = turn.nextTurnMillis();
       turnBytes += THREADS.getCurrentThreadAllocatedBytes() - before;
       for (ProbeRequest probe : probes) {
         PlayedAgent agent = agent(probe.address().replace(":3", ""));
         ProbeResult found =
             new ProbeResult(probe.node(), SELF, agent.kernelAnswers, context.clusterMillis());
-        found = agent.refusesLeader ? found.ofExpiredLeader() : found;
-        leader.probed(agent.locked ? found.locked("") : found);
+        found = agent.refusesLeader ? found.withLeaderExpired() : found;
+        leader.onProbeResult(agent.locked ? found.withLocked("") : found);
       }
       if (!proposed.isEmpty() && entriesLeft-- > 0) {
         commit(proposed.get(0));
-      } else if (probes.isEmpty() && turn.againAtMillis() > 0) {
+      } else if (probes.isEmpty() && turn.nextTurnMillis() > 0) {
         return;
       }
     }
@@ -498,8 +498,8 @@ public final class NetworkedSwarm {
     Applied entry =
         StateReducer.apply(state(), state().appliedIndex() + 1, term, proposal.transaction());
     onApplied.accept(entry);
-    leader.applied(entry);
-    leader.proposalDone(proposal.number(), new Outcome.Committed(state().appliedIndex()));
+    leader.onApplied(entry);
+    leader.onProposalDone(proposal.number(), new Outcome.Committed(state().appliedIndex()));
     assertThat(NetworkInvariants.doubles(state().objects())).isEmpty();
   }
 
@@ -538,7 +538,7 @@ public final class NetworkedSwarm {
 
   /** The message of the node's status. */
   public String remark(String node) {
-    return Optional.ofNullable(leader.shown().get(Clusters.nodeId(node)))
+    return Optional.ofNullable(leader.liveStatuses().get(Clusters.nodeId(node)))
         .map(ShownStatus::message)
         .orElse("");
   }

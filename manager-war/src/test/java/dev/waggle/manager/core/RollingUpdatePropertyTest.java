@@ -6,7 +6,7 @@ import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.serviceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
@@ -232,13 +232,16 @@ class RollingUpdatePropertyTest {
 
   private void checkWanted(Service service, List<Task> tasks, String where) {
     if (tasks.size() > 1) {
-      long dirty = tasks.stream().filter(t -> TaskDirt.isDirty(world.state(), service, t)).count();
+      long dirty =
+          tasks.stream().filter(t -> TaskStaleness.isDirty(world.state(), service, t)).count();
       assertThat(tasks).as(where).hasSize(2);
       assertThat(dirty).as("%s: one old, one new", where).isEqualTo(1);
       assertThat(tasks)
           .as("%s: the old one stays no longer than needed", where)
           .allMatch(
-              t -> t.state() != TaskState.RUNNING || TaskDirt.isDirty(world.state(), service, t));
+              t ->
+                  t.state() != TaskState.RUNNING
+                      || TaskStaleness.isDirty(world.state(), service, t));
     }
   }
 
@@ -328,7 +331,7 @@ class RollingUpdatePropertyTest {
     if (done) {
       assertThat(wanted)
           .as("%s: all are what the spec asks for", what)
-          .noneMatch(task -> TaskDirt.isDirty(world.state(), service, task));
+          .noneMatch(task -> TaskStaleness.isDirty(world.state(), service, task));
     }
   }
 

@@ -210,13 +210,13 @@ public final class ServiceFixture implements Clusters.Part {
 
   /** Adds an update run that is requested but has not begun. */
   public ServiceFixture asked(long run) {
-    bookkeeping = bookkeeping.withUpdateRun(Optional.of(UpdateRun.over(run)));
+    bookkeeping = bookkeeping.withUpdateRun(Optional.of(UpdateRun.pending(run)));
     return this;
   }
 
   /** Adds an update run that began at time 0 with this many slots to replace. */
   public ServiceFixture begun(long run, long slots) {
-    bookkeeping = bookkeeping.withUpdateRun(Optional.of(UpdateRun.over(run).begunWith(slots, 0)));
+    bookkeeping = bookkeeping.withUpdateRun(Optional.of(UpdateRun.pending(run).begin(slots, 0)));
     return updateStatus.isPresent() ? this : updateState(UpdateState.UPDATING);
   }
 

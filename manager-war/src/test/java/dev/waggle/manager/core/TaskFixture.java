@@ -97,13 +97,13 @@ public final class TaskFixture implements Clusters.Part {
 
   /** Marks the task as created by this run of a rolling update. */
   public TaskFixture inRun(long run) {
-    trial = Optional.of(Trial.in(run));
+    trial = Optional.of(Trial.of(run));
     return this;
   }
 
   /** Marks the task as created by this update run, and first seen running at that time. */
   public TaskFixture inRun(long run, long ranAtMillis) {
-    trial = Optional.of(Trial.in(run).withRanAtMillis(ranAtMillis));
+    trial = Optional.of(Trial.of(run).withRanAtMillis(ranAtMillis));
     return this;
   }
 

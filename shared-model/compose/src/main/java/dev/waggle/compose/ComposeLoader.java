@@ -45,26 +45,26 @@ public final class ComposeLoader {
   }
 
   /**
-   * @param bound relative bind sources of earlier deploys; writable ones stay bind mounts
+   * @param priorBinds relative bind sources of earlier deploys; writable ones stay bind mounts
    */
   public static Loaded load(
-      String name, Dialect dialect, StackSource request, Sources sources, Set<String> bound) {
-    return new ComposeLoader(dialect, request, sources).run(Optional.of(name), bound);
+      String name, Dialect dialect, StackSource request, Sources sources, Set<String> priorBinds) {
+    return new ComposeLoader(dialect, request, sources).run(Optional.of(name), priorBinds);
   }
 
   public static Rendered config(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
-    ComposeLoader load = new ComposeLoader(dialect, request, sources);
-    Loaded loaded = load.run(name, Set.of());
+    ComposeLoader composeLoader = new ComposeLoader(dialect, request, sources);
+    Loaded loaded = composeLoader.run(name, Set.of());
     return new Rendered(
         loaded,
         loaded.isRefused()
             ? ""
             : YamlText.of(Map.of("name", loaded.name()))
-                + YamlText.of(load.project.orElseThrow().root()));
+                + YamlText.of(composeLoader.project.orElseThrow().root()));
   }
 
-  private Loaded run(Optional<String> name, Set<String> bound) {
+  private Loaded run(Optional<String> name, Set<String> priorBinds) {
     var result =
         new Converted(
             new StackSpecs(List.of(), List.of(), List.of(), List.of()),
@@ -74,7 +74,7 @@ public final class ComposeLoader {
             List.of());
     try {
       project = loader.load(name);
-      result = project.map(whole -> Converter.convert(whole, bound)).orElse(result);
+      result = project.map(merged -> Converter.convert(merged, priorBinds)).orElse(result);
       recording.refuseSentLinks();
     } catch (LoadException e) {
       e.addTo(notes);
@@ -84,7 +84,7 @@ public final class ComposeLoader {
         result.specs(),
         notes.all(),
         List.copyOf(recording.missing),
-        loader.kept(recording.files, recording.variables, result.supplies()),
+        loader.keptSource(recording.files, recording.variables, result.supplies()),
         result.places(),
         result.mountedConfigs(),
         result.binds());

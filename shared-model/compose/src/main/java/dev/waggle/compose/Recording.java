@@ -24,7 +24,7 @@ final class Recording implements Inputs {
   final Map<String, String> variables = new TreeMap<>();
   final Set<Input> missing = new LinkedHashSet<>();
 
-  private final Map<String, Node> linkedOut = new TreeMap<>();
+  private final Map<String, Node> escapingLinks = new TreeMap<>();
   private final Sources sources;
   private final Notes notes;
   private long size;
@@ -46,11 +46,11 @@ final class Recording implements Inputs {
     if (entry instanceof Sources.Content content) {
       return Optional.of(content.bytes());
     }
-    Sources.Absent why = (Sources.Absent) entry;
-    boolean absent = why == Sources.Absent.MISSING || why == Sources.Absent.NO_FILE;
+    Sources.Absent reason = (Sources.Absent) entry;
+    boolean absent = reason == Sources.Absent.MISSING || reason == Sources.Absent.NO_FILE;
     if (need == Need.REQUIRED || (need == Need.OPTIONAL && !absent)) {
       String problem =
-          switch (why) {
+          switch (reason) {
             case MISSING -> " is missing; add it, or name another";
             case NO_FILE -> " is a directory or a device; name a regular file";
             case TOO_LARGE -> " has more than " + maxBytes + " bytes; make it smaller";
@@ -58,7 +58,7 @@ final class Recording implements Inputs {
           };
       notes.error(at, "the file " + at.template().orElse(path) + problem);
       if (absent) {
-        miss(Input.Kind.FILE, path);
+        addMissing(Input.Kind.FILE, path);
       }
     }
     return Optional.empty();
@@ -78,9 +78,9 @@ final class Recording implements Inputs {
   }
 
   @Override
-  public Optional<Payload> mounted(Node at, String path, int maxBytes) {
+  public Optional<Payload> bindSource(Node at, String path, int maxBytes) {
     if (sources.isOutside(path)) {
-      linkedOut.put(path, at);
+      escapingLinks.put(path, at);
       return Optional.empty();
     }
     return file(at, path, maxBytes, Need.PROBE);
@@ -91,8 +91,8 @@ final class Recording implements Inputs {
    * The manager cannot see the symlink, so it would turn the file into a config.
    */
   void refuseSentLinks() {
-    linkedOut.keySet().retainAll(files.keySet());
-    for (Node bind : linkedOut.values()) {
+    escapingLinks.keySet().retainAll(files.keySet());
+    for (Node bind : escapingLinks.values()) {
       notes.error(
           bind,
           "links out of the project, to a file that the stack also reads: use secrets, configs or an absolute path");
@@ -103,14 +103,14 @@ final class Recording implements Inputs {
   public void missingVariable(Node at, String name, String advice) {
     notes.error(
         at, "the variable " + name + " needs a value: " + (advice.isBlank() ? "set it" : advice));
-    miss(Input.Kind.VARIABLE, name);
+    addMissing(Input.Kind.VARIABLE, name);
   }
 
   private Sources.Entry read(Node at, String path, int maxBytes) {
     // People switch an env file off with /dev/null.
-    Payload known = path.equals("/dev/null") ? Payload.of(new byte[0]) : files.get(path);
-    if (known != null) {
-      return known.size() > maxBytes ? Sources.Absent.TOO_LARGE : new Sources.Content(known);
+    Payload cached = path.equals("/dev/null") ? Payload.of(new byte[0]) : files.get(path);
+    if (cached != null) {
+      return cached.size() > maxBytes ? Sources.Absent.TOO_LARGE : new Sources.Content(cached);
     }
     Sources.Entry entry = sources.read(path, maxBytes);
     if (entry instanceof Sources.Content content) {
@@ -125,7 +125,7 @@ final class Recording implements Inputs {
     return entry;
   }
 
-  private void miss(Input.Kind kind, String name) {
+  private void addMissing(Input.Kind kind, String name) {
     if (missing.size() < Notes.MAX_PER_LEVEL) {
       missing.add(new Input(kind, name));
     }

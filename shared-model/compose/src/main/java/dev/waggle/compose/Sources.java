@@ -36,11 +36,11 @@ public interface Sources {
   }
 
   /** Returns sources that hold only the files and variables of a request. */
-  static Sources of(StackSource sent) {
-    return of(sent, Map.of());
+  static Sources of(StackSource request) {
+    return of(request, Map.of());
   }
 
-  static Sources of(StackSource sent, Map<Input, Payload> secrets) {
+  static Sources of(StackSource request, Map<Input, Payload> secrets) {
     return new Sources() {
       @Override
       public Optional<Payload> secret(Input input) {
@@ -49,7 +49,7 @@ public interface Sources {
 
       @Override
       public Entry read(String path, int maxBytes) {
-        Payload bytes = sent.files().get(path);
+        Payload bytes = request.files().get(path);
         if (bytes == null) {
           return Absent.MISSING;
         }
@@ -58,7 +58,7 @@ public interface Sources {
 
       @Override
       public Optional<String> variable(String name) {
-        return Optional.ofNullable(sent.variables().get(name));
+        return Optional.ofNullable(request.variables().get(name));
       }
     };
   }

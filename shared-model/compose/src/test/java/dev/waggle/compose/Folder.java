@@ -71,7 +71,7 @@ final class Folder implements Sources {
   }
 
   String notes() {
-    return String.join("\n", load().notes().stream().map(Note::located).toList());
+    return String.join("\n", load().notes().stream().map(Note::format).toList());
   }
 
   String yaml() {

@@ -33,8 +33,8 @@ public final class ApiSchemas {
           byte[].class, Map.of("type", "string", "format", "byte"),
           Map.class, Map.of("type", "object"));
 
-  private final Map<String, Class<?>> owners = new HashMap<>();
-  private final Map<String, Object> named = new TreeMap<>();
+  private final Map<String, Class<?>> typesByName = new HashMap<>();
+  private final Map<String, Object> schemas = new TreeMap<>();
   private final boolean answersOnly;
 
   /** Creates schemas for requests and answers. No field is required: absent reads as empty. */
@@ -62,7 +62,7 @@ public final class ApiSchemas {
 
   /** The schemas that were referenced so far, by name. */
   public Map<String, Object> components() {
-    return new TreeMap<>(named);
+    return new TreeMap<>(schemas);
   }
 
   private Map<String, Object> of(Type type, String component) {
@@ -90,13 +90,14 @@ public final class ApiSchemas {
     }
     if (form instanceof EnumForm words) {
       return Map.of(
-          "type", "string", "enum", Stream.of(type.getEnumConstants()).map(words::wordOf).toList());
+          "type", "string", "enum", Stream.of(type.getEnumConstants()).map(words::nameOf).toList());
     }
     Class<?> outer = type.getEnclosingClass();
     String name = (outer == null ? "" : name(outer)) + name(type);
-    Class<?> owner = owners.putIfAbsent(name, type);
+    Class<?> owner = typesByName.putIfAbsent(name, type);
     if (owner == null) {
-      named.put(name, form instanceof RecordForm record ? object(record) : union((UnionForm) form));
+      schemas.put(
+          name, form instanceof RecordForm record ? object(record) : union((UnionForm) form));
     } else if (owner != type) {
       throw new IllegalArgumentException("one name for " + owner + " and " + type);
     }
@@ -105,12 +106,12 @@ public final class ApiSchemas {
 
   private Map<String, Object> object(RecordForm record) {
     Map<String, Object> properties = new LinkedHashMap<>();
-    for (Field field : record.named()) {
+    for (Field field : record.namedFields()) {
       Map<String, Object> schema = of(field.type(), field.component());
       properties.put(field.name(), field.isNullWhenAbsent() ? orNull(schema) : schema);
     }
     List<String> required =
-        record.named().stream().filter(Field::isAlwaysAnswered).map(Field::name).toList();
+        record.namedFields().stream().filter(Field::isAlwaysWritten).map(Field::name).toList();
     return answersOnly && !required.isEmpty()
         ? Map.of("type", "object", "properties", properties, "required", required)
         : Map.of("type", "object", "properties", properties);
@@ -118,13 +119,13 @@ public final class ApiSchemas {
 
   /** A {@code $ref} allows no sibling keys, so a nullable reference is inlined. */
   private Map<String, Object> orNull(Map<String, Object> schema) {
-    Map<?, ?> whole =
+    Map<?, ?> resolved =
         schema.get("$ref") instanceof String to
-                && named.get(to.substring(to.lastIndexOf('/') + 1)) instanceof Map<?, ?> target
+                && schemas.get(to.substring(to.lastIndexOf('/') + 1)) instanceof Map<?, ?> target
             ? target
             : schema;
     Map<String, Object> nullable = new TreeMap<>(Map.of("nullable", true));
-    whole.forEach((key, value) -> nullable.put(key.toString(), value));
+    resolved.forEach((key, value) -> nullable.put(key.toString(), value));
     return nullable;
   }
 

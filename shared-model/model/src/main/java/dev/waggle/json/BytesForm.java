@@ -64,20 +64,20 @@ record BytesForm(boolean payload) implements Form {
         return Base64.getDecoder().decode(plain);
       }
     } catch (IllegalArgumentException e) {
-      throw new MalformedJsonException(illegal(plain));
+      throw new MalformedJsonException(errorMessage(plain));
     }
-    throw new MalformedJsonException(illegal(plain));
+    throw new MalformedJsonException(errorMessage(plain));
   }
 
-  private static String illegal(String text) {
+  private static String errorMessage(String text) {
     int at = 0;
-    while (at < text.length() && isDigit(text.charAt(at))) {
+    while (at < text.length() && isBase64(text.charAt(at))) {
       at++;
     }
     return "illegal base64 data at input byte " + at;
   }
 
-  private static boolean isDigit(char c) {
+  private static boolean isBase64(char c) {
     return c >= 'A' && c <= 'Z'
         || c >= 'a' && c <= 'z'
         || c >= '0' && c <= '9'

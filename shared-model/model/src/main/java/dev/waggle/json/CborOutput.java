@@ -14,7 +14,7 @@ public final class CborOutput extends ByteArrayOutputStream {
   }
 
   /** A form must call this when it writes what it would not read back as an equal value. */
-  static void lossy(JsonGenerator out) {
+  static void markLossy(JsonGenerator out) {
     if (out.getOutputTarget() instanceof CborOutput output) {
       output.lossless = false;
     }
@@ -22,10 +22,10 @@ public final class CborOutput extends ByteArrayOutputStream {
 
   /** Replaces unpaired surrogates, which truncation can leave and CBOR cannot encode. */
   static String writable(String text, JsonGenerator out) {
-    String whole = out instanceof CBORGenerator ? Unicode.repaired(text) : text;
-    if (!whole.equals(text)) {
-      lossy(out);
+    String repaired = out instanceof CBORGenerator ? Unicode.repaired(text) : text;
+    if (!repaired.equals(text)) {
+      markLossy(out);
     }
-    return whole;
+    return repaired;
   }
 }

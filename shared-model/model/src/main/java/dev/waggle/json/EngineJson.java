@@ -189,7 +189,7 @@ public final class EngineJson {
   /** Decodes a client's JSON, and rejects UTF-16 and invalid UTF-8, which the parser accepts. */
   public <T> T fromClient(byte[] json, Class<T> type) {
     if (!isUtf8(json)) {
-      throw new MalformedJsonException("invalid JSON: " + GoSyntax.complaint(json, NOT_UTF_8));
+      throw new MalformedJsonException("invalid JSON: " + GoSyntax.diagnose(json, NOT_UTF_8));
     }
     return fromJson(json, type);
   }
@@ -226,9 +226,9 @@ public final class EngineJson {
     } catch (StreamConstraintsException e) {
       throw new MalformedJsonException(
           "invalid JSON: "
-              + GoSyntax.complaint(json, e.getOriginalMessage().replaceFirst(", from `.*`", "")));
+              + GoSyntax.diagnose(json, e.getOriginalMessage().replaceFirst(", from `.*`", "")));
     } catch (IOException e) {
-      throw new MalformedJsonException("invalid JSON: " + GoSyntax.complaint(json, NOT_UTF_8));
+      throw new MalformedJsonException("invalid JSON: " + GoSyntax.diagnose(json, NOT_UTF_8));
     }
   }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class EnumForm implements Form {
   private final Class<?> type;
   private final Object first;
-  private final Map<Object, String> words = new HashMap<>();
+  private final Map<Object, String> names = new HashMap<>();
   private final Map<String, Object> constants = new HashMap<>();
 
   EnumForm(Class<?> type) {
@@ -22,13 +22,13 @@ final class EnumForm implements Form {
     Object[] all = type.getEnumConstants();
     this.first = all[0];
     for (Object constant : all) {
-      String word = word(constant);
-      words.put(constant, word);
-      constants.put(word.toLowerCase(Locale.ROOT), constant);
+      String name = apiNameOf(constant);
+      names.put(constant, name);
+      constants.put(name.toLowerCase(Locale.ROOT), constant);
     }
   }
 
-  private static String word(Object constant) {
+  private static String apiNameOf(Object constant) {
     Enum<?> e = (Enum<?>) constant;
     try {
       Method apiName = e.getDeclaringClass().getMethod("apiName");
@@ -41,25 +41,25 @@ final class EnumForm implements Form {
     }
   }
 
-  String wordOf(Object constant) {
-    String word = words.get(constant);
-    if (word == null) {
+  String nameOf(Object constant) {
+    String name = names.get(constant);
+    if (name == null) {
       throw new IllegalArgumentException(constant + " is no " + type.getName());
     }
-    return word;
+    return name;
   }
 
-  Object constantOf(String word) {
-    @Nullable Object constant = constants.get(word.toLowerCase(Locale.ROOT));
+  Object constantOf(String name) {
+    @Nullable Object constant = constants.get(name.toLowerCase(Locale.ROOT));
     if (constant == null) {
-      throw new MalformedJsonException("invalid " + type.getSimpleName() + ": \"" + word + "\"");
+      throw new MalformedJsonException("invalid " + type.getSimpleName() + ": \"" + name + "\"");
     }
     return constant;
   }
 
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {
-    out.writeString(wordOf(value));
+    out.writeString(nameOf(value));
   }
 
   @Override

@@ -16,7 +16,7 @@ final class Field {
   private final String name;
   private final boolean isExtra;
   private final boolean nullWhenAbsent;
-  private final boolean leftOutWhenZero;
+  private final boolean omitWhenZero;
   private final RecordComponent declared;
   private final Method accessor;
   private final Forms forms;
@@ -29,7 +29,7 @@ final class Field {
     this.name = FieldNames.of(record, component);
     this.isExtra = declared.getType() == Extra.class;
     this.nullWhenAbsent = FieldNames.nullWhenAbsent(record, component);
-    this.leftOutWhenZero = FieldNames.leftOutWhenZero(record, component);
+    this.omitWhenZero = FieldNames.omitWhenZero(record, component);
     this.accessor = declared.getAccessor();
     this.accessor.setAccessible(true);
   }
@@ -51,10 +51,10 @@ final class Field {
   }
 
   /** Whether every API response has this field, even if only as null. */
-  boolean isAlwaysAnswered() {
+  boolean isAlwaysWritten() {
     boolean optional =
         declared.getType() == Optional.class || declared.getType() == OptionalLong.class;
-    return !leftOutWhenZero && (nullWhenAbsent || !optional);
+    return !omitWhenZero && (nullWhenAbsent || !optional);
   }
 
   boolean isExtra() {
@@ -63,12 +63,12 @@ final class Field {
 
   /** The form is resolved lazily, so that records may contain each other. */
   Form form() {
-    Form known = form;
-    if (known == null) {
-      known = forms.of(declared.getGenericType(), component);
-      form = known;
+    Form cached = form;
+    if (cached == null) {
+      cached = forms.of(declared.getGenericType(), component);
+      form = cached;
     }
-    return known;
+    return cached;
   }
 
   Object get(Object record) {
@@ -77,14 +77,14 @@ final class Field {
 
   void write(Object record, JsonGenerator out, boolean log) throws IOException {
     Object value = get(record);
-    if (isLeftOut(value, log)) {
+    if (isOmitted(value, log)) {
       return;
     }
     out.writeFieldName(name);
     form().write(value, out);
   }
 
-  boolean isLeftOut(Object value, boolean log) {
+  boolean isOmitted(Object value, boolean log) {
     if (value instanceof Optional<?> o && o.isEmpty()
         || value instanceof OptionalLong n && n.isEmpty()) {
       return log || !nullWhenAbsent;
@@ -92,6 +92,6 @@ final class Field {
     if (value instanceof Extra e) {
       return e.isEmpty();
     }
-    return !log && leftOutWhenZero && value.equals(form().absent());
+    return !log && omitWhenZero && value.equals(form().absent());
   }
 }

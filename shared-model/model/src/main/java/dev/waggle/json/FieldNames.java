@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** Derives the API's field names and encoding rules from the names of record components. */
 final class FieldNames {
-  private static final Map<String, String> WORDS =
+  private static final Map<String, String> ACRONYMS =
       Map.ofEntries(
           Map.entry("id", "ID"),
           Map.entry("uid", "UID"),
@@ -60,7 +60,7 @@ final class FieldNames {
           "NetworkIpam.config");
 
   /** Left out of answers when zero, false or empty, although always there in the model. */
-  private static final Set<String> LEFT_OUT_WHEN_ZERO =
+  private static final Set<String> OMIT_WHEN_ZERO =
       Set.of(
           "Task.slot",
           "JobIteration.index",
@@ -102,25 +102,25 @@ final class FieldNames {
     int start = 0;
     for (int i = 1; i <= component.length(); i++) {
       if (i == component.length() || Character.isUpperCase(component.charAt(i))) {
-        name.append(word(component.substring(start, i)));
+        name.append(capitalize(component.substring(start, i)));
         start = i;
       }
     }
     return name.toString();
   }
 
-  private static String word(String text) {
+  private static String capitalize(String text) {
     String lower = Character.toLowerCase(text.charAt(0)) + text.substring(1);
-    String known = WORDS.get(lower);
-    return known != null ? known : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    String acronym = ACRONYMS.get(lower);
+    return acronym != null ? acronym : Character.toUpperCase(text.charAt(0)) + text.substring(1);
   }
 
   static boolean nullWhenAbsent(Class<?> record, String component) {
     return NULL_WHEN_ABSENT.contains(record.getSimpleName() + "." + component);
   }
 
-  static boolean leftOutWhenZero(Class<?> record, String component) {
-    return LEFT_OUT_WHEN_ZERO.contains(record.getSimpleName() + "." + component);
+  static boolean omitWhenZero(Class<?> record, String component) {
+    return OMIT_WHEN_ZERO.contains(record.getSimpleName() + "." + component);
   }
 
   static String numberType(String component) {

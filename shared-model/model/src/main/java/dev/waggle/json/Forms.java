@@ -34,13 +34,13 @@ final class Forms {
   }
 
   Form of(Class<?> type) {
-    Form known = byClass.get(type);
-    if (known != null) {
-      return known;
+    Form cached = byClass.get(type);
+    if (cached != null) {
+      return cached;
     }
-    Form made = make(type);
-    Form raced = byClass.putIfAbsent(type, made);
-    return raced != null ? raced : made;
+    Form created = make(type);
+    Form existing = byClass.putIfAbsent(type, created);
+    return existing != null ? existing : created;
   }
 
   /**

@@ -10,31 +10,31 @@ final class GoSyntax {
   private static final int MAX_DEPTH = EngineJson.MAX_NESTING;
 
   private final String text;
-  private int at;
+  private int pos;
   private int depth;
 
   private GoSyntax(String text) {
     this.text = text;
   }
 
-  /** Returns Go's error message, or {@code otherwise} if the syntax is valid. */
-  static String complaint(byte[] json, String otherwise) {
+  /** Returns Go's error message, or {@code fallback} if the syntax is valid. */
+  static String diagnose(byte[] json, String fallback) {
     // Go reports the offending byte, not the character that starts with it.
     GoSyntax scan = new GoSyntax(new String(json, StandardCharsets.ISO_8859_1));
     try {
       scan.value();
-      scan.space();
-      return scan.at < scan.text.length() ? "unexpected content after JSON" : otherwise;
-    } catch (Complaint e) {
-      return e.words;
+      scan.skipSpace();
+      return scan.pos < scan.text.length() ? "unexpected content after JSON" : fallback;
+    } catch (SyntaxError e) {
+      return e.message;
     }
   }
 
-  private void value() throws Complaint {
-    space();
+  private void value() throws SyntaxError {
+    skipSpace();
     char c = peek();
     if (++depth > MAX_DEPTH && (c == '{' || c == '[')) {
-      throw wrong("exceeded max depth");
+      throw error("exceeded max depth");
     }
     if (c == '{') {
       object();
@@ -51,157 +51,157 @@ final class GoSyntax {
     } else if (c == 'n') {
       literal("null");
     } else {
-      throw wrong("looking for beginning of value");
+      throw error("looking for beginning of value");
     }
     depth--;
   }
 
-  private void object() throws Complaint {
-    at++;
-    space();
+  private void object() throws SyntaxError {
+    pos++;
+    skipSpace();
     if (peek() == '}') {
-      at++;
+      pos++;
       return;
     }
     while (true) {
-      space();
+      skipSpace();
       expect('"', "looking for beginning of object key string");
-      at--;
+      pos--;
       string();
-      space();
+      skipSpace();
       expect(':', "after object key");
       value();
-      space();
+      skipSpace();
       if (peek() == '}') {
-        at++;
+        pos++;
         return;
       }
       expect(',', "after object key:value pair");
     }
   }
 
-  private void array() throws Complaint {
-    at++;
-    space();
+  private void array() throws SyntaxError {
+    pos++;
+    skipSpace();
     if (peek() == ']') {
-      at++;
+      pos++;
       return;
     }
     while (true) {
       value();
-      space();
+      skipSpace();
       if (peek() == ']') {
-        at++;
+        pos++;
         return;
       }
       expect(',', "after array element");
     }
   }
 
-  private void string() throws Complaint {
-    at++;
+  private void string() throws SyntaxError {
+    pos++;
     while (peek() != '"') {
       if (peek() < ' ') {
-        throw wrong("in string literal");
+        throw error("in string literal");
       }
       if (peek() == '\\') {
-        at++;
+        pos++;
         escape();
       } else {
-        at++;
+        pos++;
       }
     }
-    at++;
+    pos++;
   }
 
-  private void escape() throws Complaint {
+  private void escape() throws SyntaxError {
     char c = peek();
     if ("\"\\/bfnrt".indexOf(c) >= 0) {
-      at++;
+      pos++;
       return;
     }
     if (c != 'u') {
-      throw wrong("in string escape code");
+      throw error("in string escape code");
     }
-    at++;
-    for (int i = 0; i < 4; i++, at++) {
+    pos++;
+    for (int i = 0; i < 4; i++, pos++) {
       if (Character.digit(peek(), 16) < 0) {
-        throw wrong("in \\u hexadecimal character escape");
+        throw error("in \\u hexadecimal character escape");
       }
     }
   }
 
-  private void number() throws Complaint {
+  private void number() throws SyntaxError {
     if (peek() == '-') {
-      at++;
+      pos++;
     }
     if (!isDigit(peek())) {
-      throw wrong("in numeric literal");
+      throw error("in numeric literal");
     }
     if (peek() == '0') {
-      at++;
+      pos++;
     } else {
       digits();
     }
-    if (more() && peek() == '.') {
-      at++;
+    if (hasMore() && peek() == '.') {
+      pos++;
       if (!isDigit(peek())) {
-        throw wrong("after decimal point in numeric literal");
+        throw error("after decimal point in numeric literal");
       }
       digits();
     }
-    if (more() && (peek() == 'e' || peek() == 'E')) {
-      at++;
+    if (hasMore() && (peek() == 'e' || peek() == 'E')) {
+      pos++;
       if (peek() == '+' || peek() == '-') {
-        at++;
+        pos++;
       }
       if (!isDigit(peek())) {
-        throw wrong("in exponent of numeric literal");
+        throw error("in exponent of numeric literal");
       }
       digits();
     }
   }
 
   private void digits() {
-    while (more() && isDigit(text.charAt(at))) {
-      at++;
+    while (hasMore() && isDigit(text.charAt(pos))) {
+      pos++;
     }
   }
 
-  private void literal(String word) throws Complaint {
-    for (int i = 0; i < word.length(); i++, at++) {
+  private void literal(String word) throws SyntaxError {
+    for (int i = 0; i < word.length(); i++, pos++) {
       if (peek() != word.charAt(i)) {
-        throw wrong("in literal " + word + " (expecting " + quoted(word.charAt(i)) + ")");
+        throw error("in literal " + word + " (expecting " + quoted(word.charAt(i)) + ")");
       }
     }
   }
 
-  private void expect(char c, String where) throws Complaint {
+  private void expect(char c, String where) throws SyntaxError {
     if (peek() != c) {
-      throw wrong(where);
+      throw error(where);
     }
-    at++;
+    pos++;
   }
 
-  private void space() {
-    while (more() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-      at++;
+  private void skipSpace() {
+    while (hasMore() && " \t\r\n".indexOf(text.charAt(pos)) >= 0) {
+      pos++;
     }
   }
 
-  private boolean more() {
-    return at < text.length();
+  private boolean hasMore() {
+    return pos < text.length();
   }
 
-  private char peek() throws Complaint {
-    if (!more()) {
-      throw new Complaint("unexpected EOF");
+  private char peek() throws SyntaxError {
+    if (!hasMore()) {
+      throw new SyntaxError("unexpected EOF");
     }
-    return text.charAt(at);
+    return text.charAt(pos);
   }
 
-  private Complaint wrong(String where) {
-    return new Complaint("invalid character " + quoted(text.charAt(at)) + " " + where);
+  private SyntaxError error(String where) {
+    return new SyntaxError("invalid character " + quoted(text.charAt(pos)) + " " + where);
   }
 
   private static String quoted(char c) {
@@ -215,20 +215,20 @@ final class GoSyntax {
   }
 
   private static String control(char c) {
-    int known = "\t\n\r".indexOf(c);
-    return known < 0 ? String.format("\\x%02x", (int) c) : "\\" + "tnr".charAt(known);
+    int index = "\t\n\r".indexOf(c);
+    return index < 0 ? String.format("\\x%02x", (int) c) : "\\" + "tnr".charAt(index);
   }
 
   private static boolean isDigit(char c) {
     return c >= '0' && c <= '9';
   }
 
-  private static final class Complaint extends Exception {
-    private final String words;
+  private static final class SyntaxError extends Exception {
+    private final String message;
 
-    private Complaint(String words) {
-      super(words, null, false, false);
-      this.words = words;
+    private SyntaxError(String message) {
+      super(message, null, false, false);
+      this.message = message;
     }
   }
 }

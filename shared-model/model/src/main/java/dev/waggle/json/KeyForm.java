@@ -15,7 +15,7 @@ record KeyForm(Function<Object, String> write, Function<String, Object> read) {
     }
     if (type.isEnum()) {
       EnumForm words = new EnumForm(type);
-      return new KeyForm(words::wordOf, words::constantOf);
+      return new KeyForm(words::nameOf, words::constantOf);
     }
     if (type.isRecord() && type.getRecordComponents()[0].getType() == String.class) {
       Method accessor = type.getRecordComponents()[0].getAccessor();

@@ -28,7 +28,7 @@ final class Mismatch extends RuntimeException {
     return new Mismatch("number " + in.getText(), goType);
   }
 
-  Mismatch in(String outerStruct, String field) {
+  Mismatch prependField(String outerStruct, String field) {
     if (struct == null) {
       struct = outerStruct;
     }

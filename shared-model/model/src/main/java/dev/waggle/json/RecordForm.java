@@ -41,9 +41,9 @@ final class RecordForm implements Form {
   private final boolean log;
   private final Constructor<?> constructor;
   private final List<Field> fields = new ArrayList<>();
-  private final List<Field> written = new ArrayList<>();
-  private final Map<String, Integer> exact = new HashMap<>();
-  private final Map<String, Integer> anyCase = new HashMap<>();
+  private final List<Field> writtenFields = new ArrayList<>();
+  private final Map<String, Integer> indexByName = new HashMap<>();
+  private final Map<String, Integer> indexByLowerName = new HashMap<>();
   private int extra = -1;
 
   RecordForm(Class<?> type, Forms forms) {
@@ -64,10 +64,10 @@ final class RecordForm implements Form {
     if (!log && field.component().equals(BOOKKEEPING)) {
       return;
     }
-    written.add(field);
-    if (!isFlat(field)) {
-      exact.put(field.name(), index);
-      anyCase.put(lower(field.name()), index);
+    writtenFields.add(field);
+    if (!isInlined(field)) {
+      indexByName.put(field.name(), index);
+      indexByLowerName.put(lower(field.name()), index);
     }
   }
 
@@ -75,22 +75,22 @@ final class RecordForm implements Form {
     return fields;
   }
 
-  List<Field> named() {
-    return written.stream().filter(field -> !isFlat(field)).toList();
+  List<Field> namedFields() {
+    return writtenFields.stream().filter(field -> !isInlined(field)).toList();
   }
 
   /** Unknown fields are one nested field in the log, and are inlined in the API. */
-  private boolean isFlat(Field field) {
+  private boolean isInlined(Field field) {
     return !log && field.isExtra();
   }
 
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {
-    Object shown = !log && value instanceof AnswerForm<?> a ? answered(a) : value;
+    Object shown = !log && value instanceof AnswerForm<?> a ? redact(a) : value;
     out.writeStartObject(shown);
-    for (Field field : written) {
-      if (isFlat(field)) {
-        writeFlat((Extra) field.get(shown), out);
+    for (Field field : writtenFields) {
+      if (isInlined(field)) {
+        writeInlined((Extra) field.get(shown), out);
       } else {
         field.write(shown, out, log);
       }
@@ -98,11 +98,11 @@ final class RecordForm implements Form {
     out.writeEndObject();
   }
 
-  private static Object answered(AnswerForm<?> value) {
+  private static Object redact(AnswerForm<?> value) {
     return (Object) value.redacted();
   }
 
-  private static void writeFlat(Extra extra, JsonGenerator out) throws IOException {
+  private static void writeInlined(Extra extra, JsonGenerator out) throws IOException {
     for (Map.Entry<String, String> e : extra.fields().entrySet()) {
       // Version 0.2 stored these query parameters as unknown fields.
       if (!QUERY_PARAMETERS.contains(e.getKey())) {
@@ -122,9 +122,9 @@ final class RecordForm implements Form {
     Map<String, String> unknown = new TreeMap<>();
     for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
       in.nextToken();
-      @Nullable Integer index = exact.get(name);
+      @Nullable Integer index = indexByName.get(name);
       boolean isExact = index != null;
-      index = isExact ? index : anyCase.get(lower(name));
+      index = isExact ? index : indexByLowerName.get(lower(name));
       if (index == null) {
         readUnknown(in, name, unknown);
       } else if (!isExact && byExactName[index]) {
@@ -155,7 +155,7 @@ final class RecordForm implements Form {
       Object value = field.form().read(in);
       values[index] = value == UnionForm.NONE ? null : value;
     } catch (Mismatch e) {
-      throw e.in(GoNames.struct(type), field.name());
+      throw e.prependField(GoNames.struct(type), field.name());
     }
   }
 

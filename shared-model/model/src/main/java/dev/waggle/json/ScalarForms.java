@@ -16,17 +16,17 @@ final class ScalarForms {
   static final Form TEXT = new Text();
   static final Form BOOL = new Bool();
   static final Form INT = new Int();
-  static final Form DOUBLE = new Real();
+  static final Form DOUBLE = new DoubleForm();
   static final Form DURATION = new Nanos();
 
   private ScalarForms() {}
 
   /** The form of a {@code long} that a client knows as this Go type. */
   static Form number(String goType) {
-    return new Whole(goType);
+    return new LongForm(goType);
   }
 
-  private static long whole(JsonParser in, String goType) throws IOException {
+  private static long readLong(JsonParser in, String goType) throws IOException {
     JsonToken token = in.currentToken();
     if (token == JsonToken.VALUE_NUMBER_FLOAT) {
       throw Mismatch.number(in, goType);
@@ -91,11 +91,11 @@ final class ScalarForms {
     }
   }
 
-  private record Whole(String goType) implements Form {
+  private record LongForm(String goType) implements Form {
     @Override
     public void write(Object value, JsonGenerator out) throws IOException {
       if (!fits((Long) value)) {
-        CborOutput.lossy(out);
+        CborOutput.markLossy(out);
       }
       out.writeNumber((Long) value);
     }
@@ -106,7 +106,7 @@ final class ScalarForms {
 
     @Override
     public Object read(JsonParser in) throws IOException {
-      long value = whole(in, goType);
+      long value = readLong(in, goType);
       if (!fits(value)) {
         throw Mismatch.number(in, goType);
       }
@@ -127,7 +127,7 @@ final class ScalarForms {
 
     @Override
     public Object read(JsonParser in) throws IOException {
-      long value = whole(in, goType());
+      long value = readLong(in, goType());
       if (value != (int) value) {
         throw Mismatch.number(in, goType());
       }
@@ -146,12 +146,12 @@ final class ScalarForms {
   }
 
   /** Writes a double as clients expect it: {@code 0}, not {@code 0.0}, and without exponent. */
-  private static final class Real implements Form {
+  private static final class DoubleForm implements Form {
     @Override
     public void write(Object value, JsonGenerator out) throws IOException {
       BigDecimal exact = BigDecimal.valueOf((Double) value).stripTrailingZeros();
       if (!value.equals(exact.doubleValue())) {
-        CborOutput.lossy(out); // negative zero
+        CborOutput.markLossy(out); // negative zero
       }
       out.writeNumber(exact.scale() < 0 ? exact.setScale(0) : exact);
     }
@@ -192,7 +192,7 @@ final class ScalarForms {
 
     @Override
     public Object read(JsonParser in) throws IOException {
-      return Duration.ofNanos(whole(in, goType()));
+      return Duration.ofNanos(readLong(in, goType()));
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 final class SizeBound {
   /** The size of the largest scalars: a decimal fraction, or seconds plus nanoseconds. */
-  private static final int LONGEST_SCALAR = 15;
+  private static final int MAX_SCALAR_BYTES = 15;
 
   private SizeBound() {}
 
@@ -27,7 +27,7 @@ final class SizeBound {
     } else if (form instanceof ValueForm identity) {
       return of(identity.inner(), identity.unwrap(value));
     } else if (form instanceof EnumForm words) {
-      return text(words.wordOf(value));
+      return text(words.nameOf(value));
     } else if (form instanceof UnionForm) {
       return 1 + text(value.getClass().getSimpleName()) + of(Forms.LOG.of(value.getClass()), value);
     } else if (form instanceof ListForm list) {
@@ -44,15 +44,15 @@ final class SizeBound {
     long bytes = 2;
     for (Field field : form.fields()) {
       Object value = field.get(record);
-      if (!field.isLeftOut(value, true)) {
-        bytes += sized(field.name().length()) + of(field.form(), value);
+      if (!field.isOmitted(value, true)) {
+        bytes += withHeader(field.name().length()) + of(field.form(), value);
       }
     }
     return bytes;
   }
 
   private static long list(Form element, List<?> list) {
-    long bytes = head(list.size());
+    long bytes = headerSize(list.size());
     for (Object one : list) {
       bytes += of(element, one);
     }
@@ -60,7 +60,7 @@ final class SizeBound {
   }
 
   private static long map(MapForm form, Map<?, ?> map) {
-    long bytes = 1 + head(map.size());
+    long bytes = 1 + headerSize(map.size());
     for (Map.Entry<?, ?> one : map.entrySet()) {
       bytes += text(form.key().write().apply(one.getKey())) + of(form.element(), one.getValue());
     }
@@ -69,17 +69,17 @@ final class SizeBound {
 
   private static long scalar(Object value) {
     if (value instanceof Long number) {
-      return head(number);
+      return headerSize(number);
     } else if (value instanceof Boolean) {
       return 1;
     } else if (value instanceof Payload payload) {
-      return sized(payload.size());
+      return withHeader(payload.size());
     } else if (value instanceof byte[] bytes) {
-      return sized(bytes.length);
+      return withHeader(bytes.length);
     } else if (value instanceof Double real) {
-      return LONGEST_SCALAR + Math.max(0, Math.getExponent(real)) / Byte.SIZE; // plain notation
+      return MAX_SCALAR_BYTES + Math.max(0, Math.getExponent(real)) / Byte.SIZE; // plain notation
     }
-    return LONGEST_SCALAR;
+    return MAX_SCALAR_BYTES;
   }
 
   private static long text(String text) {
@@ -87,15 +87,15 @@ final class SizeBound {
     for (int i = 0; i < text.length(); i++) {
       bytes += text.charAt(i) < 0x80 ? 1 : 3;
     }
-    return sized(bytes);
+    return withHeader(bytes);
   }
 
-  private static long sized(int bytes) {
-    return head(bytes) + bytes;
+  private static long withHeader(int bytes) {
+    return headerSize(bytes) + bytes;
   }
 
   /** The CBOR size of an integer, or of the length prefix of a string or list. */
-  private static long head(long number) {
+  private static long headerSize(long number) {
     if (number < 0 || number > Integer.MAX_VALUE) {
       return 9;
     }

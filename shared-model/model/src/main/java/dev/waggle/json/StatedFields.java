@@ -26,7 +26,7 @@ public final class StatedFields {
 
   public static StatedFields of(Record sent) {
     StatedFields fields = new StatedFields();
-    fields.record("", sent);
+    fields.visitRecord("", sent);
     return fields;
   }
 
@@ -39,7 +39,7 @@ public final class StatedFields {
     return new TreeSet<>(unknown);
   }
 
-  private void record(String prefix, Object record) {
+  private void visitRecord(String prefix, Object record) {
     RecordForm form = (RecordForm) Forms.API.of(record.getClass());
     for (Field field : form.fields()) {
       Object value = field.get(record);
@@ -48,23 +48,23 @@ public final class StatedFields {
             .filter(one -> !ZERO_TEXTS.contains(one.getValue()))
             .forEach(one -> unknown.add(prefix + one.getKey()));
       } else if (!Optional.empty().equals(value)) {
-        value(prefix + field.name(), value);
+        visit(prefix + field.name(), value);
       }
     }
   }
 
-  private void value(String path, Object value) {
+  private void visit(String path, Object value) {
     if (value instanceof Optional<?> optional) {
-      optional.ifPresent(inner -> value(path, inner));
+      optional.ifPresent(inner -> visit(path, inner));
     } else if (value instanceof List<?> list) {
-      list.forEach(element -> value(path, element));
+      list.forEach(element -> visit(path, element));
     } else if (value instanceof Record && value.getClass().isMemberClass()) {
       // A variant of a union counts as set even if it has no fields.
       String kind = path + "." + value.getClass().getSimpleName();
       known.add(kind);
-      record(kind + ".", value);
+      visitRecord(kind + ".", value);
     } else if (value instanceof Record) {
-      record(path + ".", value);
+      visitRecord(path + ".", value);
     } else if (!ZEROS.contains(value)) {
       known.add(path);
     }

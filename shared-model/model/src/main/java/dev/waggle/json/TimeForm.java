@@ -47,13 +47,13 @@ record TimeForm(boolean log) implements Form {
     }
     LocalDateTime at = LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC);
     char[] text = "0000-00-00T00:00:00.000000000Z".toCharArray();
-    digits(at.getYear(), text, 3);
-    digits(at.getMonthValue(), text, 6);
-    digits(at.getDayOfMonth(), text, 9);
-    digits(at.getHour(), text, 12);
-    digits(at.getMinute(), text, 15);
-    digits(at.getSecond(), text, 18);
-    digits(time.getNano(), text, 28);
+    putDigits(at.getYear(), text, 3);
+    putDigits(at.getMonthValue(), text, 6);
+    putDigits(at.getDayOfMonth(), text, 9);
+    putDigits(at.getHour(), text, 12);
+    putDigits(at.getMinute(), text, 15);
+    putDigits(at.getSecond(), text, 18);
+    putDigits(time.getNano(), text, 28);
     int end = time.getNano() == 0 ? 19 : 29;
     while (end > 19 && text[end - 1] == '0') {
       end--;
@@ -62,7 +62,7 @@ record TimeForm(boolean log) implements Form {
     return new String(text, 0, end + 1);
   }
 
-  private static void digits(int number, char[] text, int last) {
+  private static void putDigits(int number, char[] text, int last) {
     for (int left = number, at = last; left > 0; left /= 10, at--) {
       text[at] = (char) ('0' + left % 10);
     }

@@ -35,17 +35,17 @@ final class Unicode {
   }
 
   private static String replaced(String text) {
-    StringBuilder whole = new StringBuilder(text.length());
+    StringBuilder result = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (!Character.isSurrogate(c)) {
-        whole.append(c);
+        result.append(c);
       } else if (i + 1 < text.length() && Character.isSurrogatePair(c, text.charAt(i + 1))) {
-        whole.append(c).append(text.charAt(++i));
+        result.append(c).append(text.charAt(++i));
       } else {
-        whole.append(REPLACEMENT);
+        result.append(REPLACEMENT);
       }
     }
-    return whole.toString();
+    return result.toString();
   }
 }

@@ -31,9 +31,9 @@ final class UnionForm implements Form {
       if (permitted.isSealed()) {
         collect(permitted);
       } else {
-        Class<?> twin = byName.put(lower(permitted.getSimpleName()), permitted);
-        if (twin != null) {
-          throw new IllegalArgumentException("one name for " + twin + " and " + permitted);
+        Class<?> duplicate = byName.put(lower(permitted.getSimpleName()), permitted);
+        if (duplicate != null) {
+          throw new IllegalArgumentException("one name for " + duplicate + " and " + permitted);
         }
       }
     }
@@ -65,7 +65,7 @@ final class UnionForm implements Form {
       } else if (found == NONE) {
         found = readOne(in, permitted);
       } else {
-        throw new MalformedJsonException(several());
+        throw new MalformedJsonException(multipleKindsError());
       }
     }
     return found;
@@ -75,11 +75,11 @@ final class UnionForm implements Form {
     try {
       return forms.of(permitted).read(in);
     } catch (Mismatch e) {
-      throw e.in(GoNames.struct(type), permitted.getSimpleName());
+      throw e.prependField(GoNames.struct(type), permitted.getSimpleName());
     }
   }
 
-  private String several() {
+  private String multipleKindsError() {
     return type == ServiceMode.class
         ? "must specify only one service mode"
         : "must specify only one kind of " + type.getSimpleName();

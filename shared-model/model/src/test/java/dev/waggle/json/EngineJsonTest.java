@@ -382,7 +382,7 @@ class EngineJsonTest {
             .withBookkeeping(
                 Task.Bookkeeping.of(7, 99)
                     .withAwaits(Optional.of(new TaskId(ID)), OptionalLong.of(3))
-                    .withTrial(Optional.of(Trial.in(5).withRanAtMillis(6))));
+                    .withTrial(Optional.of(Trial.of(5).withRanAtMillis(6))));
 
     assertThat(API.toJson(task)).doesNotContainIgnoringCase("bookkeeping").doesNotContain("99");
     assertThat(LOG.fromCbor(LOG.toCbor(task), Task.class)).isEqualTo(task);
@@ -394,7 +394,7 @@ class EngineJsonTest {
         API.fromJson("{\"ID\":\"" + ID + "\",\"Spec\":{\"Name\":\"web\"}}", Service.class)
             .withBookkeeping(
                 Service.Bookkeeping.NONE.withUpdateRun(
-                    Optional.of(UpdateRun.over(4711).begunWith(3, 1_000))));
+                    Optional.of(UpdateRun.pending(4711).begin(3, 1_000))));
 
     assertThat(API.toJson(service)).doesNotContainIgnoringCase("run").doesNotContain("4711");
     assertThat(LOG.fromCbor(LOG.toCbor(service), Service.class)).isEqualTo(service);

@@ -81,7 +81,9 @@ public final class AgentDirectory {
 
   /** Whether the agent was told that this node is removed, and has had no session since. */
   public boolean isRemoved(NodeId self) {
-    return read(REMOVAL, KeptRemoval.class).filter(told -> told.node().equals(self)).isPresent()
+    return read(REMOVAL, KeptRemoval.class)
+            .filter(removal -> removal.node().equals(self))
+            .isPresent()
         && managers().isEmpty();
   }
 
@@ -95,7 +97,7 @@ public final class AgentDirectory {
   }
 
   /** Whether the agent still has tasks or networks that it has not removed from the host. */
-  public boolean holdsAnything() {
+  public boolean hasLeftovers() {
     try (DirectoryStream<Path> tasks =
         Files.newDirectoryStream(directory.resolve(TASKS), "*.json")) {
       return tasks.iterator().hasNext() || Files.exists(directory.resolve(NETWORKS));
@@ -109,9 +111,9 @@ public final class AgentDirectory {
     return read(name, KeptFence.class).map(KeptFence::fence);
   }
 
-  private <T> Optional<T> read(String name, Class<T> form) {
+  private <T> Optional<T> read(String name, Class<T> type) {
     try {
-      return Optional.of(SummedJson.fromBytes(Files.readAllBytes(directory.resolve(name)), form));
+      return Optional.of(SummedJson.fromBytes(Files.readAllBytes(directory.resolve(name)), type));
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -36,16 +36,17 @@ public record AssignedRole(int format, Role role, Optional<String> trust) {
     return read(data, Optional.empty());
   }
 
-  /** Like {@link #read(Path)}, but returns {@code before} if the file has not changed since. */
-  public static Optional<Read> read(Path data, Optional<Read> before) {
+  /** Like {@link #read(Path)}, but returns {@code cached} if the file has not changed since. */
+  public static Optional<Read> read(Path data, Optional<Read> cached) {
     Path file = file(data);
     try {
       String stamp = FileStamp.of(file);
-      if (before.filter(read -> read.stamp().equals(stamp)).isPresent()) {
-        return before;
+      if (cached.filter(read -> read.stamp().equals(stamp)).isPresent()) {
+        return cached;
       }
-      AssignedRole told = EngineJson.log().fromJson(Files.readAllBytes(file), AssignedRole.class);
-      return Optional.of(new Read(told.role(), told.trust(), stamp));
+      AssignedRole assigned =
+          EngineJson.log().fromJson(Files.readAllBytes(file), AssignedRole.class);
+      return Optional.of(new Read(assigned.role(), assigned.trust(), stamp));
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -73,7 +73,7 @@ public final class ClassLoaderLeaks {
   private static Object callFromJdk(MethodHandle method)
       throws InterruptedException, ExecutionException, TimeoutException {
     Thread self = Thread.currentThread();
-    ClassLoader ours = self.getContextClassLoader();
+    ClassLoader original = self.getContextClassLoader();
     self.setContextClassLoader(ClassLoader.getSystemClassLoader()); // for the proxy class
     try {
       Callable<?> call = MethodHandleProxies.asInterfaceInstance(Callable.class, method);
@@ -81,7 +81,7 @@ public final class ClassLoaderLeaks {
       ForkJoinPool.commonPool().execute(task);
       return task.get(POOL_SECONDS, TimeUnit.SECONDS);
     } finally {
-      self.setContextClassLoader(ours);
+      self.setContextClassLoader(original);
     }
   }
 

@@ -20,15 +20,15 @@ public final class ContainerdRoot {
 
   private static final String DEFAULT_SOCKET = "/run/containerd/containerd.sock";
 
-  private final Path machine;
-  private Optional<Instant> searched = Optional.empty();
-  private Optional<Path> found = Optional.empty();
+  private final Path fsRoot;
+  private Optional<Instant> cachedStart = Optional.empty();
+  private Optional<Path> cachedRoot = Optional.empty();
 
   /**
-   * @param machine the root directory, with {@code proc} and {@code etc}
+   * @param fsRoot the root directory, with {@code proc} and {@code etc}
    */
-  public ContainerdRoot(Path machine) {
-    this.machine = machine;
+  public ContainerdRoot(Path fsRoot) {
+    this.fsRoot = fsRoot;
   }
 
   /**
@@ -38,18 +38,18 @@ public final class ContainerdRoot {
    */
   public synchronized Optional<Path> find(Optional<String> address) {
     String socket = address.filter(ContainerdRoot::isPath).orElse(DEFAULT_SOCKET);
-    Optional<Instant> started = FileStamp.modified(Path.of(machine.toString(), socket));
-    if (!started.equals(searched)) {
-      searched = started;
-      found =
-          Stream.ofNullable(machine.resolve("proc").toFile().list())
+    Optional<Instant> started = FileStamp.modified(Path.of(fsRoot.toString(), socket));
+    if (!started.equals(cachedStart)) {
+      cachedStart = started;
+      cachedRoot =
+          Stream.ofNullable(fsRoot.resolve("proc").toFile().list())
               .flatMap(Stream::of)
               .map("/proc/"::concat)
               .filter(this::isContainerd)
               .flatMap(process -> rootOf(process, Path.of(socket)).stream())
               .findFirst();
     }
-    return found;
+    return cachedRoot;
   }
 
   /** The process must be root's and outside a container: anyone can fake the name. */
@@ -107,7 +107,7 @@ public final class ContainerdRoot {
 
   private String read(String file) {
     try {
-      return Files.readString(Path.of(machine.toString(), file), StandardCharsets.ISO_8859_1);
+      return Files.readString(Path.of(fsRoot.toString(), file), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       return "";
     }

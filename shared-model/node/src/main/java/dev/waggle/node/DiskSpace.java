@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * error numbers, only the C library's message in the language of the process.
  */
 public final class DiskSpace {
-  private static final long LOW = 1_000_000_000;
+  private static final long LOW_BYTES = 1_000_000_000;
   private static final String NO_SPACE = "no space left on device";
 
   /** Fragments of EDQUOT's translations. Unlike ENOSPC, it cannot be provoked to get its text. */
@@ -43,7 +43,7 @@ public final class DiskSpace {
           "limit dyskowy",
           "hạn ngạch");
 
-  private static final Optional<String> NO_SPACE_HERE = noSpaceHere();
+  private static final Optional<String> LOCALIZED_NO_SPACE = localizedNoSpace();
 
   private DiskSpace() {}
 
@@ -51,7 +51,7 @@ public final class DiskSpace {
   public static boolean isFull(Throwable failure) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable e = failure; e != null && seen.add(e); e = e.getCause()) {
-      if (e instanceof IOException io && saysFull(reason(io))) {
+      if (e instanceof IOException io && meansFull(reason(io))) {
         return true;
       }
     }
@@ -74,7 +74,7 @@ public final class DiskSpace {
 
   /** The free space below which to warn: 1 GB, or a tenth of a small disk. */
   public static long lowMark(long diskBytes) {
-    return Math.min(LOW, diskBytes / 10);
+    return Math.min(LOW_BYTES, diskBytes / 10);
   }
 
   public static boolean isLow(Path path) {
@@ -84,8 +84,8 @@ public final class DiskSpace {
 
   /** Returns the error's text without the file name, which could cause a false match. */
   private static @Nullable String reason(IOException e) {
-    if (e instanceof FileSystemException named) {
-      return named.getReason();
+    if (e instanceof FileSystemException fileError) {
+      return fileError.getReason();
     }
     String message = e.getMessage();
     return message != null && message.startsWith("/") && message.endsWith(")")
@@ -93,18 +93,18 @@ public final class DiskSpace {
         : message;
   }
 
-  private static boolean saysFull(@Nullable String reason) {
+  private static boolean meansFull(@Nullable String reason) {
     if (reason == null) {
       return false;
     }
-    String said = reason.toLowerCase(Locale.ROOT);
-    return said.contains(NO_SPACE)
-        || QUOTA.stream().anyMatch(said::contains)
-        || NO_SPACE_HERE.filter(said::contains).isPresent();
+    String text = reason.toLowerCase(Locale.ROOT);
+    return text.contains(NO_SPACE)
+        || QUOTA.stream().anyMatch(text::contains)
+        || LOCALIZED_NO_SPACE.filter(text::contains).isPresent();
   }
 
   /** Each write to /dev/full fails with ENOSPC, which shows that message in this language. */
-  private static Optional<String> noSpaceHere() {
+  private static Optional<String> localizedNoSpace() {
     try (OutputStream full =
         Files.newOutputStream(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
       return failureOf(full);

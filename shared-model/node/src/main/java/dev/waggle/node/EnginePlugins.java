@@ -104,7 +104,7 @@ public final class EnginePlugins {
 
   private InstalledPlugin inspect(String name) throws IOException {
     if (NAME.matcher(name).matches()) {
-      HttpAnswer answer = ask(name);
+      HttpAnswer answer = fetch(name);
       if (answer.isSuccess()) {
         try {
           return EngineJson.api().fromJson(answer.body(), InstalledPlugin.class);
@@ -119,7 +119,7 @@ public final class EnginePlugins {
     throw notFound(name);
   }
 
-  private HttpAnswer ask(String name) throws IOException {
+  private HttpAnswer fetch(String name) throws IOException {
     try {
       return engine.get("/plugins/" + name + "/json", TIMEOUT);
     } catch (IOException e) {

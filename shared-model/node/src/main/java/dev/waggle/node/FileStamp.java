@@ -28,9 +28,9 @@ public final class FileStamp {
    * @throws NoSuchFileException if the file does not exist
    */
   public static String of(Path file) throws IOException {
-    BasicFileAttributes seen = Files.readAttributes(file, BasicFileAttributes.class);
+    BasicFileAttributes stat = Files.readAttributes(file, BasicFileAttributes.class);
     // Use a number: formatting the time would cost more than the system call.
-    long modified = seen.lastModifiedTime().to(TimeUnit.NANOSECONDS);
-    return seen.fileKey() + "@" + modified + "#" + seen.size();
+    long modified = stat.lastModifiedTime().to(TimeUnit.NANOSECONDS);
+    return stat.fileKey() + "@" + modified + "#" + stat.size();
   }
 }

@@ -16,13 +16,13 @@ public final class HeartbeatCodec {
   private Optional<Heartbeat> last = Optional.empty();
 
   /**
-   * @param hasNews whether the heartbeat differs from the previous one, ignoring usage samples
+   * @param changed whether the heartbeat differs from the previous one, ignoring usage samples
    */
-  public record Read(Heartbeat beat, boolean hasNews) {}
+  public record Read(Heartbeat beat, boolean changed) {}
 
   /** Encodes the next line, including its line feed. */
   public byte[] write(Heartbeat beat) {
-    byte[] text = isNews(beat) || beat.usage().isPresent() ? json(beat) : new byte[0];
+    byte[] text = recordAndCompare(beat) || beat.usage().isPresent() ? json(beat) : new byte[0];
     byte[] line = Arrays.copyOf(text, text.length + 1);
     line[text.length] = '\n';
     return line;
@@ -38,10 +38,10 @@ public final class HeartbeatCodec {
       return new Read(last.get(), false);
     }
     Heartbeat beat = parse(line);
-    return new Read(beat, isNews(beat));
+    return new Read(beat, recordAndCompare(beat));
   }
 
-  private boolean isNews(Heartbeat beat) {
+  private boolean recordAndCompare(Heartbeat beat) {
     Optional<Heartbeat> before = last;
     last = Optional.of(beat.withUsage(Optional.empty()));
     return !last.equals(before);
@@ -49,12 +49,12 @@ public final class HeartbeatCodec {
 
   /** Encodes a heartbeat. If it is too large, drops the per-task usage, which matters least. */
   public static byte[] json(Heartbeat beat) {
-    byte[] whole = EngineJson.log().toJsonBytes(beat, AgentMessage.class);
+    byte[] encoded = EngineJson.log().toJsonBytes(beat, AgentMessage.class);
     return beat.usage()
-        .filter(sample -> whole.length > Heartbeat.MAX_BYTES && !sample.tasks().isEmpty())
+        .filter(sample -> encoded.length > Heartbeat.MAX_BYTES && !sample.tasks().isEmpty())
         .map(sample -> new UsageReport(sample.machine(), sample.size(), sample.disk(), Map.of()))
         .map(smaller -> json(beat.withUsage(Optional.of(smaller))))
-        .orElse(whole);
+        .orElse(encoded);
   }
 
   /** Throws {@code MalformedJsonException} or {@link IllegalArgumentException} on bad input. */

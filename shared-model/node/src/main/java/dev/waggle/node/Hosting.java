@@ -11,11 +11,11 @@ import java.util.Properties;
 public final class Hosting {
   private static final String HEAP = "dev.waggle.heap";
   private static final String STARTED = "dev.waggle.started";
-  private static final Optional<Properties> OF_EAR = ofEar();
+  private static final Optional<Properties> EAR_VALUES = earValues();
 
   private Hosting() {}
 
-  private static Optional<Properties> ofEar() {
+  private static Optional<Properties> earValues() {
     try {
       Class<?> hosted = Class.forName("dev.waggle.hosted.Hosted");
       return Optional.of((Properties) hosted.getField("HANDOVER").get(null));
@@ -26,17 +26,17 @@ public final class Hosting {
 
   /** Whether the server has other applications. */
   public static boolean shared() {
-    return OF_EAR.isPresent();
+    return EAR_VALUES.isPresent();
   }
 
   /** The properties through which the manager WAR and the agent WAR share values. */
   static Properties handover() {
-    return OF_EAR.orElseGet(System::getProperties);
+    return EAR_VALUES.orElseGet(System::getProperties);
   }
 
   /** The bytes of heap from which the node derives its limits. */
   public static long heap() {
-    return OF_EAR
+    return EAR_VALUES
         .map(values -> values.getProperty(HEAP))
         .map(Long::valueOf)
         .orElseGet(Runtime.getRuntime()::maxMemory);
@@ -44,7 +44,7 @@ public final class Hosting {
 
   /** Sets the node's share of a shared server's heap, before its parts are created. */
   public static void heap(long bytes) {
-    OF_EAR.ifPresent(values -> values.setProperty(HEAP, Long.toString(bytes)));
+    EAR_VALUES.ifPresent(values -> values.setProperty(HEAP, Long.toString(bytes)));
   }
 
   /**
@@ -52,11 +52,11 @@ public final class Hosting {
    * the node's own server, which starts the agent only after the manager.
    */
   public static boolean hasManager() {
-    return OF_EAR.map(values -> values.containsKey(STARTED)).orElse(true);
+    return EAR_VALUES.map(values -> values.containsKey(STARTED)).orElse(true);
   }
 
   /** Lets the agent start. */
   public static void managerStarted() {
-    OF_EAR.ifPresent(values -> values.setProperty(STARTED, ""));
+    EAR_VALUES.ifPresent(values -> values.setProperty(STARTED, ""));
   }
 }

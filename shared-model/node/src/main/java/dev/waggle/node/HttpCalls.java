@@ -118,11 +118,11 @@ public final class HttpCalls {
    * @return cancels the request
    */
   public <T> Runnable stream(
-      HttpRequest request, BodyHandler<T> reader, Consumer<Throwable> failed) {
+      HttpRequest request, BodyHandler<T> reader, Consumer<Throwable> onError) {
     CompletableFuture<?> exchange =
         client
             .sendAsync(request, reader)
-            .whenComplete((done, thrown) -> Optional.ofNullable(thrown).ifPresent(failed));
+            .whenComplete((done, thrown) -> Optional.ofNullable(thrown).ifPresent(onError));
     return () -> exchange.cancel(true);
   }
 
@@ -130,7 +130,7 @@ public final class HttpCalls {
   @SuppressWarnings("FutureReturnValueIgnored")
   private CompletableFuture<Response> start(HttpRequest request) {
     CompletableFuture<Response> response = new CompletableFuture<>();
-    Consumer<Throwable> failed =
+    Consumer<Throwable> onError =
         thrown ->
             response.completeExceptionally(
                 thrown instanceof CompletionException && thrown.getCause() != null
@@ -144,10 +144,10 @@ public final class HttpCalls {
           body.getBody()
               .thenApply(bytes -> new HttpAnswer(head.statusCode(), bytes))
               .thenAccept(answer -> response.complete(new Response(answer, head.headers())))
-              .whenComplete((done, thrown) -> Optional.ofNullable(thrown).ifPresent(failed));
+              .whenComplete((done, thrown) -> Optional.ofNullable(thrown).ifPresent(onError));
           return body;
         };
-    Runnable cancel = stream(request, reader, failed);
+    Runnable cancel = stream(request, reader, onError);
     response.whenComplete(
         (done, thrown) -> Optional.ofNullable(thrown).ifPresent(e -> cancel.run()));
     return response;

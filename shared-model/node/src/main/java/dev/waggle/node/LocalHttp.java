@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * LocalHttpExchange} and {@link HttpAnswer} may use only the JDK.
  */
 public final class LocalHttp {
-  private static final Duration PING = Duration.ofSeconds(10);
+  private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
 
   private final Path socket;
 
@@ -27,7 +27,7 @@ public final class LocalHttp {
 
   public boolean answersPing() {
     try {
-      return get("/_ping", PING).isSuccess();
+      return get("/_ping", PING_TIMEOUT).isSuccess();
     } catch (IOException e) {
       return false;
     }

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 public final class LocalHttpExchange implements AutoCloseable {
   private static final int PART_BYTES = 64 << 10;
   private static final int MAX_BYTES = 16 << 20;
-  private static final int LONGEST_LINE = 64 << 10;
+  private static final int MAX_LINE_BYTES = 64 << 10;
   private static final long UNTIL_CLOSED = Long.MAX_VALUE;
 
   private final InputStream in;
@@ -34,7 +34,7 @@ public final class LocalHttpExchange implements AutoCloseable {
   private boolean moreChunks;
 
   /** The remaining bytes of the body, or of the current chunk. */
-  private long left = UNTIL_CLOSED;
+  private long remaining = UNTIL_CLOSED;
 
   /**
    * Reads a response from any connection.
@@ -51,14 +51,14 @@ public final class LocalHttpExchange implements AutoCloseable {
   static LocalHttpExchange send(Path socket, byte[] request, Duration limit) throws IOException {
     SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     LocalHttpExchange exchange =
-        new LocalHttpExchange(Channels.newInputStream(channel), limit, late -> hangUp(channel));
+        new LocalHttpExchange(Channels.newInputStream(channel), limit, late -> disconnect(channel));
     try {
       channel.connect(UnixDomainSocketAddress.of(socket));
       Channels.newOutputStream(channel).write(request);
       return exchange;
     } catch (IOException e) {
       exchange.close();
-      throw exchange.explained(e);
+      throw exchange.translate(e);
     }
   }
 
@@ -77,21 +77,21 @@ public final class LocalHttpExchange implements AutoCloseable {
    */
   public byte[] read() throws IOException {
     status();
-    if (left == 0 && moreChunks) {
-      left = number(line().split(";", 2)[0], 16);
-      moreChunks = left > 0;
+    if (remaining == 0 && moreChunks) {
+      remaining = number(line().split(";", 2)[0], 16);
+      moreChunks = remaining > 0;
       if (!moreChunks) {
         line(); // read the final CRLF, or the server would log a write error
       }
     }
-    int wanted = (int) Math.min(left, PART_BYTES);
-    byte[] part = bytes(wanted);
-    if (left != UNTIL_CLOSED) {
-      if (part.length < wanted) {
-        throw cutOff();
+    int size = (int) Math.min(remaining, PART_BYTES);
+    byte[] part = bytes(size);
+    if (remaining != UNTIL_CLOSED) {
+      if (part.length < size) {
+        throw truncated();
       }
-      left -= wanted;
-      if (left == 0 && moreChunks) {
+      remaining -= size;
+      if (remaining == 0 && moreChunks) {
         line();
       }
     }
@@ -117,7 +117,7 @@ public final class LocalHttpExchange implements AutoCloseable {
   private void readHead() throws IOException {
     String start = new String(bytes("HTTP/1.1 200".length()), ISO_8859_1);
     if (!start.matches("HTTP/1\\.\\d [1-9]\\d\\d")) {
-      throw explained(
+      throw translate(
           new IOException(
               start.isEmpty() ? "the connection was closed" : "the answer is not HTTP"));
     }
@@ -125,11 +125,11 @@ public final class LocalHttpExchange implements AutoCloseable {
     for (String header = line(); !header.isEmpty(); header = line()) {
       String[] field = header.toLowerCase(Locale.ROOT).split(":\\s*", 2);
       if (field.length == 2 && field[0].equals("content-length")) {
-        left = number(field[1], 10);
+        remaining = number(field[1], 10);
       }
       moreChunks |= field[0].equals("transfer-encoding");
     }
-    left = moreChunks ? 0 : left;
+    remaining = moreChunks ? 0 : remaining;
     status = Integer.parseInt(start.substring("HTTP/1.1 ".length()));
   }
 
@@ -139,18 +139,18 @@ public final class LocalHttpExchange implements AutoCloseable {
       if (next[0] == '\n') {
         return line.toString().strip();
       }
-      if (line.append((char) next[0]).length() > LONGEST_LINE) {
+      if (line.append((char) next[0]).length() > MAX_LINE_BYTES) {
         throw new IOException("the answer is not HTTP");
       }
     }
-    throw cutOff();
+    throw truncated();
   }
 
   private byte[] bytes(int count) throws IOException {
     try {
       return in.readNBytes(count);
     } catch (IOException e) {
-      throw explained(e);
+      throw translate(e);
     }
   }
 
@@ -163,21 +163,21 @@ public final class LocalHttpExchange implements AutoCloseable {
     } catch (NumberFormatException e) {
       // Reported below.
     }
-    throw cutOff();
+    throw truncated();
   }
 
-  private static IOException cutOff() {
+  private static IOException truncated() {
     return new IOException("the answer was cut off");
   }
 
-  private IOException explained(IOException failure) {
+  private IOException translate(IOException failure) {
     if (failure instanceof ClosedByInterruptException) {
       return new InterruptedIOException("interrupted while waiting for the answer");
     }
     return timedOut.getNow(false) ? new SocketTimeoutException("no answer in time") : failure;
   }
 
-  private static void hangUp(SocketChannel channel) {
+  private static void disconnect(SocketChannel channel) {
     try {
       channel.close();
     } catch (IOException e) {

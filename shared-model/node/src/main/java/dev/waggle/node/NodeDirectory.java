@@ -55,8 +55,8 @@ public final class NodeDirectory {
    * @throws UncheckedIOException if the file is there but cannot be read or understood
    */
   public Optional<NodeIdentity> identity() {
-    Optional<MembershipFile> kept = membership();
-    return (kept.isPresent() ? kept.get().file(IDENTITY) : read(IDENTITY)).map(this::decoded);
+    Optional<MembershipFile> stored = membership();
+    return (stored.isPresent() ? stored.get().file(IDENTITY) : read(IDENTITY)).map(this::decode);
   }
 
   /**
@@ -66,13 +66,13 @@ public final class NodeDirectory {
    * @param node the node to check; empty to ask whether this directory is in no swarm at all
    */
   public boolean hasEnded(Optional<NodeId> node) {
-    Optional<MembershipFile> kept = membership();
-    Optional<NodeIdentity> now = kept.flatMap(k -> k.file(IDENTITY)).map(this::decoded);
-    if (now.filter(identity -> identity.stage() == Stage.LEAVING).isPresent()) {
+    Optional<MembershipFile> stored = membership();
+    Optional<NodeIdentity> current = stored.flatMap(k -> k.file(IDENTITY)).map(this::decode);
+    if (current.filter(identity -> identity.stage() == Stage.LEAVING).isPresent()) {
       return true;
     }
-    boolean another = node.isPresent() && !now.map(NodeIdentity::nodeId).equals(node);
-    return kept.filter(MembershipFile::certain).isPresent() && (now.isEmpty() || another);
+    boolean otherNode = node.isPresent() && !current.map(NodeIdentity::nodeId).equals(node);
+    return stored.filter(MembershipFile::certain).isPresent() && (current.isEmpty() || otherNode);
   }
 
   /** Returns empty if the file is missing or damaged. */
@@ -90,23 +90,27 @@ public final class NodeDirectory {
    * @throws UncheckedIOException if one cannot be read
    */
   public Optional<NodeCredentials> credentials() {
-    return inFiles().or(unlocked::get);
+    return readFromDisk().or(unlocked::get);
   }
 
   /** Whether the node's keys are kept under an unlock key. */
   public boolean isSealed() {
-    return membership().map(kept -> kept.file(SEALED)).orElseGet(() -> read(SEALED)).isPresent();
+    return membership()
+        .map(stored -> stored.file(SEALED))
+        .orElseGet(() -> read(SEALED))
+        .isPresent();
   }
 
-  private Optional<NodeCredentials> inFiles() {
-    Optional<MembershipFile> kept = membership();
-    return kept.isPresent()
-        ? credentials(text(kept.get(), CERTIFICATE), text(kept.get(), KEY), text(kept.get(), ROOT))
-        : singleFiles();
+  private Optional<NodeCredentials> readFromDisk() {
+    Optional<MembershipFile> stored = membership();
+    return stored.isPresent()
+        ? credentials(
+            text(stored.get(), CERTIFICATE), text(stored.get(), KEY), text(stored.get(), ROOT))
+        : readSeparateFiles();
   }
 
-  private static Optional<String> text(MembershipFile kept, String name) {
-    return kept.file(name).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+  private static Optional<String> text(MembershipFile stored, String name) {
+    return stored.file(name).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
   }
 
   private static Optional<NodeCredentials> credentials(
@@ -114,7 +118,7 @@ public final class NodeDirectory {
     return certificate.flatMap(c -> key.flatMap(k -> root.map(r -> new NodeCredentials(c, k, r))));
   }
 
-  private Optional<NodeCredentials> singleFiles() {
+  private Optional<NodeCredentials> readSeparateFiles() {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       String before = stamp();
       Optional<String> certificate = text(CERTIFICATE);
@@ -149,7 +153,7 @@ public final class NodeDirectory {
   }
 
   /** Parses the content of the identity file. */
-  public NodeIdentity decoded(byte[] json) {
+  public NodeIdentity decode(byte[] json) {
     Path file = directory.resolve(IDENTITY);
     try {
       NodeIdentity identity = EngineJson.log().fromJson(json, NodeIdentity.class);

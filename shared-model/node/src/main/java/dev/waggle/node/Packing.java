@@ -40,7 +40,7 @@ public final class Packing {
     LEAN;
 
     /** Parses the query parameter, whose value later versions may raise. */
-    public static Form askedBy(String value) {
+    public static Form fromQuery(String value) {
       return switch (value) {
         case "" -> PLAIN;
         case "1" -> PACKED;
@@ -55,7 +55,7 @@ public final class Packing {
    * @param json a {@link ManagerMessage}
    */
   public static ManagerMessage.Packed pack(byte[] json) {
-    return new ManagerMessage.Packed(deflated(json));
+    return new ManagerMessage.Packed(deflate(json));
   }
 
   /** Encodes a {@link LeanTable} message. Returns empty if no row fits, or it is too large. */
@@ -66,12 +66,12 @@ public final class Packing {
               byte[] cbor = EngineJson.log().toCbor(written.table());
               return Math.max(cbor.length, written.random().size()) > MAX_BYTES
                   ? Optional.empty()
-                  : Optional.of(new ManagerMessage.Lean(deflated(cbor), written.random()));
+                  : Optional.of(new ManagerMessage.Lean(deflate(cbor), written.random()));
             });
   }
 
   /** Decodes a lean message, and returns any other unchanged. See {@link LeanReader#read}. */
-  public static ManagerMessage expand(ManagerMessage message, NetworkTable held) {
+  public static ManagerMessage expand(ManagerMessage message, NetworkTable table) {
     if (!(message instanceof ManagerMessage.Lean lean)) {
       return message;
     }
@@ -80,13 +80,14 @@ public final class Packing {
       if (Math.max(cbor.length, lean.random().size()) > MAX_BYTES) {
         throw new IllegalArgumentException("it has more than " + MAX_BYTES + " bytes");
       }
-      return LeanReader.read(EngineJson.log().fromCbor(cbor, LeanTable.class), lean.random(), held);
+      return LeanReader.read(
+          EngineJson.log().fromCbor(cbor, LeanTable.class), lean.random(), table);
     } catch (IOException | MalformedJsonException e) {
       throw new IllegalArgumentException("it is damaged: " + e.getMessage(), e);
     }
   }
 
-  private static Payload deflated(byte[] bytes) {
+  private static Payload deflate(byte[] bytes) {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     Deflater deflater = new Deflater();
     try (OutputStream out = new DeflaterOutputStream(packed, deflater)) {

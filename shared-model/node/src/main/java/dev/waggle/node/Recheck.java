@@ -25,8 +25,8 @@ public final class Recheck implements AutoCloseable {
     this(name, check, Duration.ofSeconds(1), Duration.ofSeconds(30));
   }
 
-  Recheck(String name, BooleanSupplier check, Duration soon, Duration seldom) {
-    this.thread = Threads.daemon(name, () -> run(check, soon, seldom));
+  Recheck(String name, BooleanSupplier check, Duration retry, Duration period) {
+    this.thread = Threads.daemon(name, () -> run(check, retry, period));
   }
 
   public void start() {
@@ -38,11 +38,11 @@ public final class Recheck implements AutoCloseable {
     wakes.release();
   }
 
-  private void run(BooleanSupplier check, Duration soon, Duration seldom) {
+  private void run(BooleanSupplier check, Duration retry, Duration period) {
     boolean woken = true;
     try {
       while (!closed) {
-        Duration pause = isSettled(check) && !woken ? seldom : soon;
+        Duration pause = isSettled(check) && !woken ? period : retry;
         woken = wakes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
         woken |= wakes.drainPermits() > 0;
       }

@@ -15,13 +15,13 @@ public final class RestoreFiles {
   public static RefusedRestores refused(Path data, NodeId self) {
     return refusedFile(data)
         .read()
-        .filter(kept -> kept.node().equals(self))
+        .filter(stored -> stored.node().equals(self))
         .orElseGet(() -> RefusedRestores.none(self));
   }
 
   /** Returns the restored manager that contacted this node, unless the node already follows it. */
-  public static Optional<RestoredManager> called(Path data, NodeId self, Optional<Fence> held) {
-    return calledFile(data).read().filter(called -> called.isPending(self, held));
+  public static Optional<RestoredManager> pending(Path data, NodeId self, Optional<Fence> fence) {
+    return managerFile(data).read().filter(manager -> manager.isPending(self, fence));
   }
 
   public static void write(Path data, RefusedRestores refused) throws IOException {
@@ -29,19 +29,19 @@ public final class RestoreFiles {
   }
 
   /** Writes without fsync, because the manager repeats its call until the node has a session. */
-  public static void write(Path data, RestoredManager called) throws IOException {
-    calledFile(data).write(called);
+  public static void write(Path data, RestoredManager manager) throws IOException {
+    managerFile(data).write(manager);
   }
 
-  public static void forgetCall(Path data) throws IOException {
-    calledFile(data).delete();
+  public static void deletePending(Path data) throws IOException {
+    managerFile(data).delete();
   }
 
   private static SummedFile<RefusedRestores> refusedFile(Path data) {
     return new SummedFile<>(data.resolve("refused.json"), RefusedRestores.class);
   }
 
-  private static SummedFile<RestoredManager> calledFile(Path data) {
+  private static SummedFile<RestoredManager> managerFile(Path data) {
     return new SummedFile<>(data.resolve("restored.json"), RestoredManager.class);
   }
 }

@@ -11,52 +11,54 @@ import java.util.function.BooleanSupplier;
  */
 public final class ServerStart implements AutoCloseable {
   /** Classes that are on the deploying thread's stack until the server has finished. */
-  private static final Set<String> STARTING =
+  private static final Set<String> STARTUP_CLASSES =
       Set.of("org.apache.catalina.core.StandardContext", "fish.payara.micro.impl.PayaraMicroImpl");
 
   private static final long POLL_MILLIS = 20;
   private static final long READY_MILLIS = 250;
-  private static final Duration END = Duration.ofSeconds(5);
+  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
 
-  private final Thread starter;
-  private final Set<String> starting;
+  private final Thread deployer;
+  private final Set<String> markers;
   private final BooleanSupplier ready;
-  private final Runnable begin;
+  private final Runnable action;
   private final Thread thread = Threads.daemon("waggle-start", this::run);
   private boolean begun;
   private boolean closed;
 
-  private ServerStart(Thread starter, Set<String> starting, BooleanSupplier ready, Runnable begin) {
-    this.starter = starter;
+  private ServerStart(
+      Thread deployer, Set<String> markers, BooleanSupplier ready, Runnable action) {
+    this.deployer = deployer;
     this.ready = ready;
-    this.starting = starting;
-    this.begin = begin;
+    this.markers = markers;
+    this.action = action;
   }
 
   /**
-   * Schedules {@code begin} for after the startup. Call it on the deploying thread. An unknown
+   * Schedules {@code action} for after the startup. Call it on the deploying thread. An unknown
    * server is assumed to have finished.
    *
-   * @param begin runs once on its own thread, unless closed first; must handle its own errors
+   * @param action runs once on its own thread, unless closed first; must handle its own errors
    */
-  public static ServerStart then(Runnable begin) {
-    return then(STARTING, begin);
+  public static ServerStart afterStartup(Runnable action) {
+    return afterStartup(STARTUP_CLASSES, action);
   }
 
-  /** Like {@link #then}, but also polls until {@code ready} is true. */
-  public static ServerStart when(BooleanSupplier ready, Runnable begin) {
-    return then(STARTING, ready, begin);
+  /** Like {@link #afterStartup}, but also polls until {@code ready} is true. */
+  public static ServerStart when(BooleanSupplier ready, Runnable action) {
+    return afterStartup(STARTUP_CLASSES, ready, action);
   }
 
   /**
-   * @param starting names of the classes that are on the stack while the server starts
+   * @param markers names of the classes that are on the stack while the server starts
    */
-  static ServerStart then(Set<String> starting, Runnable begin) {
-    return then(starting, () -> true, begin);
+  static ServerStart afterStartup(Set<String> markers, Runnable action) {
+    return afterStartup(markers, () -> true, action);
   }
 
-  private static ServerStart then(Set<String> starting, BooleanSupplier ready, Runnable begin) {
-    ServerStart start = new ServerStart(Thread.currentThread(), starting, ready, begin);
+  private static ServerStart afterStartup(
+      Set<String> markers, BooleanSupplier ready, Runnable action) {
+    ServerStart start = new ServerStart(Thread.currentThread(), markers, ready, action);
     start.isStarting(); // preloads the classes that the waiting thread needs
     start.thread.start();
     return start;
@@ -73,26 +75,26 @@ public final class ServerStart implements AutoCloseable {
     } catch (InterruptedException e) {
       return; // closed
     }
-    if (mayBegin()) {
-      begin.run();
+    if (tryBegin()) {
+      action.run();
     }
   }
 
   private boolean isStarting() {
-    for (StackTraceElement frame : starter.getStackTrace()) {
-      if (starting.contains(frame.getClassName())) {
+    for (StackTraceElement frame : deployer.getStackTrace()) {
+      if (markers.contains(frame.getClassName())) {
         return true;
       }
     }
     return false;
   }
 
-  private synchronized boolean mayBegin() {
+  private synchronized boolean tryBegin() {
     begun = !closed;
     return begun;
   }
 
-  private synchronized boolean hasBegun() {
+  private synchronized boolean closeAndCheckBegun() {
     closed = true;
     return begun;
   }
@@ -100,11 +102,11 @@ public final class ServerStart implements AutoCloseable {
   /** Cancels the action if it has not started. Otherwise waits up to 5 s for it. */
   @Override
   public void close() {
-    if (!hasBegun()) {
+    if (!closeAndCheckBegun()) {
       thread.interrupt();
     }
     try {
-      thread.join(END.toMillis());
+      thread.join(JOIN_TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -21,10 +21,10 @@ public record SharedSocket(Path data, Path engine) {
   public static final String LABEL = "dev.waggle.socket";
 
   /** The mount point of the socket's directory in a container that uses symlinks. */
-  public static final String INSIDE = "/run/waggle";
+  public static final String LINK_DIR = "/run/waggle";
 
   /** The directory's mount point in a container that binds the socket, for later remounts. */
-  public static final String SPARE = "/.waggle";
+  public static final String REMOUNT_DIR = "/.waggle";
 
   private static final String NAME = "sock";
   private static final int BLOCK = 512;
@@ -47,9 +47,9 @@ public record SharedSocket(Path data, Path engine) {
    * Whether this mount source means the engine's socket. The paths of the node's socket count too,
    * because a container may pass its own socket on to another container.
    */
-  public boolean isAskedFor(String source) {
+  public boolean isSocketPath(String source) {
     return isOffered(source)
-        && (source.equals(fileIn(INSIDE))
+        && (source.equals(fileIn(LINK_DIR))
             || Stream.of(engine, file(), data.resolve("waggle.sock"))
                 .anyMatch(socket -> isSame(source, socket)));
   }
@@ -73,7 +73,7 @@ public record SharedSocket(Path data, Path engine) {
 
   /** Whether the node runs as root, and so can remount a new socket in running containers. */
   public boolean canBeRemounted() {
-    return number("unix:uid").equals(Optional.of(0));
+    return intAttribute("unix:uid").equals(Optional.of(0));
   }
 
   /** Resolves symlinks, even if the file does not exist at the moment. */
@@ -91,16 +91,16 @@ public record SharedSocket(Path data, Path engine) {
    * Returns a tar archive with the symlink, to unpack at the container's root. The link has the
    * socket's group, because some images read that to grant their user access.
    */
-  public byte[] link(String target) {
+  public byte[] linkTar(String target) {
     ByteBuffer tar = ByteBuffer.allocate(3 * BLOCK);
     put(tar, 0, Path.of("/").relativize(Path.of("/", target).normalize()).toString());
     put(tar, 100, "0000777");
     put(tar, 108, "0000000");
-    put(tar, 116, "%07o".formatted(number("unix:gid").orElse(0)));
+    put(tar, 116, "%07o".formatted(intAttribute("unix:gid").orElse(0)));
     put(tar, 124, "00000000000");
     put(tar, 136, "00000000000");
     put(tar, 148, "        2");
-    put(tar, 157, fileIn(INSIDE));
+    put(tar, 157, fileIn(LINK_DIR));
     put(tar, 257, "ustar\00000");
     int sum = 0;
     for (int i = 0; i < BLOCK; i++) {
@@ -110,7 +110,7 @@ public record SharedSocket(Path data, Path engine) {
     return tar.array();
   }
 
-  private Optional<Integer> number(String attribute) {
+  private Optional<Integer> intAttribute(String attribute) {
     try {
       return Optional.of((Integer) Files.getAttribute(file(), attribute));
     } catch (IOException | UnsupportedOperationException e) {

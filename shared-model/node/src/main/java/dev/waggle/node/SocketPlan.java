@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record SocketPlan(List<String> dropped, List<Bind> added, List<String> links) {
   /** The maximum length of a name in a tar archive. */
-  private static final int LONGEST_LINK = 100;
+  private static final int MAX_LINK_BYTES = 100;
 
   /** The container stays as it was requested. */
   public static final SocketPlan NONE = new SocketPlan(List.of(), List.of(), List.of());
@@ -45,11 +45,11 @@ public record SocketPlan(List<String> dropped, List<Bind> added, List<String> li
     }
 
     public boolean isAt(String place) {
-      return plain(target).equals(plain(place));
+      return normalize(target).equals(normalize(place));
     }
 
     private boolean contains(String place) {
-      return plain(place).startsWith(plain(target) + "/");
+      return normalize(place).startsWith(normalize(target) + "/");
     }
   }
 
@@ -61,40 +61,40 @@ public record SocketPlan(List<String> dropped, List<Bind> added, List<String> li
   public static SocketPlan of(
       SharedSocket socket, List<Bind> mounts, boolean readOnly, boolean onlyLinks) {
     // No symlinks if the host's /run is mounted: their mount point could be created on the host.
-    boolean linkable = !readOnly && mounts.stream().allMatch(m -> within(socket, m).isEmpty());
+    boolean linkable = !readOnly && mounts.stream().allMatch(m -> socketIn(socket, m).isEmpty());
     List<String> dropped = new ArrayList<>();
     List<String> links = new ArrayList<>();
     List<Bind> added = new ArrayList<>();
     for (Bind mount : mounts) {
-      boolean asked = socket.isAskedFor(mount.source());
+      boolean isSocket = socket.isSocketPath(mount.source());
       Optional<String> place =
-          asked
+          isSocket
               ? Optional.of(mount.target())
-              : within(socket, mount).filter(at -> mounts.stream().noneMatch(m -> m.isAt(at)));
+              : socketIn(socket, mount).filter(at -> mounts.stream().noneMatch(m -> m.isAt(at)));
       if (place.isEmpty() || propagates(place.get(), mounts)) {
         continue;
       }
-      if (linkable && takesLink(place.get(), mounts)) {
+      if (linkable && canLink(place.get(), mounts)) {
         links.add(place.get());
       } else if (onlyLinks) {
         continue;
       } else {
         added.add(new Bind(socket.file().toString(), place.get()));
       }
-      if (asked) {
+      if (isSocket) {
         dropped.add(mount.target());
       }
     }
     if (!added.isEmpty()) {
-      directory(socket, SharedSocket.SPARE, mounts).ifPresent(added::add);
+      directory(socket, SharedSocket.REMOUNT_DIR, mounts).ifPresent(added::add);
     }
     if (!links.isEmpty()) {
-      directory(socket, SharedSocket.INSIDE, mounts).ifPresent(added::add);
+      directory(socket, SharedSocket.LINK_DIR, mounts).ifPresent(added::add);
     }
     return new SocketPlan(dropped, added, links);
   }
 
-  private static Optional<String> within(SharedSocket socket, Bind mount) {
+  private static Optional<String> socketIn(SharedSocket socket, Bind mount) {
     return socket.nameIn(mount.source()).map(name -> Path.of(mount.target(), name).toString());
   }
 
@@ -110,13 +110,13 @@ public record SocketPlan(List<String> dropped, List<Bind> added, List<String> li
     return mounts.stream().anyMatch(mount -> mount.shared() && mount.contains(place));
   }
 
-  private static boolean takesLink(String place, List<Bind> mounts) {
-    return plain(place).getBytes(StandardCharsets.UTF_8).length <= LONGEST_LINK
+  private static boolean canLink(String place, List<Bind> mounts) {
+    return normalize(place).getBytes(StandardCharsets.UTF_8).length <= MAX_LINK_BYTES
         && mounts.stream().noneMatch(mount -> mount.contains(place));
   }
 
   /** Maps {@code /var/run} to {@code /run}, to which it links in most images. */
-  private static String plain(String target) {
+  private static String normalize(String target) {
     Path path = Path.of("/", target).normalize();
     return path.startsWith("/var/run") ? path.toString().substring("/var".length()) : path + "";
   }

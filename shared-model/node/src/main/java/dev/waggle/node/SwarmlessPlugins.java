@@ -55,7 +55,7 @@ public final class SwarmlessPlugins {
     return !settings
             .env()
             .orElse(List.of())
-            .contains("DOCKER_HOST=unix://" + SharedSocket.fileIn(SharedSocket.INSIDE))
+            .contains("DOCKER_HOST=unix://" + SharedSocket.fileIn(SharedSocket.LINK_DIR))
         && settings.mounts().orElse(List.of()).stream()
             .flatMap(mount -> mount.source().stream())
             .anyMatch(

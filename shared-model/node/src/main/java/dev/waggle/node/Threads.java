@@ -15,19 +15,19 @@ public final class Threads {
   }
 
   /**
-   * Interrupts the threads, then waits up to {@code atMost} for each. If the caller is interrupted
+   * Interrupts the threads, then waits up to {@code timeout} for each. If the caller is interrupted
    * it returns at once, with the interrupt flag set.
    */
-  public static void end(Duration atMost, Thread... threads) {
+  public static void end(Duration timeout, Thread... threads) {
     List.of(threads).forEach(Thread::interrupt);
-    join(atMost, threads);
+    join(timeout, threads);
   }
 
-  /** Waits up to {@code atMost} for each thread. */
-  public static void join(Duration atMost, Thread... threads) {
+  /** Waits up to {@code timeout} for each thread. */
+  public static void join(Duration timeout, Thread... threads) {
     try {
       for (Thread thread : threads) {
-        thread.join(atMost.toMillis());
+        thread.join(timeout.toMillis());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -28,7 +28,7 @@ public final class UnlockedCredentials {
   /** Stores the credentials, or clears them if empty. */
   public void set(Optional<NodeCredentials> credentials) {
     credentials.ifPresentOrElse(
-        held -> Hosting.handover().setProperty(name(), EngineJson.log().toJson(held)),
+        value -> Hosting.handover().setProperty(name(), EngineJson.log().toJson(value)),
         () -> Hosting.handover().remove(name()));
   }
 

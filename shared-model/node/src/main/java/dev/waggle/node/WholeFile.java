@@ -18,12 +18,12 @@ public final class WholeFile {
   public static final String PRIVATE = "rw-------";
   public static final String PUBLIC = "rw-r--r--";
 
-  private static final String FRESH = ".new";
+  private static final String TEMP_SUFFIX = ".new";
 
   /** Sets the mode or the owner of a complete file before the rename. */
   @FunctionalInterface
   public interface Attributes {
-    void set(Path fresh) throws IOException;
+    void set(Path temp) throws IOException;
   }
 
   private WholeFile() {}
@@ -36,24 +36,24 @@ public final class WholeFile {
   public static void replace(Path file, byte[] content, String mode) throws IOException {
     replace(
         file,
-        fresh(file),
+        temp(file),
         content,
-        fresh -> Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString(mode)));
+        temp -> Files.setPosixFilePermissions(temp, PosixFilePermissions.fromString(mode)));
   }
 
   /**
    * Replaces the file through the given temporary file, without fsync.
    *
-   * @param fresh the temporary file, which starts as {@link #PRIVATE}
+   * @param temp the temporary file, which starts as {@link #PRIVATE}
    */
-  public static void replace(Path file, Path fresh, byte[] content, Attributes attributes)
+  public static void replace(Path file, Path temp, byte[] content, Attributes attributes)
       throws IOException {
     try {
-      write(fresh, content, false);
-      attributes.set(fresh);
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      write(temp, content, false);
+      attributes.set(temp);
+      Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      throw discard(List.of(fresh), e);
+      throw discard(List.of(temp), e);
     }
   }
 
@@ -64,15 +64,14 @@ public final class WholeFile {
   public static void replaceDurably(Path directory, Map<String, byte[]> files) throws IOException {
     try {
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
-        write(fresh(directory.resolve(file.getKey())), file.getValue(), true);
+        write(temp(directory.resolve(file.getKey())), file.getValue(), true);
       }
       for (String name : files.keySet()) {
         Path file = directory.resolve(name);
-        Files.move(fresh(file), file, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temp(file), file, StandardCopyOption.ATOMIC_MOVE);
       }
     } catch (IOException e) {
-      throw discard(
-          files.keySet().stream().map(name -> fresh(directory.resolve(name))).toList(), e);
+      throw discard(files.keySet().stream().map(name -> temp(directory.resolve(name))).toList(), e);
     }
     syncDirectory(directory);
   }
@@ -86,19 +85,19 @@ public final class WholeFile {
 
   /** Whether this is the temporary file of a write that a crash interrupted. */
   public static boolean isLeftover(Path file) {
-    return file.toString().endsWith(FRESH);
+    return file.toString().endsWith(TEMP_SUFFIX);
   }
 
-  private static Path fresh(Path file) {
-    return file.resolveSibling(file.getFileName() + FRESH);
+  private static Path temp(Path file) {
+    return file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
   }
 
-  private static void write(Path fresh, byte[] content, boolean fsync) throws IOException {
-    Files.deleteIfExists(fresh);
+  private static void write(Path temp, byte[] content, boolean fsync) throws IOException {
+    Files.deleteIfExists(temp);
     Files.createFile(
-        fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
+        temp, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
     // A stream, because an interrupt would close a channel.
-    try (FileOutputStream out = new FileOutputStream(fresh.toFile())) {
+    try (FileOutputStream out = new FileOutputStream(temp.toFile())) {
       out.write(content);
       if (fsync) {
         out.getChannel().force(true);
@@ -107,8 +106,8 @@ public final class WholeFile {
   }
 
   /** Deletes the temporary files, which would take up space on a full disk. */
-  private static IOException discard(List<Path> fresh, IOException failure) {
-    for (Path file : fresh) {
+  private static IOException discard(List<Path> temp, IOException failure) {
+    for (Path file : temp) {
       try {
         Files.deleteIfExists(file);
       } catch (IOException e) {

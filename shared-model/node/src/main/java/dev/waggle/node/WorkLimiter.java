@@ -10,55 +10,55 @@ import java.util.function.Supplier;
  * refused at once. Each waiter holds a thread, so their number must be bounded. Thread-safe.
  */
 public final class WorkLimiter {
-  private final Semaphore free;
-  private final Semaphore places;
+  private final Semaphore runPermits;
+  private final Semaphore admissions;
   private final Duration timeout;
 
   /**
-   * @param atOnce how many callers may run at the same time
-   * @param waiting how many more may wait
+   * @param maxRunning how many callers may run at the same time
+   * @param maxWaiting how many more may wait
    * @param timeout how long a caller waits at most
    */
-  public WorkLimiter(int atOnce, int waiting, Duration timeout) {
-    this.free = new Semaphore(atOnce, true);
-    this.places = new Semaphore(atOnce + waiting);
+  public WorkLimiter(int maxRunning, int maxWaiting, Duration timeout) {
+    this.runPermits = new Semaphore(maxRunning, true);
+    this.admissions = new Semaphore(maxRunning + maxWaiting);
     this.timeout = timeout;
   }
 
-  /** Waits for a permit, to return by {@link #giveBack}. False on a full queue or timeout. */
-  public boolean take() {
-    if (!places.tryAcquire()) {
+  /** Waits for a permit, to return by {@link #release}. False on a full queue or timeout. */
+  public boolean tryAcquire() {
+    if (!admissions.tryAcquire()) {
       return false;
     }
     try {
-      if (free.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+      if (runPermits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
         return true;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    places.release();
+    admissions.release();
     return false;
   }
 
-  public void giveBack() {
-    free.release();
-    places.release();
+  public void release() {
+    runPermits.release();
+    admissions.release();
   }
 
   /** Runs the work on the caller's thread, or {@code refusal} if it gets no permit. */
   public <T> T run(Supplier<T> work, Supplier<T> refusal) {
-    if (!take()) {
+    if (!tryAcquire()) {
       return refusal.get();
     }
     try {
       return work.get();
     } finally {
-      giveBack();
+      release();
     }
   }
 
   int waiting() {
-    return free.getQueueLength();
+    return runPermits.getQueueLength();
   }
 }

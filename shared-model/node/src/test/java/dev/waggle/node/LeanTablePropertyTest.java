@@ -100,7 +100,7 @@ class LeanTablePropertyTest {
   void what_a_reader_would_refuse_or_reorder_is_not_made_lean() {
     List<MemberRow> rows = Stream.generate(this::member).limit(20).toList();
     NetworkTable unsorted = NetworkTable.EMPTY.withMembers(rows);
-    NetworkTable sorted = NetworkTable.EMPTY.changed(unsorted, List.of());
+    NetworkTable sorted = NetworkTable.EMPTY.apply(unsorted, List.of());
     TableBase base = new TableBase(nodes.stream().sorted().toList(), Map.of());
 
     assertThat(Packing.lean(new Networks(FENCE, false, sorted, List.of()), base)).isPresent();
@@ -149,7 +149,7 @@ class LeanTablePropertyTest {
     return new Networks(
         FENCE,
         whole,
-        NetworkTable.EMPTY.changed(put, List.of()),
+        NetworkTable.EMPTY.apply(put, List.of()),
         removed,
         kept,
         random.nextBoolean());

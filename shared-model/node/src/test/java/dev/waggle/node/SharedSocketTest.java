@@ -16,17 +16,17 @@ class SharedSocketTest {
     Path run = Files.createDirectory(dir.resolve("run"));
     Files.createSymbolicLink(dir.resolve("var"), run);
     SharedSocket socket = new SharedSocket(dir, run.resolve("docker.sock"));
-    assertThat(socket.isAskedFor(run + "/docker.sock")).isFalse();
+    assertThat(socket.isSocketPath(run + "/docker.sock")).isFalse();
 
     Files.createDirectory(socket.directory());
-    assertThat(socket.isAskedFor(run + "/docker.sock")).isTrue();
-    assertThat(socket.isAskedFor(dir + "/var/docker.sock")).as("by a link").isTrue();
-    assertThat(socket.isAskedFor(dir + "/waggle.sock")).as("the node's own").isTrue();
-    assertThat(socket.isAskedFor(dir + "/api/sock")).as("from an inspect").isTrue();
-    assertThat(socket.isAskedFor("/run/waggle/sock")).as("from a container's link").isTrue();
-    assertThat(socket.isAskedFor(run + "/containerd.sock")).isFalse();
-    assertThat(socket.isAskedFor(run.toString())).isFalse();
-    assertThat(socket.isAskedFor("docker.sock")).as("a volume").isFalse();
-    assertThat(socket.isAskedFor("")).isFalse();
+    assertThat(socket.isSocketPath(run + "/docker.sock")).isTrue();
+    assertThat(socket.isSocketPath(dir + "/var/docker.sock")).as("by a link").isTrue();
+    assertThat(socket.isSocketPath(dir + "/waggle.sock")).as("the node's own").isTrue();
+    assertThat(socket.isSocketPath(dir + "/api/sock")).as("from an inspect").isTrue();
+    assertThat(socket.isSocketPath("/run/waggle/sock")).as("from a container's link").isTrue();
+    assertThat(socket.isSocketPath(run + "/containerd.sock")).isFalse();
+    assertThat(socket.isSocketPath(run.toString())).isFalse();
+    assertThat(socket.isSocketPath("docker.sock")).as("a volume").isFalse();
+    assertThat(socket.isSocketPath("")).isFalse();
   }
 }

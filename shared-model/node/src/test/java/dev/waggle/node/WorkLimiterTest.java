@@ -26,10 +26,11 @@ class WorkLimiterTest {
   @Test
   void a_waiter_that_gives_up_frees_its_place() {
     WorkLimiter brief = new WorkLimiter(2, 1, Duration.ofMillis(1));
-    assertThat(List.of(brief.take(), brief.take(), brief.take(), brief.take()))
+    assertThat(
+            List.of(brief.tryAcquire(), brief.tryAcquire(), brief.tryAcquire(), brief.tryAcquire()))
         .containsExactly(true, true, false, false);
-    brief.giveBack();
-    assertThat(brief.take()).isTrue();
+    brief.release();
+    assertThat(brief.tryAcquire()).isTrue();
   }
 
   @Test

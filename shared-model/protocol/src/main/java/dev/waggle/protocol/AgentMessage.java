@@ -65,8 +65,8 @@ public sealed interface AgentMessage {
           Optional.empty());
     }
 
-    public Hello following(OptionalLong only) {
-      return withLife(only);
+    public Hello withEpoch(OptionalLong epoch) {
+      return withLife(epoch);
     }
   }
 
@@ -126,7 +126,7 @@ public sealed interface AgentMessage {
           Optional.empty());
     }
 
-    public Heartbeat with(NodeFaults found) {
+    public Heartbeat withFaults(NodeFaults found) {
       Optional<NodeFaults> any = Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE));
       return new Heartbeat(
           sequence, refused, notReady, beside, remark, network, any, images, usage, patience,

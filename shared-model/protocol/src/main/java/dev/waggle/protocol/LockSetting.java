@@ -29,13 +29,13 @@ public record LockSetting(Optional<String> key, long epoch, long index, List<Str
 
   /** Returns the cluster's setting. Autolock counts as off until a user has fetched a key. */
   public static LockSetting of(Cluster cluster) {
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
-    boolean open = kept.heldUnlockKeys().contains("");
+    Cluster.Bookkeeping state = cluster.bookkeeping();
+    boolean wasOff = state.heldUnlockKeys().contains("");
     return new LockSetting(
-        kept.unlockKey().filter(key -> !open),
-        kept.epoch(),
+        state.unlockKey().filter(key -> !wasOff),
+        state.epoch(),
         cluster.version().index(),
-        open ? List.of() : kept.heldUnlockKeys());
+        wasOff ? List.of() : state.heldUnlockKeys());
   }
 
   public boolean isAfter(LockSetting other) {

@@ -83,13 +83,13 @@ public sealed interface ManagerMessage {
      * @param offered the table whose digest the agent sent when it opened the session
      */
     public Networks completedFrom(NetworkTable offered) {
-      NetworkTable all = TableDigest.rowsIn(offered, kept).changed(put, List.of());
+      NetworkTable all = TableDigest.rowsIn(offered, kept).apply(put, List.of());
       return new Networks(fence, whole, all, removed, List.of(), unhurried);
     }
 
-    /** Returns the updated table. Omitted buckets keep the rows that they have in {@code held}. */
-    public NetworkTable appliedTo(NetworkTable held) {
-      return (whole ? TableDigest.rowsIn(held, kept) : held).changed(put, removed);
+    /** Returns the updated table. Omitted buckets keep the rows that they have in {@code table}. */
+    public NetworkTable appliedTo(NetworkTable table) {
+      return (whole ? TableDigest.rowsIn(table, kept) : table).apply(put, removed);
     }
 
     public Networks withMembers(List<MemberRow> members) {

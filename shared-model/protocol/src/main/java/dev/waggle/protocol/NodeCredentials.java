@@ -13,9 +13,9 @@ public record NodeCredentials(String certificate, String key, String root) {
 
   private static final String END = "-----END CERTIFICATE-----";
 
-  public String trust() {
-    int own = certificate.indexOf(END);
-    return TrustMark.of(root, own < 0 ? "" : certificate.substring(own + END.length()));
+  public String trustMark() {
+    int end = certificate.indexOf(END);
+    return TrustMark.of(root, end < 0 ? "" : certificate.substring(end + END.length()));
   }
 
   @Override

@@ -32,7 +32,7 @@ public final class Paths {
   public static final String RAFT = V1 + "/raft";
   public static final String EPOCH = RAFT + "/epoch";
   public static final String PROBE = RAFT + "/probe";
-  public static final String SHOWN = RAFT + "/shown";
+  public static final String LIVE_STATUS = RAFT + "/shown";
 
   /** A restored manager calls this on every node. */
   public static final String FOLLOWED = V1 + "/followed";
@@ -41,7 +41,7 @@ public final class Paths {
   public static final String SEAT = V1 + "/seat";
   public static final String TAKE_SEAT = SEAT + "/take";
   public static final String LEAVE_SEAT = SEAT + "/leave";
-  public static final String SEAT_AGAIN = SEAT + "/again";
+  public static final String READMIT = SEAT + "/again";
   public static final String SEAT_ADDRESS = SEAT + "/address";
 
   // Requests of operators.

@@ -22,7 +22,7 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
 
   private static final int FORMAT = 2;
   private static final int MAX_REFUSALS = 64;
-  private static final Duration SHOWN = Duration.ofDays(1);
+  private static final Duration WARN_FOR = Duration.ofDays(1);
 
   /**
    * A refused restore.
@@ -65,7 +65,7 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
   /** Returns a warning about the last refused restore, for one day after the refusal. */
   public Optional<String> remark(Instant now) {
     return refusals.stream()
-        .filter(one -> one.back.isEmpty() && now.isBefore(one.at.plus(SHOWN)))
+        .filter(one -> one.back.isEmpty() && now.isBefore(one.at.plus(WARN_FOR)))
         .reduce((earlier, later) -> later)
         .map(last -> REMARK + last.addr + " (" + last.at.truncatedTo(ChronoUnit.SECONDS) + ")");
   }

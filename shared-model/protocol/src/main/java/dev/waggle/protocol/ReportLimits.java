@@ -35,10 +35,10 @@ import java.util.regex.Pattern;
  */
 public final class ReportLimits {
   /** The maximum length of a text, such as an engine error. */
-  public static final int TEXT = 2_000;
+  public static final int MAX_TEXT = 2_000;
 
   /** The maximum total length of a list's entries, such as an engine's plugins. */
-  private static final int LIST = 16_000;
+  private static final int MAX_LIST = 16_000;
 
   /** The overhead of a list entry, in characters. */
   private static final int ENTRY = 16;
@@ -49,7 +49,7 @@ public final class ReportLimits {
   /** The maximum length of a node's standalone containers (about 300), to fit a heartbeat. */
   private static final int MAX_STANDALONE_CHARS = 96_000;
 
-  private static final int ADDRESSES = 16;
+  private static final int MAX_ADDRESSES = 16;
 
   /** The maximum total length of a task's anonymous volume names (about 50). */
   private static final int MAX_VOLUME_CHARS = 4_000;
@@ -63,12 +63,12 @@ public final class ReportLimits {
 
   /** Returns the text as one line, truncated if it is too long. */
   public static String text(String reported) {
-    return Printable.line(Printable.cut(reported, TEXT));
+    return Printable.line(Printable.cut(reported, MAX_TEXT));
   }
 
   /** Limits a task's status. Each of the service's published {@code ports} raises the limit. */
   public static TaskStatus status(TaskStatus reported, int ports) {
-    int room = LIST + ports * PORT;
+    int budget = MAX_LIST + ports * PORT;
     return new TaskStatus(
         reported.timestamp(),
         reported.state(),
@@ -79,7 +79,7 @@ public final class ReportLimits {
             reported
                 .portStatus()
                 .ports()
-                .map(all -> fitting(plain(all), room, ReportLimits::size))));
+                .map(all -> limit(clean(all), budget, ReportLimits::size))));
   }
 
   private static ContainerStatus container(ContainerStatus reported) {
@@ -90,8 +90,7 @@ public final class ReportLimits {
         reported
             .bookkeeping()
             .map(
-                own ->
-                    fitting(plain(own.volumes()), MAX_VOLUME_CHARS, name -> ENTRY + name.length()))
+                own -> limit(clean(own.volumes()), MAX_VOLUME_CHARS, name -> ENTRY + name.length()))
             .filter(names -> !names.isEmpty())
             .map(ContainerStatus.Bookkeeping::new));
   }
@@ -113,9 +112,8 @@ public final class ReportLimits {
   /** Limits a network report, and adds a warning to it if containers or subnets were dropped. */
   public static NetworkReport network(NetworkReport reported) {
     List<MemberRow> standalone =
-        fitting(
-            reported.guests(), MAX_STANDALONE_CHARS, container -> container.toString().length());
-    List<String> used = fitting(reported.used(), subnet -> ENTRY + subnet.length());
+        limit(reported.guests(), MAX_STANDALONE_CHARS, container -> container.toString().length());
+    List<String> used = limit(reported.used(), subnet -> ENTRY + subnet.length());
     List<String> troubles = new ArrayList<>();
     if (standalone.size() < reported.guests().size()) {
       troubles.add(
@@ -138,10 +136,10 @@ public final class ReportLimits {
         used,
         reported.tunnelKey().map(ReportLimits::text),
         standalone,
-        fitting(troubles, trouble -> ENTRY + trouble.length()),
+        limit(troubles, trouble -> ENTRY + trouble.length()),
         reported.applied(),
-        reported.otherAddresses().stream().limit(ADDRESSES).map(ReportLimits::text).toList(),
-        fitting(reported.stopping(), id -> ENTRY + id.length()),
+        reported.otherAddresses().stream().limit(MAX_ADDRESSES).map(ReportLimits::text).toList(),
+        limit(reported.stopping(), id -> ENTRY + id.length()),
         reported.leases(),
         used.stream().filter(Set.copyOf(reported.shared())::contains).toList());
   }
@@ -155,12 +153,10 @@ public final class ReportLimits {
             extra(reported.platform().extra())),
         resources(reported.resources()),
         engine(reported.engine()),
-        String.valueOf(reported.tlsInfo()).length() <= LIST
+        String.valueOf(reported.tlsInfo()).length() <= MAX_LIST
             ? tls(reported.tlsInfo())
             : TlsInfo.EMPTY,
-        reported
-            .csiInfo()
-            .map(all -> fitting(plain(all), (CsiInfo one) -> one.toString().length())));
+        reported.csiInfo().map(all -> limit(clean(all), (CsiInfo one) -> one.toString().length())));
   }
 
   private static TlsInfo tls(TlsInfo reported) {
@@ -176,7 +172,7 @@ public final class ReportLimits {
         reported.memoryBytes(),
         reported
             .genericResources()
-            .map(all -> fitting(plain(all), (GenericResource one) -> one.toString().length())),
+            .map(all -> limit(clean(all), (GenericResource one) -> one.toString().length())),
         extra(reported.extra()));
   }
 
@@ -188,12 +184,12 @@ public final class ReportLimits {
             .plugins()
             .map(
                 all ->
-                    fitting(plain(all), one -> ENTRY + one.type().length() + one.name().length())));
+                    limit(clean(all), one -> ENTRY + one.type().length() + one.name().length())));
   }
 
   private static Map<String, String> labels(Map<String, String> reported) {
     Map<String, String> kept = new LinkedHashMap<>();
-    fitting(
+    limit(
             List.copyOf(reported.entrySet()),
             (Map.Entry<String, String> one) ->
                 ENTRY + one.getKey().length() + one.getValue().length())
@@ -214,27 +210,27 @@ public final class ReportLimits {
   }
 
   private static Extra extra(Extra reported) {
-    return reported.toString().length() <= TEXT && isPlain(reported) ? reported : Extra.NONE;
+    return reported.toString().length() <= MAX_TEXT && isClean(reported) ? reported : Extra.NONE;
   }
 
-  private static <T> List<T> plain(List<T> all) {
-    return all.stream().filter(ReportLimits::isPlain).toList();
+  private static <T> List<T> clean(List<T> all) {
+    return all.stream().filter(ReportLimits::isClean).toList();
   }
 
   /** Unknown fields are kept as JSON, where a control character appears as a backslash escape. */
-  private static boolean isPlain(Object entry) {
+  private static boolean isClean(Object entry) {
     String text = entry.toString();
-    return Printable.is(text) && text.indexOf('\\') < 0;
+    return Printable.isSafe(text) && text.indexOf('\\') < 0;
   }
 
-  private static <T> List<T> fitting(List<T> all, ToIntFunction<T> size) {
-    return fitting(all, LIST, size);
+  private static <T> List<T> limit(List<T> all, ToIntFunction<T> size) {
+    return limit(all, MAX_LIST, size);
   }
 
-  /** Returns the entries that fit into {@code room}, in their order. */
-  private static <T> List<T> fitting(List<T> all, int room, ToIntFunction<T> size) {
+  /** Returns the entries that fit into {@code budget}, in their order. */
+  private static <T> List<T> limit(List<T> all, int budget, ToIntFunction<T> size) {
     List<T> kept = new ArrayList<>();
-    int left = room;
+    int left = budget;
     for (T one : all) {
       int needed = size.applyAsInt(one);
       if (needed <= left) {

@@ -17,7 +17,7 @@ public record RestoredManager(
   public static final int FORMAT = 2;
 
   /** Whether this file is for the node, and the node has not yet followed the restored epoch. */
-  public boolean isPending(NodeId self, Optional<Fence> held) {
-    return node.equals(self) && epoch > held.map(Fence::epoch).orElse(0L);
+  public boolean isPending(NodeId self, Optional<Fence> fence) {
+    return node.equals(self) && epoch > fence.map(Fence::epoch).orElse(0L);
   }
 }

@@ -17,11 +17,11 @@ public record SecretValue(Optional<Payload> value, String error, boolean tempora
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** The timeout of the whole request, including the quorum check and the engine's calls. */
-  public static final Duration WHOLE_TIMEOUT = TIMEOUT.plusSeconds(20);
+  public static final Duration TOTAL_TIMEOUT = TIMEOUT.plusSeconds(20);
 
-  public static final SecretValue BUSY = later("it is busy with other tasks");
+  public static final SecretValue BUSY = retryLater("it is busy with other tasks");
 
-  public static final SecretValue NO_LEADER = later("no leader answers");
+  public static final SecretValue NO_LEADER = retryLater("no leader answers");
 
   private static final String REFUSED = "the plugin answered an error";
 
@@ -36,13 +36,13 @@ public record SecretValue(Optional<Payload> value, String error, boolean tempora
     return new SecretValue(Optional.empty(), error, false);
   }
 
-  public static SecretValue later(String error) {
+  public static SecretValue retryLater(String error) {
     return new SecretValue(Optional.empty(), error, true);
   }
 
   /** Returns a failure that quotes the plugin's error message. */
-  public static SecretValue refused(String words) {
-    return failed(REFUSED + ": " + words);
+  public static SecretValue refused(String message) {
+    return failed(REFUSED + ": " + message);
   }
 
   /** Removes the plugin's message from an error: it may quote a label, a token or the secret. */

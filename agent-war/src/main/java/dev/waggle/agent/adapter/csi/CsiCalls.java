@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  */
 final class CsiCalls {
   /** Paths inside the plugin. Drivers that are packaged for Docker rely on them. */
-  static final String PUBLISHED = "/data/published/";
+  static final String PUBLISH_DIR = "/data/published/";
 
-  private static final String STAGED = "/data/staged/";
+  private static final String STAGE_DIR = "/data/staged/";
 
   private static final int CONTROLLER_SERVICE = 1;
   private static final int CREATE_DELETE_VOLUME = 1;
@@ -45,7 +45,7 @@ final class CsiCalls {
   private final Map<String, String> secrets;
 
   /** A request with only the volume id, the first field of all calls on a created volume. */
-  private final Proto identified;
+  private final Proto idRequest;
 
   /** Sends one call to the plugin. Throws {@link CsiFailure}. */
   interface Transport {
@@ -57,7 +57,7 @@ final class CsiCalls {
     this.order = order;
     this.volume = order.volume();
     this.secrets = secrets;
-    this.identified = EMPTY.with(1, volume.storageId());
+    this.idRequest = EMPTY.with(1, volume.storageId());
   }
 
   static CsiInfo describe(Transport plugin, String name) {
@@ -82,11 +82,12 @@ final class CsiCalls {
       case MOUNT -> mount();
       case UNMOUNT -> unmount();
       case DETACH ->
-          control(
+          callController(
               PUBLISH_UNPUBLISH_VOLUME,
               "ControllerUnpublishVolume",
-              identified.with(2, order.storageNode()).with(3, secrets));
-      case DELETE -> control(CREATE_DELETE_VOLUME, "DeleteVolume", identified.with(2, secrets));
+              idRequest.with(2, order.storageNode()).with(3, secrets));
+      case DELETE ->
+          callController(CREATE_DELETE_VOLUME, "DeleteVolume", idRequest.with(2, secrets));
       case AWAIT, CONFIRM -> throw new AssertionError("not for a plugin: " + order);
     }
     return VolumeOutcome.done(order);
@@ -110,14 +111,14 @@ final class CsiCalls {
                         .with(1, bytes.requiredBytes().orElse(0L))
                         .with(2, bytes.limitBytes().orElse(0L)))
             .filter(CsiCalls::hasFields);
-    Stream<Proto> places =
+    Stream<Proto> topologyRequirement =
         spec.accessibilityRequirements().stream()
             .map(
                 all ->
                     EMPTY.with(1, topologies(all.requisite())).with(2, topologies(all.preferred())))
             .filter(CsiCalls::hasFields);
-    Proto made =
-        control(
+    Proto createdVolume =
+        callController(
                 CREATE_DELETE_VOLUME,
                 "CreateVolume",
                 EMPTY
@@ -126,22 +127,22 @@ final class CsiCalls {
                     .with(3, capability())
                     .with(4, volume.parameters())
                     .with(5, secrets)
-                    .with(7, places))
+                    .with(7, topologyRequirement))
             .map(answer -> answer.message(1))
             .orElse(EMPTY.with(2, volume.name()));
     return new VolumeDetails(
-        Optional.of(made.number(1)).filter(bytes -> bytes > 0),
-        Optional.of(made.map(3)).filter(all -> !all.isEmpty()),
-        Optional.of(required(made.text(2), "volume id")),
-        Optional.of(made.messages(5).map(CsiCalls::topology).toList())
+        Optional.of(createdVolume.number(1)).filter(bytes -> bytes > 0),
+        Optional.of(createdVolume.map(3)).filter(all -> !all.isEmpty()),
+        Optional.of(required(createdVolume.text(2), "volume id")),
+        Optional.of(createdVolume.messages(5).map(CsiCalls::topology).toList())
             .filter(all -> !all.isEmpty()));
   }
 
   private Map<String, String> attach() {
-    return control(
+    return callController(
             PUBLISH_UNPUBLISH_VOLUME,
             "ControllerPublishVolume",
-            identified
+            idRequest
                 .with(2, order.storageNode())
                 .with(3, capability())
                 .with(5, secrets)
@@ -151,38 +152,38 @@ final class CsiCalls {
   }
 
   private void mount() {
-    Proto attached = identified.with(2, order.publishContext());
-    if (stages()) {
-      attached = attached.with(3, STAGED + volume.id());
+    Proto request = idRequest.with(2, order.publishContext());
+    if (supportsStaging()) {
+      request = request.with(3, STAGE_DIR + volume.id());
       plugin.call(
           "Node/NodeStageVolume",
-          attached.with(4, capability()).with(5, secrets).with(6, volume.context()));
+          request.with(4, capability()).with(5, secrets).with(6, volume.context()));
     }
     plugin.call(
         "Node/NodePublishVolume",
-        attached
-            .with(4, PUBLISHED + volume.id())
+        request
+            .with(4, PUBLISH_DIR + volume.id())
             .with(5, capability())
             .with(7, secrets)
             .with(8, volume.context()));
   }
 
   private void unmount() {
-    plugin.call("Node/NodeUnpublishVolume", identified.with(2, PUBLISHED + volume.id()));
-    if (stages()) {
-      plugin.call("Node/NodeUnstageVolume", identified.with(2, STAGED + volume.id()));
+    plugin.call("Node/NodeUnpublishVolume", idRequest.with(2, PUBLISH_DIR + volume.id()));
+    if (supportsStaging()) {
+      plugin.call("Node/NodeUnstageVolume", idRequest.with(2, STAGE_DIR + volume.id()));
     }
   }
 
   /** Calls the controller service. Returns empty if the plugin lacks the capability. */
-  private Optional<Proto> control(int capability, String method, Proto request) {
+  private Optional<Proto> callController(int capability, String method, Proto request) {
     return hasCapability("Identity/GetPluginCapabilities", CONTROLLER_SERVICE)
             && hasCapability("Controller/ControllerGetCapabilities", capability)
         ? Optional.of(plugin.call("Controller/" + method, request))
         : Optional.empty();
   }
 
-  private boolean stages() {
+  private boolean supportsStaging() {
     return hasCapability("Node/NodeGetCapabilities", STAGE_UNSTAGE_VOLUME);
   }
 
@@ -196,12 +197,12 @@ final class CsiCalls {
   private Proto capability() {
     VolumeSpec spec = volume.spec().orElseThrow();
     Proto mode = EMPTY.with(3, EMPTY.with(1, mode(spec)));
-    Optional<MountVolume> mounted = spec.accessMode().flatMap(VolumeAccessMode::mountVolume);
-    if (mounted.isEmpty()) {
+    Optional<MountVolume> mountVolume = spec.accessMode().flatMap(VolumeAccessMode::mountVolume);
+    if (mountVolume.isEmpty()) {
       return mode.with(1, EMPTY);
     }
-    Proto mount = EMPTY.with(1, mounted.get().fsType().orElse(""));
-    for (String flag : mounted.get().mountFlags().orElse(List.of())) {
+    Proto mount = EMPTY.with(1, mountVolume.get().fsType().orElse(""));
+    for (String flag : mountVolume.get().mountFlags().orElse(List.of())) {
       mount = mount.with(2, flag);
     }
     return mode.with(2, mount);

@@ -33,15 +33,15 @@ public final class EngineStorage implements Storage {
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
 
   /** Long, because a first mount may format the disk. */
-  private static final Duration NODE_CALL = Duration.ofMinutes(2);
+  private static final Duration NODE_CALL_TIMEOUT = Duration.ofMinutes(2);
 
   /** Fits a CSI volume context (4 KiB), yet lets one heartbeat carry many outcomes. */
-  private static final int OUTCOME_BYTES = 8 << 10;
+  private static final int MAX_OUTCOME_BYTES = 8 << 10;
 
   private final LocalHttp engine;
   private final EnginePlugins sockets;
   private final ObjectMapper json = new ObjectMapper();
-  private volatile boolean hadNone;
+  private volatile boolean hadNoPlugins;
 
   public EngineStorage(Path engineSocket, EnginePlugins sockets) {
     this.engine = new LocalHttp(engineSocket);
@@ -50,7 +50,7 @@ public final class EngineStorage implements Storage {
 
   @Override
   public Optional<List<Plugin>> plugins() {
-    if (hadNone && sockets.noneRuns()) {
+    if (hadNoPlugins && sockets.noneRuns()) {
       return Optional.of(List.of());
     }
     try {
@@ -61,24 +61,24 @@ public final class EngineStorage implements Storage {
               .map(EngineStorage::plugin)
               .filter(one -> !one.capabilities().isEmpty())
               .toList();
-      hadNone = all.isEmpty();
+      hadNoPlugins = all.isEmpty();
       return Optional.of(all);
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
-  private static Plugin plugin(JsonNode listed) {
-    JsonNode types = listed.at("/Config/Interface/Types");
+  private static Plugin plugin(JsonNode summary) {
+    JsonNode types = summary.at("/Config/Interface/Types");
     return new Plugin(
-        listed.path("Id").asText(),
-        listed.path("Name").asText(),
+        summary.path("Id").asText(),
+        summary.path("Name").asText(),
         Stream.of(VolumeOrder.CONTROLLER, VolumeOrder.NODE)
             .filter(
-                word ->
+                capability ->
                     types
                         .valueStream()
-                        .anyMatch(type -> type.asText().startsWith("docker." + word + "/")))
+                        .anyMatch(type -> type.asText().startsWith("docker." + capability + "/")))
             .toList());
   }
 
@@ -88,19 +88,19 @@ public final class EngineStorage implements Storage {
         new CsiChannel(
             sockets.socket(plugin.name(), VolumeOrder.NODE),
             System.nanoTime() + QUERY_TIMEOUT.toNanos())) {
-      return Optional.of(limited(CsiCalls.describe(channel, plugin.name())));
+      return Optional.of(checkSize(CsiCalls.describe(channel, plugin.name())));
     } catch (IOException | RuntimeException | Error e) {
       LOG.log(
           Level.WARNING,
           "cannot use the CSI plugin {0}: {1}",
           plugin.name(),
-          VolumeOutcome.brief(errorText(e)));
+          VolumeOutcome.shorten(errorText(e)));
       return Optional.empty();
     }
   }
 
   @Override
-  public Result carryOut(VolumeCall call) {
+  public Result execute(VolumeCall call) {
     Map<String, String> secrets = new TreeMap<>();
     call.secrets()
         .forEach((key, data) -> secrets.put(key, new String(data.bytes(), StandardCharsets.UTF_8)));
@@ -118,7 +118,7 @@ public final class EngineStorage implements Storage {
     Action action = order.action();
     long deadline =
         System.nanoTime()
-            + (action.isOfController() ? VolumeOrder.CONTROLLER_CALL : NODE_CALL).toNanos();
+            + (action.isOfController() ? VolumeOrder.CONTROLLER_CALL : NODE_CALL_TIMEOUT).toNanos();
     if (action == Action.CONFIRM || action == Action.UNMOUNT) {
       requireStopped(order);
       if (action == Action.CONFIRM || !call.mayBeMounted()) {
@@ -139,15 +139,15 @@ public final class EngineStorage implements Storage {
             order.volume().plugin(),
             action.isOfController() ? VolumeOrder.CONTROLLER : VolumeOrder.NODE);
     Optional<String> path =
-        action == Action.MOUNT ? Optional.of(onHost(order.volume())) : Optional.empty();
+        action == Action.MOUNT ? Optional.of(hostPath(order.volume())) : Optional.empty();
     try (CsiChannel channel = new CsiChannel(socket, deadline)) {
-      return new Result(limited(new CsiCalls(channel, order, secrets).carryOut()), path);
+      return new Result(checkSize(new CsiCalls(channel, order, secrets).carryOut()), path);
     }
   }
 
-  private static <T> T limited(T answer) {
-    if (EngineJson.log().toJsonBytes(answer).length > OUTCOME_BYTES) {
-      throw new CsiFailure("the plugin's answer is larger than " + OUTCOME_BYTES + " bytes");
+  private static <T> T checkSize(T answer) {
+    if (EngineJson.log().toJsonBytes(answer).length > MAX_OUTCOME_BYTES) {
+      throw new CsiFailure("the plugin's answer is larger than " + MAX_OUTCOME_BYTES + " bytes");
     }
     return answer;
   }
@@ -156,10 +156,10 @@ public final class EngineStorage implements Storage {
   private void requireStopped(VolumeOrder order) throws IOException {
     for (JsonNode container : get("/containers/json")) {
       String task = container.path("Labels").path("com.docker.swarm.task.id").asText();
-      boolean counts =
+      boolean mustBeStopped =
           order.action() == Action.UNMOUNT
               || order.holder().map(TaskId::value).equals(Optional.of(task));
-      if (counts
+      if (mustBeStopped
           && container
               .path("Mounts")
               .valueStream()
@@ -171,11 +171,11 @@ public final class EngineStorage implements Storage {
   }
 
   /** Returns the mount's host path. Without propagation a task would get an empty directory. */
-  private String onHost(Subject volume) throws IOException {
+  private String hostPath(Subject volume) throws IOException {
     JsonNode plugin = get("/plugins/" + volume.plugin() + "/json");
-    Path shared = Path.of(plugin.at("/Config/PropagatedMount").asText());
-    Path target = Path.of(CsiCalls.PUBLISHED + volume.id());
-    if (!target.startsWith(shared)) {
+    Path propagatedMount = Path.of(plugin.at("/Config/PropagatedMount").asText());
+    Path target = Path.of(CsiCalls.PUBLISH_DIR + volume.id());
+    if (!target.startsWith(propagatedMount)) {
       throw new CsiFailure("the plugin needs the propagatedMount " + target.getParent());
     }
     return Path.of(
@@ -183,7 +183,7 @@ public final class EngineStorage implements Storage {
             "plugins",
             plugin.path("Id").asText(),
             "propagated-mount")
-        .resolve(shared.relativize(target))
+        .resolve(propagatedMount.relativize(target))
         .toString();
   }
 

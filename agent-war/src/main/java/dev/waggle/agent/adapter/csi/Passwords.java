@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Masks secrets in plugin errors, which may quote the request and are shown to viewers. */
 final class Passwords {
-  private static final Pattern KEY = Pattern.compile("(?i)pass|secret|token|key|credential");
+  private static final Pattern SECRET_KEY = Pattern.compile("(?i)pass|secret|token|key|credential");
 
   private Passwords() {}
 
@@ -20,7 +20,7 @@ final class Passwords {
   static String masked(String text, VolumeOrder order, Collection<String> secrets) {
     String rest = text;
     for (String line :
-        Stream.concat(secrets.stream(), inOptions(order))
+        Stream.concat(secrets.stream(), secretsInOptions(order))
             .flatMap(String::lines)
             .map(String::strip)
             .filter(one -> !one.isEmpty())
@@ -32,7 +32,7 @@ final class Passwords {
     return rest;
   }
 
-  private static Stream<String> inOptions(VolumeOrder order) {
+  private static Stream<String> secretsInOptions(VolumeOrder order) {
     VolumeOrder.Subject volume = order.volume();
     List<String> flags =
         volume
@@ -42,20 +42,20 @@ final class Passwords {
             .flatMap(MountVolume::mountFlags)
             .orElse(List.of());
     return Stream.concat(
-        flags.stream().flatMap(Passwords::inFlags),
+        flags.stream().flatMap(Passwords::secretsInFlags),
         Stream.of(volume.parameters(), volume.context(), order.publishContext())
             .flatMap(map -> map.entrySet().stream())
             .flatMap(
                 one ->
-                    KEY.matcher(one.getKey()).find()
+                    SECRET_KEY.matcher(one.getKey()).find()
                         ? Stream.of(one.getValue())
-                        : inFlags(one.getValue())));
+                        : secretsInFlags(one.getValue())));
   }
 
-  private static Stream<String> inFlags(String flags) {
+  private static Stream<String> secretsInFlags(String flags) {
     return Stream.of(flags.split(","))
         .map(flag -> flag.split("=", 2))
-        .filter(pair -> pair.length == 2 && KEY.matcher(pair[0]).find())
+        .filter(pair -> pair.length == 2 && SECRET_KEY.matcher(pair[0]).find())
         .map(pair -> pair[1]);
   }
 }

@@ -89,21 +89,21 @@ public interface Engine {
    * Maps each task with a running container to its health: false if known to be unhealthy. Takes
    * one request, so the caller need only inspect the containers that may have changed.
    */
-  Map<TaskId, Boolean> runningOf(NodeId node);
+  Map<TaskId, Boolean> runningTasks(NodeId node);
 
   /** Returns the tasks of other nodes that have containers here. This node must not use them. */
   SortedMap<NodeId, Set<TaskId>> tasksOfOtherNodes(NodeId node);
 
   /**
-   * Notifies {@code changed} of each change to a container of {@code node}, until closed. A
+   * Notifies {@code listener} of each change to a container of {@code node}, until closed. A
    * notification is only a hint to inspect the container, and may be spurious. If the watch breaks,
-   * {@code broken} runs once and notifications end.
+   * {@code onBroken} runs once and notifications end.
    */
-  Watch watch(NodeId node, Changes changed, Runnable broken);
+  Watch watch(NodeId node, ChangeListener listener, Runnable onBroken);
 
   /** The listener of a watch. Called on any thread. */
   @FunctionalInterface
-  interface Changes extends Consumer<TaskId> {
+  interface ChangeListener extends Consumer<TaskId> {
     /** The engine has sent the container a signal. */
     default void signalled(TaskId task) {}
 

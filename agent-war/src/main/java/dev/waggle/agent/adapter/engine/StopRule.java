@@ -9,17 +9,18 @@ import java.util.Optional;
  * How long a container may take to exit after its stop signal.
  *
  * @param grace in whole seconds; empty uses the engine's default (10 s)
- * @param guessed whether the spec is unknown. A container that ignores the signal then gets only
- *     the engine's default.
+ * @param specUnknown whether the spec is unknown. A container that ignores the signal then gets
+ *     only the engine's default.
  */
-public record StopRule(Optional<Duration> grace, boolean guessed) {
+public record StopRule(Optional<Duration> grace, boolean specUnknown) {
   public static final StopRule DEFAULT = new StopRule(Optional.empty());
 
   /**
    * For a container whose task is no longer known. A database may need minutes to stop. The cost is
    * that a hung container holds its ports for that long.
    */
-  public static final StopRule OF_UNKNOWN = new StopRule(Optional.of(Duration.ofMinutes(10)), true);
+  public static final StopRule UNKNOWN_TASK =
+      new StopRule(Optional.of(Duration.ofMinutes(10)), true);
 
   public StopRule(Optional<Duration> grace) {
     this(grace, false);

@@ -27,12 +27,12 @@ public interface TaskOutput extends Closeable {
      * @param nanos the timestamp, since the Unix epoch
      * @param text valid until this returns
      */
-    void part(boolean stderr, long nanos, String details, ByteBuffer text) throws IOException;
+    void write(boolean stderr, long nanos, String details, ByteBuffer text) throws IOException;
   }
 
   /** The result of a read: it got data, no data is available now, or the log has ended. */
   enum Flow {
-    MOVED,
+    DATA,
     IDLE,
     ENDED
   }

@@ -43,7 +43,7 @@ public final class GateSocket implements AutoCloseable {
   private final ServerSocketChannel server;
   private final Path path;
   private final Map<String, Endpoint> endpoints;
-  private final Semaphore room = new Semaphore(MAX_CONCURRENT);
+  private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
   private final ExecutorService threads =
       Executors.newCachedThreadPool(work -> Threads.daemon("waggle-gate-request", work));
 
@@ -95,12 +95,12 @@ public final class GateSocket implements AutoCloseable {
   private void accept() {
     try {
       while (server.isOpen()) {
-        room.acquire();
+        permits.acquire();
         try {
           SocketChannel client = server.accept();
           threads.execute(() -> serve(client));
         } catch (IOException e) {
-          room.release();
+          permits.release();
           Thread.sleep(100); // out of file descriptors, or closed
         }
       }
@@ -120,7 +120,7 @@ public final class GateSocket implements AutoCloseable {
     } catch (IOException | InterruptedException e) {
       LOG.log(Level.DEBUG, "a request of the gate got no answer: {0}", e.toString());
     } finally {
-      room.release();
+      permits.release();
     }
   }
 

@@ -30,12 +30,12 @@ final class ClientLimit {
    * Counts a TCP connection if there is room for it. One address may use all the room, as a proxy
    * does, until another needs some: then the address with the most loses its oldest connection.
    */
-  boolean admits(SelectorHandler connection, InetAddress from) {
+  boolean tryAdmit(SelectorHandler connection, InetAddress from) {
     if (connections.size() >= max) {
-      int own = byAddress.getOrDefault(from, Set.of()).size();
+      int ownCount = byAddress.getOrDefault(from, Set.of()).size();
       byAddress.values().stream()
           .max(Comparator.comparingInt(Set::size))
-          .filter(largest -> largest.size() > own + 1)
+          .filter(largest -> largest.size() > ownCount + 1)
           .ifPresent(largest -> largest.iterator().next().close());
     }
     if (connections.size() >= max) {
@@ -47,7 +47,7 @@ final class ClientLimit {
   }
 
   /** Marks a UDP flow as used. UDP has no close, so the least recently used flow is evicted. */
-  void used(SelectorHandler flow) {
+  void touch(SelectorHandler flow) {
     flows.remove(flow);
     flows.add(flow);
     if (flows.size() > max) {
@@ -55,7 +55,7 @@ final class ClientLimit {
     }
   }
 
-  void ended(SelectorHandler client) {
+  void release(SelectorHandler client) {
     InetAddress from = connections.remove(client);
     if (from != null) {
       byAddress.computeIfPresent(

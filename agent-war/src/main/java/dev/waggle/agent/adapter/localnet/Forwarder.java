@@ -35,7 +35,7 @@ final class Forwarder {
   private static final int MAX_CLIENTS = 1024;
 
   /** Nodes bind a port right after claiming it, so an older claim without a listener is void. */
-  private static final Duration CLAIM_TRUSTED = Duration.ofSeconds(2);
+  private static final Duration CLAIM_GRACE = Duration.ofSeconds(2);
 
   private record Held(@Nullable DatagramChannel claim, SelectorHandler port) {
     void close() {
@@ -44,39 +44,39 @@ final class Forwarder {
     }
   }
 
-  private final Runnable changed;
+  private final Runnable onChange;
   private final ClientLimit limit;
   private final ByteBuffer datagram = ByteBuffer.allocate(64 << 10);
-  private final Map<Entrance, Held> held = new HashMap<>();
+  private final Map<Entrance, Held> boundPorts = new HashMap<>();
 
   /** Since when each port that this node does not hold has been claimed by another. */
   private final Map<Entrance, Long> claimedSince = new HashMap<>();
 
-  private Map<Entrance, Forwarding> wanted = Map.of();
+  private Map<Entrance, Forwarding> wantedPorts = Map.of();
   private List<String> troubles = List.of();
   private @Nullable Selector selector;
-  private boolean reminding;
+  private boolean notifyPending;
 
   /**
-   * @param changed called on the forwarder's thread when {@link #troubles} has changed
+   * @param onChange called on the forwarder's thread when {@link #troubles} has changed
    */
-  Forwarder(Runnable changed) {
-    this(changed, MAX_CLIENTS);
+  Forwarder(Runnable onChange) {
+    this(onChange, MAX_CLIENTS);
   }
 
-  Forwarder(Runnable changed, int maxClients) {
-    this.changed = changed;
+  Forwarder(Runnable onChange, int maxClients) {
+    this.onChange = onChange;
     this.limit = new ClientLimit(maxClients);
   }
 
   /** Sets the ports and targets for new clients. Open connections keep their tasks. */
   synchronized void serve(Map<Entrance, Forwarding> ports) {
-    wanted = ports;
+    wantedPorts = ports;
     if (selector == null && !ports.isEmpty()) {
-      selector = begin();
+      selector = startThread();
     }
     if (selector != null) {
-      keepPorts(selector);
+      reconcilePorts(selector);
       selector.wakeup();
     }
   }
@@ -85,22 +85,22 @@ final class Forwarder {
     return troubles;
   }
 
-  synchronized void remind() {
-    reminding = true;
+  synchronized void notifyAtNextTick() {
+    notifyPending = true;
   }
 
   /** Closes all ports and cuts all connections. */
   synchronized void close() {
-    held.values().forEach(Held::close);
-    held.clear();
+    boundPorts.values().forEach(Held::close);
+    boundPorts.clear();
     if (selector != null) {
-      attached(selector).forEach(SelectorHandler::close);
+      handlers(selector).forEach(SelectorHandler::close);
       SelectorHandler.close(selector);
       selector = null;
     }
   }
 
-  private Selector begin() {
+  private Selector startThread() {
     try {
       Selector opened = Selector.open();
       Threads.daemon("waggle-forwarder", () -> run(opened)).start();
@@ -110,73 +110,73 @@ final class Forwarder {
     }
   }
 
-  private void run(Selector own) {
+  private void run(Selector ownSelector) {
     try {
-      long ticked = System.nanoTime();
-      while (own.isOpen()) {
-        own.select(TICK.toMillis());
-        work(own);
-        if (System.nanoTime() - ticked >= TICK.toNanos()) {
-          ticked = System.nanoTime();
-          if (tick(own, ticked)) {
-            changed.run();
+      long lastTick = System.nanoTime();
+      while (ownSelector.isOpen()) {
+        ownSelector.select(TICK.toMillis());
+        handleReadyKeys(ownSelector);
+        if (System.nanoTime() - lastTick >= TICK.toNanos()) {
+          lastTick = System.nanoTime();
+          if (tick(ownSelector, lastTick)) {
+            onChange.run();
           }
         }
       }
     } catch (IOException | RuntimeException | Error e) {
-      giveUp(own, e);
+      closeAfterCrash(ownSelector, e);
     }
   }
 
   /** Frees the ports after a crash of the thread, for other nodes or the next {@link #serve}. */
-  private synchronized void giveUp(Selector own, Throwable fault) {
-    if (own.isOpen()) {
+  private synchronized void closeAfterCrash(Selector ownSelector, Throwable fault) {
+    if (ownSelector.isOpen()) {
       close();
       LOG.log(Level.ERROR, "the forwarder of published ports failed; restarting it", fault);
     }
   }
 
-  private synchronized void work(Selector own) {
-    for (SelectionKey key : own.selectedKeys()) {
+  private synchronized void handleReadyKeys(Selector ownSelector) {
+    for (SelectionKey key : ownSelector.selectedKeys()) {
       if (key.isValid()) {
-        ((SelectorHandler) key.attachment()).ready(key);
+        ((SelectorHandler) key.attachment()).onReady(key);
       }
     }
-    own.selectedKeys().clear();
+    ownSelector.selectedKeys().clear();
   }
 
   /** Returns whether {@code changed} must be called. */
-  private synchronized boolean tick(Selector own, long now) {
-    attached(own).forEach(selected -> selected.tick(now));
+  private synchronized boolean tick(Selector ownSelector, long now) {
+    handlers(ownSelector).forEach(selected -> selected.tick(now));
     List<String> before = troubles;
-    keepPorts(own);
-    boolean news = reminding || !troubles.equals(before);
-    reminding = false;
-    return news;
+    reconcilePorts(ownSelector);
+    boolean mustNotify = notifyPending || !troubles.equals(before);
+    notifyPending = false;
+    return mustNotify;
   }
 
-  private static List<SelectorHandler> attached(Selector own) {
-    return own.keys().stream()
+  private static List<SelectorHandler> handlers(Selector ownSelector) {
+    return ownSelector.keys().stream()
         .filter(SelectionKey::isValid)
         .map(key -> (SelectorHandler) key.attachment())
         .distinct()
         .toList();
   }
 
-  private void keepPorts(Selector own) {
-    held.entrySet().stream()
-        .filter(port -> !wanted.containsKey(port.getKey()))
+  private void reconcilePorts(Selector ownSelector) {
+    boundPorts.entrySet().stream()
+        .filter(port -> !wantedPorts.containsKey(port.getKey()))
         .forEach(port -> port.getValue().close());
-    held.keySet().retainAll(wanted.keySet());
-    claimedSince.keySet().retainAll(wanted.keySet());
+    boundPorts.keySet().retainAll(wantedPorts.keySet());
+    claimedSince.keySet().retainAll(wantedPorts.keySet());
     SortedSet<String> lines = new TreeSet<>();
-    wanted.forEach(
+    wantedPorts.forEach(
         (entrance, forwarding) -> {
           try {
-            open(own, entrance);
+            open(ownSelector, entrance);
           } catch (IOException e) {
             lines.add(
-                LocalLimits.closed(
+                LocalLimits.bindWarning(
                     entrance,
                     forwarding.service(),
                     BindFailures.isInUse(e),
@@ -187,22 +187,22 @@ final class Forwarder {
     troubles = List.copyOf(lines);
   }
 
-  private void open(Selector own, Entrance entrance) throws IOException {
-    Held port = held.get(entrance);
+  private void open(Selector ownSelector, Entrance entrance) throws IOException {
+    Held port = boundPorts.get(entrance);
     if (port != null) {
       if (port.claim() == null) {
-        held.put(entrance, new Held(PortClaim.take(entrance).orElse(null), port.port()));
+        boundPorts.put(entrance, new Held(PortClaim.tryClaim(entrance).orElse(null), port.port()));
       }
       return;
     }
-    Optional<DatagramChannel> claim = PortClaim.take(entrance);
+    Optional<DatagramChannel> claim = PortClaim.tryClaim(entrance);
     if (claim.isEmpty()) {
-      openIfUnserved(own, entrance);
+      openIfUnserved(ownSelector, entrance);
       return;
     }
     claimedSince.remove(entrance);
     try {
-      held.put(entrance, new Held(claim.get(), bind(own, entrance)));
+      boundPorts.put(entrance, new Held(claim.get(), bind(ownSelector, entrance)));
     } catch (IOException e) {
       claim.get().close();
       throw e;
@@ -210,24 +210,24 @@ final class Forwarder {
   }
 
   /** Binds a port despite another's claim, if the claim is old and nothing listens on the port. */
-  private void openIfUnserved(Selector own, Entrance entrance) throws IOException {
+  private void openIfUnserved(Selector ownSelector, Entrance entrance) throws IOException {
     long now = System.nanoTime();
-    if (now - claimedSince.computeIfAbsent(entrance, first -> now) < CLAIM_TRUSTED.toNanos()) {
+    if (now - claimedSince.computeIfAbsent(entrance, first -> now) < CLAIM_GRACE.toNanos()) {
       return;
     }
     try {
-      held.put(entrance, new Held(null, bind(own, entrance)));
+      boundPorts.put(entrance, new Held(null, bind(ownSelector, entrance)));
       claimedSince.remove(entrance);
     } catch (BindException served) {
       claimedSince.put(entrance, now);
     }
   }
 
-  private SelectorHandler bind(Selector own, Entrance entrance) throws IOException {
+  private SelectorHandler bind(Selector ownSelector, Entrance entrance) throws IOException {
     InetSocketAddress address = new InetSocketAddress(entrance.address(), entrance.port());
-    Rotation tasks = new Rotation(() -> wanted.getOrDefault(entrance, Forwarding.NOWHERE));
+    Rotation tasks = new Rotation(() -> wantedPorts.getOrDefault(entrance, Forwarding.NOWHERE));
     return entrance.protocol() == PortProtocol.TCP
-        ? new TcpPort(own, address, tasks, limit)
-        : new UdpPort(own, address, tasks, limit, datagram);
+        ? new TcpPort(ownSelector, address, tasks, limit)
+        : new UdpPort(ownSelector, address, tasks, limit, datagram);
   }
 }

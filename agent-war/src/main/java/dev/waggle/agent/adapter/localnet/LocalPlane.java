@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /** Local mode: ordinary networks of one engine, names as aliases, ports by a forwarder. */
 public final class LocalPlane implements DataPlane {
   /** Time for in-flight requests to finish before a task is briefly disconnected. */
-  private static final Duration LAST_REQUESTS = Duration.ofMillis(250);
+  private static final Duration DRAIN_PAUSE = Duration.ofMillis(250);
 
   private final Bridges bridges;
   private final TaskAliases aliases;
@@ -41,21 +41,21 @@ public final class LocalPlane implements DataPlane {
   private final AtomicBoolean engineChanged = new AtomicBoolean(true);
   private volatile Runnable listener = () -> {};
 
-  private List<NetworkRow> kept = List.of();
+  private List<NetworkRow> appliedNetworks = List.of();
   private Map<NetworkId, String> unready = Map.of();
   private List<MemberRow> standalone = List.of();
 
   /** The ingress networks with a bridge on this host. Other addresses may reach foreign hosts. */
-  private List<NetworkId> reachedIngress = List.of();
+  private List<NetworkId> localIngress = List.of();
 
   /** Serving tasks with no pending reconnect. Only these get clients. */
-  private Set<String> admitted = Set.of();
+  private Set<String> readyTasks = Set.of();
 
   /** Reconnects left to other nodes at the last repair. If still pending, this node does them. */
-  private List<Reconnect> waiting = List.of();
+  private List<Reconnect> deferredSteps = List.of();
 
   public LocalPlane(Bridges bridges, TaskAliases aliases) {
-    this(bridges, aliases, LocalPlane::hostHas);
+    this(bridges, aliases, LocalPlane::hostHasDevice);
   }
 
   LocalPlane(Bridges bridges, TaskAliases aliases, Predicate<String> hasDevice) {
@@ -70,7 +70,7 @@ public final class LocalPlane implements DataPlane {
   }
 
   @Override
-  public Optional<String> lack() {
+  public Optional<String> missingSupport() {
     return Optional.empty();
   }
 
@@ -85,13 +85,13 @@ public final class LocalPlane implements DataPlane {
     if (engineChanged.getAndSet(false)
         || repair
         || !unready.isEmpty()
-        || !kept.equals(site.table().networks())) {
-      keepNetworks(site);
+        || !appliedNetworks.equals(site.table().networks())) {
+      reconcileNetworks(site);
     }
-    List<String> troubles = new ArrayList<>(keepAliases(site, repair));
+    List<String> troubles = new ArrayList<>(reconcileAliases(site, repair));
     forward(site);
     troubles.addAll(forwarder.troubles());
-    troubles.addAll(LocalLimits.of(site, !ingress(site).isEmpty() && reachedIngress.isEmpty()));
+    troubles.addAll(LocalLimits.of(site, !ingress(site).isEmpty() && localIngress.isEmpty()));
     return new Result(unready, troubles, standalone);
   }
 
@@ -117,20 +117,19 @@ public final class LocalPlane implements DataPlane {
 
   private void forward(Site site) {
     forwarder.serve(
-        reachedIngress.isEmpty() ? Map.of() : Forwarding.of(site, reachedIngress, admitted));
+        localIngress.isEmpty() ? Map.of() : Forwarding.of(site, localIngress, readyTasks));
   }
 
-  private void keepNetworks(Site site) {
+  private void reconcileNetworks(Site site) {
     try {
-      unready = bridges.keep(site).unready();
+      unready = bridges.reconcile(site).unready();
       standalone = bridges.standaloneContainers(site);
     } catch (NetworkFailure e) {
       engineChanged.set(true);
       throw e;
     }
-    kept = site.table().networks();
-    reachedIngress =
-        ingress(site).stream().filter(id -> hasDevice.test(Devices.bridge(id))).toList();
+    appliedNetworks = site.table().networks();
+    localIngress = ingress(site).stream().filter(id -> hasDevice.test(Devices.bridge(id))).toList();
   }
 
   private List<NetworkId> ingress(Site site) {
@@ -141,19 +140,19 @@ public final class LocalPlane implements DataPlane {
   }
 
   /** Reconnects tasks whose aliases must change. Returns the engine's errors. */
-  private List<String> keepAliases(Site site, boolean repair) {
+  private List<String> reconcileAliases(Site site, boolean repair) {
     List<MemberRow> tasks = Machine.tasks(site);
     Map<String, TaskAliases.Connected> running =
         tasks.isEmpty() ? Map.of() : aliases.connections(tasks);
-    List<Reconnect> open = new ArrayList<>(AliasPlan.steps(site, running));
+    List<Reconnect> pendingSteps = new ArrayList<>(AliasPlan.steps(site, running));
     List<Reconnect> due =
-        open.stream()
-            .filter(step -> AliasPlan.isDue(site, step) || (repair && waiting.contains(step)))
+        pendingSteps.stream()
+            .filter(step -> AliasPlan.isDue(site, step) || (repair && deferredSteps.contains(step)))
             .toList();
-    open.removeAll(due);
+    pendingSteps.removeAll(due);
     if (due.stream()
         .anyMatch(s -> s.task().duty() == Duty.DRAINED && !s.task().ports().isEmpty())) {
-      pause(LAST_REQUESTS);
+      pause(DRAIN_PAUSE);
     }
     List<String> troubles = new ArrayList<>();
     for (Reconnect step : due) {
@@ -167,23 +166,24 @@ public final class LocalPlane implements DataPlane {
           .ifPresent(troubles::add);
     }
     if (repair) {
-      waiting = open;
+      deferredSteps = pendingSteps;
     }
     // Filter by the engine's list, because without a leader the table keeps ended tasks.
-    admit(tasks.stream().filter(task -> running.containsKey(task.id())).toList(), open);
+    updateReadyTasks(
+        tasks.stream().filter(task -> running.containsKey(task.id())).toList(), pendingSteps);
     return troubles;
   }
 
-  private void admit(List<MemberRow> tasks, List<Reconnect> open) {
+  private void updateReadyTasks(List<MemberRow> tasks, List<Reconnect> pendingSteps) {
     Set<String> serving =
         tasks.stream()
             .filter(task -> task.duty() == Duty.SERVING && !task.ports().isEmpty())
             .map(MemberRow::id)
             .collect(Collectors.toCollection(HashSet::new));
-    if (serving.removeAll(open.stream().map(step -> step.task().id()).toList())) {
-      forwarder.remind(); // another node is reconnecting a task right now
+    if (serving.removeAll(pendingSteps.stream().map(step -> step.task().id()).toList())) {
+      forwarder.notifyAtNextTick(); // another node is reconnecting a task right now
     }
-    admitted = serving;
+    readyTasks = serving;
   }
 
   private static void pause(Duration time) {
@@ -195,7 +195,7 @@ public final class LocalPlane implements DataPlane {
     }
   }
 
-  private static boolean hostHas(String device) {
+  private static boolean hostHasDevice(String device) {
     try {
       return NetworkInterface.getByName(device) != null;
     } catch (SocketException e) {

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /** Picks the current targets of one published port, round-robin. */
 final class Rotation {
   private final Supplier<Forwarding> current;
-  private int turn;
+  private int index;
 
   Rotation(Supplier<Forwarding> current) {
     this.current = current;
@@ -20,9 +20,9 @@ final class Rotation {
   Optional<Target> next(Set<Target> tried) {
     List<Target> targets = current.get().targets();
     for (int left = targets.size(); left > 0; left--) {
-      turn = (turn + 1) % targets.size();
-      if (!tried.contains(targets.get(turn))) {
-        return Optional.of(targets.get(turn));
+      index = (index + 1) % targets.size();
+      if (!tried.contains(targets.get(index))) {
+        return Optional.of(targets.get(index));
       }
     }
     return Optional.empty();
@@ -32,7 +32,7 @@ final class Rotation {
     return current.get().targets().contains(target);
   }
 
-  boolean isWorthWaiting() {
+  boolean hasTasks() {
     return current.get().hasTasks();
   }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** A handler of channels in the forwarder's selector. All calls hold the forwarder's lock. */
 interface SelectorHandler {
   /** Handles a ready channel, including its I/O errors. Never blocks. */
-  void ready(SelectionKey key);
+  void onReady(SelectionKey key);
 
   /** Called periodically to check timeouts. {@code now} is {@link System#nanoTime}. */
   default void tick(long now) {}

@@ -12,7 +12,7 @@ final class TcpPort implements SelectorHandler {
   private static final int BACKLOG = 1024;
 
   private final ServerSocketChannel channel;
-  private final SelectionKey accepting;
+  private final SelectionKey acceptKey;
   private final Rotation tasks;
   private final ClientLimit limit;
 
@@ -23,7 +23,7 @@ final class TcpPort implements SelectorHandler {
     channel = ServerSocketChannel.open();
     try {
       channel.bind(address, BACKLOG).configureBlocking(false);
-      accepting = channel.register(selector, SelectionKey.OP_ACCEPT, this);
+      acceptKey = channel.register(selector, SelectionKey.OP_ACCEPT, this);
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -31,20 +31,20 @@ final class TcpPort implements SelectorHandler {
   }
 
   @Override
-  public void ready(SelectionKey key) {
+  public void onReady(SelectionKey key) {
     try {
       SocketChannel client = channel.accept();
       if (client != null) {
         new TcpRelay(key.selector(), client, tasks, limit).begin();
       }
     } catch (IOException e) {
-      accepting.interestOps(0); // the process has no socket left: do not spin until the next tick
+      acceptKey.interestOps(0); // the process has no socket left: do not spin until the next tick
     }
   }
 
   @Override
   public void tick(long now) {
-    accepting.interestOps(SelectionKey.OP_ACCEPT);
+    acceptKey.interestOps(SelectionKey.OP_ACCEPT);
   }
 
   @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TcpRelay implements SelectorHandler {
   /** The connect timeout for one task, after which the next is tried. */
-  private static final Duration ATTEMPT = Duration.ofSeconds(1);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   /** How long a client waits for a task that is starting, or does not listen yet. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -34,10 +34,10 @@ final class TcpRelay implements SelectorHandler {
   private final Rotation tasks;
   private final ClientLimit limit;
   private final Direction request = new Direction();
-  private final Direction answer = new Direction();
+  private final Direction response = new Direction();
   private final Set<Target> tried = new HashSet<>();
-  private final long began = System.nanoTime();
-  private long attempted;
+  private final long startNanos = System.nanoTime();
+  private long attemptNanos;
   private @Nullable SocketChannel task;
 
   TcpRelay(Selector selector, SocketChannel client, Rotation tasks, ClientLimit limit) {
@@ -50,7 +50,7 @@ final class TcpRelay implements SelectorHandler {
   void begin() {
     try {
       register(client, 0);
-      if (limit.admits(this, client.socket().getInetAddress())) {
+      if (limit.tryAdmit(this, client.socket().getInetAddress())) {
         tryNext();
       } else {
         close();
@@ -61,7 +61,7 @@ final class TcpRelay implements SelectorHandler {
   }
 
   @Override
-  public void ready(SelectionKey key) {
+  public void onReady(SelectionKey key) {
     SocketChannel to = Objects.requireNonNull(task);
     try {
       if (to.finishConnect()) {
@@ -77,9 +77,9 @@ final class TcpRelay implements SelectorHandler {
     if (task != null && task.isConnected()) {
       return;
     }
-    if (now - began > TIMEOUT.toNanos()) {
+    if (now - startNanos > TIMEOUT.toNanos()) {
       close();
-    } else if (task == null || now - attempted > ATTEMPT.toNanos()) {
+    } else if (task == null || now - attemptNanos > CONNECT_TIMEOUT.toNanos()) {
       tryNext();
     }
   }
@@ -100,7 +100,7 @@ final class TcpRelay implements SelectorHandler {
   private void end() {
     SelectorHandler.close(client);
     SelectorHandler.close(task);
-    limit.ended(this);
+    limit.release(this);
   }
 
   private void tryNext() {
@@ -109,7 +109,7 @@ final class TcpRelay implements SelectorHandler {
     Optional<Target> next = tasks.next(tried);
     if (next.isPresent()) {
       connect(next.get());
-    } else if (tasks.isWorthWaiting()) {
+    } else if (tasks.hasTasks()) {
       tried.clear();
     } else {
       close();
@@ -118,7 +118,7 @@ final class TcpRelay implements SelectorHandler {
 
   private void connect(Target target) {
     tried.add(target);
-    attempted = System.nanoTime();
+    attemptNanos = System.nanoTime();
     try {
       SocketChannel to = SocketChannel.open();
       task = to;
@@ -139,13 +139,13 @@ final class TcpRelay implements SelectorHandler {
 
   private void relay(SocketChannel to) {
     try {
-      answer.move(to, client);
+      response.move(to, client);
       request.move(client, to);
-      if (request.ended && answer.ended) {
+      if (request.ended && response.ended) {
         end();
       } else {
-        client.register(selector, request.toRead() | answer.toWrite(), this);
-        to.register(selector, answer.toRead() | request.toWrite(), this);
+        client.register(selector, request.readOps() | response.writeOps(), this);
+        to.register(selector, response.readOps() | request.writeOps(), this);
       }
     } catch (IOException e) {
       close();
@@ -158,7 +158,7 @@ final class TcpRelay implements SelectorHandler {
     private boolean ended;
 
     void move(SocketChannel from, SocketChannel to) throws IOException {
-      if (toRead() != 0) {
+      if (readOps() != 0) {
         ended = from.read(pending.clear()) < 0;
         pending.flip();
         if (ended) {
@@ -170,11 +170,11 @@ final class TcpRelay implements SelectorHandler {
       }
     }
 
-    int toRead() {
+    int readOps() {
       return ended || pending.hasRemaining() ? 0 : SelectionKey.OP_READ;
     }
 
-    int toWrite() {
+    int writeOps() {
       return pending.hasRemaining() ? SelectionKey.OP_WRITE : 0;
     }
   }

@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** A published UDP port. A sender sticks to one task while that task is serving. */
 final class UdpPort implements SelectorHandler {
-  private static final Duration IDLE = Duration.ofMinutes(2);
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
   /** One buffer is shared by all ports, because a service may publish thousands. */
   private final ByteBuffer datagram;
@@ -47,7 +47,7 @@ final class UdpPort implements SelectorHandler {
   }
 
   @Override
-  public void ready(SelectionKey key) {
+  public void onReady(SelectionKey key) {
     try {
       SocketAddress from = channel.receive(datagram.clear());
       if (from != null) {
@@ -65,9 +65,9 @@ final class UdpPort implements SelectorHandler {
   }
 
   private Optional<Sender> senderAt(SocketAddress from) throws IOException {
-    Sender known = senders.get(from);
-    if (known != null && !tasks.has(known.target)) {
-      known.close();
+    Sender existing = senders.get(from);
+    if (existing != null && !tasks.has(existing.target)) {
+      existing.close();
     }
     Optional<Target> next = senders.containsKey(from) ? Optional.empty() : tasks.next(Set.of());
     if (next.isPresent()) {
@@ -96,18 +96,18 @@ final class UdpPort implements SelectorHandler {
           task.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
         }
         task.write(datagram.flip());
-        used();
+        touch();
       } catch (IOException e) {
         close();
       }
     }
 
     @Override
-    public void ready(SelectionKey key) {
+    public void onReady(SelectionKey key) {
       try {
         if (task.receive(datagram.clear()) != null) {
           channel.send(datagram.flip(), address);
-          used();
+          touch();
         }
       } catch (IOException nobodyListens) {
         close(); // the next datagram goes to the next task
@@ -116,7 +116,7 @@ final class UdpPort implements SelectorHandler {
 
     @Override
     public void tick(long now) {
-      if (now - usedAt > IDLE.toNanos()) {
+      if (now - usedAt > IDLE_TIMEOUT.toNanos()) {
         close();
       }
     }
@@ -125,12 +125,12 @@ final class UdpPort implements SelectorHandler {
     public void close() {
       SelectorHandler.close(task);
       senders.remove(address, this);
-      limit.ended(this);
+      limit.release(this);
     }
 
-    private void used() {
+    private void touch() {
       usedAt = System.nanoTime();
-      limit.used(this);
+      limit.touch(this);
     }
   }
 }

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** A streamed response body, which one thread reads with a timeout. */
 final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   /** How many chunks are buffered before backpressure applies. */
-  private static final int AHEAD = 4;
+  private static final int PREFETCH = 4;
 
   private final Supplier<Duration> readTimeout;
   private final BlockingQueue<Item> items = new LinkedBlockingQueue<>();
-  private final CompletableFuture<Integer> started = new CompletableFuture<>();
-  private final CompletableFuture<Void> over = new CompletableFuture<>();
+  private final CompletableFuture<Integer> statusCode = new CompletableFuture<>();
+  private final CompletableFuture<Void> completion = new CompletableFuture<>();
   private final Deque<ByteBuffer> buffered = new ArrayDeque<>();
   private volatile Flow.@Nullable Subscription subscription;
   private volatile boolean cancelled;
@@ -41,14 +41,14 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   }
 
   /** Streams the body if the status is the wanted one, and discards it otherwise. */
-  HttpResponse.BodySubscriber<Void> bodyFor(int status, int wanted) {
-    started.complete(status);
-    return status == wanted ? this : BodySubscribers.discarding();
+  HttpResponse.BodySubscriber<Void> bodyFor(int status, int expected) {
+    statusCode.complete(status);
+    return status == expected ? this : BodySubscribers.discarding();
   }
 
   /** Reports that the request failed before a response arrived. */
-  void failed(Throwable thrown) {
-    started.completeExceptionally(thrown);
+  void onFailure(Throwable thrown) {
+    statusCode.completeExceptionally(thrown);
   }
 
   /**
@@ -59,7 +59,7 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   int status() throws InterruptedException {
     Duration limit = readTimeout.get();
     try {
-      return started.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return statusCode.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new ManagerFailure.Unreachable("no answer in " + limit.toSeconds() + " s", e);
     } catch (ExecutionException e) {
@@ -73,7 +73,7 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
     if (cancelled) {
       s.cancel();
     } else {
-      s.request(AHEAD);
+      s.request(PREFETCH);
     }
   }
 
@@ -85,18 +85,18 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   @Override
   public void onError(Throwable thrown) {
     items.add(new Item(Optional.empty(), Optional.of(thrown)));
-    over.completeExceptionally(thrown);
+    completion.completeExceptionally(thrown);
   }
 
   @Override
   public void onComplete() {
     items.add(new Item(Optional.empty(), Optional.empty()));
-    over.complete(null);
+    completion.complete(null);
   }
 
   @Override
   public CompletionStage<Void> getBody() {
-    return over;
+    return completion;
   }
 
   /**
@@ -117,12 +117,12 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
     int begin = first.position();
     int max = Math.min(length, first.remaining());
     first.get(to, offset, max);
-    int taken = 0;
-    while (taken < max && to[offset + taken] != '\n') {
-      taken++;
+    int count = 0;
+    while (count < max && to[offset + count] != '\n') {
+      count++;
     }
-    first.position(begin + taken);
-    return taken;
+    first.position(begin + count);
+    return count;
   }
 
   private boolean hasBytes() {
@@ -130,7 +130,7 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
       buffered.removeFirst();
     }
     while (buffered.isEmpty() && !ended) {
-      take(next());
+      append(next());
     }
     return !buffered.isEmpty();
   }
@@ -149,7 +149,7 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
     }
   }
 
-  private void take(Item item) {
+  private void append(Item item) {
     if (item.failure().isPresent()) {
       throw new ManagerFailure.Unreachable(
           "the stream broke: " + item.failure().get().getMessage(), item.failure().get());
@@ -168,6 +168,7 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
     if (current != null) {
       current.cancel();
     }
-    over.complete(null); // else Java 17 may see a pending request and never free the HttpClient
+    completion.complete(
+        null); // else Java 17 may see a pending request and never free the HttpClient
   }
 }

@@ -22,14 +22,14 @@ final class EventData extends InputStream {
       read();
     }
     int first = lines.read();
-    while (first >= 0 && !begins(first)) {
+    while (first >= 0 && !startDataLine(first)) {
       first = lines.read();
     }
     return inData;
   }
 
   /** Whether the line is a data line. Other lines, such as keep-alive comments, are skipped. */
-  private boolean begins(int first) {
+  private boolean startDataLine(int first) {
     StringBuilder field = new StringBuilder();
     int c = first;
     while (c >= 0 && c != '\n' && c != ':') {
@@ -53,7 +53,7 @@ final class EventData extends InputStream {
     if (c == '\n') {
       inData = false;
       int first = lines.read();
-      while (first >= 0 && first != '\n' && !begins(first)) {
+      while (first >= 0 && first != '\n' && !startDataLine(first)) {
         first = lines.read();
       }
     }

@@ -34,7 +34,7 @@ final class HeartbeatStream {
   private final Standby.Handshake handshake;
   private @Nullable Connection connection; // guarded by this
   private boolean closed; // guarded by this
-  private int pausedBeats;
+  private int beatsUntilRedial;
 
   /**
    * @param plain the TCP socket. Closing the TLS socket would wait for a stuck write.
@@ -53,29 +53,29 @@ final class HeartbeatStream {
 
   /** Returns false if the caller must send the heartbeat as an HTTP request instead. */
   boolean send(Heartbeat beat, Duration leeway) throws InterruptedException {
-    if (pausedBeats > 0) {
-      pausedBeats--;
+    if (beatsUntilRedial > 0) {
+      beatsUntilRedial--;
       return false;
     }
     long waitMillis;
-    Connection to;
+    Connection current;
     synchronized (this) {
       if (closed) {
         return false;
       }
       waitMillis = connection == null ? FIRST_WAIT.plus(leeway.dividedBy(4)).toMillis() : 0;
-      to = connection == null ? dial() : connection;
-      connection = to;
+      current = connection == null ? dial() : connection;
+      connection = current;
     }
     try {
-      to.out().get(waitMillis, TimeUnit.MILLISECONDS).write(to.codec().write(beat));
+      current.out().get(waitMillis, TimeUnit.MILLISECONDS).write(current.codec().write(beat));
       return true;
     } catch (TimeoutException e) {
       return false;
     } catch (IOException | ExecutionException e) {
       LOG.log(Level.DEBUG, "no heartbeat stream; sending requests: {0}", e.toString());
-      hangUp();
-      pausedBeats = BEATS_BEFORE_REDIAL;
+      disconnect();
+      beatsUntilRedial = BEATS_BEFORE_REDIAL;
       return false;
     }
   }
@@ -87,9 +87,9 @@ final class HeartbeatStream {
             () -> {
               try {
                 Standby.connect(next.plain(), session.route().manager());
-                Socket safe = handshake.over(next.plain());
-                Standby.upgrade(safe, HttpManagers.path(session, Paths.HEARTBEAT));
-                next.out().complete(safe.getOutputStream());
+                Socket tls = handshake.wrap(next.plain());
+                Standby.upgrade(tls, HttpManagers.path(session, Paths.HEARTBEAT));
+                next.out().complete(tls.getOutputStream());
               } catch (IOException | RuntimeException e) {
                 next.out().completeExceptionally(e);
               }
@@ -101,10 +101,10 @@ final class HeartbeatStream {
   /** Also ends a dial or a write that is stuck. */
   synchronized void close() {
     closed = true;
-    hangUp();
+    disconnect();
   }
 
-  private synchronized void hangUp() {
+  private synchronized void disconnect() {
     try {
       if (connection != null) {
         connection.plain().close();

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 /** The managers over HTTP: requests one way, server-sent events the other. */
 public final class HttpManagers implements ManagerClient {
   /** The longest that a manager may wait for a leader, or to confirm that it still leads. */
-  private static final Duration OPEN = Duration.ofSeconds(6);
+  private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(6);
 
-  private static final Duration REPORT = Duration.ofSeconds(10);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(10);
 
   private static final String JSON = "application/json";
   private static final int OK = 200;
@@ -48,18 +48,18 @@ public final class HttpManagers implements ManagerClient {
 
   private final Optional<SSLContext> tls;
   private final Standby.Handshake handshake;
-  private @Nullable HeartbeatStream beats; // guarded by this
+  private @Nullable HeartbeatStream stream; // guarded by this
   private volatile HttpCalls client;
   private volatile Duration leeway = Duration.ZERO;
 
   private HttpManagers(Optional<SSLContext> tls, Standby.Handshake handshake) {
     this.handshake = handshake;
     this.tls = tls;
-    this.client = new HttpCalls(tls, SessionStepper.connectLimit(leeway), HttpCalls.MAX_BYTES);
+    this.client = new HttpCalls(tls, SessionStepper.connectTimeout(leeway), HttpCalls.MAX_BYTES);
   }
 
   /** Creates a client that uses mutual TLS with the node's current certificate. */
-  public static HttpManagers over(NodeTls tls) {
+  public static HttpManagers withTls(NodeTls tls) {
     return new HttpManagers(Optional.of(tls.context()), tls::secure);
   }
 
@@ -70,7 +70,8 @@ public final class HttpManagers implements ManagerClient {
 
   @Override
   public ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello) {
-    ManagerMessage message = decoded(sent(post(route, Paths.SESSION, hello), OPEN.plus(leeway)));
+    ManagerMessage message =
+        decode(send(post(route, Paths.SESSION, hello), OPEN_TIMEOUT.plus(leeway)));
     if (message instanceof ManagerMessage.SessionStarted started) {
       if (started.format() > AgentMessage.FORMAT) {
         throw new Refused(
@@ -90,12 +91,12 @@ public final class HttpManagers implements ManagerClient {
   }
 
   @Override
-  public synchronized void extendTimeouts(Duration more) {
-    Duration connect = SessionStepper.connectLimit(more);
-    if (!connect.equals(SessionStepper.connectLimit(leeway))) {
+  public synchronized void extendTimeouts(Duration newLeeway) {
+    Duration connect = SessionStepper.connectTimeout(newLeeway);
+    if (!connect.equals(SessionStepper.connectTimeout(leeway))) {
       client = new HttpCalls(tls, connect, HttpCalls.MAX_BYTES);
     }
-    leeway = more;
+    leeway = newLeeway;
   }
 
   @Override
@@ -104,43 +105,45 @@ public final class HttpManagers implements ManagerClient {
       // A relaying manager forwards only requests, not streams.
       if (session.heartbeatStream()
           && !session.route().relay()
-          && beatsOf(session).send(beat, leeway)) {
+          && streamOf(session).send(beat, leeway)) {
         return;
       }
     } catch (InterruptedException e) {
       throw interrupted(e);
     }
-    sent(
+    send(
         post(session.route(), path(session, Paths.HEARTBEAT), HeartbeatCodec.json(beat)),
-        SessionStepper.BEAT_LIMIT.plus(leeway));
+        SessionStepper.BEAT_TIMEOUT.plus(leeway));
   }
 
-  private synchronized HeartbeatStream beatsOf(Session session) {
-    if (beats == null || !beats.isOf(session)) {
-      Optional.ofNullable(beats).ifPresent(HeartbeatStream::close);
-      beats = new HeartbeatStream(session, handshake);
+  private synchronized HeartbeatStream streamOf(Session session) {
+    if (stream == null || !stream.isOf(session)) {
+      Optional.ofNullable(stream).ifPresent(HeartbeatStream::close);
+      stream = new HeartbeatStream(session, handshake);
     }
-    return beats;
+    return stream;
   }
 
   @Override
-  public synchronized void ended(Session session) {
-    if (beats != null && beats.isOf(session)) {
-      beats.close();
+  public synchronized void release(Session session) {
+    if (stream != null && stream.isOf(session)) {
+      stream.close();
     }
   }
 
   @Override
   public void report(Session session, AgentMessage.Statuses statuses) {
-    sent(post(session.route(), path(session, Paths.STATUSES), statuses), REPORT.plus(leeway));
+    send(
+        post(session.route(), path(session, Paths.STATUSES), statuses),
+        REPORT_TIMEOUT.plus(leeway));
   }
 
   @Override
   public SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted) {
     byte[] answer =
-        sent(
+        send(
             post(route, Paths.SECRET_VALUE, EngineJson.log().toJsonBytes(wanted)),
-            SecretValue.WHOLE_TIMEOUT.plus(leeway));
+            SecretValue.TOTAL_TIMEOUT.plus(leeway));
     try {
       return EngineJson.log().fromJson(answer, SecretValue.class);
     } catch (MalformedJsonException e) {
@@ -155,26 +158,26 @@ public final class HttpManagers implements ManagerClient {
             .header("Accept", "text/event-stream")
             .GET()
             .build();
-    BodyQueue body = new BodyQueue(() -> SessionStepper.SILENCE.plus(leeway));
+    BodyQueue body = new BodyQueue(() -> SessionStepper.READ_TIMEOUT.plus(leeway));
     Runnable cancel =
-        client.stream(request, info -> body.bodyFor(info.statusCode(), OK), body::failed);
+        client.stream(request, info -> body.bodyFor(info.statusCode(), OK), body::onFailure);
     try {
       requireStatus(body.status(), new byte[0]);
       EventData data = new EventData(body);
       while (data.next()) {
-        sink.accept(decoded(data));
+        sink.accept(decode(data));
       }
     } catch (InterruptedException e) {
       throw interrupted(e);
     } finally {
       body.cancel();
       cancel.run();
-      ended(session); // a certificate renewal replaces this client, so no caller would do it
+      release(session); // a certificate renewal replaces this client, so no caller would do it
     }
   }
 
-  static String path(Session session, String what) {
-    return Paths.SESSION + "/" + session.id() + "/" + what;
+  static String path(Session session, String resource) {
+    return Paths.SESSION + "/" + session.id() + "/" + resource;
   }
 
   private HttpRequest.Builder post(LeaderRoute route, String path, AgentMessage message) {
@@ -196,7 +199,7 @@ public final class HttpManagers implements ManagerClient {
     }
   }
 
-  private byte[] sent(HttpRequest.Builder builder, Duration limit) {
+  private byte[] send(HttpRequest.Builder builder, Duration limit) {
     HttpRequest request = builder.build();
     try {
       HttpAnswer answer = client.send(request, limit);
@@ -215,8 +218,8 @@ public final class HttpManagers implements ManagerClient {
     }
     if (status == MISDIRECTED
         && body.length > 0
-        && decoded(body) instanceof ManagerMessage.NotLeader elsewhere) {
-      throw new NotLeader(elsewhere.leader());
+        && decode(body) instanceof ManagerMessage.NotLeader redirect) {
+      throw new NotLeader(redirect.leader());
     }
     String text = new String(body, StandardCharsets.UTF_8).strip();
     if (status == NOT_FOUND || status == MISDIRECTED) {
@@ -229,7 +232,7 @@ public final class HttpManagers implements ManagerClient {
         : new Unreachable("answered " + status + ": " + text, null);
   }
 
-  private static ManagerMessage decoded(byte[] json) {
+  private static ManagerMessage decode(byte[] json) {
     try {
       return EngineJson.log().fromJson(json, ManagerMessage.class);
     } catch (MalformedJsonException | IllegalArgumentException e) {
@@ -237,7 +240,7 @@ public final class HttpManagers implements ManagerClient {
     }
   }
 
-  private static ManagerMessage decoded(EventData event) {
+  private static ManagerMessage decode(EventData event) {
     try {
       return Packing.unpack(EngineJson.log().fromJson(event, ManagerMessage.class));
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {

@@ -40,13 +40,13 @@ public interface ManagerClient {
   void heartbeat(Session session, AgentMessage.Heartbeat beat);
 
   /** Frees what the session has held. Does not block or throw. */
-  default void ended(Session session) {}
+  default void release(Session session) {}
 
   /** Adds {@code leeway} to the timeouts, as large swarms need. Does not block. */
   default void extendTimeouts(Duration leeway) {}
 
   /** Lets only these managers request logs and exec here. Does not block or throw. */
-  default void standBy(List<ManagerAddress> callers) {}
+  default void acceptCallsFrom(List<ManagerAddress> callers) {}
 
   /** Fetches a secret's value from its driver, through the leader. */
   SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted);

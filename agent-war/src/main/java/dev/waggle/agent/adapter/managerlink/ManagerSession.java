@@ -35,8 +35,8 @@ import java.util.random.RandomGenerator;
  */
 public final class ManagerSession implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerSession.class.getName());
-  private static final Duration END = Duration.ofSeconds(3);
-  private static final Duration QUIET = Duration.ofSeconds(60);
+  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration LOG_INTERVAL = Duration.ofSeconds(60);
 
   private final ManagerClient managers;
   private final SessionEvents events;
@@ -47,15 +47,15 @@ public final class ManagerSession implements AutoCloseable {
   };
   private final ExecutorService reporter =
       Executors.newCachedThreadPool(work -> Threads.daemon("waggle-agent-report", work));
-  private volatile Optional<Open> open = Optional.empty();
+  private volatile Optional<ActiveSession> active = Optional.empty();
 
   /** The node count that the leader sent. Needed until a new node has the list of nodes. */
   private volatile int reportedSwarmSize;
 
   private final OfferedTable table = new OfferedTable();
-  private final ThrottledLog throttledLog = new ThrottledLog(LOG, QUIET);
+  private final ThrottledLog throttledLog = new ThrottledLog(LOG, LOG_INTERVAL);
 
-  private record Open(Session session, Thread reader) {}
+  private record ActiveSession(Session session, Thread reader) {}
 
   /**
    * Nothing happens before {@link #start}.
@@ -78,27 +78,27 @@ public final class ManagerSession implements AutoCloseable {
    * @param whenDone whether they were acknowledged
    */
   public void report(AgentMessage.Statuses statuses, Consumer<Boolean> whenDone) {
-    Optional<Open> current = open;
+    Optional<ActiveSession> current = active;
     if (current.isEmpty()) {
       whenDone.accept(false);
       return;
     }
-    reporter.execute(() -> whenDone.accept(reported(current.get().session(), statuses)));
+    reporter.execute(() -> whenDone.accept(tryReport(current.get().session(), statuses)));
   }
 
   /** Sends the next heartbeat early, because its content has changed. */
-  public void hurry() {
-    signal(SessionStepper::hurry);
+  public void heartbeatEarly() {
+    signal(SessionStepper::requestUrgentBeat);
   }
 
   /** Sends the next heartbeat within a second, to confirm a network table or report usage. */
-  public void confirm() {
-    signal(SessionStepper::confirm);
+  public void heartbeatSoon() {
+    signal(SessionStepper::requestEarlyBeat);
   }
 
   /** Ends the given session if it is the current one. A new session is then opened. */
   public synchronized void end(Session session) {
-    open.filter(o -> o.session().equals(session)).ifPresent(o -> o.reader().interrupt());
+    active.filter(o -> o.session().equals(session)).ifPresent(o -> o.reader().interrupt());
   }
 
   /**
@@ -109,31 +109,32 @@ public final class ManagerSession implements AutoCloseable {
    *
    * @return whether the report was committed
    */
-  public boolean farewell(Farewell why, Duration timeout) {
-    AgentMessage.Statuses last = new AgentMessage.Statuses(false, List.of(), Optional.of(why));
+  public boolean sendFarewell(Farewell why, Duration timeout) {
+    AgentMessage.Statuses finalReport =
+        new AgentMessage.Statuses(false, List.of(), Optional.of(why));
     BlockingQueue<FarewellResult> answers = new LinkedBlockingQueue<>();
-    Optional<Session> asked = Optional.empty();
+    Optional<Session> sentIn = Optional.empty();
     long end = System.nanoTime() + timeout.toNanos();
     while (mayReachManagers() && System.nanoTime() < end) {
-      Optional<Session> current = open.map(Open::session);
-      if (current.isPresent() && !current.equals(asked)) {
+      Optional<Session> current = active.map(ActiveSession::session);
+      if (current.isPresent() && !current.equals(sentIn)) {
         Session to = current.get();
         try {
-          reporter.execute(() -> answers.add(new FarewellResult(to, reported(to, last))));
+          reporter.execute(() -> answers.add(new FarewellResult(to, tryReport(to, finalReport))));
         } catch (RejectedExecutionException e) {
           return false; // closed meanwhile
         }
-        asked = current;
+        sentIn = current;
       }
       try {
         FarewellResult result =
-            answers.poll(SessionStepper.FAREWELL_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
-        if (result != null && result.taken()) {
+            answers.poll(SessionStepper.FAREWELL_RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        if (result != null && result.committed()) {
           return true;
         }
-        if (result != null && asked.equals(Optional.of(result.to()))) {
-          Thread.sleep(SessionStepper.FAREWELL_AGAIN_MILLIS);
-          asked = Optional.empty();
+        if (result != null && sentIn.equals(Optional.of(result.to()))) {
+          Thread.sleep(SessionStepper.FAREWELL_RETRY_MILLIS);
+          sentIn = Optional.empty();
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -143,10 +144,10 @@ public final class ManagerSession implements AutoCloseable {
     return false;
   }
 
-  private record FarewellResult(Session to, boolean taken) {}
+  private record FarewellResult(Session to, boolean committed) {}
 
   private synchronized boolean mayReachManagers() {
-    return !stepper.isOver() && !stepper.managersAreGone();
+    return !stepper.isClosed() && !stepper.managersAreGone();
   }
 
   /** Stops all threads without notifying the managers. */
@@ -154,25 +155,25 @@ public final class ManagerSession implements AutoCloseable {
   public void close() {
     signal(SessionStepper::close);
     reporter.shutdownNow();
-    Threads.end(END, threads);
+    Threads.end(JOIN_TIMEOUT, threads);
   }
 
   private void work() {
-    SessionAction next = awaited();
+    SessionAction next = awaitAction();
     while (!(next instanceof SessionAction.Nothing)) {
       if (next instanceof SessionAction.Connect) {
         connect();
       } else if (next instanceof SessionAction.Beat) {
-        open.ifPresent(current -> beat(current.session()));
+        active.ifPresent(current -> sendHeartbeat(current.session()));
         signal(step -> step.heartbeatDone(nowMillis()));
       } else {
         throw new AssertionError("no such action: " + next);
       }
-      next = awaited();
+      next = awaitAction();
     }
   }
 
-  private synchronized SessionAction awaited() {
+  private synchronized SessionAction awaitAction() {
     SessionAction next = stepper.next(nowMillis());
     while (next instanceof SessionAction.Await await) {
       try {
@@ -200,37 +201,37 @@ public final class ManagerSession implements AutoCloseable {
    * reconnects. Interceptors may throw undeclared exceptions, and class loading throws errors.
    */
   private void connect() {
-    Ending how = Ending.NO_SESSION;
+    Ending outcome = Ending.NO_SESSION;
     try {
-      how = attempt();
-    } catch (ManagerFailure.NotLeader elsewhere) {
-      signal(step -> step.redirected(elsewhere.leader()));
+      outcome = trySession();
+    } catch (ManagerFailure.NotLeader redirect) {
+      signal(step -> step.onRedirect(redirect.leader()));
       return;
     } catch (RuntimeException | Error fault) {
       throttledLog.log("not connected to a manager yet: " + fault, Level.ERROR);
     }
-    Ending ending = how;
+    Ending ending = outcome;
     int nodes = swarmSize();
     signal(
         step -> {
-          step.swarmHas(nodes);
-          step.ended(ending, nowMillis());
+          step.setSwarmSize(nodes);
+          step.onEnded(ending, nowMillis());
         });
     if (ending == Ending.REMOVED) {
-      events.removed();
+      events.onRemoved();
     }
   }
 
   private int swarmSize() {
-    return Math.max(reportedSwarmSize, events.heldTable().nodes().size());
+    return Math.max(reportedSwarmSize, events.networkTable().nodes().size());
   }
 
-  private Ending attempt() {
+  private Ending trySession() {
     Optional<AgentMessage.Hello> hello = events.hello();
     if (hello.isEmpty()) {
       return Ending.NO_SESSION;
     }
-    Optional<LeaderRoute> route = pick(events.knownManagers(), hello.get().nodeId());
+    Optional<LeaderRoute> route = pickRoute(events.knownManagers(), hello.get().nodeId());
     if (route.isEmpty()) {
       throttledLog.log("no manager is known", Level.WARNING);
       return Ending.NO_SESSION;
@@ -239,15 +240,15 @@ public final class ManagerSession implements AutoCloseable {
       AgentMessage.Hello message =
           hello
               .get()
-              .following(events.follows(route.get().manager()))
-              .withTable(table.offer(events.heldTable()));
+              .withEpoch(events.maxEpoch(route.get().manager()))
+              .withTable(table.offer(events.networkTable()));
       managers.extendTimeouts(SessionStepper.leeway(swarmSize()));
       ManagerMessage.SessionStarted started = managers.open(route.get(), message);
       reportedSwarmSize = started.nodes().orElse(0);
       return runSession(
           new Session(route.get(), started.sessionId(), started.heartbeatStream()), started);
-    } catch (ManagerFailure.NotLeader elsewhere) {
-      throw elsewhere;
+    } catch (ManagerFailure.NotLeader redirect) {
+      throw redirect;
     } catch (ManagerFailure.Removed e) {
       return isCurrent(e) ? Ending.REMOVED : Ending.NO_SESSION;
     } catch (ManagerFailure.LaterEpoch e) {
@@ -259,7 +260,7 @@ public final class ManagerSession implements AutoCloseable {
       String why = String.valueOf(e.getMessage());
       boolean unlisted = why.contains(AgentDirectory.UNLISTED_REFUSAL);
       if (unlisted) {
-        events.unlisted();
+        events.onKeyUnlisted();
       }
       throttledLog.log(
           "not connected to a manager yet: " + why, unlisted ? Level.WARNING : Level.INFO);
@@ -269,41 +270,42 @@ public final class ManagerSession implements AutoCloseable {
     return Ending.NO_SESSION;
   }
 
-  private synchronized Optional<LeaderRoute> pick(List<ManagerAddress> known, NodeId self) {
-    return stepper.pick(known, self);
+  private synchronized Optional<LeaderRoute> pickRoute(
+      List<ManagerAddress> addresses, NodeId self) {
+    return stepper.pick(addresses, self);
   }
 
   private Ending runSession(Session session, ManagerMessage.SessionStarted started) {
     // Set first, because the callback may end the session.
-    open = Optional.of(new Open(session, Thread.currentThread()));
-    events.opened(session, started);
-    signal(step -> step.opened(started.heartbeatPeriod(), nowMillis()));
-    throttledLog.forget();
+    active = Optional.of(new ActiveSession(session, Thread.currentThread()));
+    events.onOpened(session, started);
+    signal(step -> step.onOpened(started.heartbeatPeriod(), nowMillis()));
+    throttledLog.reset();
     String why = "the stream was closed";
-    Ending how = Ending.ENDED;
+    Ending outcome = Ending.ENDED;
     try {
       managers.extendTimeouts(SessionStepper.leeway(swarmSize()));
-      managers.assignments(session, message -> take(session, message));
+      managers.assignments(session, message -> onMessage(session, message));
     } catch (ManagerFailure.Removed e) {
-      how = isCurrent(e) ? Ending.REMOVED : Ending.ENDED;
+      outcome = isCurrent(e) ? Ending.REMOVED : Ending.ENDED;
       why = String.valueOf(e.getMessage());
     } catch (Exception e) {
-      how = Thread.currentThread().isInterrupted() ? Ending.ENDED : Ending.BROKEN;
+      outcome = Thread.currentThread().isInterrupted() ? Ending.ENDED : Ending.BROKEN;
       why = String.valueOf(e.getMessage());
     } catch (Error fault) {
       why = fault.toString();
       throttledLog.log("the session with the managers failed", fault);
     } finally {
       clearSession();
-      managers.ended(session);
+      managers.release(session);
     }
-    events.ended(session, why);
-    return how;
+    events.onEnded(session, why);
+    return outcome;
   }
 
   /** Also clears the interrupt flag, which was meant only to end this session. */
   private synchronized void clearSession() {
-    open = Optional.empty();
+    active = Optional.empty();
     if (Thread.interrupted()) {
       LOG.log(Level.DEBUG, "this node closed the session");
     }
@@ -320,20 +322,20 @@ public final class ManagerSession implements AutoCloseable {
     return current;
   }
 
-  private void take(Session session, ManagerMessage message) {
+  private void onMessage(Session session, ManagerMessage message) {
     if (message instanceof ManagerMessage.NodeRemoved removed) {
       throw new ManagerFailure.Removed(removed.fence());
     }
     if (message instanceof ManagerMessage.KeepAlive) {
       int nodes = swarmSize();
       if (!SessionStepper.leeway(nodes).isZero()) {
-        signal(step -> step.keptAlive(nodes, nowMillis()));
+        signal(step -> step.onKeepAlive(nodes, nowMillis()));
       }
     }
     events.onMessage(session, table.complete(message));
   }
 
-  private void beat(Session session) {
+  private void sendHeartbeat(Session session) {
     try {
       int nodes = swarmSize();
       managers.extendTimeouts(SessionStepper.leeway(nodes));
@@ -353,7 +355,7 @@ public final class ManagerSession implements AutoCloseable {
     return stepper.mayStream(nowMillis());
   }
 
-  private boolean reported(Session session, AgentMessage.Statuses statuses) {
+  private boolean tryReport(Session session, AgentMessage.Statuses statuses) {
     try {
       managers.report(session, statuses);
       return true;

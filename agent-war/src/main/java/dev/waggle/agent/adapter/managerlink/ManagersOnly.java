@@ -43,20 +43,22 @@ final class ManagersOnly extends X509ExtendedTrustManager {
           roots.stream().map(root -> new TrustAnchor(root, null)).collect(Collectors.toSet());
       PKIXParameters parameters = new PKIXParameters(anchors);
       parameters.setRevocationEnabled(false);
-      List<X509Certificate> path = CertificateChains.below(roots, List.of(chain));
+      List<X509Certificate> path = CertificateChains.trimAtRoot(roots, List.of(chain));
       CertPathValidator.getInstance("PKIX")
           .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
     } catch (GeneralSecurityException e) {
       throw new CertificateException(
           "the manager's certificate does not belong to this swarm: " + e.getMessage(), e);
     }
-    if (!MANAGER.equals(part(chain[0], "OU")) || !cluster.value().equals(part(chain[0], "O"))) {
+    if (!MANAGER.equals(subjectField(chain[0], "OU"))
+        || !cluster.value().equals(subjectField(chain[0], "O"))) {
       throw new CertificateException(
           "not a manager of this swarm: " + chain[0].getSubjectX500Principal().getName());
     }
   }
 
-  private static String part(X509Certificate certificate, String type) throws CertificateException {
+  private static String subjectField(X509Certificate certificate, String type)
+      throws CertificateException {
     try {
       for (Rdn rdn : new LdapName(certificate.getSubjectX500Principal().getName()).getRdns()) {
         if (rdn.getType().equalsIgnoreCase(type)) {

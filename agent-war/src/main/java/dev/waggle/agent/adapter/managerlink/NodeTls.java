@@ -28,7 +28,7 @@ import javax.net.ssl.TrustManager;
 public final class NodeTls {
   static final String PROTOCOL = "TLSv1.3";
 
-  private static final char[] IN_MEMORY_ONLY = {};
+  private static final char[] NO_PASSWORD = {};
 
   private final SSLContext context;
   private final TlsInfo tlsInfo;
@@ -50,10 +50,10 @@ public final class NodeTls {
       PrivateKey key = key(credentials.key(), chain.get(0).getPublicKey().getAlgorithm());
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);
-      store.setKeyEntry("node", key, IN_MEMORY_ONLY, chain.toArray(Certificate[]::new));
+      store.setKeyEntry("node", key, NO_PASSWORD, chain.toArray(Certificate[]::new));
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(store, IN_MEMORY_ONLY);
+      keys.init(store, NO_PASSWORD);
       SSLContext context = SSLContext.getInstance(PROTOCOL);
       context.init(
           keys.getKeyManagers(), new TrustManager[] {new ManagersOnly(roots, cluster)}, null);
@@ -70,14 +70,14 @@ public final class NodeTls {
 
   /** The client's side of TLS on a connected socket. */
   Socket secure(Socket plain) throws IOException {
-    SSLSocket safe =
+    SSLSocket socket =
         (SSLSocket)
             context
                 .getSocketFactory()
                 .createSocket(
                     plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
-    safe.setEnabledProtocols(new String[] {PROTOCOL});
-    return safe;
+    socket.setEnabledProtocols(new String[] {PROTOCOL});
+    return socket;
   }
 
   /** Returns the trust root and issuer for the node's description. */

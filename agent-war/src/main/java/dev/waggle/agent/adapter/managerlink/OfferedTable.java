@@ -17,19 +17,19 @@ final class OfferedTable {
   static final int MIN_ROWS = 200;
 
   private Optional<Offer> offer = Optional.empty();
-  private NetworkTable streamed = NetworkTable.EMPTY;
+  private NetworkTable base = NetworkTable.EMPTY;
 
   private record Offer(NetworkTable table, TableDigest digest) {}
 
   /** The digest for the next attempt. Attempts with the same table compute it once. */
   @SuppressWarnings("ReferenceEquality")
-  synchronized Optional<TableDigest> offer(NetworkTable held) {
-    if (held.nodes().size() + held.services().size() + held.members().size() < MIN_ROWS) {
+  synchronized Optional<TableDigest> offer(NetworkTable current) {
+    if (current.nodes().size() + current.services().size() + current.members().size() < MIN_ROWS) {
       offer = Optional.empty();
-    } else if (offer.filter(last -> last.table() == held).isEmpty()) {
-      offer = Optional.of(new Offer(held, TableDigest.of(held)));
+    } else if (offer.filter(last -> last.table() == current).isEmpty()) {
+      offer = Optional.of(new Offer(current, TableDigest.of(current)));
     }
-    streamed = offer.map(Offer::table).orElse(NetworkTable.EMPTY);
+    base = offer.map(Offer::table).orElse(NetworkTable.EMPTY);
     return offer.map(Offer::digest);
   }
 
@@ -46,15 +46,14 @@ final class OfferedTable {
       throw new ManagerFailure.Unreachable("a network table that is not complete", null);
     }
     offer = Optional.empty();
-    ManagerMessage.Networks complete =
-        table.kept().isEmpty() ? table : table.completedFrom(streamed);
-    streamed = complete.whole() ? complete.put() : complete.appliedTo(streamed);
+    ManagerMessage.Networks complete = table.kept().isEmpty() ? table : table.completedFrom(base);
+    base = complete.whole() ? complete.put() : complete.appliedTo(base);
     return complete;
   }
 
   private ManagerMessage expanded(ManagerMessage message) {
     try {
-      return Packing.expand(message, streamed);
+      return Packing.expand(message, base);
     } catch (IllegalArgumentException e) {
       throw new ManagerFailure.Unreachable(
           "a network table that cannot be read: " + e.getMessage(), e);

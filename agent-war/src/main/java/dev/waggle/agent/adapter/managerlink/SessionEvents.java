@@ -18,10 +18,10 @@ public interface SessionEvents {
   Optional<AgentMessage.Hello> hello();
 
   /** The latest swarm epoch that this node accepts from the manager; empty for any. */
-  OptionalLong follows(ManagerAddress asked);
+  OptionalLong maxEpoch(ManagerAddress manager);
 
   /** The network table that this node has, however old. */
-  default NetworkTable heldTable() {
+  default NetworkTable networkTable() {
     return NetworkTable.EMPTY;
   }
 
@@ -30,13 +30,13 @@ public interface SessionEvents {
   /** Returns the managers that the node knows of, in order of preference. */
   List<ManagerAddress> knownManagers();
 
-  void opened(ManagerClient.Session session, ManagerMessage.SessionStarted started);
+  void onOpened(ManagerClient.Session session, ManagerMessage.SessionStarted started);
 
   /** Receives each message of the assignment stream, in order. */
   void onMessage(ManagerClient.Session session, ManagerMessage message);
 
   /** A session has ended; another one will be opened. */
-  void ended(ManagerClient.Session session, String why);
+  void onEnded(ManagerClient.Session session, String why);
 
   /**
    * Whether a message is current: its fence (Raft log position) is not below the highest seen.
@@ -49,8 +49,8 @@ public interface SessionEvents {
   void refusedByLaterEpoch(long epoch, ManagerAddress by);
 
   /** A manager's state does not list this node's key. That manager may only be behind. */
-  void unlisted();
+  void onKeyUnlisted();
 
   /** This node is no longer part of the swarm. No session is opened any more. */
-  void removed();
+  void onRemoved();
 }

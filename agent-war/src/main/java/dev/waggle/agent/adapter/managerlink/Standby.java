@@ -53,13 +53,13 @@ public final class Standby {
   /** Wraps a connected socket in TLS. */
   @FunctionalInterface
   interface Handshake {
-    Socket over(Socket plain) throws IOException;
+    Socket wrap(Socket plain) throws IOException;
   }
 
   private record Self(NodeId id, Handshake handshake) {}
 
   private final Map<Byte, Callee> callees;
-  private final Map<ManagerAddress, Dialing> dialing = new HashMap<>();
+  private final Map<ManagerAddress, ManagerDialer> dialers = new HashMap<>();
   private volatile Optional<Self> self = Optional.empty();
 
   /**
@@ -70,65 +70,65 @@ public final class Standby {
   }
 
   /** Sets the identity and certificate for new connections, and redials the idle ones. */
-  public void use(NodeId node, NodeTls tls) {
+  public void setIdentity(NodeId node, NodeTls tls) {
     dialAs(node, tls::secure);
   }
 
   synchronized void dialAs(NodeId node, Handshake handshake) {
     self = Optional.of(new Self(node, handshake));
-    dialing.values().forEach(Dialing::redial);
+    dialers.values().forEach(ManagerDialer::redial);
   }
 
   /** Sets the managers that may call this node, and ends the calls of all others. */
-  public synchronized void keep(List<ManagerAddress> managers) {
-    dialing.forEach(
-        (manager, kept) -> {
+  public synchronized void setManagers(List<ManagerAddress> managers) {
+    dialers.forEach(
+        (manager, dialer) -> {
           if (!managers.contains(manager)) {
-            kept.end();
+            dialer.end();
           }
         });
-    dialing.keySet().retainAll(managers);
+    dialers.keySet().retainAll(managers);
     for (ManagerAddress manager : managers) {
-      dialing.computeIfAbsent(manager, fresh -> new Dialing(fresh).start());
+      dialers.computeIfAbsent(manager, added -> new ManagerDialer(added).start());
     }
   }
 
-  private final class Dialing {
+  private final class ManagerDialer {
     private final ManagerAddress manager;
     private final Thread thread = Threads.daemon("waggle-agent-standby", this::run);
 
     /** The TCP sockets. Closing a TLS socket would wait for a stuck write. */
-    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
-    private final Set<Socket> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> idleSockets = ConcurrentHashMap.newKeySet();
     private volatile boolean ended;
 
-    Dialing(ManagerAddress manager) {
+    ManagerDialer(ManagerAddress manager) {
       this.manager = manager;
     }
 
-    Dialing start() {
+    ManagerDialer start() {
       thread.start();
       return this;
     }
 
     /** Closes idle connections, because they were verified against the old root certificates. */
     void redial() {
-      waiting.stream().filter(waiting::remove).forEach(this::close);
+      idleSockets.stream().filter(idleSockets::remove).forEach(this::close);
     }
 
     void end() {
       ended = true;
       thread.interrupt();
-      open.forEach(this::close);
+      sockets.forEach(this::close);
     }
 
     private void run() {
       long pause = FIRST_PAUSE_MILLIS;
       while (!ended) {
         Socket plain = new Socket();
-        open.add(plain);
-        waiting.add(plain);
+        sockets.add(plain);
+        idleSockets.add(plain);
         try {
           awaitCall(self.orElseThrow(), plain);
           pause = FIRST_PAUSE_MILLIS;
@@ -153,16 +153,16 @@ public final class Standby {
       }
     }
 
-    private void awaitCall(Self as, Socket plain) throws IOException {
-      if (ended || open.size() > MAX_CONNECTIONS) {
+    private void awaitCall(Self identity, Socket plain) throws IOException {
+      if (ended || sockets.size() > MAX_CONNECTIONS) {
         throw new IOException("no more logs or exec requests are accepted");
       }
       connect(plain, manager);
-      Socket call = as.handshake().over(plain);
+      Socket call = identity.handshake().wrap(plain);
       upgrade(call, Paths.CALL);
       call.setSoTimeout(0);
       Callee callee = callees.get((byte) call.getInputStream().read());
-      if (callee == null || !waiting.remove(plain)) {
+      if (callee == null || !idleSockets.remove(plain)) {
         throw new IOException(
             "the manager disconnected, or sent a request unknown to this version");
       }
@@ -170,7 +170,7 @@ public final class Standby {
               "waggle-agent-call",
               () -> {
                 try {
-                  callee.answer(as.id(), call);
+                  callee.answer(identity.id(), call);
                 } catch (IOException e) {
                   LOG.log(Level.DEBUG, "a logs or exec request ended: {0}", e.toString());
                 } catch (RuntimeException e) {
@@ -183,8 +183,8 @@ public final class Standby {
     }
 
     private void close(Socket plain) {
-      open.remove(plain);
-      waiting.remove(plain);
+      sockets.remove(plain);
+      idleSockets.remove(plain);
       try {
         plain.close();
       } catch (IOException e) {

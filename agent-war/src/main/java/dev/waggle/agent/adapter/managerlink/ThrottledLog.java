@@ -34,7 +34,7 @@ final class ThrottledLog {
     return loggedNanos.putIfAbsent(text, nowNanos) == null;
   }
 
-  synchronized void forget() {
+  synchronized void reset() {
     loggedNanos.clear();
   }
 }

@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 final class BridgeRequests {
   private static final Logger LOG = System.getLogger(BridgeRequests.class.getName());
 
-  private static final Duration SETTLING = Duration.ofSeconds(10);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
   private final Bridges bridges;
   private final AuditFile lastAudit;
@@ -44,15 +44,15 @@ final class BridgeRequests {
       Executors.newSingleThreadExecutor(work -> Threads.daemon("waggle-bridges", work));
 
   /** The newest queued request of each swarm. */
-  private final Map<ClusterId, Site> waiting = new ConcurrentHashMap<>();
+  private final Map<ClusterId, Site> queuedSites = new ConcurrentHashMap<>();
 
   private final AtomicBoolean devicesChanged = new AtomicBoolean();
-  private volatile Optional<Site> requested = Optional.empty();
+  private volatile Optional<Site> lastRequest = Optional.empty();
   private volatile BridgeOutcome outcome =
       new BridgeOutcome(
           Set.of(), List.of(), Kept.NOTHING, List.of(), Audit.CLEAN, Optional.empty());
-  private volatile Runnable changed = () -> {};
-  private final EngineRestart restart = new EngineRestart(() -> changed.run());
+  private volatile Runnable onChange = () -> {};
+  private final EngineRestart restart = new EngineRestart(() -> onChange.run());
 
   /** Accessed only on {@link #thread}. */
   private boolean auditFailed;
@@ -60,12 +60,12 @@ final class BridgeRequests {
   /**
    * The runtime's latest result.
    *
-   * @param asked the networks that the result covers
+   * @param covered the networks that the result covers
    * @param idle the networks that the request marked as idle
    * @param fault the error, if a later request has failed
    */
   record BridgeOutcome(
-      Set<NetworkId> asked,
+      Set<NetworkId> covered,
       List<NetworkId> idle,
       Kept kept,
       List<MemberRow> standalone,
@@ -80,22 +80,22 @@ final class BridgeRequests {
 
   /** Sets the listener that is called when the result changes or the firewall needs a check. */
   void watch(Runnable listener) {
-    changed = listener;
-    bridges.watch(this::again);
-    bridges.whenWatchBreaks(restart::streamBroke);
+    onChange = listener;
+    bridges.watch(this::resubmit);
+    bridges.whenWatchBreaks(restart::onStreamBroken);
   }
 
   /** Queues a request and returns the last result. Blocks only if no {@link Audit} is saved yet. */
   BridgeOutcome request(Site site, boolean repair) {
-    boolean neverAudited = requested.isEmpty() && !lastAudit.exists();
-    if (requested.isEmpty()) {
+    boolean neverAudited = lastRequest.isEmpty() && !lastAudit.exists();
+    if (lastRequest.isEmpty()) {
       clients.load();
       outcome =
           new BridgeOutcome(
               Set.of(), List.of(), Kept.NOTHING, List.of(), lastAudit.read(), Optional.empty());
     }
-    boolean known =
-        requested
+    boolean unchanged =
+        lastRequest
             .filter(
                 before ->
                     before.swarm().equals(site.swarm())
@@ -103,20 +103,20 @@ final class BridgeRequests {
                         && before.table().localNetworks().equals(site.table().localNetworks())
                         && before.table().networks().equals(site.table().networks()))
             .isPresent();
-    requested = Optional.of(site);
-    if (repair || !known || !outcome.kept().unready().isEmpty()) {
-      again();
+    lastRequest = Optional.of(site);
+    if (repair || !unchanged || !outcome.kept().unready().isEmpty()) {
+      resubmit();
     }
     if (neverAudited) {
-      settle(); // the rules need the audit's host ports, or they would block docker-proxy
+      awaitIdle(); // the rules need the audit's host ports, or they would block docker-proxy
     }
     return outcome;
   }
 
   /** Blocks until the runtime has dealt with all queued requests, for a few seconds at most. */
-  void settle() {
+  void awaitIdle() {
     try {
-      thread.submit(() -> {}).get(SETTLING.toMillis(), TimeUnit.MILLISECONDS);
+      thread.submit(() -> {}).get(IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
@@ -134,14 +134,14 @@ final class BridgeRequests {
 
   /** Repeats the last request, and runs {@code done} when it has succeeded or failed. */
   synchronized void refresh(Runnable done) {
-    again();
+    resubmit();
     if (!thread.isShutdown()) {
       thread.execute(done);
     }
   }
 
   /** Whether a bridge was added or removed since the last call. A new one is not wired up yet. */
-  boolean takeChange() {
+  boolean takeBridgeChange() {
     return devicesChanged.getAndSet(false);
   }
 
@@ -152,7 +152,7 @@ final class BridgeRequests {
 
   /** Drops the last request, because another node of this machine now manages the bridges. */
   void forget() {
-    requested = Optional.empty();
+    lastRequest = Optional.empty();
   }
 
   synchronized void close() {
@@ -161,15 +161,15 @@ final class BridgeRequests {
     bridges.close();
   }
 
-  private synchronized void again() {
-    requested
+  private synchronized void resubmit() {
+    lastRequest
         .filter(site -> !thread.isShutdown())
         .ifPresent(
             site -> {
-              if (waiting.put(site.swarm(), site) == null) {
+              if (queuedSites.put(site.swarm(), site) == null) {
                 thread.execute(
                     () ->
-                        Optional.ofNullable(waiting.remove(site.swarm()))
+                        Optional.ofNullable(queuedSites.remove(site.swarm()))
                             .ifPresent(newest -> bridges.withCachedLists(() -> execute(newest))));
               }
             });
@@ -178,20 +178,20 @@ final class BridgeRequests {
   private void execute(Site site) {
     BridgeOutcome before = outcome;
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
-    boolean otherClients = false;
+    boolean clientsChanged = false;
     try {
       long breaks = restart.breaks();
-      Kept kept = bridges.keep(site);
-      restart.answered(breaks);
-      otherClients = clients.renew(bridges, kept);
-      Set<NetworkId> asked =
+      Kept kept = bridges.reconcile(site);
+      restart.onResponse(breaks);
+      clientsChanged = clients.refresh(bridges, kept);
+      Set<NetworkId> covered =
           site.table().networks().stream()
               .map(NetworkRow::id)
               .filter(id -> !site.idle().contains(id) || kept.names().containsValue(id))
               .collect(Collectors.toSet());
       outcome =
           new BridgeOutcome(
-              asked,
+              covered,
               site.idle(),
               kept,
               bridges.standaloneContainers(site),
@@ -200,7 +200,7 @@ final class BridgeRequests {
     } catch (RuntimeException e) {
       outcome =
           new BridgeOutcome(
-              before.asked(),
+              before.covered(),
               before.idle(),
               before.kept(),
               before.standalone(),
@@ -208,12 +208,12 @@ final class BridgeRequests {
               Optional.of(String.valueOf(e.getMessage())));
     }
     // A bridge that was recreated has its old name.
-    boolean other =
+    boolean bridgesChanged =
         !devices.equals(HostSurvey.devices(Devices.BRIDGES))
             || !outcome.kept().ids().equals(before.kept().ids());
-    devicesChanged.compareAndSet(false, other);
-    if (other || otherClients || !outcome.equals(before)) {
-      changed.run();
+    devicesChanged.compareAndSet(false, bridgesChanged);
+    if (bridgesChanged || clientsChanged || !outcome.equals(before)) {
+      onChange.run();
     }
   }
 

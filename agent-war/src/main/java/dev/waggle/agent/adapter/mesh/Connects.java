@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Liveness probes of other machines' kernels, all at once: TCP connects that send no byte. */
 public final class Connects {
-  private static final Duration LIMIT = Duration.ofMillis(900);
+  private static final Duration TIMEOUT = Duration.ofMillis(900);
 
   private Connects() {}
 
   /** Returns the probes whose connect was accepted or refused. Blocks for less than a second. */
-  public static Set<Check> answered(List<Check> checks) {
+  public static Set<Check> probe(List<Check> checks) {
     Set<Check> answered = new HashSet<>();
     List<SocketChannel> sockets = new ArrayList<>();
     try (Selector selector = Selector.open()) {
@@ -35,8 +35,8 @@ public final class Connects {
           socket.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT, check);
           advance(socket, check, answered);
         }
-        long end = System.nanoTime() + LIMIT.toNanos();
-        for (long left = LIMIT.toMillis();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        for (long left = TIMEOUT.toMillis();
             left > 0
                 && sockets.stream().anyMatch(SocketChannel::isOpen)
                 && !Thread.currentThread().isInterrupted();

@@ -21,27 +21,28 @@ final class Conntrack {
   /**
    * To be called after the rules have changed.
    *
-   * @param unknown whether flows may have begun under other rules than those of the last call
+   * @param rulesRewritten whether flows may have begun under other rules than those of the last
+   *     call
    */
-  void keep(UdpFlows now, boolean unknown, HostAddresses host) {
-    if (unknown || now.mayStrand(before)) {
+  void deleteStaleUdp(UdpFlows now, boolean rulesRewritten, HostAddresses host) {
+    if (rulesRewritten || now.mayHaveStale(before)) {
       for (String family : now.families()) {
-        forget("-p udp -f " + family, flow -> now.isStranded(flow, before, host::isLocal));
+        deleteStale("-p udp -f " + family, flow -> now.isStale(flow, before, host::isLocal));
       }
     }
     before = now;
   }
 
-  /** To be called after {@link #keep}. */
-  void forget(TcpFlows flows, HostAddresses host) {
-    if (flows.mayBeStranded()) {
+  /** To be called after {@link #deleteStaleUdp}. */
+  void deleteStale(TcpFlows flows, HostAddresses host) {
+    if (flows.mayHaveStale()) {
       for (String family : before.families()) {
-        forget("-p tcp --dst-nat -f " + family, flow -> flows.isStranded(flow, host::isLocal));
+        deleteStale("-p tcp --dst-nat -f " + family, flow -> flows.isStale(flow, host::isLocal));
       }
     }
   }
 
-  private static void forget(String filter, Predicate<Flow> isStranded) {
+  private static void deleteStale(String filter, Predicate<Flow> isStale) {
     Programs.run("conntrack -L " + filter)
         .orThrow()
         .lines()
@@ -49,7 +50,7 @@ final class Conntrack {
         .flatMap(line -> FLOW.matcher(line).results())
         .map(found -> new Flow(found.group(1), Integer.parseInt(found.group(2)), found.group(3)))
         .distinct()
-        .filter(isStranded)
+        .filter(isStale)
         .forEach(
             flow ->
                 Programs.run(

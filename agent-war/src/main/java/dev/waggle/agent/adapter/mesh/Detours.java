@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 final class Detours {
   /** 127.0.0.11, as the kernel lists the address of a socket. */
-  private static final String ENGINE =
+  private static final String ENGINE_DNS_HEX =
       ByteOrder.nativeOrder().equals(ByteOrder.BIG_ENDIAN) ? "7F00000B:" : "0B00007F:";
 
   /**
@@ -30,7 +30,7 @@ final class Detours {
    * {@code route_localnet}. Pids are reused, so only a namespace with that address gets rules. It
    * deletes conntrack's DNS entries, because open sockets would keep using the old resolver.
    */
-  private static final String CHANGE =
+  private static final String CHANGE_SCRIPT =
       """
       PATH=$PATH:/usr/sbin:/sbin
       set -- "$1" $(ip -o -4 address show to "$0/32")
@@ -90,10 +90,10 @@ final class Detours {
    */
   List<String> install(Set<Detour> wanted, boolean repair) {
     List<String> troubles = new ArrayList<>();
-    Set<Detour> known = inEffect();
+    Set<Detour> active = inEffect();
     for (Detour detour : wanted) {
       try {
-        if (repair || !known.contains(detour)) {
+        if (repair || !active.contains(detour)) {
           install(detour);
         }
       } catch (NetworkFailure e) {
@@ -108,19 +108,19 @@ final class Detours {
   }
 
   private void install(Detour detour) {
-    Optional<Installed> now =
+    Optional<Installed> candidate =
         namespace(detour)
             .flatMap(at -> port(detour, "udp").map(udp -> new Installed(detour, at, udp)))
             .filter(one -> !installed.contains(one));
-    Optional<Integer> tcp = now.flatMap(any -> port(detour, "tcp"));
-    if (now.isPresent() && tcp.isPresent()) {
+    Optional<Integer> tcp = candidate.flatMap(any -> port(detour, "tcp"));
+    if (candidate.isPresent() && tcp.isPresent()) {
       installed.removeIf(old -> old.detour().equals(detour));
-      installed.add(now.get());
+      installed.add(candidate.get());
       write(); // record first: unrecorded rules would outlive their resolver
       try {
-        change(detour, detour.rules(now.get().udp(), tcp.get()), true).orThrow();
+        change(detour, detour.rules(candidate.get().udp(), tcp.get()), true).orThrow();
       } catch (NetworkFailure e) {
-        installed.remove(now.get());
+        installed.remove(candidate.get());
         write();
         throw e;
       }
@@ -128,16 +128,17 @@ final class Detours {
   }
 
   private static Programs.Ended change(Detour detour, String rules, boolean on) {
-    String namespace = "--net=" + of(detour, "ns/net");
+    String namespace = "--net=" + procFile(detour, "ns/net");
     return Programs.run(
-        List.of("nsenter", namespace, "sh", "-ec", CHANGE, detour.ip(), on ? "1" : "0"), rules);
+        List.of("nsenter", namespace, "sh", "-ec", CHANGE_SCRIPT, detour.ip(), on ? "1" : "0"),
+        rules);
   }
 
   /** Returns the process's network namespace; empty if it has exited or shares the agent's. */
   private static Optional<String> namespace(Detour detour) {
     try {
       Path own = Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
-      return Optional.of(Files.readSymbolicLink(of(detour, "ns/net")))
+      return Optional.of(Files.readSymbolicLink(procFile(detour, "ns/net")))
           .filter(other -> !other.equals(own))
           .map(Path::toString);
     } catch (IOException e) {
@@ -146,15 +147,16 @@ final class Detours {
   }
 
   private static Optional<Integer> port(Detour detour, String protocol) {
-    return HostFiles.read(of(detour, "net/" + protocol))
+    return HostFiles.read(procFile(detour, "net/" + protocol))
         .lines()
         .map(line -> line.strip().split("\\s+"))
-        .filter(row -> row.length > 2 && row[1].startsWith(ENGINE) && row[2].endsWith(":0000"))
-        .map(row -> Integer.parseInt(row[1].substring(ENGINE.length()), 16))
+        .filter(
+            row -> row.length > 2 && row[1].startsWith(ENGINE_DNS_HEX) && row[2].endsWith(":0000"))
+        .map(row -> Integer.parseInt(row[1].substring(ENGINE_DNS_HEX.length()), 16))
         .findFirst();
   }
 
-  private static Path of(Detour detour, String name) {
+  private static Path procFile(Detour detour, String name) {
     return Path.of("/proc", String.valueOf(detour.pid()), name);
   }
 

@@ -63,17 +63,17 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
   /**
    * Returns the command-line options, except those for files and the port.
    *
-   * @param outside how many servers it forwards to
+   * @param upstreams how many servers it forwards to
    */
-  List<String> options(int outside) {
+  List<String> options(int upstreams) {
     List<String> options = new ArrayList<>(COMMON);
     options.add("--user=" + user);
     // The filter would also strip records from forwarded answers.
     options.addAll(
-        canRefuse && outside == 0
+        canRefuse && upstreams == 0
             ? List.of("--filter-rr=AAAA,MX", "--cache-size=0")
             : List.of("--cache-size=10000"));
-    if (outside > 1) {
+    if (upstreams > 1) {
       // Try servers in order, as Docker does, because the fastest may not know private names. Side
       // effect: the last server's refusal does not reach a client without EDNS.
       options.add("--strict-order");
@@ -97,18 +97,18 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     quiet.addAll(command);
     if (!Programs.run(quiet, "").succeeded()) {
       command.set(0, "dnsmasq");
-      Programs.Ended loud = Programs.run(command, ""); // again with stderr, to get the error
-      if (!loud.succeeded()) {
-        throw new NetworkFailure(whyNot(loud, HostNeeds.CONFINEMENT));
+      Programs.Ended verboseRun = Programs.run(command, ""); // again with stderr, to get the error
+      if (!verboseRun.succeeded()) {
+        throw new NetworkFailure(failureReason(verboseRun, HostNeeds.CONFINEMENT));
       }
     }
     return HostFiles.process(pidFile)
         .orElseThrow(() -> new NetworkFailure("dnsmasq exited immediately"));
   }
 
-  static String whyNot(Programs.Ended failed, Confinement confinement) {
+  static String failureReason(Programs.Ended failed, Confinement confinement) {
     return confinement
-        .ofDnsmasq()
+        .dnsmasqProblem()
         .filter(any -> failed.err().contains("Permission denied"))
         .map(cause -> cause + ": " + Confinement.ALLOW_DNSMASQ)
         .orElseGet(failed::errorLine);
@@ -157,7 +157,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     }
   }
 
-  static void end(ProcessHandle process) {
+  static void kill(ProcessHandle process) {
     boolean tookNullDevice =
         HostFiles.commandLine(process.pid()).contains("--log-facility=" + NULL_DEVICE);
     process.destroyForcibly();

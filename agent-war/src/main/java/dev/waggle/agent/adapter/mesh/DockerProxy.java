@@ -46,10 +46,10 @@ record DockerProxy(Path program, int uid) {
    * loopback target would expose local programs whenever the mesh's rules are missing.
    */
   ProcessHandle start(HostPort port, Path pidFile) {
-    String rights =
+    String privileges =
         "--reuid %s --regid 65534 --clear-groups --no-new-privs --inh-caps +net_bind_service --ambient-caps +net_bind_service"
             .formatted(uid);
-    String way =
+    String proxyArgs =
         "-proto %1$s -host-ip :: -host-port %2$s -container-ip %3$s -container-port %2$s"
             .formatted(port.protocol().apiName(), port.number(), Wiring.HOST);
     List<String> command = new ArrayList<>(List.of("sh", "-c", DETACH, "sh", pidFile.toString()));
@@ -57,9 +57,9 @@ record DockerProxy(Path program, int uid) {
       command.addAll(List.of(Programs.path("prlimit"), "--nofile=" + UDP_SOCKETS));
     }
     command.add(Programs.path("setpriv"));
-    command.addAll(List.of(rights.split(" ")));
+    command.addAll(List.of(privileges.split(" ")));
     command.add(program.toString());
-    command.addAll(List.of(way.split(" ")));
+    command.addAll(List.of(proxyArgs.split(" ")));
     List<String> output = Programs.run(command, "").out().lines().toList();
     Optional<ProcessHandle> process = HostFiles.process(pidFile);
     if (process.isPresent() && output.equals(List.of("0"))) {

@@ -13,21 +13,21 @@ import java.util.concurrent.TimeUnit;
  */
 final class EngineRestart {
   private static final Duration POLL = Duration.ofMillis(500);
-  private static final Duration AFTERWARDS = Duration.ofSeconds(3);
+  private static final Duration POLL_AFTER_RESTART = Duration.ofSeconds(3);
 
   private final Runnable wake;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(work -> Threads.daemon("waggle-firewall", work));
   private long breaks;
   private long answeredBreaks;
-  private long overAtNanos = System.nanoTime();
+  private long pollUntilNanos = System.nanoTime();
   private boolean scheduled;
 
   EngineRestart(Runnable wake) {
     this.wake = wake;
   }
 
-  void streamBroke() {
+  void onStreamBroken() {
     synchronized (this) {
       breaks++;
     }
@@ -38,22 +38,24 @@ final class EngineRestart {
     return breaks;
   }
 
-  /** Records a response to a request that was sent when {@link #breaks} was {@code after}. */
-  synchronized void answered(long after) {
-    if (after > answeredBreaks) {
-      answeredBreaks = after;
-      overAtNanos = System.nanoTime() + AFTERWARDS.toNanos();
+  /**
+   * Records a response to a request that was sent when {@link #breaks} was {@code breaksAtRequest}.
+   */
+  synchronized void onResponse(long breaksAtRequest) {
+    if (breaksAtRequest > answeredBreaks) {
+      answeredBreaks = breaksAtRequest;
+      pollUntilNanos = System.nanoTime() + POLL_AFTER_RESTART.toNanos();
     }
   }
 
   /** Whether the restart may still be in progress. If so, schedules a wake-up to poll again. */
   synchronized boolean poll() {
-    boolean lasts = breaks > answeredBreaks || overAtNanos - System.nanoTime() > 0;
-    if (lasts && !scheduled && !timer.isShutdown()) {
+    boolean inProgress = breaks > answeredBreaks || pollUntilNanos - System.nanoTime() > 0;
+    if (inProgress && !scheduled && !timer.isShutdown()) {
       scheduled = true;
       var unused = timer.schedule(this::onTimer, POLL.toMillis(), TimeUnit.MILLISECONDS);
     }
-    return lasts;
+    return inProgress;
   }
 
   synchronized void close() {

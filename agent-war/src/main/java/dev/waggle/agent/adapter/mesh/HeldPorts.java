@@ -27,11 +27,11 @@ import java.util.stream.Collectors;
  * another program's port, and no program can bind a published one.
  */
 final class HeldPorts {
-  private static final String SERVED = "ports";
+  private static final String PORTS_FILE = "ports";
 
-  private final Map<HostPort, NetworkChannel> held = new HashMap<>();
+  private final Map<HostPort, NetworkChannel> sockets = new HashMap<>();
 
-  private final Path served;
+  private final Path portsFile;
   private Set<HostPort> ipv4Only = Set.of();
 
   /**
@@ -39,17 +39,17 @@ final class HeldPorts {
    *
    * @param yielded the ports that are left to the programs that have bound them
    */
-  record Taken(Set<HostPort> yielded, List<String> troubles) {}
+  record Conflicts(Set<HostPort> yielded, List<String> troubles) {}
 
   HeldPorts(Path directory) {
-    this.served = directory.resolve(SERVED);
+    this.portsFile = directory.resolve(PORTS_FILE);
   }
 
-  /** Returns the ports that the kernel's rules publish for swarms other than {@code own}. */
-  static List<String> ofOtherSwarms(Path directory, Optional<ClusterId> own) {
-    return HostFiles.read(directory.resolve(SERVED))
+  /** Returns the ports that the kernel's rules publish for swarms other than {@code ownSwarm}. */
+  static List<String> ofOtherSwarms(Path directory, Optional<ClusterId> ownSwarm) {
+    return HostFiles.read(directory.resolve(PORTS_FILE))
         .lines()
-        .filter(line -> own.filter(swarm -> line.startsWith(swarm.value() + " ")).isEmpty())
+        .filter(line -> ownSwarm.filter(swarm -> line.startsWith(swarm.value() + " ")).isEmpty())
         .map(line -> line.substring(line.indexOf(' ') + 1))
         .toList();
   }
@@ -60,13 +60,13 @@ final class HeldPorts {
    *
    * @param proxied the ports whose IPv6 side {@link Ipv6Proxies} has bound
    */
-  Taken keep(ClusterId swarm, Set<HostPort> wanted, Set<HostPort> proxied) {
-    Map<HostPort, String> taken = hold(wanted, proxied);
-    Set<String> before = HostFiles.read(served).lines().collect(Collectors.toSet());
+  Conflicts reserve(ClusterId swarm, Set<HostPort> wanted, Set<HostPort> proxied) {
+    Map<HostPort, String> failures = bindAll(wanted, proxied);
+    Set<String> before = HostFiles.read(portsFile).lines().collect(Collectors.toSet());
     Function<HostPort, String> line = port -> swarm.value() + " " + port;
-    Set<HostPort> yielded = new HashSet<>(taken.keySet());
+    Set<HostPort> yielded = new HashSet<>(failures.keySet());
     yielded.removeIf(port -> before.contains(line.apply(port)));
-    taken.replaceAll(
+    failures.replaceAll(
         (port, why) ->
             yielded.contains(port)
                 ? why
@@ -74,56 +74,56 @@ final class HeldPorts {
                     + port
                     + " stays published, but another program has bound it while this node was stopped, and gets no clients: stop that program");
     HostFiles.replace(
-        served,
+        portsFile,
         wanted.stream()
             .filter(port -> !yielded.contains(port))
             .map(line)
             .sorted()
             .collect(Collectors.joining("\n")));
-    return new Taken(yielded, taken.values().stream().sorted().toList());
+    return new Conflicts(yielded, failures.values().stream().sorted().toList());
   }
 
   /** Closes the sockets. The ports stay published. */
   void release() {
-    hold(Set.of(), Set.of());
+    bindAll(Set.of(), Set.of());
   }
 
-  /** Unbinds one port until the next {@link #keep}. */
+  /** Unbinds one port until the next {@link #reserve}. */
   void release(HostPort port) {
-    Optional.ofNullable(held.remove(port)).ifPresent(HeldPorts::close);
+    Optional.ofNullable(sockets.remove(port)).ifPresent(HeldPorts::close);
   }
 
   /** Frees the ports for good. Call it after the mesh's rules are removed. */
-  void giveUp() {
+  void unpublishAll() {
     release();
-    HostFiles.delete(served);
+    HostFiles.delete(portsFile);
   }
 
   /** Binds the ports. Returns those that failed, each with the reason. */
-  private Map<HostPort, String> hold(Set<HostPort> wanted, Set<HostPort> proxied) {
-    for (HostPort port : List.copyOf(held.keySet())) {
+  private Map<HostPort, String> bindAll(Set<HostPort> wanted, Set<HostPort> proxied) {
+    for (HostPort port : List.copyOf(sockets.keySet())) {
       if (!wanted.contains(port) || proxied.contains(port) != ipv4Only.contains(port)) {
         release(port);
       }
     }
     ipv4Only = proxied;
-    Map<HostPort, String> taken = new HashMap<>();
+    Map<HostPort, String> failures = new HashMap<>();
     for (HostPort port : wanted) {
       try {
-        if (port.protocol() != PortProtocol.SCTP && !held.containsKey(port)) {
-          held.put(port, bind(port, proxied.contains(port)));
+        if (port.protocol() != PortProtocol.SCTP && !sockets.containsKey(port)) {
+          sockets.put(port, bind(port, proxied.contains(port)));
         }
       } catch (BindException e) {
-        taken.put(
+        failures.put(
             port,
             "port "
                 + port
                 + " is used by another program on this host: stop that program, or publish another port");
       } catch (IOException e) {
-        taken.put(port, "port " + port + " cannot be reserved: " + e.getMessage());
+        failures.put(port, "port " + port + " cannot be reserved: " + e.getMessage());
       }
     }
-    return taken;
+    return failures;
   }
 
   private static NetworkChannel bind(HostPort port, boolean ipv4Only) throws IOException {

@@ -74,20 +74,23 @@ final class HostFiles {
 
   /** Writes a setting of the kernel, and notes its old value for {@code waggle clean}. */
   static void change(Path setting, String old, String value) throws IOException {
-    Path notes = KernelLock.DIRECTORY.resolve("settings");
+    Path undoFile = KernelLock.DIRECTORY.resolve("settings");
     if (setting.startsWith("/proc/sys") && !setting.toString().contains("/" + Devices.BRIDGES)) {
       Files.writeString(
-          notes, setting + " " + old + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+          undoFile,
+          setting + " " + old + "\n",
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
     }
     Files.writeString(setting, value);
   }
 
   /** Changes a setting below {@code net.ipv4}, unless its device is gone. */
   static void set(String name, String value) {
-    String now = setting(name);
+    String current = setting(name);
     try {
-      if (!now.isEmpty() && !now.equals(value)) {
-        change(IPV4.resolve(name), now, value);
+      if (!current.isEmpty() && !current.equals(value)) {
+        change(IPV4.resolve(name), current, value);
       }
     } catch (IOException e) {
       throw new NetworkFailure(

@@ -26,28 +26,29 @@ final class HostNeeds {
   private HostNeeds() {}
 
   /** Describes what the host lacks, with the command that fixes it; empty if nothing. */
-  static Optional<String> lack() {
-    return lack(
+  static Optional<String> missingSupport() {
+    return missingSupport(
             hasCapability(NET_ADMIN), program -> Programs.find(program).isPresent(), DISTRIBUTION)
-        .or(HostNeeds::lackOfKernel);
+        .or(HostNeeds::missingKernelFeature);
   }
 
-  private static Optional<String> lackOfKernel() {
+  private static Optional<String> missingKernelFeature() {
     return KernelTrial.REQUIRED.stream()
-        .flatMap(trial -> refusal(trial).map(why -> failed(trial, why, CONFINEMENT)).stream())
+        .flatMap(
+            trial -> trialError(trial).map(why -> failureMessage(trial, why, CONFINEMENT)).stream())
         .findFirst();
   }
 
-  static String failed(KernelTrial trial, String why, Confinement confinement) {
+  static String failureMessage(KernelTrial trial, String why, Confinement confinement) {
     return confinement
-        .of(trial, why)
+        .explain(trial, why)
         .map(cause -> "no overlay networks: " + cause)
         .orElse(
             "overlay networks need the kernel's %s (%s): modprobe %s"
                 .formatted(trial.subject(), why, trial.module()));
   }
 
-  static Optional<String> lack(
+  static Optional<String> missingSupport(
       boolean privileged, Predicate<String> installed, Distribution distribution) {
     if (!privileged) {
       // docker service ps shows only the first 30 characters, and service create 74.
@@ -63,13 +64,13 @@ final class HostNeeds {
   }
 
   /** Suggests wireguard-go only if the kernel lacks WireGuard, since some distributions lack it. */
-  static String lackOfWireGuard(boolean inKernel) {
+  static String wireGuardAdvice(boolean inKernel) {
     return "encrypted networks need WireGuard: "
         + DISTRIBUTION.install(inKernel ? List.of("wg") : List.of("wg", "wireguard-go"));
   }
 
   static boolean kernelHasWireGuard() {
-    return refusal(KernelTrial.WIREGUARD).isEmpty();
+    return trialError(KernelTrial.WIREGUARD).isEmpty();
   }
 
   /** Checks for conntrack timeout policies with a dry run of {@code nft}. */
@@ -92,16 +93,16 @@ final class HostNeeds {
   }
 
   /** Tests a kernel feature and returns the error. Empty on success, or if the test cannot run. */
-  private static Optional<String> refusal(KernelTrial trial) {
+  private static Optional<String> trialError(KernelTrial trial) {
     if (!hasCapability(SYS_ADMIN) || Programs.find("unshare").isEmpty()) {
       return Optional.empty();
     }
-    Programs.Ended ended = Programs.run(trial.command(Programs::path), trial.input());
-    return ended
+    Programs.Ended result = Programs.run(trial.command(Programs::path), trial.input());
+    return result
         .err()
         .lines()
         .findFirst()
-        .filter(line -> !ended.succeeded() && !line.startsWith("unshare:"));
+        .filter(line -> !result.succeeded() && !line.startsWith("unshare:"));
   }
 
   private static boolean hasCapability(int bit) {

@@ -9,7 +9,7 @@ import java.util.List;
 final class HostSettings {
   private HostSettings() {}
 
-  static void keep(MeshPlan plan) {
+  static void apply(MeshPlan plan) {
     List<String> bridges = plan.networks().stream().map(one -> Devices.bridge(one.id())).toList();
     HostFiles.set("ip_forward", "1");
     // A task replies by its default route, which may differ from the path of the request.

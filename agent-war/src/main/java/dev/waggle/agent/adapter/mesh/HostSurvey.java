@@ -55,7 +55,7 @@ public final class HostSurvey {
         addresses,
         Stream.concat(
                 meshSubnets(addresses, ip),
-                words("/proc/net/route")
+                columns("/proc/net/route")
                     .skip(1)
                     .filter(line -> line.length > MASK)
                     .map(
@@ -63,7 +63,8 @@ public final class HostSurvey {
                             new Routed(
                                 line[0],
                                 new Subnet(
-                                    number(line[DESTINATION]), Long.bitCount(number(line[MASK]))))))
+                                    parseHexIp(line[DESTINATION]),
+                                    Long.bitCount(parseHexIp(line[MASK]))))))
             .toList(),
         nameservers(),
         ipv6);
@@ -71,22 +72,22 @@ public final class HostSurvey {
 
   /** Whether a device has an IPv6 address of global scope, which includes unique local ones. */
   static boolean hasIpv6() {
-    return words("/proc/net/if_inet6")
+    return columns("/proc/net/if_inet6")
         .anyMatch(line -> line.length > SCOPE && line[SCOPE].equals("00"));
   }
 
   /** Returns the host's nameservers, or the upstream ones if it uses systemd-resolved's stub. */
   private static List<String> nameservers() {
-    List<String> named = nameservers("/etc/resolv.conf");
-    List<String> behind =
-        named.equals(List.of("127.0.0.53"))
+    List<String> configured = nameservers("/etc/resolv.conf");
+    List<String> upstream =
+        configured.equals(List.of("127.0.0.53"))
             ? nameservers("/run/systemd/resolve/resolv.conf")
             : List.of();
-    return behind.isEmpty() ? named : behind;
+    return upstream.isEmpty() ? configured : upstream;
   }
 
   private static List<String> nameservers(String file) {
-    return words(file)
+    return columns(file)
         .filter(line -> line.length > 1 && line[0].equals("nameserver"))
         .map(line -> line[1])
         .toList();
@@ -152,12 +153,12 @@ public final class HostSurvey {
     return mtu.isEmpty() ? device.getMTU() : Integer.parseInt(mtu);
   }
 
-  private static Stream<String[]> words(String file) {
+  private static Stream<String[]> columns(String file) {
     return HostFiles.read(Path.of(file)).lines().map(line -> line.strip().split("\\s+"));
   }
 
   /** The kernel prints an address as a hex number in host byte order. */
-  private static long number(String hex) {
+  private static long parseHexIp(String hex) {
     int bits = Integer.parseUnsignedInt(hex, 16);
     return Integer.toUnsignedLong(
         ByteOrder.nativeOrder().equals(ByteOrder.BIG_ENDIAN) ? bits : Integer.reverseBytes(bits));

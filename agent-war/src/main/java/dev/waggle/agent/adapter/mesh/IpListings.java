@@ -30,11 +30,11 @@ final class IpListings {
     VETHS("-d", "link show type veth");
 
     private final String options;
-    private final String words;
+    private final String subcommand;
 
-    Query(String options, String words) {
+    Query(String options, String subcommand) {
       this.options = options;
-      this.words = words;
+      this.subcommand = subcommand;
     }
 
     String forIpv6() {
@@ -42,11 +42,11 @@ final class IpListings {
     }
 
     String command() {
-      return "ip -j " + options + " " + words;
+      return "ip -j " + options + " " + subcommand;
     }
   }
 
-  private final Map<Query, JsonNode> listed = new EnumMap<>(Query.class);
+  private final Map<Query, JsonNode> cache = new EnumMap<>(Query.class);
 
   /**
    * Runs all queries in one batch. If that fails, each runs alone later and reports its own error.
@@ -56,13 +56,13 @@ final class IpListings {
   static IpListings ofAll(boolean withNeighbours) {
     List<Query> queries =
         Stream.of(Query.values()).filter(one -> withNeighbours || one != Query.NEIGHBOURS).toList();
-    Programs.Ended ended =
+    Programs.Ended result =
         Programs.run(
             "ip -j -N -d -4 -batch -",
-            queries.stream().map(one -> one.words + "\n").collect(Collectors.joining()));
+            queries.stream().map(one -> one.subcommand + "\n").collect(Collectors.joining()));
     List<JsonNode> answers = new ArrayList<>();
     try {
-      ended.parse(
+      result.parse(
           json -> {
             while (json.nextToken() != null) {
               answers.add(json.readValueAsTree());
@@ -73,17 +73,17 @@ final class IpListings {
     }
     IpListings all = new IpListings();
     for (int i = 0; i < queries.size() && answers.size() == queries.size(); i++) {
-      all.listed.put(queries.get(i), answers.get(i));
+      all.cache.put(queries.get(i), answers.get(i));
     }
     return all;
   }
 
   JsonNode of(Query query) {
-    return known(query).orElseGet(() -> Programs.run(query.command()).json());
+    return cached(query).orElseGet(() -> Programs.run(query.command()).json());
   }
 
-  Optional<JsonNode> known(Query query) {
-    return Optional.ofNullable(listed.get(query));
+  Optional<JsonNode> cached(Query query) {
+    return Optional.ofNullable(cache.get(query));
   }
 
   /** Runs all steps of {@code ip} or {@code bridge}; returns why one has failed. */
@@ -91,11 +91,11 @@ final class IpListings {
     if (steps.isEmpty()) {
       return Optional.empty();
     }
-    listed.clear();
-    Programs.Ended ended =
+    cache.clear();
+    Programs.Ended result =
         Programs.run(program + " -force -batch -", String.join("\n", steps) + "\n");
-    Matcher line = Pattern.compile("Command failed -:([0-9]+)").matcher(ended.err());
+    Matcher line = Pattern.compile("Command failed -:([0-9]+)").matcher(result.err());
     String step = line.find() ? " (" + steps.get(Integer.parseInt(line.group(1)) - 1) + ")" : "";
-    return ended.succeeded() ? Optional.empty() : Optional.of(ended.errorLine() + step);
+    return result.succeeded() ? Optional.empty() : Optional.of(result.errorLine() + step);
   }
 }

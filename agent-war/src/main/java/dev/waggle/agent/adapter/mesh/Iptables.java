@@ -25,12 +25,12 @@ final class Iptables {
 
   /**
    * @param withoutEngine whether the node needs no engine
-   * @param projects the bridges of the engine's own networks
+   * @param engineBridges the bridges of the engine's own networks
    * @return what the operator has to do
    */
-  Optional<String> keep(boolean withoutEngine, List<String> projects) {
+  Optional<String> reconcile(boolean withoutEngine, List<String> engineBridges) {
     boolean engineHasRules =
-        change(lines -> lines.keep(projects)).filter(FirewallLines::hasEngine).isPresent();
+        change(lines -> lines.commands(engineBridges)).filter(FirewallLines::hasEngine).isPresent();
     engineHadRules |= engineHasRules;
     // Warn only at the second miss: the engine briefly removes its jump when it creates a network.
     misses = engineHasRules ? 0 : Math.min(misses + 1, 2);

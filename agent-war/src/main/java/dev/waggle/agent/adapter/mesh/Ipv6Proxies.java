@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class Ipv6Proxies {
   private static final int MAX = 1_000;
   private static final Pattern PID_FILE = Pattern.compile("ipv6-(TCP|UDP|SCTP)-([0-9]{1,5})\\.pid");
-  private static final String OR_OFF = ", or run \"waggle settings ipv6=off\" on a manager";
+  private static final String DISABLE_HINT = ", or run \"waggle settings ipv6=off\" on a manager";
 
   /** The time limit for one pass, which delays load balancer updates. The next pass continues. */
   private static final Duration LONGEST_PASS = Duration.ofSeconds(1);
@@ -38,7 +38,7 @@ final class Ipv6Proxies {
   private final Map<HostPort, ProcessHandle> running = new HashMap<>();
 
   /** The errors of proxies that failed to start. They are retried after the next rescan. */
-  private final Map<HostPort, String> failed = new LinkedHashMap<>();
+  private final Map<HostPort, String> failures = new LinkedHashMap<>();
 
   Ipv6Proxies(Path directory) {
     this.directory = directory;
@@ -49,8 +49,8 @@ final class Ipv6Proxies {
   }
 
   List<String> troubles() {
-    String more = failed.size() > 1 ? " and " + (failed.size() - 1) + " more" : "";
-    return failed.entrySet().stream()
+    String more = failures.size() > 1 ? " and " + (failures.size() - 1) + " more" : "";
+    return failures.entrySet().stream()
         .limit(1)
         .map(first -> "no IPv6 on port " + first.getKey() + more + ": " + first.getValue())
         .toList();
@@ -59,22 +59,22 @@ final class Ipv6Proxies {
   /**
    * Stops the proxies of all other ports.
    *
-   * @param inspects whether to rediscover the running proxies, as after a restart of the node
+   * @param rescan whether to rediscover the running proxies, as after a restart of the node
    */
-  void retain(List<HostPort> ports, boolean inspects) {
-    if (inspects) {
-      failed.clear();
-      find();
+  void retain(List<HostPort> ports, boolean rescan) {
+    if (rescan) {
+      failures.clear();
+      findRunning();
     }
     Set<HostPort> wanted = Set.copyOf(ports);
-    failed.keySet().retainAll(wanted);
-    Map<HostPort, ProcessHandle> ending = new HashMap<>(running);
-    ending.keySet().removeAll(wanted);
+    failures.keySet().retainAll(wanted);
+    Map<HostPort, ProcessHandle> obsolete = new HashMap<>(running);
+    obsolete.keySet().removeAll(wanted);
     running.keySet().retainAll(wanted);
-    ending.values().forEach(ProcessHandle::destroyForcibly);
-    ending.keySet().forEach(port -> HostFiles.delete(pidFile(port)));
-    long began = System.nanoTime();
-    while (ending.values().stream().anyMatch(ProcessHandle::isAlive) && hasTime(began)) {
+    obsolete.values().forEach(ProcessHandle::destroyForcibly);
+    obsolete.keySet().forEach(port -> HostFiles.delete(pidFile(port)));
+    long startNanos = System.nanoTime();
+    while (obsolete.values().stream().anyMatch(ProcessHandle::isAlive) && hasTime(startNanos)) {
       LockSupport.parkNanos(POLL.toNanos()); // await their exit, so that their ports are free
     }
   }
@@ -88,26 +88,26 @@ final class Ipv6Proxies {
   boolean start(List<HostPort> wanted, Consumer<HostPort> release) {
     List<HostPort> missing =
         wanted.stream()
-            .filter(port -> !running.containsKey(port) && !failed.containsKey(port))
+            .filter(port -> !running.containsKey(port) && !failures.containsKey(port))
             .toList();
     if (missing.isEmpty() || !HostSurvey.hasIpv6()) {
       return false;
     }
     Optional<DockerProxy> proxy = DockerProxy.ofHost();
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     boolean released = false;
     for (HostPort port : missing) {
       if (proxy.isEmpty()) {
-        failed.put(port, "put the engine's docker-proxy on the node's PATH" + OR_OFF);
+        failures.put(port, "put the engine's docker-proxy on the node's PATH" + DISABLE_HINT);
       } else if (running.size() >= MAX) {
-        failed.put(port, "at most " + MAX + " ports get it: publish fewer" + OR_OFF);
-      } else if (hasTime(began)) {
+        failures.put(port, "at most " + MAX + " ports get it: publish fewer" + DISABLE_HINT);
+      } else if (hasTime(startNanos)) {
         release.accept(port);
         released = true;
         try {
           running.put(port, proxy.get().start(port, pidFile(port)));
         } catch (NetworkFailure e) {
-          failed.put(port, e.text());
+          failures.put(port, e.text());
         }
       }
     }
@@ -118,7 +118,7 @@ final class Ipv6Proxies {
     return System.nanoTime() - beganNanos < LONGEST_PASS.toNanos();
   }
 
-  private void find() {
+  private void findRunning() {
     running.clear();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {

@@ -33,33 +33,34 @@ final class KernelIpv6 {
   private final Iptables firewall = new Iptables("ip6tables");
 
   /** A marker file that exists while there is something to remove. It survives a restart. */
-  private final Path inUse;
+  private final Path markerFile;
 
   /** Empty while it is not known what the kernel holds. */
-  private Optional<Ipv6Routes> held = Optional.empty();
+  private Optional<Ipv6Routes> appliedRoutes = Optional.empty();
 
-  private boolean routesForAll;
+  private boolean forwardsForAnyHost;
   private boolean hasPortModules;
 
   KernelIpv6(Path directory) {
-    this.inUse = directory.resolve("ipv6-networks");
+    this.markerFile = directory.resolve("ipv6-networks");
   }
 
   /**
    * Sets {@code accept_ra=2} on the host's devices. Call it before the engine creates an IPv6
    * network: that enables forwarding, and the host would drop routes from router advertisements.
    *
-   * @param notes a file that lists the devices, since forwarding may be on already after a reboot
+   * @param deviceFile a file that lists the devices, since forwarding may be on already after a
+   *     reboot
    */
-  static void keepAdvertisements(Path notes) {
-    List<String> devices = HostFiles.read(notes).lines().toList();
+  static void keepAdvertisements(Path deviceFile) {
+    List<String> devices = HostFiles.read(deviceFile).lines().toList();
     if (get("all", "forwarding").equals("0")) {
       devices =
           HostSurvey.devices().stream()
               .filter(device -> !device.matches("lo|docker.*|br-[0-9a-f]{12}|veth.*|w[bxtp]-.*"))
               .filter(device -> get(device, "forwarding").equals("0"))
               .toList();
-      note(notes, devices);
+      saveDevices(deviceFile, devices);
     }
     devices.stream()
         .filter(device -> get(device, "accept_ra").equals("1"))
@@ -69,24 +70,26 @@ final class KernelIpv6 {
   /**
    * Applies the plan's IPv6 configuration. Call it after the nftables rules are in effect.
    *
-   * @param projects the bridges of the engine's own networks
+   * @param engineBridges the bridges of the engine's own networks
    * @param repair whether to check that all is still there
    * @return the error, if a step has failed
    */
-  Optional<String> keep(MeshPlan plan, List<String> projects, boolean repair, IpListings ip) {
+  Optional<String> reconcile(
+      MeshPlan plan, List<String> engineBridges, boolean repair, IpListings ip) {
     if (plan.dualStacks().isEmpty()) {
       if (repair) {
         remove();
       }
       return Optional.empty();
     }
-    Optional<Ipv6Routes> known = held.filter(any -> !repair);
-    held = Optional.empty();
+    Optional<Ipv6Routes> cached = appliedRoutes.filter(any -> !repair);
+    appliedRoutes = Optional.empty();
     Ipv6Routes wanted = Ipv6Routes.of(plan);
-    List<String> steps = new ArrayList<>(known.isEmpty() ? prepare(plan, projects, ip) : List.of());
-    steps.addAll(wanted.stepsFrom(known.orElseGet(KernelIpv6::find)));
+    List<String> steps =
+        new ArrayList<>(cached.isEmpty() ? prepare(plan, engineBridges, ip) : List.of());
+    steps.addAll(wanted.stepsFrom(cached.orElseGet(KernelIpv6::readRoutes)));
     Optional<String> fault = ip.change("ip -6", steps);
-    held = Optional.of(wanted).filter(all -> fault.isEmpty());
+    appliedRoutes = Optional.of(wanted).filter(all -> fault.isEmpty());
     return fault;
   }
 
@@ -108,7 +111,7 @@ final class KernelIpv6 {
       troubles.add(
           "tasks do not see the addresses of this node's IPv6 clients: modprobe -a nft_dup_ipv6 nft_fib_ipv6");
     }
-    if (routesForAll) {
+    if (forwardsForAnyHost) {
       // Only a warning: an engine before 27 has no rules that let its own IPv6 networks through.
       troubles.add(
           "this host routes IPv6 for any machine: run ip6tables -P FORWARD DROP, or add your own rules to that chain");
@@ -117,19 +120,19 @@ final class KernelIpv6 {
   }
 
   void remove() {
-    routesForAll = false;
-    held = Optional.empty();
-    if (Files.exists(inUse)) {
-      List<String> steps = new ArrayList<>(Ipv6Routes.NOTHING.stepsFrom(find()));
+    forwardsForAnyHost = false;
+    appliedRoutes = Optional.empty();
+    if (Files.exists(markerFile)) {
+      List<String> steps = new ArrayList<>(Ipv6Routes.NOTHING.stepsFrom(readRoutes()));
       steps.addAll(rules().remove());
       new IpListings().change("ip -6", steps); // it fails for a bridge that has just gone
       firewall.remove();
-      HostFiles.delete(inUse);
+      HostFiles.delete(markerFile);
     }
   }
 
   /** Sets the sysctls and ip6tables rules. Returns the {@code ip} commands still to run. */
-  private List<String> prepare(MeshPlan plan, List<String> projects, IpListings ip) {
+  private List<String> prepare(MeshPlan plan, List<String> engineBridges, IpListings ip) {
     if (!Files.exists(SETTINGS)) {
       throw new NetworkFailure("this kernel has no IPv6: boot it without ipv6.disable=1");
     }
@@ -139,15 +142,15 @@ final class KernelIpv6 {
         firewall.change(
             lines -> {
               // Mark only once ip6tables has worked, or every later removal would fail.
-              HostFiles.replace(inUse, "");
-              List<String> commands = new ArrayList<>(lines.keepIpv6(projects));
+              HostFiles.replace(markerFile, "");
+              List<String> commands = new ArrayList<>(lines.ipv6Commands(engineBridges));
               if (!forwards && lines.hasEngine()) {
                 commands.add("-P FORWARD DROP"); // as the engine does if it is the first to forward
               }
               return commands;
             });
-    HostFiles.replace(inUse, ""); // also on a host without ip6tables
-    routesForAll =
+    HostFiles.replace(markerFile, ""); // also on a host without ip6tables
+    forwardsForAnyHost =
         found.filter(FirewallLines::forwardsAll).isPresent()
             && new Iptables("iptables")
                 .change(lines -> List.of())
@@ -156,8 +159,8 @@ final class KernelIpv6 {
     if (!forwards) {
       set("all", "forwarding", "1");
     }
-    NeighbourTable.raise(SETTINGS.resolveSibling("neigh/default"));
-    List<String> steps = new ArrayList<>(rules().keepIpv6());
+    NeighbourTable.raiseLimits(SETTINGS.resolveSibling("neigh/default"));
+    List<String> steps = new ArrayList<>(rules().ipv6Commands());
     Set<String> filtered =
         ip.of(Query.BRIDGES)
             .valueStream()
@@ -176,15 +179,15 @@ final class KernelIpv6 {
   }
 
   /** Saves the device list. Ignores failures: a full disk must not stop the load balancers. */
-  private static void note(Path notes, List<String> devices) {
+  private static void saveDevices(Path deviceFile, List<String> devices) {
     try {
-      HostFiles.replace(notes, String.join("\n", devices));
+      HostFiles.replace(deviceFile, String.join("\n", devices));
     } catch (NetworkFailure e) {
       LOG.log(Level.DEBUG, "{0}", e.text());
     }
   }
 
-  private static Ipv6Routes find() {
+  private static Ipv6Routes readRoutes() {
     Set<String> addresses = new HashSet<>();
     for (JsonNode link : list(Query.ADDRESSES)) {
       String name = link.path("ifname").asText();

@@ -24,10 +24,10 @@ final class KernelLock {
   /** Holds the mesh's files for this network namespace. A reboot clears it. */
   static final Path DIRECTORY = RUN.resolve(namespace());
 
-  private Optional<FileChannel> held = Optional.empty();
+  private Optional<FileChannel> lockChannel = Optional.empty();
 
-  boolean take() {
-    if (held.isPresent()) {
+  boolean tryLock() {
+    if (lockChannel.isPresent()) {
       return true;
     }
     try {
@@ -41,13 +41,13 @@ final class KernelLock {
               Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       try {
-        held = Optional.ofNullable(file.tryLock()).map(lock -> file);
+        lockChannel = Optional.ofNullable(file.tryLock()).map(lock -> file);
       } finally {
-        if (held.isEmpty()) {
+        if (lockChannel.isEmpty()) {
           file.close();
         }
       }
-      return held.isPresent();
+      return lockChannel.isPresent();
     } catch (IOException e) {
       throw new NetworkFailure("cannot lock " + DIRECTORY + ": " + e, e);
     }
@@ -55,7 +55,7 @@ final class KernelLock {
 
   /** Whether no node holds the lock, not even this one. */
   boolean isFree() {
-    if (held.isPresent() || !take()) {
+    if (lockChannel.isPresent() || !tryLock()) {
       return false;
     }
     release();
@@ -64,21 +64,21 @@ final class KernelLock {
 
   void release() {
     try {
-      if (held.isPresent()) {
-        held.get().close();
+      if (lockChannel.isPresent()) {
+        lockChannel.get().close();
       }
-      held = Optional.empty();
+      lockChannel = Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException("unlocking " + DIRECTORY, e);
     }
   }
 
   /** The ids of the swarm, the networks and the members that the kernel is set up for. */
-  Set<String> kept() {
+  Set<String> appliedIds() {
     return HostFiles.read(DIRECTORY.resolve("kept")).lines().collect(Collectors.toSet());
   }
 
-  void saveKept(Stream<String> ids) {
+  void saveAppliedIds(Stream<String> ids) {
     HostFiles.replace(DIRECTORY.resolve("kept"), ids.collect(Collectors.joining("\n")));
   }
 

@@ -35,28 +35,28 @@ final class KernelRoutes {
    */
   void prepare(MeshPlan plan, HostAddresses host, boolean repair, IpListings ip) {
     HostRoutes wanted = HostRoutes.ofNetworks(plan);
-    Optional<HostRoutes> known = held.filter(any -> !repair);
-    if (known.isEmpty()) {
-      require(rules(ip).keep(plan.networks(), host), ip);
+    Optional<HostRoutes> cached = held.filter(any -> !repair);
+    if (cached.isEmpty()) {
+      runOrThrow(rules(ip).commands(plan.networks(), host), ip);
     }
-    HostRoutes found = known.orElseGet(() -> find(wanted, ip));
+    HostRoutes found = cached.orElseGet(() -> readRoutes(wanted, ip));
     boolean done = ip.change("ip", wanted.additionsTo(found)).isEmpty();
-    held = Optional.of(found.and(wanted)).filter(all -> done);
+    held = Optional.of(found.union(wanted)).filter(all -> done);
   }
 
   /** Applies the remaining changes once the plan's rules are in effect. Returns any error. */
   Optional<String> complete(MeshPlan plan, IpListings ip) {
     HostRoutes wanted = HostRoutes.of(plan);
-    HostRoutes found = held.orElseGet(() -> find(wanted, ip));
+    HostRoutes found = held.orElseGet(() -> readRoutes(wanted, ip));
     for (NetworkRow network : plan.networks()) {
       String bridge = Devices.bridge(network.id());
-      if (found.addresses().contains(new At(bridge, withLength(network)))) {
+      if (found.addresses().contains(new At(bridge, gatewayCidr(network)))) {
         adopt(network, bridge);
       }
     }
     // On failure, reread the routes and retry: a bridge may have been removed meanwhile.
     Optional<String> fault =
-        change(found, wanted, ip).flatMap(first -> change(find(wanted, ip), wanted, ip));
+        change(found, wanted, ip).flatMap(first -> change(readRoutes(wanted, ip), wanted, ip));
     held = Optional.of(wanted).filter(all -> fault.isEmpty());
     return fault;
   }
@@ -64,20 +64,21 @@ final class KernelRoutes {
   void remove() {
     IpListings ip = new IpListings();
     held = Optional.empty();
-    change(find(HostRoutes.NOTHING, ip), HostRoutes.NOTHING, ip);
-    require(rules(ip).remove(), ip);
+    change(readRoutes(HostRoutes.NOTHING, ip), HostRoutes.NOTHING, ip);
+    runOrThrow(rules(ip).remove(), ip);
   }
 
   /** Keeps connections alive on an older version's bridge that is about to lose its host route. */
   private static void adopt(NetworkRow network, String bridge) {
-    Programs.run(MeshRules.adoption(network.subnet())); // fails if there are no connections
+    Programs.run(
+        MeshRules.markOldFlowsCommand(network.subnet())); // fails if there are no connections
     // An engine without its userland proxy needs the setting on all its bridges.
 
     HostFiles.set(
         "conf/" + bridge + "/route_localnet", HostSettings.engineLacksProxy() ? "1" : "0");
   }
 
-  private static String withLength(NetworkRow network) {
+  private static String gatewayCidr(NetworkRow network) {
     return network.gateway() + network.subnet().substring(network.subnet().indexOf('/'));
   }
 
@@ -87,14 +88,14 @@ final class KernelRoutes {
   }
 
   /** Reads the kernel's state. Skips other bridges' gateways, which may serve local mode. */
-  private static HostRoutes find(HostRoutes wanted, IpListings ip) {
+  private static HostRoutes readRoutes(HostRoutes wanted, IpListings ip) {
     Set<At> addresses = new HashSet<>();
-    String own = Wiring.HOST + "/32";
+    String hostCidr = Wiring.HOST + "/32";
     for (JsonNode link : ip.of(Query.ADDRESSES)) {
       String name = link.path("ifname").asText();
       for (JsonNode held : link.path("addr_info")) {
         At at = new At(name, held.path("local").asText() + "/" + held.path("prefixlen").asInt());
-        if (at.address().equals(own) || wanted.addresses().contains(new At(name, own))) {
+        if (at.address().equals(hostCidr) || wanted.addresses().contains(new At(name, hostCidr))) {
           addresses.add(at);
         }
       }
@@ -133,7 +134,7 @@ final class KernelRoutes {
     return new RoutingRules(found);
   }
 
-  private static void require(List<String> steps, IpListings ip) {
+  private static void runOrThrow(List<String> steps, IpListings ip) {
     Optional<String> fault = ip.change("ip", steps);
     if (fault.isPresent()) {
       throw new NetworkFailure("cannot change the routing rules: " + fault.get());

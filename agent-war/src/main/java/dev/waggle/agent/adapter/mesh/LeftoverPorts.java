@@ -20,12 +20,12 @@ final class LeftoverPorts {
    * Returns a warning for the operator; empty if no ports are left over.
    *
    * @param directory the mesh's runtime directory
-   * @param own the swarm of this node
+   * @param ownSwarm the swarm of this node
    * @param abandoned whether the rules exist and no running node manages them
    */
   static Optional<String> advice(
-      Path directory, Optional<ClusterId> own, BooleanSupplier abandoned) {
-    List<String> ports = HeldPorts.ofOtherSwarms(directory, own);
+      Path directory, Optional<ClusterId> ownSwarm, BooleanSupplier abandoned) {
+    List<String> ports = HeldPorts.ofOtherSwarms(directory, ownSwarm);
     if (ports.isEmpty() || !abandoned.getAsBoolean()) {
       return Optional.empty();
     }

@@ -29,7 +29,7 @@ final class Links {
   static final String LOCAL = "2";
 
   private final SlowListings<Wiring> listings = new SlowListings<>(System::nanoTime);
-  private Optional<PlannedWiring> made = Optional.empty();
+  private Optional<PlannedWiring> lastApplied = Optional.empty();
 
   /**
    * Applies the wiring. A failed step does not stop the others.
@@ -37,26 +37,26 @@ final class Links {
    * @param repair whether to verify the kernel's state instead of trusting the last call
    * @return the error, if a step has failed
    */
-  Optional<String> keep(PlannedWiring wanted, boolean repair, IpListings ip) {
-    Optional<PlannedWiring> before = made;
-    made = Optional.empty();
+  Optional<String> reconcile(PlannedWiring wanted, boolean repair, IpListings ip) {
+    Optional<PlannedWiring> before = lastApplied;
+    lastApplied = Optional.empty();
     Rewiring steps =
         before
-            .flatMap(old -> withoutListing(old, wanted, repair, ip))
-            .orElseGet(() -> new Rewiring(scan(ip, hasIpv6(wanted)), wanted.whole()));
+            .flatMap(old -> incrementalSteps(old, wanted, repair, ip))
+            .orElseGet(() -> new Rewiring(scan(ip, hasIpv6(wanted)), wanted.full()));
     // On failure, rescan and retry: the engine may have removed a bridge meanwhile.
     Optional<String> fault =
         rewire(steps, ip)
-            .flatMap(first -> rewire(new Rewiring(scan(ip, hasIpv6(wanted)), wanted.whole()), ip));
+            .flatMap(first -> rewire(new Rewiring(scan(ip, hasIpv6(wanted)), wanted.full()), ip));
     if (repair && fault.isEmpty() && before.isPresent() && wanted.isLarge()) {
       checkInBackground(wanted, ip);
     }
-    made = Optional.of(wanted).filter(all -> fault.isEmpty());
+    lastApplied = Optional.of(wanted).filter(all -> fault.isEmpty());
     return fault;
   }
 
   void remove() {
-    made = Optional.empty();
+    lastApplied = Optional.empty();
     IpListings ip = new IpListings();
     if (rewire(new Rewiring(scan(ip, false), Wiring.NOTHING), ip).isPresent()) {
       rewire(new Rewiring(scan(ip, false), Wiring.NOTHING), ip);
@@ -65,11 +65,11 @@ final class Links {
 
   /** Whether the mesh is known to have so few neighbour entries that listing them is cheap. */
   boolean isSmall() {
-    return made.filter(wiring -> !wiring.isLarge()).isPresent();
+    return lastApplied.filter(wiring -> !wiring.isLarge()).isPresent();
   }
 
   /** Enables hairpin mode, because the load balancer may send a task's connection back to it. */
-  static void hairpin(IpListings ip) {
+  static void enableHairpin(IpListings ip) {
     List<String> steps = new ArrayList<>();
     for (JsonNode link : ip.of(Query.VETHS)) {
       if (Devices.is(Devices.BRIDGES, link.path("master").asText())
@@ -81,25 +81,25 @@ final class Links {
   }
 
   /** Computes the steps without a full listing. Checking a sample is enough to detect a flush. */
-  private static Optional<Rewiring> withoutListing(
+  private static Optional<Rewiring> incrementalSteps(
       PlannedWiring before, PlannedWiring wanted, boolean repair, IpListings ip) {
-    Wiring held = before.devices();
-    if (!repair && held.equals(wanted.devices())) {
-      return wanted.after(before, held);
+    Wiring oldDevices = before.devices();
+    if (!repair && oldDevices.equals(wanted.devices())) {
+      return wanted.stepsFrom(before, oldDevices);
     }
-    if (!before.isLarge() || !has(before.sample())) {
+    if (!before.isLarge() || !kernelHas(before.sample())) {
       return Optional.empty();
     }
     // The return route is always set again: checking it would need the ARP and FDB listings.
-    return wanted.after(before, devices(ip));
+    return wanted.stepsFrom(before, devices(ip));
   }
 
-  private static boolean has(Wiring sample) {
-    return finds("ip", "neigh get %s dev %s\n", sample.arp().keySet())
-        && finds("bridge", "fdb get %s dev %s self\n", sample.fdb().keySet());
+  private static boolean kernelHas(Wiring sample) {
+    return allExist("ip", "neigh get %s dev %s\n", sample.arp().keySet())
+        && allExist("bridge", "fdb get %s dev %s self\n", sample.fdb().keySet());
   }
 
-  private static boolean finds(String program, String query, Set<At> entries) {
+  private static boolean allExist(String program, String query, Set<At> entries) {
     return Programs.run(
             program + " -batch -",
             entries.stream()
@@ -116,7 +116,7 @@ final class Links {
     listings
         .poll(() -> wanted.differences(arp(new IpListings(), hasIpv6(wanted)), fdb(mac -> {})))
         .filter(differing -> !differing.arp().isEmpty() || !differing.fdb().isEmpty())
-        .flatMap(differing -> rewire(wanted.mending(differing), ip))
+        .flatMap(differing -> rewire(wanted.repairSteps(differing), ip))
         .ifPresent(why -> LOG.log(Level.DEBUG, "restoring neighbours: {0}", why));
   }
 
@@ -159,16 +159,17 @@ final class Links {
   private static Wiring scan(IpListings ip, boolean ipv6) {
     Wiring devices = devices(ip);
     Map<At, String> arp = arp(ip, ipv6);
-    AtomicBoolean returns = new AtomicBoolean();
-    Map<At, String> fdb = fdb(mac -> returns.compareAndSet(false, mac.equals(Wiring.RETURN_MAC)));
-    Optional<String> wayBack =
+    AtomicBoolean hasReturnMac = new AtomicBoolean();
+    Map<At, String> fdb =
+        fdb(mac -> hasReturnMac.compareAndSet(false, mac.equals(Wiring.RETURN_MAC)));
+    Optional<String> returnBridge =
         ip.of(Query.ROUTES)
             .valueStream()
-            .filter(route -> returns.get() && route.path("dst").asText().equals("default"))
+            .filter(route -> hasReturnMac.get() && route.path("dst").asText().equals("default"))
             .map(route -> route.path("dev").asText())
             .filter(device -> arp.containsKey(new At(device, Wiring.RETURN_HOP)))
             .findFirst();
-    return new Wiring(devices.bridges(), devices.vxlans(), arp, fdb, wayBack);
+    return new Wiring(devices.bridges(), devices.vxlans(), arp, fdb, returnBridge);
   }
 
   private static boolean isUp(JsonNode link) {
@@ -178,10 +179,11 @@ final class Links {
   private static Map<At, String> arp(IpListings ip, boolean ipv6) {
     Map<At, String> entries = new HashMap<>();
     Consumer<JsonNode> add = entry -> put(entries, entry, "dev", "dst", "lladdr");
-    ip.known(Query.NEIGHBOURS)
-        .ifPresentOrElse(all -> all.forEach(add), () -> each(Query.NEIGHBOURS.command(), add));
+    ip.cached(Query.NEIGHBOURS)
+        .ifPresentOrElse(
+            all -> all.forEach(add), () -> forEachEntry(Query.NEIGHBOURS.command(), add));
     if (ipv6) {
-      each(Query.NEIGHBOURS.forIpv6(), add);
+      forEachEntry(Query.NEIGHBOURS.forIpv6(), add);
     }
     return entries;
   }
@@ -191,7 +193,7 @@ final class Links {
    */
   private static Map<At, String> fdb(Consumer<String> macs) {
     Map<At, String> entries = new HashMap<>();
-    each(
+    forEachEntry(
         "bridge -j fdb show",
         entry -> {
           macs.accept(entry.path("mac").asText());
@@ -200,7 +202,7 @@ final class Links {
     return entries;
   }
 
-  private static void each(String command, Consumer<JsonNode> entries) {
+  private static void forEachEntry(String command, Consumer<JsonNode> entries) {
     Programs.run(command)
         .parse(
             json -> {

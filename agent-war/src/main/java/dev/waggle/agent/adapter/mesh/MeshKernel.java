@@ -5,7 +5,7 @@ import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.NameRules;
 import dev.waggle.agent.core.mesh.PlannedWiring;
 import dev.waggle.agent.core.mesh.TcpFlows;
-import dev.waggle.agent.core.mesh.TunnelIntake;
+import dev.waggle.agent.core.mesh.TunnelCheck;
 import dev.waggle.agent.core.mesh.UdpFlows;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Devices;
@@ -33,26 +33,26 @@ final class MeshKernel {
   private final Nftables rules;
   private final NameService names;
   private final Links links = new Links();
-  private final PublicPaths publicPaths = new PublicPaths();
+  private final WideLinks publicPaths = new WideLinks();
   private final KernelRoutes routes = new KernelRoutes();
   private final HeldPorts ports;
   private final Ipv6Proxies proxies;
   private final Iptables firewall = new Iptables("iptables");
   private final KernelIpv6 ipv6;
   private final Conntrack flows = new Conntrack();
-  private final TunnelIntake intake = new TunnelIntake();
+  private final TunnelCheck tunnelCheck = new TunnelCheck();
   private boolean hasTimeouts;
   private long inspections;
   private HostAddresses host = HostAddresses.NONE;
   private List<String> firewallTroubles = List.of();
 
   /** Empty while it is not known what the kernel holds. */
-  private Optional<MeshPlan> inEffect = Optional.empty();
+  private Optional<MeshPlan> appliedPlan = Optional.empty();
 
   MeshKernel(Path directory, WireGuard tunnel, NameService names, boolean withoutEngine) {
     this.withoutEngine = withoutEngine;
     this.tunnel = tunnel;
-    this.rules = new Nftables(directory, intake);
+    this.rules = new Nftables(directory, tunnelCheck);
     this.names = names;
     this.ipv6 = new KernelIpv6(directory);
     this.ports = new HeldPorts(directory);
@@ -64,45 +64,47 @@ final class MeshKernel {
    * @param engineRestarts whether the engine may have flushed its chains since the last call
    * @return warnings about parts that have failed
    */
-  List<String> keep(Site site, Audit audit, boolean repair, boolean engineRestarts) {
-    Optional<MeshPlan> before = inEffect;
-    inEffect = Optional.empty(); // after any failure all is planned anew
-    MeshPlan asked = before.map(old -> old.next(site)).orElseGet(() -> MeshPlan.of(site));
-    boolean inspects = repair || before.isEmpty();
-    boolean rewires = inspects || !before.orElseThrow().networks().equals(asked.networks());
+  List<String> apply(Site site, Audit audit, boolean repair, boolean engineRestarts) {
+    Optional<MeshPlan> before = appliedPlan;
+    appliedPlan = Optional.empty(); // after any failure all is planned anew
+    MeshPlan fullPlan = before.map(old -> old.next(site)).orElseGet(() -> MeshPlan.of(site));
+    boolean fullCheck = repair || before.isEmpty();
+    boolean checkDevices =
+        fullCheck || !before.orElseThrow().networks().equals(fullPlan.networks());
     if (before.isEmpty()) {
-      NeighbourTable.raise(NeighbourTable.SETTINGS);
-      names.forget();
+      NeighbourTable.raiseLimits(NeighbourTable.SETTINGS);
+      names.resetCatalog();
     }
-    IpListings ip = rewires ? IpListings.ofAll(links.isSmall()) : new IpListings();
-    if (inspects) {
+    IpListings ip = checkDevices ? IpListings.ofAll(links.isSmall()) : new IpListings();
+    if (fullCheck) {
       inspectHost(ip);
     }
-    HeldPorts.Taken taken = holdPorts(site.swarm(), asked, inspects);
-    MeshPlan plan = asked.without(taken.yielded());
-    List<String> troubles = new ArrayList<>(taken.troubles());
+    HeldPorts.Conflicts conflicts = reservePorts(site.swarm(), fullPlan, fullCheck);
+    MeshPlan plan = fullPlan.without(conflicts.yielded());
+    List<String> troubles = new ArrayList<>(conflicts.troubles());
     troubles.addAll(proxies.troubles());
     troubles.addAll(plan.troubles());
     boolean ownsAddress = host.owns(plan.machines().here().address());
 
-    if (rewires) {
-      HostSettings.keep(plan);
+    if (checkDevices) {
+      HostSettings.apply(plan);
     }
-    routes.prepare(plan, host, rewires, ip);
+    routes.prepare(plan, host, checkDevices, ip);
     Optional<String> source =
         plan.networks().stream()
             .findFirst()
             .flatMap(network -> HostSurvey.sourceTowards(network.gateway()))
             .filter(host::owns);
-    NameRules nameRules = names.start(site, plan, inspects);
-    boolean newTask = before.filter(old -> !serving(old).containsAll(serving(plan))).isPresent();
-    if (inspects || newTask) {
-      Links.hairpin(ip);
+    NameRules nameRules = names.start(site, plan, fullCheck);
+    boolean newTask =
+        before.filter(old -> !servingIds(old).containsAll(servingIds(plan))).isPresent();
+    if (fullCheck || newTask) {
+      Links.enableHairpin(ip);
     }
     // Rules come before devices, so that no device is ever unfiltered. A task gets its neighbour
     // entries long before it serves.
     boolean rewritten =
-        rules.keep(
+        rules.apply(
             MeshRules.of(
                 plan,
                 nameRules,
@@ -113,36 +115,37 @@ final class MeshKernel {
                     host,
                     source,
                     HostSettings.engineLacksProxy(),
-                    ipv6.lacksPortModules(plan, rewires),
+                    ipv6.lacksPortModules(plan, checkDevices),
                     proxies.ports()),
                 before
                     .filter(old -> old.ipv6Pools().equals(plan.ipv6Pools()))
                     .map(any -> rules.last())
                     .orElse(List.of())),
-            inspects);
-    List<String> projects = MeshRules.engineBridges(plan, audit, host);
+            fullCheck);
+    List<String> engineBridges = MeshRules.engineBridges(plan, audit, host);
     // A new task may be the first after a restart of the engine, which empties its chains.
-    if (inspects || newTask || rewritten || engineRestarts) {
-      firewallTroubles = keepFirewall(projects, engineRestarts);
+    if (fullCheck || newTask || rewritten || engineRestarts) {
+      firewallTroubles = applyFirewall(engineBridges, engineRestarts);
     }
     troubles.addAll(firewallTroubles);
-    intake.trouble(plan).ifPresent(troubles::add);
-    runOrReport(troubles, () -> tunnel.keep(plan, inspects));
+    tunnelCheck.trouble(plan).ifPresent(troubles::add);
+    runOrReport(troubles, () -> tunnel.reconcile(plan, fullCheck));
     Stream.of(
-            links.keep(new PlannedWiring(plan, ownsAddress, tunnel.device()), rewires, ip),
+            links.reconcile(
+                new PlannedWiring(plan, ownsAddress, tunnel.device()), checkDevices, ip),
             routes.complete(plan, ip),
-            keepIpv6(plan, projects, rewires || rewritten || engineRestarts, ip))
+            applyIpv6(plan, engineBridges, checkDevices || rewritten || engineRestarts, ip))
         .flatMap(Optional::stream)
         .findFirst()
         .filter(why -> hasBridges(plan.networks(), HostSurvey.devices(Devices.BRIDGES)))
         .ifPresent(why -> troubles.add("a network is only partly set up: " + why));
     troubles.addAll(ipv6.troubles(plan));
-    troubles.addAll(names.publish(inspects));
-    runOrReport(troubles, () -> publicPaths.keep(plan, host.uplinkMtu(), inspects, ip));
-    runOrReport(troubles, () -> flows.keep(new UdpFlows(plan), rewritten, host));
+    troubles.addAll(names.publish(fullCheck));
+    runOrReport(troubles, () -> publicPaths.reconcile(plan, host.uplinkMtu(), fullCheck, ip));
+    runOrReport(troubles, () -> flows.deleteStaleUdp(new UdpFlows(plan), rewritten, host));
     before.ifPresent(
-        old -> runOrReport(troubles, () -> flows.forget(new TcpFlows(old, plan), host)));
-    inEffect = Optional.of(plan);
+        old -> runOrReport(troubles, () -> flows.deleteStale(new TcpFlows(old, plan), host)));
+    appliedPlan = Optional.of(plan);
     return troubles;
   }
 
@@ -154,14 +157,14 @@ final class MeshKernel {
     return planned.stream().map(NetworkRow::id).map(Devices::bridge).allMatch(devices::contains);
   }
 
-  /** Returns the plan of the last {@link #keep}, which must have succeeded. */
+  /** Returns the plan of the last {@link #apply}, which must have succeeded. */
   MeshPlan plan() {
-    return inEffect.orElseThrow();
+    return appliedPlan.orElseThrow();
   }
 
   /** Removes the whole mesh except the bridges. */
   void remove() {
-    inEffect = Optional.empty();
+    appliedPlan = Optional.empty();
     proxies.retain(List.of(), true);
     links.remove();
     tunnel.remove();
@@ -169,8 +172,8 @@ final class MeshKernel {
     routes.remove();
     ipv6.remove();
     rules.remove();
-    ports.giveUp();
-    flows.keep(UdpFlows.NONE, false, host);
+    ports.unpublishAll();
+    flows.deleteStaleUdp(UdpFlows.NONE, false, host);
     firewall.remove();
   }
 
@@ -179,15 +182,16 @@ final class MeshKernel {
   }
 
   /** Binds each port before its IPv6 proxy starts, so that no proxy displaces another program. */
-  private HeldPorts.Taken holdPorts(ClusterId swarm, MeshPlan asked, boolean inspects) {
+  private HeldPorts.Conflicts reservePorts(ClusterId swarm, MeshPlan fullPlan, boolean fullCheck) {
     Set<MeshPlan.HostPort> wanted =
-        asked.published().stream().map(MeshPlan.Published::port).collect(Collectors.toSet());
-    proxies.retain(asked.ipv6Ports(), inspects);
-    HeldPorts.Taken taken = ports.keep(swarm, wanted, proxies.ports());
-    List<MeshPlan.HostPort> own = asked.without(taken.yielded()).ipv6Ports();
-    proxies.retain(own, false); // a proxy on another program's port would expose that program
-    boolean released = proxies.start(own, ports::release);
-    return released ? ports.keep(swarm, wanted, proxies.ports()) : taken;
+        fullPlan.published().stream().map(MeshPlan.Published::port).collect(Collectors.toSet());
+    proxies.retain(fullPlan.ipv6Ports(), fullCheck);
+    HeldPorts.Conflicts conflicts = ports.reserve(swarm, wanted, proxies.ports());
+    List<MeshPlan.HostPort> proxyPorts = fullPlan.without(conflicts.yielded()).ipv6Ports();
+    proxies.retain(
+        proxyPorts, false); // a proxy on another program's port would expose that program
+    boolean released = proxies.start(proxyPorts, ports::release);
+    return released ? ports.reserve(swarm, wanted, proxies.ports()) : conflicts;
   }
 
   private void inspectHost(IpListings ip) {
@@ -201,30 +205,30 @@ final class MeshKernel {
   }
 
   /** Returns an IPv6 failure instead of throwing it, so that IPv4 keeps working. */
-  private Optional<String> keepIpv6(
-      MeshPlan plan, List<String> projects, boolean repair, IpListings ip) {
+  private Optional<String> applyIpv6(
+      MeshPlan plan, List<String> engineBridges, boolean repair, IpListings ip) {
     try {
-      return ipv6.keep(plan, projects, repair, ip);
+      return ipv6.reconcile(plan, engineBridges, repair, ip);
     } catch (NetworkFailure e) {
       return Optional.of(e.text());
     }
   }
 
-  private List<String> keepFirewall(List<String> projects, boolean engineRestarts) {
+  private List<String> applyFirewall(List<String> engineBridges, boolean engineRestarts) {
     List<String> troubles = new ArrayList<>();
     // Do not warn during an engine restart, when its rules are briefly missing.
     runOrReport(
         troubles,
         () ->
             firewall
-                .keep(withoutEngine, projects)
+                .reconcile(withoutEngine, engineBridges)
                 .filter(advice -> !engineRestarts)
                 .ifPresent(troubles::add));
     return troubles;
   }
 
-  private static Set<String> serving(MeshPlan plan) {
-    return plan.own().stream()
+  private static Set<String> servingIds(MeshPlan plan) {
+    return plan.localMembers().stream()
         .filter(member -> member.duty() == MemberRow.Duty.SERVING)
         .map(MemberRow::id)
         .collect(Collectors.toSet());

@@ -35,7 +35,7 @@ public final class MeshPlane implements DataPlane {
   private final WireGuard tunnel;
   private final NameService names;
   private final MeshKernel kernel;
-  private final Path advertised;
+  private final Path acceptRaFile;
 
   /**
    * Touches nothing yet.
@@ -44,7 +44,7 @@ public final class MeshPlane implements DataPlane {
    */
   public MeshPlane(Bridges bridges, Path keyFile) {
     this.bridges = new BridgeRequests(bridges, KernelLock.DIRECTORY);
-    this.advertised = keyFile.resolveSibling("accept-ra");
+    this.acceptRaFile = keyFile.resolveSibling("accept-ra");
     this.tunnel = new WireGuard(keyFile);
     this.names = new NameService(KernelLock.DIRECTORY, this.bridges);
     this.kernel = new MeshKernel(KernelLock.DIRECTORY, tunnel, names, bridges.needsFirewallRules());
@@ -56,8 +56,8 @@ public final class MeshPlane implements DataPlane {
   }
 
   @Override
-  public Optional<String> lack() {
-    return HostNeeds.lack();
+  public Optional<String> missingSupport() {
+    return HostNeeds.missingSupport();
   }
 
   @Override
@@ -71,16 +71,16 @@ public final class MeshPlane implements DataPlane {
       clear(site, repair);
       return Result.NOTHING;
     }
-    if (!lock.take()) {
-      return keptByAnother(site);
+    if (!lock.tryLock()) {
+      return resultWithoutLock(site);
     }
-    Set<String> kept = lock.kept();
-    if (!kept.contains(site.swarm().value())) {
-      kept = Set.of(site.swarm().value());
-      lock.saveKept(kept.stream()); // so that a half-built mesh is cleaned up later
+    Set<String> appliedIds = lock.appliedIds();
+    if (!appliedIds.contains(site.swarm().value())) {
+      appliedIds = Set.of(site.swarm().value());
+      lock.saveAppliedIds(appliedIds.stream()); // so that a half-built mesh is cleaned up later
     }
     if (site.table().networks().stream().anyMatch(network -> network.ipv6().isPresent())) {
-      KernelIpv6.keepAdvertisements(advertised);
+      KernelIpv6.keepAdvertisements(acceptRaFile);
     }
     BridgeRequests.BridgeOutcome outcome = bridges.request(site, repair);
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);
@@ -89,8 +89,8 @@ public final class MeshPlane implements DataPlane {
     for (NetworkRow network : site.table().networks()) {
       NetworkId id = network.id();
       // A bridge in use stays in use even if the engine fails. A new one may be incomplete.
-      boolean whole = kept.contains(id.value()) || outcome.asked().contains(id);
-      if (!whole || !devices.contains(Devices.bridge(id))) {
+      boolean bridgeReady = appliedIds.contains(id.value()) || outcome.covered().contains(id);
+      if (!bridgeReady || !devices.contains(Devices.bridge(id))) {
         absent.add(id);
       }
       if (site.idle().contains(id)) {
@@ -98,36 +98,38 @@ public final class MeshPlane implements DataPlane {
       }
       // If the last request marked the network as idle, the engine may be removing its bridge.
       if (absent.contains(id) || outcome.idle().contains(id)) {
-        unready.put(id, outcome.fault().orElse(UNDER_WAY));
+        unready.put(id, outcome.fault().orElse(IN_PROGRESS));
       }
       Optional.ofNullable(outcome.kept().unready().get(id)).ifPresent(why -> unready.put(id, why));
     }
-    List<MemberRow> own = Machine.members(site);
-    List<MemberRow> fromLeader = site.with(site.table().withMembers(own)).standaloneContainers();
+    List<MemberRow> localMembers = Machine.members(site);
+    List<MemberRow> fromLeader =
+        site.with(site.table().withMembers(localMembers)).standaloneContainers();
     // Prefer the engine's list of standalone containers: it is newer, and needs no leader.
-    List<MemberRow> standalone = outcome.asked().isEmpty() ? fromLeader : outcome.standalone();
+    List<MemberRow> standalone = outcome.covered().isEmpty() ? fromLeader : outcome.standalone();
     NetworkTable table = TableCorrections.without(site.table(), absent);
     // Drop this machine's address leases: they only tell other machines where to route.
-    List<String> leases = own.stream().filter(MemberRow::isLease).map(MemberRow::id).toList();
-    table = table.changed(NetworkTable.EMPTY, leases);
+    List<String> leases =
+        localMembers.stream().filter(MemberRow::isLease).map(MemberRow::id).toList();
+    table = table.apply(NetworkTable.EMPTY, leases);
     if (!standalone.equals(fromLeader)) {
       table =
-          table.changed(
+          table.apply(
               NetworkTable.EMPTY.withMembers(standalone),
               fromLeader.stream().map(MemberRow::id).toList());
     }
-    Site possible = site.with(table);
+    Site usableSite = site.with(table);
     List<String> troubles =
         new ArrayList<>(
-            kernel.keep(
-                possible,
+            kernel.apply(
+                usableSite,
                 outcome.audit(),
-                bridges.takeChange() || repair,
+                bridges.takeBridgeChange() || repair,
                 bridges.mayBeRestarting()));
     withoutVxlan(kernel.plan()).forEach(id -> unready.putIfAbsent(id, NO_VXLAN));
     troubles.addAll(outcome.kept().troubles());
     troubles.addAll(outcome.audit().troubles());
-    lock.saveKept(Stream.concat(ids(site.swarm(), kernel.plan()), leases.stream()));
+    lock.saveAppliedIds(Stream.concat(ids(site.swarm(), kernel.plan()), leases.stream()));
     return new Result(unready, troubles, standalone, names.namesPending());
   }
 
@@ -142,19 +144,19 @@ public final class MeshPlane implements DataPlane {
   }
 
   @Override
-  public void expect(String container, long pid) {
+  public void expectStart(String container, long pid) {
     names.starting().expect(container, pid);
   }
 
   @Override
-  public void started(String container) {
+  public void onStarted(String container) {
     names.starting().forget(container);
   }
 
   @Override
-  public Optional<String> leftovers(Optional<ClusterId> own) {
+  public Optional<String> leftovers(Optional<ClusterId> localMembers) {
     return LeftoverPorts.advice(
-        KernelLock.DIRECTORY, own, () -> lock.isFree() && LeftoverPorts.kernelHasRules());
+        KernelLock.DIRECTORY, localMembers, () -> lock.isFree() && LeftoverPorts.kernelHasRules());
   }
 
   @Override
@@ -165,7 +167,7 @@ public final class MeshPlane implements DataPlane {
   }
 
   private static boolean needsNothing(Site site) {
-    if (!site.busy().isEmpty()) {
+    if (!site.activeNetworks().isEmpty()) {
       return false;
     }
     Set<String> devices = site.idle().isEmpty() ? Set.of() : HostSurvey.devices(Devices.BRIDGES);
@@ -173,14 +175,14 @@ public final class MeshPlane implements DataPlane {
   }
 
   private void clear(Site site, boolean repair) {
-    boolean made = lock.kept().contains(site.swarm().value());
-    if ((made || !HostSurvey.devices(Devices.BRIDGES).isEmpty()) && lock.take()) {
+    boolean hasMesh = lock.appliedIds().contains(site.swarm().value());
+    if ((hasMesh || !HostSurvey.devices(Devices.BRIDGES).isEmpty()) && lock.tryLock()) {
       try {
         bridges.request(site, repair);
-        if (made) {
+        if (hasMesh) {
           kernel.remove();
-          bridges.settle(); // swarm leave waits for this
-          lock.saveKept(Stream.empty());
+          bridges.awaitIdle(); // swarm leave waits for this
+          lock.saveAppliedIds(Stream.empty());
         }
       } finally {
         lock.release();
@@ -198,10 +200,10 @@ public final class MeshPlane implements DataPlane {
             .filter(id -> !devices.contains(Devices.vxlan(id)));
   }
 
-  private Result keptByAnother(Site site) {
+  private Result resultWithoutLock(Site site) {
     bridges.forget();
-    Set<String> kept = lock.kept();
-    if (!kept.isEmpty() && !kept.contains(site.swarm().value())) {
+    Set<String> appliedIds = lock.appliedIds();
+    if (!appliedIds.isEmpty() && !appliedIds.contains(site.swarm().value())) {
       throw new NetworkFailure(
           "a node of another swarm manages the overlay networks of this machine: stop it, or use another machine");
     }
@@ -209,8 +211,8 @@ public final class MeshPlane implements DataPlane {
     for (MemberRow member : site.table().members()) {
       for (MemberRow.Address address : member.addresses()) {
         if (member.node().equals(site.self())
-            && !kept.containsAll(List.of(member.id(), address.network().value()))) {
-          unready.put(address.network(), UNDER_WAY);
+            && !appliedIds.containsAll(List.of(member.id(), address.network().value()))) {
+          unready.put(address.network(), IN_PROGRESS);
         }
       }
     }
@@ -221,7 +223,7 @@ public final class MeshPlane implements DataPlane {
     return Stream.of(
             Stream.of(swarm.value()),
             plan.networks().stream().map(network -> network.id().value()),
-            plan.own().stream().map(MemberRow::id))
+            plan.localMembers().stream().map(MemberRow::id))
         .flatMap(Function.identity());
   }
 }

@@ -31,14 +31,14 @@ final class NameService {
   private final Detours detours;
   private final BridgeRequests engine;
   private final List<String> troubles = new ArrayList<>();
-  private final Set<Detour> answered = new HashSet<>();
+  private final Set<Detour> readyDetours = new HashSet<>();
   private Optional<Dnsmasq> program = Optional.empty();
   private List<String> nameservers = List.of();
   private Catalog catalog = Catalog.EMPTY;
   private boolean namesPending;
   private final StartingContainers starting = new StartingContainers();
 
-  private Optional<Views> planned = Optional.empty();
+  private Optional<Views> plannedViews = Optional.empty();
 
   private Map<NameView, Integer> ports = Map.of();
 
@@ -64,7 +64,7 @@ final class NameService {
             catalog,
             new Views.Host(
                 engine.dnsClients(), nameservers, dnsmasq.canRefuse(), detours.inEffect()));
-    if (views.missesTask()) {
+    if (views.needsRefresh()) {
       engine.refresh(() -> {});
     }
     Map<String, NameView> relays = new LinkedHashMap<>();
@@ -79,10 +79,10 @@ final class NameService {
             views.starting(starting.expected()))
         .forEach(some -> all.addAll(some.values()));
     ports = resolvers.start(dnsmasq, all, catalog, repair);
-    planned = Optional.of(views);
-    answered.clear();
-    answered.addAll(routes(views.detours(), ports, detour -> detour).keySet());
-    detours.retain(answered);
+    plannedViews = Optional.of(views);
+    readyDetours.clear();
+    readyDetours.addAll(routes(views.detours(), ports, detour -> detour).keySet());
+    detours.retain(readyDetours);
     troubles.clear();
     troubles.addAll(resolvers.troubles());
     troubles.addAll(views.troubles());
@@ -105,9 +105,9 @@ final class NameService {
    */
   List<String> publish(boolean repair) {
     namesPending = resolvers.update(program.orElseThrow(), catalog, repair);
-    troubles.addAll(detours.install(answered, repair));
-    planned.ifPresent(this::catchFirstLookups);
-    planned.ifPresent(views -> engine.pinNames(views.pins(detours.inEffect())));
+    troubles.addAll(detours.install(readyDetours, repair));
+    plannedViews.ifPresent(this::updateFirstLookups);
+    plannedViews.ifPresent(views -> engine.pinNames(views.pins(detours.inEffect())));
     return List.copyOf(troubles);
   }
 
@@ -116,12 +116,12 @@ final class NameService {
   }
 
   /** Updates the DNS rules for containers without a {@link Detour}. Install the detours first. */
-  private void catchFirstLookups(Views views) {
+  private void updateFirstLookups(Views views) {
     Set<Long> detoured = detours.inEffect().stream().map(Detour::pid).collect(Collectors.toSet());
     views.starting(starting.expected()).keySet().stream()
         .filter(container -> detoured.contains(container.pid()))
-        .forEach(container -> starting.detoured(container.id(), container.pid()));
-    starting.keep(views.firstLookups(starting.expected(), ports), nameservers);
+        .forEach(container -> starting.onDetourInstalled(container.id(), container.pid()));
+    starting.apply(views.firstLookups(starting.expected(), ports), nameservers);
   }
 
   /** Whether the last {@link #publish} has left out a resolver that was busy. */
@@ -129,26 +129,26 @@ final class NameService {
     return namesPending;
   }
 
-  void forget() {
+  void resetCatalog() {
     catalog = Catalog.EMPTY;
   }
 
   void remove() {
-    starting.keep(FirstLookups.NONE, nameservers);
-    planned = Optional.empty();
+    starting.apply(FirstLookups.NONE, nameservers);
+    plannedViews = Optional.empty();
     detours.load();
     detours.retain(Set.of());
     resolvers.remove();
-    forget();
+    resetCatalog();
   }
 
   private static <A, B> Map<B, Integer> routes(
       Map<A, NameView> views, Map<NameView, Integer> ports, Function<A, B> key) {
     Map<B, Integer> routes = new LinkedHashMap<>();
     views.forEach(
-        (who, view) ->
+        (client, view) ->
             Optional.ofNullable(ports.get(view))
-                .ifPresent(port -> routes.put(key.apply(who), port)));
+                .ifPresent(port -> routes.put(key.apply(client), port)));
     return routes;
   }
 }

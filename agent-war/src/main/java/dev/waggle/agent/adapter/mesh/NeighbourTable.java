@@ -28,15 +28,15 @@ final class NeighbourTable {
   private NeighbourTable() {}
 
   /** Raises each limit that is too low. Skips limits that are absent or read-only. */
-  static void raise(Path settings) {
+  static void raiseLimits(Path settings) {
     for (Map.Entry<String, Long> limit : LIMITS) {
       Path file = settings.resolve(limit.getKey());
-      String now = HostFiles.read(file).strip();
-      if (now.matches("[0-9]{1,10}")
-          && Long.parseLong(now) < limit.getValue()
+      String current = HostFiles.read(file).strip();
+      if (current.matches("[0-9]{1,10}")
+          && Long.parseLong(current) < limit.getValue()
           && Files.isWritable(file)) {
         try {
-          HostFiles.change(file, now, limit.getValue().toString());
+          HostFiles.change(file, current, limit.getValue().toString());
         } catch (IOException e) {
           LOG.log(
               Level.WARNING,

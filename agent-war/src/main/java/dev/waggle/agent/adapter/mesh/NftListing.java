@@ -33,14 +33,14 @@ record NftListing(Found found, Map<String, Long> packets) {
             // skip to the array of items
           }
           while (json.nextToken() == JsonToken.START_OBJECT) {
-            item(json.nextFieldName(), json, tables);
+            readItem(json.nextFieldName(), json, tables);
             json.nextToken();
           }
         });
     return tables;
   }
 
-  private static void item(String kind, JsonParser json, Map<String, NftListing> tables)
+  private static void readItem(String kind, JsonParser json, Map<String, NftListing> tables)
       throws IOException {
     Map<String, String> fields = new HashMap<>();
     int elements = 0;

@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.RuleTable;
 import dev.waggle.agent.core.mesh.RuleTable.Found;
-import dev.waggle.agent.core.mesh.TunnelIntake;
+import dev.waggle.agent.core.mesh.TunnelCheck;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import java.lang.System.Logger;
@@ -28,19 +28,19 @@ final class Nftables {
   private static final int SHORT_RULESET = 200_000;
 
   private final Path script;
-  private final Map<String, SlowListings<Checked>> listings = new HashMap<>();
-  private final TunnelIntake intake;
-  private final Map<String, RuleTable> written = new HashMap<>();
+  private final Map<String, SlowListings<CheckResult>> listings = new HashMap<>();
+  private final TunnelCheck tunnelCheck;
+  private final Map<String, RuleTable> lastWritten = new HashMap<>();
   private boolean listsRuleset = true;
 
   /** The result of a background listing: counters, and whether the table was tampered with. */
-  private record Checked(Map<String, Long> packets, boolean damaged) {}
+  private record CheckResult(Map<String, Long> packets, boolean damaged) {}
 
   /**
-   * @param intake receives the counters at each check
+   * @param tunnelCheck receives the counters at each check
    */
-  Nftables(Path directory, TunnelIntake intake) {
-    this.intake = intake;
+  Nftables(Path directory, TunnelCheck tunnelCheck) {
+    this.tunnelCheck = tunnelCheck;
     script = directory.resolve("change.nft");
   }
 
@@ -48,49 +48,49 @@ final class Nftables {
    * @param repair whether to check if what was written is still there
    * @return whether a table had to be written whole
    */
-  boolean keep(List<RuleTable> tables, boolean repair) {
+  boolean apply(List<RuleTable> tables, boolean repair) {
     StringBuilder change = new StringBuilder();
-    boolean whole = false;
+    boolean rewritten = false;
     Optional<Map<String, NftListing>> ruleset = repair ? ruleset() : Optional.empty();
     for (RuleTable table : tables) {
       // After an agent restart, assume the wanted table; the check below finds any difference.
-      RuleTable before = written.getOrDefault(table.family(), table);
-      Optional<Found> other =
-          repair || written.isEmpty() ? damage(before, ruleset) : Optional.empty();
-      change.append(other.map(table::over).orElseGet(() -> table.after(before)));
-      whole |= other.isPresent();
+      RuleTable before = lastWritten.getOrDefault(table.family(), table);
+      Optional<Found> mismatch =
+          repair || lastWritten.isEmpty() ? findMismatch(before, ruleset) : Optional.empty();
+      change.append(mismatch.map(table::rewriteScript).orElseGet(() -> table.updateScript(before)));
+      rewritten |= mismatch.isPresent();
     }
-    if (whole && !written.isEmpty()) {
+    if (rewritten && !lastWritten.isEmpty()) {
       LOG.log(
           Level.WARNING,
           "another program changed the nftables rules of overlay networks; restoring them");
     }
-    written.clear();
-    Optional<Programs.Ended> refused =
+    lastWritten.clear();
+    Optional<Programs.Ended> failure =
         Optional.of(change.toString())
             .filter(text -> !text.isEmpty())
             .map(this::load)
             .filter(ended -> !ended.succeeded());
-    if (refused.isPresent()) {
+    if (failure.isPresent()) {
       load(tables.stream()
-              .map(table -> RuleTable.deletion(table.family()) + table.over(Found.NOTHING))
+              .map(table -> RuleTable.deletion(table.family()) + table.rewriteScript(Found.NOTHING))
               .collect(Collectors.joining()))
           .orThrow();
       LOG.log(
           Level.WARNING,
           "recreated the nftables rules of overlay networks after an error: {0}",
-          refused.get().errorLine());
+          failure.get().errorLine());
     }
-    tables.forEach(table -> written.put(table.family(), table));
-    return whole || refused.isPresent();
+    tables.forEach(table -> lastWritten.put(table.family(), table));
+    return rewritten || failure.isPresent();
   }
 
   List<RuleTable> last() {
-    return List.copyOf(written.values());
+    return List.copyOf(lastWritten.values());
   }
 
   void remove() {
-    written.clear();
+    lastWritten.clear();
     load(MeshRules.FAMILIES.stream().map(RuleTable::deletion).collect(Collectors.joining()))
         .orThrow();
     HostFiles.delete(script);
@@ -103,18 +103,18 @@ final class Nftables {
   }
 
   /** Returns the kernel's version of the table if it differs from this one. */
-  private Optional<Found> damage(RuleTable table, Optional<Map<String, NftListing>> ruleset) {
-    Found intact = table.intact();
-    if (isLarge(intact) && !written.isEmpty() && seemsIntact(table, intact)) {
+  private Optional<Found> findMismatch(RuleTable table, Optional<Map<String, NftListing>> ruleset) {
+    Found expected = table.expectedCounts();
+    if (isLarge(expected) && !lastWritten.isEmpty() && seemsIntact(table, expected)) {
       return Optional.empty();
     }
     NftListing listing =
         ruleset
             .map(all -> all.getOrDefault(table.family(), NftListing.NOTHING))
-            .filter(one -> one.found().equals(intact))
+            .filter(one -> one.found().equals(expected))
             .orElseGet(() -> NftListing.of(table.family()));
-    intake.counted(listing.packets());
-    return Optional.of(listing.found()).filter(found -> !found.equals(intact));
+    tunnelCheck.updateCounters(listing.packets());
+    return Optional.of(listing.found()).filter(found -> !found.equals(expected));
   }
 
   private static boolean isLarge(Found table) {
@@ -123,29 +123,31 @@ final class Nftables {
   }
 
   /** Detects a flush or restore at once, and smaller changes by a background listing. */
-  private boolean seemsIntact(RuleTable table, Found intact) {
-    Optional<Checked> earlier =
+  private boolean seemsIntact(RuleTable table, Found expected) {
+    Optional<CheckResult> earlier =
         listings
             .computeIfAbsent(table.family(), none -> new SlowListings<>(System::nanoTime))
             .poll(
                 () -> {
                   NftListing listing = NftListing.of(table.family());
                   Found found = listing.found();
-                  return new Checked(
-                      listing.packets(), table.isSealedIn(found) && !found.equals(intact));
+                  return new CheckResult(
+                      listing.packets(), table.isVersionIn(found) && !found.equals(expected));
                 });
-    earlier.ifPresent(checked -> intake.counted(checked.packets()));
+    earlier.ifPresent(checked -> tunnelCheck.updateCounters(checked.packets()));
     String refusal = Programs.run("nft --check " + table.probe()).err();
     return refusal.contains("busy")
         && !refusal.contains("No such file")
-        && earlier.filter(Checked::damaged).isEmpty();
+        && earlier.filter(CheckResult::damaged).isEmpty();
   }
 
   /** Lists all tables in one call. Empty if other programs' rules make that slow or fail. */
   private Optional<Map<String, NftListing>> ruleset() {
     if (!listsRuleset
-        || written.isEmpty()
-        || written.values().stream().map(RuleTable::intact).anyMatch(Nftables::isLarge)) {
+        || lastWritten.isEmpty()
+        || lastWritten.values().stream()
+            .map(RuleTable::expectedCounts)
+            .anyMatch(Nftables::isLarge)) {
       return Optional.empty();
     }
     try {

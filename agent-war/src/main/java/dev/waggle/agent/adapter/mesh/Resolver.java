@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** One running {@code dnsmasq} and the content that it has loaded. Confined to one thread. */
 final class Resolver {
   /** For this long after an update, a busy resolver that views share is assumed to be loading. */
-  private static final Duration LOADING = Duration.ofSeconds(10);
+  private static final Duration MAX_LOAD_TIME = Duration.ofSeconds(10);
 
   private final ResolverFiles files;
   private final ProcessHandle process;
@@ -27,16 +27,16 @@ final class Resolver {
   private Optional<Content> loaded = Optional.empty();
 
   private Optional<Overrides> overrides = Optional.empty();
-  private long loadedNanos = System.nanoTime() - LOADING.toNanos();
+  private long loadedNanos = System.nanoTime() - MAX_LOAD_TIME.toNanos();
 
   record Role(NameView view, boolean shared) {}
 
   /**
    * The input from which a resolver's files are generated.
    *
-   * @param behind the zone of the shared resolver to which it forwards, at {@code port}
+   * @param sharedZone the zone of the shared resolver to which it forwards, at {@code port}
    */
-  record Content(Role role, Zone zone, Optional<Zone> behind, int port) {}
+  record Content(Role role, Zone zone, Optional<Zone> sharedZone, int port) {}
 
   Resolver(ResolverFiles files, ProcessHandle process, int port, Path pidFile) {
     this.files = files;
@@ -53,14 +53,14 @@ final class Resolver {
     return port;
   }
 
-  boolean lacks(Content content) {
+  boolean needsUpdate(Content content) {
     return !loaded.equals(Optional.of(content)) && process.isAlive();
   }
 
   /** Whether dnsmasq still loads an update. More updates would queue up and block its answers. */
   boolean isLoading() {
     return loaded.filter(content -> content.role().shared()).isPresent()
-        && System.nanoTime() - loadedNanos < LOADING.toNanos()
+        && System.nanoTime() - loadedNanos < MAX_LOAD_TIME.toNanos()
         && Dnsmasq.isBusy(process);
   }
 
@@ -77,7 +77,7 @@ final class Resolver {
     if (parts.isPresent()) {
       return files.writeParts(parts.get(), program.uid());
     }
-    overrides = content.behind().map(shared -> content.zone().overrides(shared, overrides));
+    overrides = content.sharedZone().map(shared -> content.zone().overrides(shared, overrides));
     return writeAll(program, content, overrides, files) || before.isEmpty();
   }
 
@@ -86,18 +86,18 @@ final class Resolver {
     loadedNanos = System.nanoTime();
   }
 
-  static void writeFirst(Dnsmasq program, Content content, ResolverFiles to) {
+  static void writeInitial(Dnsmasq program, Content content, ResolverFiles to) {
     writeAll(
         program,
         content,
-        content.behind().map(shared -> content.zone().overrides(shared, Optional.empty())),
+        content.sharedZone().map(shared -> content.zone().overrides(shared, Optional.empty())),
         to);
   }
 
-  void end() {
+  void stop() {
     // Conntrack would keep sending open sockets to this port, which is closed or reused.
     Programs.run("conntrack -D -p udp --orig-port-dst 53 --reply-port-src " + port);
-    Dnsmasq.end(process);
+    Dnsmasq.kill(process);
     files.delete();
     HostFiles.delete(pidFile);
   }
@@ -110,15 +110,17 @@ final class Resolver {
       to.writeAllParts(zone.parts(), program.uid());
       return true;
     }
-    List<String> next =
-        content.behind().isPresent() ? List.of(Wiring.HOST + "#" + content.port()) : view.outside();
+    List<String> upstreams =
+        content.sharedZone().isPresent()
+            ? List.of(Wiring.HOST + "#" + content.port())
+            : view.outside();
     String local =
         program.canRefuse() && view.outside().isEmpty()
             ? zone.withoutAddress()
-            : zone.known(program.canRefuse(), view.isOfDetour());
+            : zone.localOnlyLines(program.canRefuse(), view.isOfDetour());
     return to.write(
         zone.hosts(),
-        next.stream().map(server -> "server=" + server + "\n").collect(Collectors.joining())
+        upstreams.stream().map(server -> "server=" + server + "\n").collect(Collectors.joining())
             + local,
         program.uid());
   }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class ResolverFiles {
   /** Above this many changed lines, a full reload is faster than an incremental one. */
-  private static final int FEW_LINES = 600;
+  private static final int MAX_INCREMENTAL_LINES = 600;
 
   /**
    * Forces a full reload after this many lines. Each incremental read makes dnsmasq leak entries
@@ -31,7 +31,7 @@ final class ResolverFiles {
   private static final int LINES_BETWEEN_LOADS = 30_000;
 
   /** dnsmasq skips names with a leading dot. */
-  private static final String FRESH = ".new";
+  private static final String TEMP_NAME = ".new";
 
   private final Path hosts;
   private final Path servers;
@@ -56,9 +56,9 @@ final class ResolverFiles {
   }
 
   /** Returns whether a file has changed, so that the resolver needs a SIGHUP. */
-  boolean write(String ofHosts, String ofServers, int owner) {
-    boolean changed = replace(hosts, ofHosts, owner);
-    return replace(servers, ofServers, owner) || changed;
+  boolean write(String hostsText, String serversText, int owner) {
+    boolean changed = replace(hosts, hostsText, owner);
+    return replace(servers, serversText, owner) || changed;
   }
 
   /**
@@ -68,13 +68,13 @@ final class ResolverFiles {
    */
   boolean writeParts(Map<Integer, String> texts, int owner) {
     long lines = texts.values().stream().mapToLong(text -> 1 + text.lines().count()).sum();
-    boolean few = lines <= FEW_LINES && linesSinceLoad < LINES_BETWEEN_LOADS;
-    linesSinceLoad = few ? linesSinceLoad + lines : 0;
-    if (few && texts.size() > 1) {
+    boolean incremental = lines <= MAX_INCREMENTAL_LINES && linesSinceLoad < LINES_BETWEEN_LOADS;
+    linesSinceLoad = incremental ? linesSinceLoad + lines : 0;
+    if (incremental && texts.size() > 1) {
       writeParts(additions(texts), owner, true);
     }
-    writeParts(texts, owner, few);
-    return !few;
+    writeParts(texts, owner, incremental);
+    return !incremental;
   }
 
   /**
@@ -100,7 +100,7 @@ final class ResolverFiles {
     writeParts(texts, owner, false);
     Set<Path> wanted = texts.keySet().stream().map(this::part).collect(Collectors.toSet());
     list(parts).stream()
-        .filter(file -> !wanted.contains(file) && !file.endsWith(FRESH))
+        .filter(file -> !wanted.contains(file) && !file.endsWith(TEMP_NAME))
         .forEach(file -> replace(file, "", owner));
   }
 
@@ -122,9 +122,9 @@ final class ResolverFiles {
         boolean changed = replace(part, text.getValue(), owner);
         boolean linked = Files.isSymbolicLink(link);
         if (wake && (changed || !linked)) {
-          Path fresh = links.resolve(FRESH);
-          Files.deleteIfExists(fresh);
-          Files.move(Files.createSymbolicLink(fresh, part), link, StandardCopyOption.ATOMIC_MOVE);
+          Path temp = links.resolve(TEMP_NAME);
+          Files.deleteIfExists(temp);
+          Files.move(Files.createSymbolicLink(temp, part), link, StandardCopyOption.ATOMIC_MOVE);
         } else if (!linked) {
           Files.deleteIfExists(link);
           Files.createSymbolicLink(link, part);
@@ -156,11 +156,11 @@ final class ResolverFiles {
     try {
       WholeFile.replace(
           file,
-          file.resolveSibling(FRESH),
+          file.resolveSibling(TEMP_NAME),
           text.getBytes(StandardCharsets.UTF_8),
-          fresh -> {
+          temp -> {
             if (owner != 0) {
-              Files.setAttribute(fresh, "unix:uid", owner);
+              Files.setAttribute(temp, "unix:uid", owner);
             }
           });
       return true;

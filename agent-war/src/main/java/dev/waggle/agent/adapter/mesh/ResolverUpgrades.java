@@ -25,7 +25,7 @@ final class ResolverUpgrades {
   private Set<Resolver> outdated = Set.of();
   private final Set<Resolver> replaced = new HashSet<>();
   private Optional<String> trouble = Optional.empty();
-  private boolean broken;
+  private boolean newBinaryFails;
 
   /**
    * @param running the resolvers by file name; this class adds those that it starts
@@ -34,13 +34,13 @@ final class ResolverUpgrades {
     this.running = running;
   }
 
-  void check() {
+  void findOutdated() {
     outdated =
         running.values().stream()
             .filter(resolver -> Dnsmasq.isOutdated(resolver.process()))
             .collect(Collectors.toSet());
     replaced.clear();
-    broken = false;
+    newBinaryFails = false;
     trouble = Optional.empty();
   }
 
@@ -57,20 +57,24 @@ final class ResolverUpgrades {
             .flatMap(name -> Stream.ofNullable(running.get(name)))
             .min(Comparator.comparing(outdated::contains))
             .orElseGet(() -> running.computeIfAbsent(names.get(0), start));
-    Optional<String> free = names.stream().filter(name -> !running.containsKey(name)).findFirst();
-    if (!outdated.contains(best) || free.isEmpty() || broken || replaced.size() >= MAX_PER_CHECK) {
+    Optional<String> freeName =
+        names.stream().filter(name -> !running.containsKey(name)).findFirst();
+    if (!outdated.contains(best)
+        || freeName.isEmpty()
+        || newBinaryFails
+        || replaced.size() >= MAX_PER_CHECK) {
       return best;
     }
     try {
-      Resolver successor = running.computeIfAbsent(free.get(), start);
+      Resolver successor = running.computeIfAbsent(freeName.get(), start);
       replaced.add(best);
       return successor;
     } catch (NetworkFailure e) {
       // Only the shared resolvers of large networks need inotify, so others can still be replaced.
-      broken = !e.text().equals(Resolvers.NO_WATCH);
+      newBinaryFails = !e.text().equals(Resolvers.NO_WATCH);
       trouble =
           Optional.of(
-              broken
+              newBinaryFails
                   ? "the new dnsmasq does not start (%s), so the old one runs on: reinstall its package"
                       .formatted(e.text())
                   : "an outdated resolver runs on, because the new " + e.text());

@@ -71,16 +71,16 @@ final class Resolvers {
   Map<NameView, Integer> start(
       Dnsmasq program, Set<NameView> views, Catalog catalog, boolean repair) {
     if (repair) {
-      find();
-      upgrades.check();
+      findRunning();
+      upgrades.findOutdated();
     }
     troubles.clear();
     usedBefore = new HashSet<>(used.values());
     used.clear();
     for (NameView shared :
-        views.stream().flatMap(view -> catalog.shared(view).stream()).distinct().toList()) {
+        views.stream().flatMap(view -> catalog.sharedView(view).stream()).distinct().toList()) {
       if (program.canRefuse()) {
-        use(
+        ensureRunning(
             program,
             new Role(shared, true),
             catalog,
@@ -89,7 +89,7 @@ final class Resolvers {
     }
     Map<NameView, Integer> found = new HashMap<>();
     for (NameView view : views) {
-      use(program, new Role(view, false), catalog, "DNS for services does not work: ")
+      ensureRunning(program, new Role(view, false), catalog, "DNS for services does not work: ")
           .ifPresent(resolver -> found.put(view, resolver.port()));
     }
     upgrades.trouble().ifPresent(troubles::add);
@@ -118,12 +118,12 @@ final class Resolvers {
     if (repair) {
       usedBefore.addAll(used.values());
       usedBefore.addAll(upgrades.replaced());
-      endAllBut(usedBefore);
+      stopAllBut(usedBefore);
     }
     return postponed;
   }
 
-  private boolean updateEach(Dnsmasq program, Catalog catalog, Predicate<Role> chosen) {
+  private boolean updateEach(Dnsmasq program, Catalog catalog, Predicate<Role> roleFilter) {
     List<ProcessHandle> outdated = new ArrayList<>();
     Map<Resolver, Content> updated = new HashMap<>();
     boolean postponed = false;
@@ -131,7 +131,7 @@ final class Resolvers {
       for (Map.Entry<Role, Resolver> one : used.entrySet()) {
         Resolver resolver = one.getValue();
         Content content = content(one.getKey(), catalog);
-        if (!chosen.test(one.getKey()) || !resolver.lacks(content)) {
+        if (!roleFilter.test(one.getKey()) || !resolver.needsUpdate(content)) {
           continue;
         }
         if (resolver.isLoading()) {
@@ -151,12 +151,13 @@ final class Resolvers {
   }
 
   void remove() {
-    find();
+    findRunning();
     used.clear();
-    endAllBut(Set.of());
+    stopAllBut(Set.of());
   }
 
-  private Optional<Resolver> use(Dnsmasq program, Role role, Catalog catalog, String orElse) {
+  private Optional<Resolver> ensureRunning(
+      Dnsmasq program, Role role, Catalog catalog, String errorPrefix) {
     List<String> options = program.options(role.view().outside().size());
     // The file name depends on the options, so an older version's resolvers get replaced.
     String kind = role.toString() + options + (role.shared() ? "parts by address" : "");
@@ -167,7 +168,7 @@ final class Resolvers {
       used.put(role, resolver);
       return Optional.of(resolver);
     } catch (NetworkFailure e) {
-      troubles.add(orElse + e.text());
+      troubles.add(errorPrefix + e.text());
       return Optional.empty();
     }
   }
@@ -182,13 +183,13 @@ final class Resolvers {
     List<String> options = new ArrayList<>(common);
     options.addAll(files.options(role.shared()));
     try {
-      Resolver.writeFirst(program, content, files);
+      Resolver.writeInitial(program, content, files);
       int port = freePort();
       Path pidFile = directory.resolve(name + "-" + port + ".pid");
       ProcessHandle process = Dnsmasq.start(options, port, pidFile);
       if (role.shared() && Dnsmasq.lacksWatch(Path.of("/proc/" + process.pid()), WATCH_TIMEOUT)) {
         lacksWatches = true;
-        Dnsmasq.end(process);
+        Dnsmasq.kill(process);
         HostFiles.delete(pidFile);
         throw new NetworkFailure(NO_WATCH);
       }
@@ -202,13 +203,13 @@ final class Resolvers {
   }
 
   private Content content(Role role, Catalog catalog) {
-    Optional<NameView> shared = catalog.shared(role.view()).filter(any -> !role.shared());
-    Optional<Resolver> behind = shared.map(view -> used.get(new Role(view, true)));
+    Optional<NameView> shared = catalog.sharedView(role.view()).filter(any -> !role.shared());
+    Optional<Resolver> sharedResolver = shared.map(view -> used.get(new Role(view, true)));
     return new Content(
         role,
         catalog.zone(role.view()),
-        behind.flatMap(any -> shared).map(catalog::zone),
-        behind.map(resolver -> resolver.port()).orElse(0));
+        sharedResolver.flatMap(any -> shared).map(catalog::zone),
+        sharedResolver.map(resolver -> resolver.port()).orElse(0));
   }
 
   /** A running resolver's port counts as taken even if it listens on another address. */
@@ -232,28 +233,28 @@ final class Resolvers {
     }
   }
 
-  private void find() {
-    Map<String, Resolver> known = new HashMap<>(running);
+  private void findRunning() {
+    Map<String, Resolver> previous = new HashMap<>(running);
     running.clear();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         Matcher parts = PID_FILE.matcher(String.valueOf(file.getFileName()));
         if (parts.matches()) {
           String name = parts.group(1);
-          ResolverFiles own = new ResolverFiles(directory, name);
+          ResolverFiles ownFiles = new ResolverFiles(directory, name);
           Optional<ProcessHandle> process = HostFiles.process(file);
           if (process.isEmpty()) {
-            own.delete();
+            ownFiles.delete();
             HostFiles.delete(file);
           } else {
             running.put(
                 name,
-                Optional.ofNullable(known.get(name))
+                Optional.ofNullable(previous.get(name))
                     .filter(same -> same.process().equals(process.get()))
                     .orElseGet(
                         () ->
                             new Resolver(
-                                own, process.get(), Integer.parseInt(parts.group(2)), file)));
+                                ownFiles, process.get(), Integer.parseInt(parts.group(2)), file)));
           }
         }
       }
@@ -262,11 +263,11 @@ final class Resolvers {
     }
   }
 
-  private void endAllBut(Set<Resolver> kept) {
+  private void stopAllBut(Set<Resolver> kept) {
     for (Resolver resolver : List.copyOf(running.values())) {
       if (!kept.contains(resolver)) {
         running.values().remove(resolver);
-        resolver.end();
+        resolver.stop();
       }
     }
   }

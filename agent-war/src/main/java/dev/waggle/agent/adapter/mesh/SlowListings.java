@@ -33,8 +33,8 @@ final class SlowListings<T> {
     Optional<CompletableFuture<T>> ended = running.filter(CompletableFuture::isDone);
     if (ended.isPresent()) {
       running = Optional.empty();
-      long rest = Math.min(PAUSE_FACTOR * tookNanos, LONGEST_PAUSE.toNanos());
-      dueNanos = nanos.getAsLong() + Math.max(PAUSE.toNanos(), rest);
+      long pause = Math.min(PAUSE_FACTOR * tookNanos, LONGEST_PAUSE.toNanos());
+      dueNanos = nanos.getAsLong() + Math.max(PAUSE.toNanos(), pause);
     } else if (running.isEmpty() && nanos.getAsLong() - dueNanos >= 0) {
       running =
           Optional.of(
@@ -45,11 +45,11 @@ final class SlowListings<T> {
   }
 
   private T timed(Supplier<T> list) {
-    long begun = nanos.getAsLong();
+    long start = nanos.getAsLong();
     try {
       return list.get();
     } finally {
-      tookNanos = nanos.getAsLong() - begun;
+      tookNanos = nanos.getAsLong() - start;
     }
   }
 }

@@ -18,7 +18,7 @@ final class StartingContainers {
   private static final Logger LOG = System.getLogger(StartingContainers.class.getName());
 
   /** An expected start expires, because the end of a restart is not reported and it may fail. */
-  private static final Duration LONGEST = Duration.ofMinutes(1);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
   /** Uses the last table, so that it shadows no route, and its own protocol number for flushes. */
   private static final String ROUTE = " dev lo table default proto 188";
@@ -26,14 +26,14 @@ final class StartingContainers {
   private final Map<String, Start> starts = new ConcurrentHashMap<>();
 
   /** Empty while unknown: the previous agent process may have left rules. */
-  private Optional<FirstLookups> inEffect = Optional.empty();
+  private Optional<FirstLookups> appliedRules = Optional.empty();
 
   private record Start(long pidBefore, long untilNanos) {}
 
   /** Records that the container is about to start. Thread-safe. */
   void expect(String container, long pidBefore) {
     forgetOverdue();
-    starts.put(container, new Start(pidBefore, System.nanoTime() + LONGEST.toNanos()));
+    starts.put(container, new Start(pidBefore, System.nanoTime() + START_TIMEOUT.toNanos()));
   }
 
   /** Cancels {@link #expect}. Thread-safe. */
@@ -47,7 +47,7 @@ final class StartingContainers {
   }
 
   /** Records that the container has its own DNS rules. A new pid completes an expected restart. */
-  void detoured(String container, long pid) {
+  void onDetourInstalled(String container, long pid) {
     starts.computeIfPresent(
         container,
         (id, start) -> start.pidBefore() == 0 || start.pidBefore() == pid ? start : null);
@@ -58,8 +58,8 @@ final class StartingContainers {
    *
    * @param nameservers the servers to which the engine forwards
    */
-  void keep(FirstLookups wanted, List<String> nameservers) {
-    if (inEffect.equals(Optional.of(wanted))) {
+  void apply(FirstLookups wanted, List<String> nameservers) {
+    if (appliedRules.equals(Optional.of(wanted))) {
       return;
     }
     try {
@@ -72,9 +72,9 @@ final class StartingContainers {
             .filter(server -> HostSurvey.sourceTowards(server).isEmpty())
             .forEach(server -> Programs.run("ip route replace " + server + ROUTE));
       }
-      inEffect = Optional.of(wanted);
+      appliedRules = Optional.of(wanted);
     } catch (NetworkFailure e) {
-      inEffect = Optional.empty();
+      appliedRules = Optional.empty();
       LOG.log(
           wanted.ports().isEmpty() ? Level.DEBUG : Level.WARNING,
           "a container that starts may miss its first lookups: {0}",

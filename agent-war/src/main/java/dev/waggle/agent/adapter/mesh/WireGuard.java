@@ -33,14 +33,14 @@ final class WireGuard {
   private final Path keyFile;
   private Optional<String> publicKey = Optional.empty();
   private Optional<Boolean> inKernel = Optional.empty();
-  private Optional<Setup> made = Optional.empty();
+  private Optional<Setup> appliedSetup = Optional.empty();
 
   /**
    * @param peers by their public keys
    */
   private record Setup(String device, String address, int mtu, Map<String, Peer> peers) {}
 
-  private record Peer(String endpoint, String inside) {}
+  private record Peer(String endpoint, String allowedIps) {}
 
   WireGuard(Path keyFile) {
     this.keyFile = keyFile;
@@ -67,47 +67,48 @@ final class WireGuard {
    *
    * @throws NetworkFailure if a tunnel is needed and cannot be set up
    */
-  void keep(MeshPlan plan, boolean repair) {
+  void reconcile(MeshPlan plan, boolean repair) {
     OptionalInt mtu =
         plan.networks().stream().filter(NetworkRow::encrypted).mapToInt(NetworkRow::mtu).max();
     if (mtu.isEmpty() || plan.machines().others().isEmpty()) {
-      if (repair || made.isPresent()) {
+      if (repair || appliedSetup.isPresent()) {
         remove();
       }
       return;
     }
-    NodeRow here = plan.machines().here();
+    NodeRow self = plan.machines().here();
     if (publicKey().isEmpty()) {
-      throw new NetworkFailure(HostNeeds.lackOfWireGuard(isInKernel()));
+      throw new NetworkFailure(HostNeeds.wireGuardAdvice(isInKernel()));
     }
-    if (!publicKey.equals(here.tunnelKey())) {
+    if (!publicKey.equals(self.tunnelKey())) {
       throw new NetworkFailure(
           "other machines do not know this node's WireGuard key: wait for a leader, and run only one node on this machine");
     }
     Setup wanted =
         new Setup(
-            Devices.tunnel(here.id()),
-            Machines.tunnelAddress(here),
+            Devices.tunnel(self.id()),
+            Machines.tunnelAddress(self),
             mtu.getAsInt() + VXLAN_OVERHEAD,
             peers(plan.machines()));
-    if (repair || !made.equals(Optional.of(wanted))) {
-      made = Optional.empty();
-      make(wanted);
-      made = Optional.of(wanted);
+    if (repair || !appliedSetup.equals(Optional.of(wanted))) {
+      appliedSetup = Optional.empty();
+      setUp(wanted);
+      appliedSetup = Optional.of(wanted);
     }
   }
 
   Optional<String> device() {
-    return made.map(Setup::device)
+    return appliedSetup
+        .map(Setup::device)
         .or(() -> HostSurvey.devices(Devices.TUNNELS).stream().findFirst());
   }
 
   void remove() {
-    made = Optional.empty();
+    appliedSetup = Optional.empty();
     HostSurvey.devices(Devices.TUNNELS).forEach(device -> Programs.run("ip link del " + device));
   }
 
-  private void make(Setup wanted) {
+  private void setUp(Setup wanted) {
     String device = wanted.device();
     if (!HostSurvey.devices(Devices.TUNNELS).contains(device)) {
       remove();
@@ -150,7 +151,12 @@ final class WireGuard {
               if (!peer.equals(found.get(key))) {
                 change.addAll(
                     List.of(
-                        "peer", key, "endpoint", peer.endpoint(), "allowed-ips", peer.inside()));
+                        "peer",
+                        key,
+                        "endpoint",
+                        peer.endpoint(),
+                        "allowed-ips",
+                        peer.allowedIps()));
               }
             });
     if (!change.isEmpty()) {

@@ -16,7 +16,7 @@ public class AgentCondition {
   private static final long HUNG_SECONDS = 30;
 
   private final LongSupplier nanoTime;
-  private final Map<String, BooleanSupplier> parts = new ConcurrentSkipListMap<>();
+  private final Map<String, BooleanSupplier> threads = new ConcurrentSkipListMap<>();
   private volatile Condition current = Condition.down("starting");
   private volatile long updatedAt;
 
@@ -31,25 +31,25 @@ public class AgentCondition {
   /** Reports not ready if the loop has stopped updating, as when it hangs in an fsync. */
   public Condition current() {
     Condition last = current;
-    long silence = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - updatedAt);
-    if (last.notReady().isPresent() || silence < HUNG_SECONDS) {
+    long ageSeconds = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - updatedAt);
+    if (last.notReady().isPresent() || ageSeconds < HUNG_SECONDS) {
       return last;
     }
-    String why = "the agent has made no progress for " + silence + " s: check its disk";
+    String why = "the agent has made no progress for " + ageSeconds + " s: check its disk";
     return new Condition(
         Optional.of(why), last.member(), last.session(), last.tasks(), last.troubles());
   }
 
   /** Registers an essential thread that is never restarted. */
-  public void needs(String part, BooleanSupplier isAlive) {
-    parts.put(part, isAlive);
+  public void watchThread(String thread, BooleanSupplier isAlive) {
+    threads.put(thread, isAlive);
   }
 
-  public Optional<String> deadPart() {
-    return parts.entrySet().stream()
-        .filter(part -> !part.getValue().getAsBoolean())
+  public Optional<String> deadThread() {
+    return threads.entrySet().stream()
+        .filter(thread -> !thread.getValue().getAsBoolean())
         .findFirst()
-        .map(part -> "the agent's thread for " + part.getKey() + " has died: restart the node");
+        .map(thread -> "the agent's thread for " + thread.getKey() + " has died: restart the node");
   }
 
   public void set(Condition condition) {
@@ -58,7 +58,7 @@ public class AgentCondition {
   }
 
   /** Marks the agent as down until the next {@link #set}. */
-  public void failed(String why) {
+  public void setDown(String why) {
     current = Condition.down(why);
   }
 }

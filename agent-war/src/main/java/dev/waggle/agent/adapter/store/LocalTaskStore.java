@@ -57,7 +57,7 @@ public final class LocalTaskStore {
   private final Path data;
   private final Path directory;
   private final Path tasks;
-  private final AgentDirectory fences;
+  private final AgentDirectory agentDirectory;
 
   record KeptTask(int format, LocalTask task) {}
 
@@ -72,11 +72,11 @@ public final class LocalTaskStore {
     this.data = data;
     this.directory = data.resolve(AgentDirectory.NAME);
     this.tasks = directory.resolve(AgentDirectory.TASKS);
-    this.fences = new AgentDirectory(data);
+    this.agentDirectory = new AgentDirectory(data);
     try {
       Files.createDirectories(tasks);
-      for (Path mine : List.of(directory, tasks)) {
-        Files.setPosixFilePermissions(mine, PosixFilePermissions.fromString("rwx------"));
+      for (Path dir : List.of(directory, tasks)) {
+        Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx------"));
       }
     } catch (IOException e) {
       LOG.log(Level.ERROR, "cannot create {0}: {1}", tasks, e);
@@ -93,7 +93,7 @@ public final class LocalTaskStore {
         } else if (file.toString().endsWith(SUFFIX)) {
           read(file, KeptTask.class)
               .map(KeptTask::task)
-              .filter(task -> isNamed(file, task))
+              .filter(task -> checkFileName(file, task))
               .ifPresent(kept::add);
         }
       }
@@ -103,10 +103,10 @@ public final class LocalTaskStore {
     return kept;
   }
 
-  private static boolean isNamed(Path file, LocalTask task) {
+  private static boolean checkFileName(Path file, LocalTask task) {
     boolean named = file.endsWith(task.id() + SUFFIX);
     if (!named) {
-      setAside(file, new IOException("it holds task " + task.id()));
+      quarantine(file, new IOException("it holds task " + task.id()));
     }
     return named;
   }
@@ -128,11 +128,11 @@ public final class LocalTaskStore {
 
   /** Returns the highest fence, and repairs its two copies if they differ. */
   public Optional<Fence> fence() {
-    Optional<Fence> highest = fences.fence();
-    boolean whole =
+    Optional<Fence> highest = agentDirectory.fence();
+    boolean copiesAgree =
         Stream.of(AgentDirectory.FENCE, AgentDirectory.FENCE_COPY)
-            .allMatch(name -> fences.fence(name).equals(highest));
-    if (!whole) {
+            .allMatch(name -> agentDirectory.fence(name).equals(highest));
+    if (!copiesAgree) {
       try {
         putFence(highest);
       } catch (UncheckedIOException e) {
@@ -186,8 +186,8 @@ public final class LocalTaskStore {
   }
 
   /** The manager of a restored swarm that has asked this node to rejoin. Thread-safe. */
-  public Optional<ManagerAddress> restoredManager(NodeId self, Optional<Fence> held) {
-    return RestoreFiles.called(data, self, held).map(RestoredManager::manager);
+  public Optional<ManagerAddress> restoredManager(NodeId self, Optional<Fence> fence) {
+    return RestoreFiles.pending(data, self, fence).map(RestoredManager::manager);
   }
 
   public void putManagers(List<ManagerAddress> managers) {
@@ -201,14 +201,14 @@ public final class LocalTaskStore {
 
   /** Records that a manager has refused this node's key. The node's manager WAR reads it. */
   public void putUnlisted(NodeId self) {
-    if (!fences.isUnlisted(self)) {
+    if (!agentDirectory.isUnlisted(self)) {
       byte[] id = self.value().getBytes(StandardCharsets.UTF_8);
       write(directory, Map.of(AgentDirectory.UNLISTED, id));
     }
   }
 
   public void forgetUnlisted(NodeId self) {
-    if (fences.isUnlisted(self)) {
+    if (agentDirectory.isUnlisted(self)) {
       delete(directory.resolve(AgentDirectory.UNLISTED));
     }
   }
@@ -277,16 +277,16 @@ public final class LocalTaskStore {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
-      setAside(file, e);
+      quarantine(file, e);
       return Optional.empty();
     }
   }
 
-  private static void setAside(Path file, Exception why) {
-    Path aside = file.resolveSibling(file.getFileName() + DAMAGED);
-    String kept = "renamed to " + aside.getFileName();
+  private static void quarantine(Path file, Exception why) {
+    Path renamed = file.resolveSibling(file.getFileName() + DAMAGED);
+    String kept = "renamed to " + renamed.getFileName();
     try {
-      Files.move(file, aside, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(file, renamed, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       kept = "left in place";
     }

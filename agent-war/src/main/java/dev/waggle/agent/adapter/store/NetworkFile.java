@@ -40,7 +40,7 @@ public final class NetworkFile {
   private static final String KEY_OWNER = "tunnel.owner";
 
   /** Tables up to this size are written whole. A larger change file is followed by a new one. */
-  private static final int FEW_ROWS = 500;
+  private static final int ROW_LIMIT = 500;
 
   private final Path directory;
   private boolean failing;
@@ -83,17 +83,18 @@ public final class NetworkFile {
         LocalTaskStore.read(directory.resolve(NAME), KeptSite.class).map(KeptSite::site);
     Path before = directory.resolve(NAME);
     try {
-      for (int link = 0; site.isPresent() && Files.exists(link(link)); link++) {
-        KeptChanges changes = LocalTaskStore.read(link(link), KeptChanges.class).orElse(null);
+      for (int index = 0; site.isPresent() && Files.exists(changeFile(index)); index++) {
+        KeptChanges changes =
+            LocalTaskStore.read(changeFile(index), KeptChanges.class).orElse(null);
         if (changes == null) {
-          forgetTable(); // else the next start would take the stale base for current
+          deleteTable(); // else the next start would take the stale base for current
           return Optional.empty();
         }
         if (changes.base() != sum(Files.readAllBytes(before))) {
           break;
         }
-        site = site.map(old -> old.with(old.table().changed(changes.put(), changes.removed())));
-        before = link(link);
+        site = site.map(old -> old.with(old.table().apply(changes.put(), changes.removed())));
+        before = changeFile(index);
       }
       return site;
     } catch (IOException e) {
@@ -101,12 +102,12 @@ public final class NetworkFile {
     }
   }
 
-  private static String linkName(int number) {
+  private static String changeFileName(int number) {
     return AgentDirectory.NETWORK_CHANGES.replace("*", number == 0 ? "" : "." + number);
   }
 
-  private Path link(int number) {
-    return directory.resolve(linkName(number));
+  private Path changeFile(int number) {
+    return directory.resolve(changeFileName(number));
   }
 
   /**
@@ -116,7 +117,7 @@ public final class NetworkFile {
   public boolean write(Site site) {
     try {
       Optional<KeptChanges> changes =
-          base.filter(this::isUntouched).flatMap(kept -> changes(kept, site));
+          base.filter(this::isUnchanged).flatMap(stored -> changes(stored, site));
       if (changes.isPresent()) {
         append(base.orElseThrow(), changes.get(), site);
       } else {
@@ -135,31 +136,31 @@ public final class NetworkFile {
           "cannot save the network configuration: {0}",
           e.toString());
       failing = true;
-      forgetTable();
+      deleteTable();
     }
     return !failing;
   }
 
-  private void append(Base kept, KeptChanges changes, Site site) throws IOException {
-    String name = linkName(kept.stamps().size() - 1);
+  private void append(Base stored, KeptChanges changes, Site site) throws IOException {
+    String name = changeFileName(stored.stamps().size() - 1);
     byte[] bytes = SummedJson.toBytes(changes);
     WholeFile.replaceDurably(directory, Map.of(name, bytes));
-    if (changes.size() > FEW_ROWS) {
-      Map<String, String> stamps = new HashMap<>(kept.stamps());
+    if (changes.size() > ROW_LIMIT) {
+      Map<String, String> stamps = new HashMap<>(stored.stamps());
       stamps.put(name, FileStamp.of(directory.resolve(name)));
-      base = Optional.of(new Base(site, sum(bytes), stamps, kept.changes() + changes.size()));
+      base = Optional.of(new Base(site, sum(bytes), stamps, stored.changes() + changes.size()));
     }
   }
 
   /** Joins the files, since an older version reads only the first one or two. */
   public void compact(Site site) {
-    if (Files.exists(link(0))) {
+    if (Files.exists(changeFile(0))) {
       base = Optional.empty();
       write(site);
     }
   }
 
-  public void forgetTable() {
+  public void deleteTable() {
     base = Optional.empty();
     delete(directory.resolve(NAME));
     try {
@@ -171,10 +172,10 @@ public final class NetworkFile {
 
   /** Deletes the head of the chain first, which invalidates the other change files. */
   private void deleteChanges() throws IOException {
-    DurableFiles.delete(link(0));
-    try (DirectoryStream<Path> later =
+    DurableFiles.delete(changeFile(0));
+    try (DirectoryStream<Path> files =
         Files.newDirectoryStream(directory, AgentDirectory.NETWORK_CHANGES)) {
-      for (Path file : later) {
+      for (Path file : files) {
         Files.deleteIfExists(file);
       }
     } catch (DirectoryIteratorException e) {
@@ -182,9 +183,9 @@ public final class NetworkFile {
     }
   }
 
-  private boolean isUntouched(Base kept) {
+  private boolean isUnchanged(Base stored) {
     try {
-      for (Map.Entry<String, String> file : kept.stamps().entrySet()) {
+      for (Map.Entry<String, String> file : stored.stamps().entrySet()) {
         if (!file.getValue().equals(FileStamp.of(directory.resolve(file.getKey())))) {
           return false;
         }
@@ -200,35 +201,35 @@ public final class NetworkFile {
   }
 
   /** Empty if the table is to be written whole, as when the chain would outgrow it. */
-  private static Optional<KeptChanges> changes(Base kept, Site site) {
-    NetworkTable old = kept.site().table();
+  private static Optional<KeptChanges> changes(Base stored, Site site) {
+    NetworkTable old = stored.site().table();
     NetworkTable table = site.table();
     int rows = rows(table);
     // Changed networks force a whole write, because "waggle doctor" reads only network.json.
-    if (rows <= FEW_ROWS
+    if (rows <= ROW_LIMIT
         || !old.networks().equals(table.networks())
-        || !kept.site().with(table).equals(site)) {
+        || !stored.site().with(table).equals(site)) {
       return Optional.empty();
     }
-    List<String> touched = new ArrayList<>();
+    List<String> removedIds = new ArrayList<>();
     NetworkTable put =
         new NetworkTable(
-            added(old.nodes(), table.nodes(), row -> row.id().value(), touched),
+            added(old.nodes(), table.nodes(), row -> row.id().value(), removedIds),
             List.of(),
-            added(old.services(), table.services(), row -> row.id().value(), touched),
-            added(old.members(), table.members(), MemberRow::id, touched),
-            added(old.localNetworks(), table.localNetworks(), Network::key, touched));
-    return Optional.of(new KeptChanges(LocalTaskStore.FORMAT, kept.sum(), put, touched))
-        .filter(few -> kept.changes() + few.size() <= 2 * rows)
+            added(old.services(), table.services(), row -> row.id().value(), removedIds),
+            added(old.members(), table.members(), MemberRow::id, removedIds),
+            added(old.localNetworks(), table.localNetworks(), Network::key, removedIds));
+    return Optional.of(new KeptChanges(LocalTaskStore.FORMAT, stored.sum(), put, removedIds))
+        .filter(diff -> stored.changes() + diff.size() <= 2 * rows)
         // Verify the diff, because a removal hits every row with that id, and the ids of standalone
         // containers come from other nodes and may collide.
-        .filter(exact -> old.changed(put, touched).equals(table));
+        .filter(diff -> old.apply(put, removedIds).equals(table));
   }
 
   private static <T> List<T> added(
-      List<T> before, List<T> after, Function<T, String> id, List<String> gone) {
+      List<T> before, List<T> after, Function<T, String> id, List<String> removedIds) {
     CollectionDiff<T> change = CollectionDiff.between(before, after, Comparator.comparing(id));
-    change.removed().forEach(row -> gone.add(id.apply(row)));
+    change.removed().forEach(row -> removedIds.add(id.apply(row)));
     return change.added();
   }
 
@@ -264,7 +265,7 @@ public final class NetworkFile {
     }
   }
 
-  public void forgetKey() {
+  public void deleteKey() {
     delete(tunnelKey());
     delete(directory.resolve(KEY_OWNER));
   }

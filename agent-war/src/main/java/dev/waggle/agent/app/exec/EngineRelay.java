@@ -23,7 +23,7 @@ final class EngineRelay {
   private static final int READ_BYTES = 32_000;
 
   private static final int STATUS_BYTES = "HTTP/1.1 101".length();
-  private static final long ALIVE_MILLIS = 1_000;
+  private static final long KEEP_ALIVE_MILLIS = 1_000;
 
   private final Frames manager;
   private final SocketChannel engine;
@@ -56,7 +56,7 @@ final class EngineRelay {
   private void passBody() throws IOException {
     boolean chunked = request.length() < 0;
     long left = request.length();
-    for (Optional<byte[]> part = data(); part.isPresent(); part = data()) {
+    for (Optional<byte[]> part = nextData(); part.isPresent(); part = nextData()) {
       byte[] bytes = part.get();
       if (!chunked) {
         left -= bytes.length;
@@ -77,7 +77,7 @@ final class EngineRelay {
 
   /** Forwards stdin only after a hijack. Before it, the engine would parse a second request. */
   private void passInput() throws IOException {
-    for (Optional<byte[]> part = data(); part.isPresent(); part = data()) {
+    for (Optional<byte[]> part = nextData(); part.isPresent(); part = nextData()) {
       if (hijacked) {
         send(part.get());
       }
@@ -91,7 +91,7 @@ final class EngineRelay {
     }
   }
 
-  private Optional<byte[]> data() throws IOException {
+  private Optional<byte[]> nextData() throws IOException {
     return manager.next(ExecFrame.DATA);
   }
 
@@ -126,7 +126,7 @@ final class EngineRelay {
       }
       manager.write(ExecFrame.END.encodeEmpty());
     } catch (IOException e) {
-      managerIsGone();
+      closeEngine();
     }
   }
 
@@ -142,18 +142,18 @@ final class EngineRelay {
   private void sendKeepAlives() {
     try {
       while (true) {
-        Thread.sleep(ALIVE_MILLIS);
+        Thread.sleep(KEEP_ALIVE_MILLIS);
         manager.write(ExecFrame.ALIVE.encodeEmpty());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      managerIsGone();
+      closeEngine();
     }
   }
 
   /** Frees the call's thread, which may be writing to a process that reads nothing. */
-  private void managerIsGone() {
+  private void closeEngine() {
     try {
       engine.close();
     } catch (IOException e) {

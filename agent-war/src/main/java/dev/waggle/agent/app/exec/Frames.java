@@ -13,13 +13,13 @@ import java.util.Optional;
 /** Reads and writes the frames of a manager's exec request. One thread reads; any may write. */
 final class Frames {
   /** A manager sends a frame every second. After this long it is frozen or has lost power. */
-  private static final int SILENCE_MILLIS = 60_000;
+  private static final int READ_TIMEOUT_MILLIS = 60_000;
 
   private final DataInputStream in;
   private final OutputStream out;
 
   Frames(Socket call) throws IOException {
-    call.setSoTimeout(SILENCE_MILLIS);
+    call.setSoTimeout(READ_TIMEOUT_MILLIS);
     in = new DataInputStream(call.getInputStream());
     out = call.getOutputStream();
   }

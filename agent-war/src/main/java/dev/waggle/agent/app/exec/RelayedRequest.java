@@ -20,37 +20,37 @@ record RelayedRequest(String head, long length, OptionalInt hijackStatus) {
   /**
    * @param id a container or exec id that the engine has confirmed
    */
-  static RelayedRequest of(ContainerOperation operation, String id, ExecFrame.Head asked)
+  static RelayedRequest of(ContainerOperation operation, String id, ExecFrame.Head source)
       throws RefusedCall {
     StringBuilder head = new StringBuilder(operation.method()).append(' ');
-    if (asked.apiVersion().isPresent()) {
-      head.append("/v").append(checked("API version", asked.apiVersion().get(), VERSION));
+    if (source.apiVersion().isPresent()) {
+      head.append("/v").append(checked("API version", source.apiVersion().get(), VERSION));
     }
     head.append(operation.path(id));
-    if (!asked.query().isEmpty()) {
-      head.append('?').append(checked("query", asked.query(), QUERY));
+    if (!source.query().isEmpty()) {
+      head.append('?').append(checked("query", source.query(), QUERY));
     }
-    head.append(asked.oldHttp() && asked.length() >= 0 ? " HTTP/1.0" : " HTTP/1.1");
+    head.append(source.oldHttp() && source.length() >= 0 ? " HTTP/1.0" : " HTTP/1.1");
     head.append("\r\nHost: localhost\r\n");
     for (String name : ExecFrame.Head.HEADERS) {
-      String value = asked.headers().get(name);
+      String value = source.headers().get(name);
       if (value != null) {
         head.append(name).append(": ").append(checked(name, value, VALUE)).append("\r\n");
       }
     }
-    boolean upgrade = operation.mayHijack() && asked.headers().containsKey("Upgrade");
+    boolean upgrade = operation.mayHijack() && source.headers().containsKey("Upgrade");
     head.append(upgrade ? "Connection: Upgrade\r\n" : "Connection: close\r\n");
     head.append(
-        asked.length() < 0 ? "Transfer-Encoding: chunked" : "Content-Length: " + asked.length());
+        source.length() < 0 ? "Transfer-Encoding: chunked" : "Content-Length: " + source.length());
     // A 200 may also be an ordinary response. That is safe, because the engine then closes.
     return new RelayedRequest(
         head + "\r\n\r\n",
-        asked.length(),
+        source.length(),
         operation.mayHijack() ? OptionalInt.of(upgrade ? 101 : 200) : OptionalInt.empty());
   }
 
-  private static String checked(String what, String text, Pattern form) throws RefusedCall {
-    if (!form.matcher(text).matches()) {
+  private static String checked(String what, String text, Pattern allowed) throws RefusedCall {
+    if (!allowed.matcher(text).matches()) {
       throw new RefusedCall(400, "refuses the request: invalid character in its " + what);
     }
     return text;

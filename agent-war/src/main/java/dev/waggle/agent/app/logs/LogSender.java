@@ -34,18 +34,18 @@ public final class LogSender implements Standby.Callee {
   private static final int MAX_READERS = 4_000;
 
   /** The limit on open readers per call, not counting those for {@code --follow}. */
-  private static final int AT_ONCE = 8;
+  private static final int READERS_PER_CALL = 8;
 
   /** Open readers per sorted call. Further logs are opened as these end. */
-  private static final int SORTED_AT_ONCE = 500;
+  private static final int SORTED_READERS = 500;
 
-  private static final int TURN_MILLIS = 100;
+  private static final int POLL_MILLIS = 100;
   private static final int BUSY_PAUSE_MILLIS = 4;
 
   /** The total poll rate for idle readers, so that many followers cost latency, not CPU. */
   private static final int POLLS_PER_MILLI = 4;
 
-  private static final Duration ALIVE = Duration.ofSeconds(1);
+  private static final Duration KEEP_ALIVE = Duration.ofSeconds(1);
 
   private final TaskOutput.Source source;
   private final Path scratch;
@@ -61,28 +61,28 @@ public final class LogSender implements Standby.Callee {
 
   @Override
   public void answer(NodeId self, Socket call) throws IOException {
-    Sending sending = new Sending(self, call);
+    LogCall logCall = new LogCall(self, call);
     try {
-      sending.run();
+      logCall.run();
     } catch (UncheckedIOException e) {
       throw new IOException("the manager disconnected", e);
     } finally {
-      sending.readers.forEach(sending::release);
-      sending.sorted.close();
+      logCall.readers.forEach(logCall::release);
+      logCall.sorted.close();
     }
   }
 
   /** How often a quiet reader is polled. */
   private int quietPeriodMillis() {
     return Math.max(
-        TURN_MILLIS, (MAX_READERS - readerPermits.availablePermits()) / POLLS_PER_MILLI);
+        POLL_MILLIS, (MAX_READERS - readerPermits.availablePermits()) / POLLS_PER_MILLI);
   }
 
   private static long millisSince(long nanos) {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
   }
 
-  private final class Sending implements SortedLines.Readers {
+  private final class LogCall implements SortedLines.Readers {
     private final NodeId self;
     private final Socket call;
     private final OutputStream out;
@@ -93,7 +93,7 @@ public final class LogSender implements Standby.Callee {
     private long aliveNanos = System.nanoTime();
     private long allPolledNanos = System.nanoTime();
 
-    Sending(NodeId self, Socket call) throws IOException {
+    LogCall(NodeId self, Socket call) throws IOException {
       this.self = self;
       this.call = call;
       this.out = new BufferedOutputStream(call.getOutputStream(), LogPiece.TEXT_BYTES);
@@ -102,11 +102,11 @@ public final class LogSender implements Standby.Callee {
     /** The pause between polls doubles while no reader is busy, up to the quiet period. */
     void run() throws IOException {
       int pause = 1;
-      while (listen(pause)) {
+      while (receiveRequests(pause)) {
         int period = quietPeriodMillis();
         pause = Math.min(2 * pause, period);
-        boolean all = pause == period || millisSince(allPolledNanos) >= period;
-        if (turn(all)) {
+        boolean includeIdle = pause == period || millisSince(allPolledNanos) >= period;
+        if (pollWhileBusy(includeIdle)) {
           pause = BUSY_PAUSE_MILLIS;
         }
         sendKeepAlive();
@@ -115,31 +115,31 @@ public final class LogSender implements Standby.Callee {
     }
 
     /**
-     * Polls the readers until none has output or {@link #TURN_MILLIS} has passed.
+     * Polls the readers until none has output or {@link #POLL_MILLIS} has passed.
      *
-     * @param all whether the first round polls the quiet readers, too
+     * @param includeIdle whether the first round polls the quiet readers, too
      * @return whether more output is expected soon
      */
-    private boolean turn(boolean all) {
+    private boolean pollWhileBusy(boolean includeIdle) {
       long began = System.nanoTime();
-      if (all) {
+      if (includeIdle) {
         allPolledNanos = began;
       }
       boolean busy = false;
-      boolean moved = round(all);
-      while (moved) {
+      boolean hadOutput = pollOnce(includeIdle);
+      while (hadOutput) {
         busy =
             busy
                 || sorted.isBusy()
                 || !questions.isEmpty()
                 || readers.stream().anyMatch(TaskReader::isBusy);
-        moved = millisSince(began) < TURN_MILLIS && round(false);
+        hadOutput = millisSince(began) < POLL_MILLIS && pollOnce(false);
       }
       return busy;
     }
 
     /** Waits up to {@code millis} for log requests. Returns false if the manager has hung up. */
-    private boolean listen(int millis) throws IOException {
+    private boolean receiveRequests(int millis) throws IOException {
       call.setSoTimeout(millis);
       try {
         int read =
@@ -152,7 +152,7 @@ public final class LogSender implements Standby.Callee {
         return true;
       }
       while (received.remaining() >= LogQuestion.BYTES) {
-        LogQuestion question = LogQuestion.take(received);
+        LogQuestion question = LogQuestion.decode(received);
         if (question.order() == LogQuestion.Order.ANY) {
           questions.add(question);
         } else {
@@ -164,29 +164,29 @@ public final class LogSender implements Standby.Callee {
     }
 
     /** Polls all readers once, or only the active ones. Returns false if none had output. */
-    private boolean round(boolean all) {
+    private boolean pollOnce(boolean includeIdle) {
       while (!questions.isEmpty()
-          && readers.stream().filter(it -> !it.follows()).count() < AT_ONCE) {
+          && readers.stream().filter(it -> !it.follows()).count() < READERS_PER_CALL) {
         open(questions.removeFirst(), line -> line.sendTo(this::send)).ifPresent(readers::add);
       }
-      boolean moved = sorted.step(this::sendKeepAlive);
+      boolean hadOutput = sorted.step(this::sendKeepAlive);
       for (TaskReader reader : List.copyOf(readers)) {
-        Flow flow = all || !reader.isIdle() ? reader.step() : Flow.IDLE;
-        moved |= flow != Flow.IDLE;
+        Flow flow = includeIdle || !reader.isIdle() ? reader.step() : Flow.IDLE;
+        hadOutput |= flow != Flow.IDLE;
         if (flow == Flow.ENDED) {
           readers.remove(reader);
           release(reader);
         }
         sendKeepAlive();
       }
-      return moved;
+      return hadOutput;
     }
 
     /** Sorting uses at most half of the node's readers, to leave room for other clients. */
     @Override
     public boolean mayOpenAnother(int open) {
-      return open < AT_ONCE
-          || (open < SORTED_AT_ONCE && readerPermits.availablePermits() > MAX_READERS / 2);
+      return open < READERS_PER_CALL
+          || (open < SORTED_READERS && readerPermits.availablePermits() > MAX_READERS / 2);
     }
 
     @Override
@@ -210,7 +210,7 @@ public final class LogSender implements Standby.Callee {
     }
 
     private void sendKeepAlive() {
-      if (System.nanoTime() - aliveNanos > ALIVE.toNanos()) {
+      if (System.nanoTime() - aliveNanos > KEEP_ALIVE.toNanos()) {
         aliveNanos = System.nanoTime();
         send(LogPiece.alive());
         try {

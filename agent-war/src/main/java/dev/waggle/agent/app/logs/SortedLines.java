@@ -35,21 +35,21 @@ final class SortedLines {
    *
    * @param rank decides between lines of the same time
    */
-  private record Log(TaskReader reader, Deque<Outgoing> read, int rank) {
+  private record Log(TaskReader reader, Deque<Outgoing> lines, int rank) {
     /** A task's end marker has time 0, so it is sent at once. */
     long nanos() {
-      return read.getFirst().first().nanos();
+      return lines.getFirst().first().nanos();
     }
   }
 
   private final Readers readers;
   private final Consumer<LogPiece> out;
   private final Deque<LogQuestion> unopened = new ArrayDeque<>();
-  private final List<Log> awaited = new ArrayList<>();
+  private final List<Log> needingRead = new ArrayList<>();
   private final Queue<Log> ready =
       new PriorityQueue<>(Comparator.comparingLong(Log::nanos).thenComparingInt(Log::rank));
-  private boolean complete;
-  private int opened;
+  private boolean hasAllRequests;
+  private int openedCount;
 
   SortedLines(Readers readers, Consumer<LogPiece> out) {
     this.readers = readers;
@@ -58,12 +58,12 @@ final class SortedLines {
 
   void add(LogQuestion question) {
     unopened.add(question);
-    complete = question.order() == LogQuestion.Order.SORTED_LAST;
+    hasAllRequests = question.order() == LogQuestion.Order.SORTED_LAST;
   }
 
   /** Whether all requests have arrived and lines remain to be sent. */
   boolean isBusy() {
-    return complete && !(unopened.isEmpty() && awaited.isEmpty() && ready.isEmpty());
+    return hasAllRequests && !(unopened.isEmpty() && needingRead.isEmpty() && ready.isEmpty());
   }
 
   /**
@@ -73,43 +73,43 @@ final class SortedLines {
    * @return whether anything was read or sent
    */
   boolean step(Runnable betweenReads) {
-    if (!complete) {
+    if (!hasAllRequests) {
       return false;
     }
-    boolean moved = false;
+    boolean progressed = false;
     while (mayOpen()) {
-      Deque<Outgoing> read = new ArrayDeque<>();
+      Deque<Outgoing> lines = new ArrayDeque<>();
       readers
-          .open(unopened.removeFirst(), read::add)
-          .ifPresent(reader -> awaited.add(new Log(reader, read, opened++)));
+          .open(unopened.removeFirst(), lines::add)
+          .ifPresent(reader -> needingRead.add(new Log(reader, lines, openedCount++)));
     }
-    for (Log log : List.copyOf(awaited)) {
-      moved |= log.reader().step() != TaskOutput.Flow.IDLE;
-      if (!log.read().isEmpty()) {
-        awaited.remove(log);
+    for (Log log : List.copyOf(needingRead)) {
+      progressed |= log.reader().step() != TaskOutput.Flow.IDLE;
+      if (!log.lines().isEmpty()) {
+        needingRead.remove(log);
         ready.add(log);
       }
       betweenReads.run();
     }
-    while (awaited.isEmpty() && !ready.isEmpty() && !mayOpen()) {
+    while (needingRead.isEmpty() && !ready.isEmpty() && !mayOpen()) {
       sendOldest();
-      moved = true;
+      progressed = true;
     }
-    return moved;
+    return progressed;
   }
 
   private boolean mayOpen() {
-    return !unopened.isEmpty() && readers.mayOpenAnother(awaited.size() + ready.size());
+    return !unopened.isEmpty() && readers.mayOpenAnother(needingRead.size() + ready.size());
   }
 
   private void sendOldest() {
     Log log = ready.remove();
-    Outgoing next = log.read().removeFirst();
+    Outgoing next = log.lines().removeFirst();
     // Update the bookkeeping before the write, which fails if the manager has disconnected.
     if (next.first().kind() == LogPiece.Kind.END) {
       readers.release(log.reader());
-    } else if (log.read().isEmpty()) {
-      awaited.add(log);
+    } else if (log.lines().isEmpty()) {
+      needingRead.add(log);
     } else {
       ready.add(log);
     }
@@ -117,8 +117,8 @@ final class SortedLines {
   }
 
   void close() {
-    for (Log log : Stream.concat(awaited.stream(), ready.stream()).toList()) {
-      log.read().forEach(Outgoing::close);
+    for (Log log : Stream.concat(needingRead.stream(), ready.stream()).toList()) {
+      log.lines().forEach(Outgoing::close);
       readers.release(log.reader());
     }
   }

@@ -25,7 +25,7 @@ final class TaskReader {
   private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
 
   /** The read timeout. The engine may scan a large file before it sends the first wanted line. */
-  private static final Duration ENGINE_SILENCE = Duration.ofMinutes(2);
+  private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
 
   /** How long the engine may take to refill its socket buffer. */
   private static final Duration REFILL = Duration.ofMillis(100);
@@ -38,10 +38,10 @@ final class TaskReader {
   private final LineJoiner stderr;
   private LogSelection selection;
   private Optional<TaskOutput> output = Optional.empty();
-  private long movedNanos;
+  private long lastOutputNanos;
   private long pollNanos;
-  private long floodsUntilNanos;
-  private boolean hadSome = true;
+  private long busyUntilNanos;
+  private boolean hadOutput = true;
 
   TaskReader(
       TaskRef task,
@@ -55,9 +55,9 @@ final class TaskReader {
     this.source = source;
     this.out = out;
     this.nanoTime = nanoTime;
-    this.movedNanos = nanoTime.getAsLong();
-    this.pollNanos = movedNanos;
-    this.floodsUntilNanos = movedNanos;
+    this.lastOutputNanos = nanoTime.getAsLong();
+    this.pollNanos = lastOutputNanos;
+    this.busyUntilNanos = lastOutputNanos;
     this.stdout = new LineJoiner(task.task(), LogPiece.Kind.STDOUT, scratch, out);
     this.stderr = new LineJoiner(task.task(), LogPiece.Kind.STDERR, scratch, out);
   }
@@ -68,12 +68,12 @@ final class TaskReader {
 
   /** Whether output is arriving in bulk, or the client waits for the end of the log. */
   boolean isBusy() {
-    return !follows() || nanoTime.getAsLong() - floodsUntilNanos < 0;
+    return !follows() || nanoTime.getAsLong() - busyUntilNanos < 0;
   }
 
   /** Whether this reader has caught up with a quiet task. */
   boolean isIdle() {
-    return !hadSome && !isBusy();
+    return !hadOutput && !isBusy();
   }
 
   /** Sends the available lines, or the end marker once the log has ended. */
@@ -83,10 +83,10 @@ final class TaskReader {
       boolean wasOpen = output.isPresent();
       Flow flow = wasOpen ? read(output.get()) : open();
       if (flow != Flow.ENDED) {
-        if (hadSome && flow == Flow.MOVED && wasOpen) {
-          floodsUntilNanos = nanoTime.getAsLong() + REFILL.toNanos();
+        if (hadOutput && flow == Flow.DATA && wasOpen) {
+          busyUntilNanos = nanoTime.getAsLong() + REFILL.toNanos();
         }
-        hadSome = flow == Flow.MOVED;
+        hadOutput = flow == Flow.DATA;
         return flow;
       }
       stdout.flush();
@@ -105,14 +105,15 @@ final class TaskReader {
     }
     output = source.output(task, selection);
     if (output.isPresent()) {
-      movedNanos = nanoTime.getAsLong();
-      return Flow.MOVED;
+      lastOutputNanos = nanoTime.getAsLong();
+      return Flow.DATA;
     }
     // Back off: a container whose start has failed never produces output.
     pollNanos =
         now
             + Math.max(
-                FIRST_POLL.toNanos(), Math.min((now - movedNanos) / 10, LONGEST_POLL.toNanos()));
+                FIRST_POLL.toNanos(),
+                Math.min((now - lastOutputNanos) / 10, LONGEST_POLL.toNanos()));
     selection = selection.allSince(0);
     return selection.follow() ? Flow.IDLE : Flow.ENDED;
   }
@@ -122,9 +123,9 @@ final class TaskReader {
         from.read(
             (error, nanos, details, text) -> (error ? stderr : stdout).add(nanos, details, text));
     if (flow != Flow.IDLE) {
-      movedNanos = nanoTime.getAsLong();
+      lastOutputNanos = nanoTime.getAsLong();
     } else if (!selection.follow()
-        && nanoTime.getAsLong() - movedNanos > ENGINE_SILENCE.toNanos()) {
+        && nanoTime.getAsLong() - lastOutputNanos > READ_TIMEOUT.toNanos()) {
       throw new IOException("the engine does not answer");
     }
     return flow;

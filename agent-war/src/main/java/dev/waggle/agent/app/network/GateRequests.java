@@ -29,10 +29,10 @@ import java.util.function.Consumer;
 public record GateRequests(
     NetworkCoordinator coordinator, LeaseKeeper leases, Consumer<Network> provider) {
   /** The same as Docker's timeout for a network attachment. */
-  private static final Duration BRIDGE = Duration.ofSeconds(20);
+  private static final Duration BRIDGE_TIMEOUT = Duration.ofSeconds(20);
 
   /** The longest that an unresponsive node may delay a container's start. */
-  private static final Duration START = Duration.ofSeconds(5);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
   /** Returns the handlers, by the paths of {@link AgentSocket}. */
   public Map<String, Endpoint> endpoints() {
@@ -46,21 +46,21 @@ public record GateRequests(
                     .withNetworks(table().networks())
                     .withLocalNetworks(table().localNetworks())),
         AgentSocket.PROVIDE,
-        body -> provide(EngineJson.log().fromJson(body, AgentSocket.Provide.class).network()),
+        body -> createLocal(EngineJson.log().fromJson(body, AgentSocket.Provide.class).network()),
         AgentSocket.ATTACH,
         body -> attach(EngineJson.log().fromJson(body, Attach.class)),
         AgentSocket.NAMES,
-        body -> Answer.ok(Map.of("ready", coordinator.awaitContainers(START))),
+        body -> Answer.ok(Map.of("ready", coordinator.awaitContainers(START_TIMEOUT))),
         AgentSocket.STARTING,
-        body -> starting(EngineJson.log().fromJson(body, Starting.class)),
+        body -> onStarting(EngineJson.log().fromJson(body, Starting.class)),
         AgentSocket.STARTED,
-        body -> started(EngineJson.log().fromJson(body, Starting.class)),
+        body -> onStarted(EngineJson.log().fromJson(body, Starting.class)),
         AgentSocket.DONE,
-        body -> done(EngineJson.log().fromJson(body, Attached.class)));
+        body -> completeTicket(EngineJson.log().fromJson(body, Attached.class)));
   }
 
   private NetworkTable table() {
-    return coordinator.known().map(Site::table).orElse(NetworkTable.EMPTY);
+    return coordinator.latestSite().map(Site::table).orElse(NetworkTable.EMPTY);
   }
 
   private Answer attach(Attach attach) throws InterruptedException {
@@ -71,46 +71,47 @@ public record GateRequests(
     }
     // If the bridge exists, attach despite a mesh fault: the container may need only local peers.
     boolean hasBridge = leases.hasBridge(attach.network());
-    Optional<String> fault = coordinator.awaitBridge(attach.network(), hasBridge ? START : BRIDGE);
+    Optional<String> fault =
+        coordinator.awaitBridge(attach.network(), hasBridge ? START_TIMEOUT : BRIDGE_TIMEOUT);
     if (fault.isPresent() && !hasBridge) {
-      leases.done(ticket);
+      leases.complete(ticket);
       return Answer.error(
           503, "Could not attach to network " + nameOf(attach) + ": " + fault.get());
     }
     Optional<String> ip = ((AttachAnswer.Granted) admission).ip();
     if (attach.step() != Step.CREATE && ip.isPresent()) {
-      coordinator.awaitRoutes(attach.network(), ip.get(), START);
+      coordinator.awaitRoutes(attach.network(), ip.get(), START_TIMEOUT);
     }
     return Answer.ok(new Attached(ticket, ip));
   }
 
-  private Answer provide(NetworkId id) {
-    Optional<Network> known =
+  private Answer createLocal(NetworkId id) {
+    Optional<Network> match =
         table().localNetworks().stream().filter(network -> network.id().equals(id)).findFirst();
-    if (known.isEmpty()) {
+    if (match.isEmpty()) {
       return Answer.error(404, "network " + id + " not found");
     }
     try {
-      provider.accept(known.get());
+      provider.accept(match.get());
       return Answer.ok(Map.of());
     } catch (EngineFailure e) {
       return Answer.error(
-          500, "Could not attach to network " + known.get().name() + ": " + e.text());
+          500, "Could not attach to network " + match.get().name() + ": " + e.text());
     }
   }
 
-  private Answer starting(Starting start) throws InterruptedException {
+  private Answer onStarting(Starting start) throws InterruptedException {
     coordinator.expect(start.container(), start.pid());
-    return Answer.ok(Map.of("ready", coordinator.awaitContainers(START)));
+    return Answer.ok(Map.of("ready", coordinator.awaitContainers(START_TIMEOUT)));
   }
 
-  private Answer started(Starting start) {
-    coordinator.started(start.container());
+  private Answer onStarted(Starting start) {
+    coordinator.onStarted(start.container());
     return Answer.ok(Map.of());
   }
 
-  private Answer done(Attached attached) {
-    leases.done(attached.ticket());
+  private Answer completeTicket(Attached attached) {
+    leases.complete(attached.ticket());
     return Answer.ok(Map.of());
   }
 

@@ -28,9 +28,9 @@ final class HostStatus {
   private final DataPlane plane;
   private final Supplier<HostAddresses> survey;
   private final TunnelKey key;
-  private Optional<String> lack = Optional.of("the node has not checked its host yet");
+  private Optional<String> missingSupport = Optional.of("the node has not checked its host yet");
   private HostAddresses addresses = HostAddresses.NONE;
-  private List<Subnet> used = List.of();
+  private List<Subnet> usedSubnets = List.of();
 
   HostStatus(DataPlane plane, Supplier<HostAddresses> survey, TunnelKey key) {
     this.plane = plane;
@@ -42,11 +42,11 @@ final class HostStatus {
    * @param sites the tables that the node holds or has applied
    */
   void inspect(List<Site> sites) {
-    lack = lack.flatMap(before -> plane.lack());
+    missingSupport = missingSupport.flatMap(before -> plane.missingSupport());
     try {
       addresses = survey.get();
       // Without a table, this swarm's bridges cannot be told from another swarm's leftovers.
-      used =
+      usedSubnets =
           sites.isEmpty()
               ? addresses.usedBesideOverlays()
               : addresses.used(
@@ -61,12 +61,12 @@ final class HostStatus {
   }
 
   boolean supportsNetworks() {
-    return lack.isEmpty();
+    return missingSupport.isEmpty();
   }
 
   /** Returns why the host or the node's address cannot support overlay networks, if so. */
-  Optional<String> lack(Optional<Self> self) {
-    return lack.or(
+  Optional<String> missingSupport(Optional<Self> self) {
+    return missingSupport.or(
         () ->
             self.filter(any -> plane.form() == NetworkForm.MESH)
                 .filter(
@@ -86,17 +86,17 @@ final class HostStatus {
 
   /** The host's part of the node's report. */
   NetworkReportBuilder report(Self self) {
-    Optional<String> missing = lack(Optional.of(self));
+    Optional<String> missing = missingSupport(Optional.of(self));
     return NetworkReportBuilder.builder()
         .form(Optional.of(plane.form()).filter(form -> missing.isEmpty()))
         .lack(missing)
         .address(self.address())
-        .otherAddresses(addresses.addressesBeside(self.address()))
+        .otherAddresses(addresses.otherAddresses(self.address()))
         .mtu(addresses.mtu(self.address()))
-        .used(used.stream().map(Subnet::toString).toList())
+        .used(usedSubnets.stream().map(Subnet::toString).toList())
         .shared(
             plane.form() == NetworkForm.MESH
-                ? addresses.sharable(used).stream().map(Subnet::toString).toList()
+                ? addresses.sharable(usedSubnets).stream().map(Subnet::toString).toList()
                 : List.of())
         .tunnelKey(key.publicKey());
   }

@@ -39,7 +39,7 @@ public final class LeaseKeeper implements AutoCloseable {
   private final LeaseBook book = new LeaseBook();
 
   /** Held while the engine is asked, so that no list replaces a newer one. */
-  private final Object listing = new Object();
+  private final Object listLock = new Object();
 
   private long listedFromNanos = System.nanoTime();
 
@@ -57,17 +57,17 @@ public final class LeaseKeeper implements AutoCloseable {
     Threads.end(FAST_POLL, thread);
   }
 
-  /** Blocks until the attachment is granted or refused. After a grant, call {@link #done}. */
+  /** Blocks until the attachment is granted or refused. After a grant, call {@link #complete}. */
   AttachAnswer admit(String ticket, Attach attach) throws InterruptedException {
-    list();
+    listContainers();
     synchronized (book) {
       book.open(ticket, attach, millis());
     }
     while (true) {
-      Desired seen = coordinator.next(Optional.empty(), Duration.ZERO);
-      Optional<Site> site = coordinator.known();
+      Desired previous = coordinator.awaitChange(Optional.empty(), Duration.ZERO);
+      Optional<Site> site = coordinator.latestSite();
       boolean hasLeader =
-          seen.fromLeader().isPresent() && coordinator.timeWithoutSession().isZero();
+          previous.fromLeader().isPresent() && coordinator.timeWithoutSession().isZero();
       synchronized (book) {
         AttachAnswer admission = book.decide(ticket, site, hasLeader, millis());
         publish();
@@ -75,13 +75,13 @@ public final class LeaseKeeper implements AutoCloseable {
           return admission;
         }
       }
-      coordinator.next(Optional.of(seen), FAST_POLL);
+      coordinator.awaitChange(Optional.of(previous), FAST_POLL);
     }
   }
 
-  void done(String ticket) {
+  void complete(String ticket) {
     synchronized (book) {
-      book.done(ticket);
+      book.complete(ticket);
     }
   }
 
@@ -97,37 +97,40 @@ public final class LeaseKeeper implements AutoCloseable {
   }
 
   private void run() {
-    List<Object> listedFor = List.of();
-    List<NetworkRow> seen = List.of();
+    List<Object> lastInputs = List.of();
+    List<NetworkRow> previous = List.of();
     long listedMillis = millis();
-    long hurryUntilMillis = listedMillis;
+    long fastPollUntilMillis = listedMillis;
     try {
-      Desired desired = coordinator.next(Optional.empty(), Duration.ZERO);
+      Desired desired = coordinator.awaitChange(Optional.empty(), Duration.ZERO);
       while (!Thread.currentThread().isInterrupted()) {
-        List<NetworkRow> rows = coordinator.known().map(LeaseBook::networksOf).orElse(List.of());
-        List<Object> now = List.of(rows, coordinator.inEffect().map(Site::busy).orElse(List.of()));
-        if (!rows.equals(seen) && rows.stream().anyMatch(LeaseKeeper::isShort)) {
-          hurryUntilMillis = millis() + POLL.toMillis();
+        List<NetworkRow> rows =
+            coordinator.latestSite().map(LeaseBook::networksOf).orElse(List.of());
+        List<Object> inputs =
+            List.of(rows, coordinator.appliedSite().map(Site::activeNetworks).orElse(List.of()));
+        if (!rows.equals(previous) && rows.stream().anyMatch(LeaseKeeper::lacksAddresses)) {
+          fastPollUntilMillis = millis() + POLL.toMillis();
         }
-        seen = rows;
-        boolean hurries = millis() < hurryUntilMillis;
-        Duration period = hurries ? FAST_POLL : POLL;
-        if (!now.equals(listedFor) || (millis() - listedMillis >= period.toMillis() && isInUse())) {
-          listedFor = list() ? now : List.of();
+        previous = rows;
+        boolean pollFast = millis() < fastPollUntilMillis;
+        Duration period = pollFast ? FAST_POLL : POLL;
+        if (!inputs.equals(lastInputs)
+            || (millis() - listedMillis >= period.toMillis() && isInUse())) {
+          lastInputs = listContainers() ? inputs : List.of();
           listedMillis = millis();
         }
         publish();
         // Without an attachable network there is nothing to do until the table changes.
         Duration pause =
             rows.isEmpty() && desired.fromLeader().isPresent() ? POLL : Duration.ofSeconds(1);
-        desired = coordinator.next(Optional.of(desired), hurries ? FAST_POLL : pause);
+        desired = coordinator.awaitChange(Optional.of(desired), pollFast ? FAST_POLL : pause);
       }
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the thread of leases stops");
     }
   }
 
-  private static boolean isShort(NetworkRow row) {
+  private static boolean lacksAddresses(NetworkRow row) {
     return row.leasing()
         .filter(one -> !one.refused().isEmpty() || !one.recalled().isEmpty())
         .isPresent();
@@ -140,24 +143,25 @@ public final class LeaseKeeper implements AutoCloseable {
   }
 
   /** Lists the standalone containers; false on failure. Concurrent callers share one request. */
-  private boolean list() {
-    long asked = System.nanoTime();
-    synchronized (listing) {
-      if (listedFromNanos - asked > 0) {
+  private boolean listContainers() {
+    long calledNanos = System.nanoTime();
+    synchronized (listLock) {
+      if (listedFromNanos - calledNanos > 0) {
         return true;
       }
-      long begun = System.nanoTime();
-      Set<String> ending;
+      long startNanos = System.nanoTime();
+      Set<String> finishedTickets;
       synchronized (book) {
-        ending = book.ending(millis());
+        finishedTickets = book.finishedTickets(millis());
       }
       try {
-        List<NetworkRow> rows = coordinator.known().map(LeaseBook::networksOf).orElse(List.of());
+        List<NetworkRow> rows =
+            coordinator.latestSite().map(LeaseBook::networksOf).orElse(List.of());
         Map<NetworkId, AddressUse> found = rows.isEmpty() ? Map.of() : containers.on(rows);
         synchronized (book) {
-          book.listed(found, ending);
+          book.onListed(found, finishedTickets);
         }
-        listedFromNanos = begun;
+        listedFromNanos = startNanos;
         return true;
       } catch (RuntimeException e) {
         LOG.log(Level.DEBUG, "cannot list standalone containers; will retry: {0}", e.toString());
@@ -168,13 +172,14 @@ public final class LeaseKeeper implements AutoCloseable {
 
   private void publish() {
     synchronized (book) {
-      Set<NetworkId> awaited = book.awaited();
-      coordinator.lease(
+      Set<NetworkId> awaited = book.awaitedNetworks();
+      coordinator.setLeaseClaims(
           awaited,
           coordinator
               .fromLeader()
               .flatMap(
-                  site -> book.claims(IdleNetworks.marked(site, awaited), coordinator.kept())));
+                  site ->
+                      book.claims(IdleNetworks.marked(site, awaited), coordinator.savedSite())));
     }
   }
 

@@ -51,17 +51,17 @@ public final class NetworkCoordinator {
           Set.of(),
           0);
   private Optional<AppliedState> applied = Optional.empty();
-  private Optional<Site> kept = Optional.empty();
+  private Optional<Site> savedSite = Optional.empty();
   private Optional<LeaseClaims> leases = Optional.empty();
-  private final FailedNetworks failed = new FailedNetworks();
-  private boolean hasWhole;
+  private final FailedNetworks failedNetworks = new FailedNetworks();
+  private boolean hasFullTable;
   private boolean inSession;
   private long sessionLostNanos = System.nanoTime();
-  private volatile Runnable reported = () -> {};
+  private volatile Runnable reportListener = () -> {};
   private volatile Optional<DataPlane> plane = Optional.empty();
 
   /** The {@link Desired#hints} count that the keeper has handled last. */
-  private long hintsTaken;
+  private long hintsHandled;
 
   /** This node's id and data path address. */
   public record Self(NodeId node, String address) {
@@ -85,7 +85,7 @@ public final class NetworkCoordinator {
    * @param stopping ids of the tasks that are about to get their stop signal
    * @param blind whether the node cannot tell if its containers still run
    * @param reach the results of probing other machines
-   * @param closed warnings about blocked paths to other machines
+   * @param pathWarnings warnings about blocked paths to other machines
    * @param awaited the networks to which a client is attaching a container
    * @param hints incremented whenever the host may have changed
    */
@@ -99,26 +99,26 @@ public final class NetworkCoordinator {
       Set<String> stopping,
       boolean blind,
       Reach reach,
-      List<String> closed,
+      List<String> pathWarnings,
       Set<NetworkId> awaited,
       long hints)
       implements NetworkCoordinatorDesiredBuilder.With {
     /** Whether the membership under that id is over: this node has left, or has a new id. */
-    boolean ends(NodeId member) {
-      return left || self.filter(now -> !now.node().equals(member)).isPresent();
+    boolean hasLeft(NodeId member) {
+      return left || self.filter(state -> !state.node().equals(member)).isPresent();
     }
   }
 
   /**
    * The applied state, which is the keeper's output.
    *
-   * @param lack why the host cannot support overlay networks
+   * @param unsupported why the host cannot support overlay networks
    * @param site the table in effect, without the networks that are not ready
    * @param unready the reason for each network that is not ready
    * @param fault why a newer table could not be applied
    */
   record AppliedState(
-      Optional<String> lack,
+      Optional<String> unsupported,
       Optional<Site> site,
       Map<NetworkId, String> unready,
       Optional<String> fault,
@@ -126,7 +126,7 @@ public final class NetworkCoordinator {
 
   /** Sets the listener that is called, on any thread, when {@link #report} changes. */
   public void onReport(Runnable listener) {
-    reported = listener;
+    reportListener = listener;
   }
 
   /** Returns the network report for the next heartbeat. */
@@ -140,7 +140,7 @@ public final class NetworkCoordinator {
    * @param self empty if it is in no swarm
    * @param exited tasks whose containers have exited, though their state does not say so yet
    */
-  public synchronized void node(
+  public synchronized void updateNode(
       Optional<Self> self, boolean hasSession, Collection<LocalTask> tasks, Set<TaskId> exited) {
     if (inSession && !hasSession) {
       sessionLostNanos = System.nanoTime();
@@ -162,7 +162,7 @@ public final class NetworkCoordinator {
         stopping.add(id);
       }
     }
-    want(
+    setDesired(
         desired
             .with()
             .self(self)
@@ -174,24 +174,24 @@ public final class NetworkCoordinator {
 
   /** Sets whether the node cannot tell if its containers still run. */
   public synchronized void blind(boolean blind) {
-    want(desired.withBlind(blind));
+    setDesired(desired.withBlind(blind));
   }
 
   /** The networks that do not work on this node, in the order of their ids. */
-  public synchronized List<NetworkId> broken() {
+  public synchronized List<NetworkId> brokenNetworks() {
     Stream<NetworkId> unready =
         applied.map(AppliedState::unready).orElse(Map.of()).entrySet().stream()
-            .filter(network -> !network.getValue().equals(DataPlane.UNDER_WAY))
+            .filter(network -> !network.getValue().equals(DataPlane.IN_PROGRESS))
             .map(Map.Entry::getKey);
-    return Stream.concat(unready, failed.at(System.nanoTime()).stream())
+    return Stream.concat(unready, failedNetworks.recentFailures(System.nanoTime()).stream())
         .distinct()
         .sorted()
         .toList();
   }
 
   /** Requires the next table to be a full one, as after a new session or a refused message. */
-  public synchronized void expectWhole() {
-    hasWhole = false;
+  public synchronized void expectFullTable() {
+    hasFullTable = false;
   }
 
   /**
@@ -200,8 +200,8 @@ public final class NetworkCoordinator {
    * @return false if it is a delta, and this node lacks the full table
    */
   public synchronized boolean onTable(ManagerMessage.Networks message, NodeId self) {
-    hasWhole |= message.whole();
-    if (hasWhole) {
+    hasFullTable |= message.whole();
+    if (hasFullTable) {
       NetworkTable held =
           desired
               .fromLeader()
@@ -209,10 +209,11 @@ public final class NetworkCoordinator {
               .map(Site::table)
               .orElse(NetworkTable.EMPTY);
       Site site =
-          new Site(message.fence().swarm(), self, held.changed(message.put(), message.removed()));
-      want(desired.with().fromLeader(Optional.of(site)).index(message.fence().index()).build());
+          new Site(message.fence().swarm(), self, held.apply(message.put(), message.removed()));
+      setDesired(
+          desired.with().fromLeader(Optional.of(site)).index(message.fence().index()).build());
     }
-    return hasWhole;
+    return hasFullTable;
   }
 
   /**
@@ -225,27 +226,27 @@ public final class NetworkCoordinator {
     refresh(
         () -> {
           synchronized (this) {
-            hint();
+            hintHostChanged();
             due.set(desired.hints());
           }
         });
     synchronized (this) {
-      until(() -> hintsTaken >= due.get(), timeout);
-      return hintsTaken >= due.get();
+      waitUntil(() -> hintsHandled >= due.get(), timeout);
+      return hintsHandled >= due.get();
     }
   }
 
-  /** See {@link DataPlane#expect}. */
+  /** See {@link DataPlane#expectStart}. */
   void expect(String container, long pid) {
-    plane.ifPresent(own -> own.expect(container, pid));
+    plane.ifPresent(own -> own.expectStart(container, pid));
   }
 
   /** Reports that an expected container start has succeeded or failed. */
-  void started(String container) {
+  void onStarted(String container) {
     refresh(
         () -> {
-          plane.ifPresent(own -> own.started(container));
-          hint();
+          plane.ifPresent(own -> own.onStarted(container));
+          hintHostChanged();
         });
   }
 
@@ -253,21 +254,21 @@ public final class NetworkCoordinator {
     plane.ifPresentOrElse(own -> own.refresh(done), done);
   }
 
-  void servedBy(DataPlane serving) {
+  void setPlane(DataPlane serving) {
     plane = Optional.of(serving);
   }
 
-  synchronized void taken(Desired done) {
-    hintsTaken = done.hints();
+  synchronized void markHandled(Desired done) {
+    hintsHandled = done.hints();
     notifyAll();
   }
 
-  synchronized void hint() {
-    want(desired.withHints(desired.hints() + 1));
+  synchronized void hintHostChanged() {
+    setDesired(desired.withHints(desired.hints() + 1));
   }
 
-  synchronized void found(Reach reach, List<String> closed) {
-    want(desired.with().reach(reach).closed(closed).build());
+  synchronized void setProbeResults(Reach reach, List<String> pathWarnings) {
+    setDesired(desired.with().reach(reach).pathWarnings(pathWarnings).build());
   }
 
   synchronized Duration timeWithoutSession() {
@@ -275,30 +276,30 @@ public final class NetworkCoordinator {
   }
 
   /** Returns the leader's table, or the saved one until the leader has sent any. */
-  synchronized Optional<Site> known() {
-    return desired.fromLeader().or(() -> kept).filter(site -> !desired.ends(site.self()));
+  synchronized Optional<Site> latestSite() {
+    return desired.fromLeader().or(() -> savedSite).filter(site -> !desired.hasLeft(site.self()));
   }
 
-  /** The rows of {@link #known}; none if there is no table. */
+  /** The rows of {@link #latestSite}; none if there is no table. */
   public NetworkTable heldTable() {
-    return known().map(Site::table).orElse(NetworkTable.EMPTY);
+    return latestSite().map(Site::table).orElse(NetworkTable.EMPTY);
   }
 
   /** The leader's table, if one has come to this process for this membership. */
   synchronized Optional<Site> fromLeader() {
-    return desired.fromLeader().filter(site -> !desired.ends(site.self()));
+    return desired.fromLeader().filter(site -> !desired.hasLeft(site.self()));
   }
 
   /** Publishes the lease claims at once, without waiting for the keeper. */
-  void lease(Set<NetworkId> awaited, Optional<LeaseClaims> claims) {
-    boolean news;
+  void setLeaseClaims(Set<NetworkId> awaited, Optional<LeaseClaims> claims) {
+    boolean changed;
     synchronized (this) {
-      news = !leases.equals(claims);
+      changed = !leases.equals(claims);
       leases = claims;
-      want(desired.withAwaited(awaited));
+      setDesired(desired.withAwaited(awaited));
     }
-    if (news) {
-      reported.run();
+    if (changed) {
+      reportListener.run();
     }
   }
 
@@ -307,17 +308,19 @@ public final class NetworkCoordinator {
       throws InterruptedException {
     BooleanSupplier ready =
         () ->
-            inEffect().stream()
-                .flatMap(site -> site.busy().stream())
+            appliedSite().stream()
+                .flatMap(site -> site.activeNetworks().stream())
                 .anyMatch(row -> row.id().equals(network));
-    until(() -> ready.getAsBoolean() || applied.flatMap(AppliedState::lack).isPresent(), timeout);
-    return ready.getAsBoolean() ? Optional.empty() : Optional.of(obstacle(network));
+    waitUntil(
+        () -> ready.getAsBoolean() || applied.flatMap(AppliedState::unsupported).isPresent(),
+        timeout);
+    return ready.getAsBoolean() ? Optional.empty() : Optional.of(waitReason(network));
   }
 
   /** Blocks until every node with a session routes to this leased address, or the timeout. */
   synchronized void awaitRoutes(NetworkId network, String ip, Duration timeout)
       throws InterruptedException {
-    until(
+    waitUntil(
         () ->
             !inSession
                 || fromLeader().stream()
@@ -330,53 +333,57 @@ public final class NetworkCoordinator {
         timeout);
   }
 
-  synchronized Optional<Site> kept() {
-    return kept;
+  synchronized Optional<Site> savedSite() {
+    return savedSite;
   }
 
-  synchronized void keep(Optional<Site> written) {
-    kept = written;
+  synchronized void setSavedSite(Optional<Site> written) {
+    savedSite = written;
   }
 
-  synchronized Optional<Site> inEffect() {
+  synchronized Optional<Site> appliedSite() {
     return applied.flatMap(AppliedState::site);
   }
 
   /** Blocks until the desired state differs from {@code known}, or the timeout. Returns it. */
-  synchronized Desired next(Optional<Desired> known, Duration timeout) throws InterruptedException {
-    until(() -> !known.equals(Optional.of(desired)), timeout);
+  synchronized Desired awaitChange(Optional<Desired> known, Duration timeout)
+      throws InterruptedException {
+    waitUntil(() -> !known.equals(Optional.of(desired)), timeout);
     return desired;
   }
 
-  void setApplied(AppliedState now) {
-    boolean news;
+  void setApplied(AppliedState state) {
+    boolean changed;
     synchronized (this) {
-      news = !applied.flatMap(AppliedState::report).equals(now.report());
-      applied = Optional.of(now);
-      now.site().filter(any -> now.fault().or(now::lack).isEmpty()).ifPresent(failed::inEffect);
+      changed = !applied.flatMap(AppliedState::report).equals(state.report());
+      applied = Optional.of(state);
+      state
+          .site()
+          .filter(any -> state.fault().or(state::unsupported).isEmpty())
+          .ifPresent(failedNetworks::clearWorking);
       notifyAll();
     }
-    if (news) {
-      reported.run();
+    if (changed) {
+      reportListener.run();
     }
   }
 
   /** Whether the host supports overlay networks. Waits for its first check, up to the timeout. */
   synchronized boolean supportsNetworks(Duration timeout) throws InterruptedException {
-    until(() -> applied.isPresent(), timeout);
-    return applied.filter(now -> now.lack().isEmpty()).isPresent();
+    waitUntil(() -> applied.isPresent(), timeout);
+    return applied.filter(state -> state.unsupported().isEmpty()).isPresent();
   }
 
   /** Blocks until the task can join the networks (names by id). On timeout, returns the reason. */
   synchronized Optional<String> awaitNetworks(
       TaskId task, Map<NetworkId, String> networks, Duration timeout) throws InterruptedException {
-    until(() -> missing(task, networks).isEmpty(), timeout);
-    Optional<NetworkId> missing = missing(task, networks);
+    waitUntil(() -> firstMissing(task, networks).isEmpty(), timeout);
+    Optional<NetworkId> missing = firstMissing(task, networks);
     missing
-        .filter(network -> !obstacle(network).equals(DataPlane.UNDER_WAY))
-        .ifPresent(network -> failed.failed(network, System.nanoTime()));
+        .filter(network -> !waitReason(network).equals(DataPlane.IN_PROGRESS))
+        .ifPresent(network -> failedNetworks.recordFailure(network, System.nanoTime()));
     return missing.map(
-        network -> NodeFaults.waitingFor(networks.getOrDefault(network, "")) + obstacle(network));
+        network -> NodeFaults.waitingFor(networks.getOrDefault(network, "")) + waitReason(network));
   }
 
   /**
@@ -387,40 +394,44 @@ public final class NetworkCoordinator {
    */
   synchronized boolean drain(TaskId task, Duration timeout) throws InterruptedException {
     if (desired.ended().contains(task.value())
-        || duty(desired.fromLeader().or(this::inEffect), task).orElse(Duty.COMING) == Duty.COMING) {
+        || duty(desired.fromLeader().or(this::appliedSite), task).orElse(Duty.COMING)
+            == Duty.COMING) {
       return false;
     }
     Set<String> stopping = new HashSet<>(desired.stopping());
     stopping.add(task.value());
-    want(desired.withStopping(stopping));
+    setDesired(desired.withStopping(stopping));
     // Wait for the applied table, too: local mode removes aliases only from a drained task.
-    until(
+    waitUntil(
         () ->
             !inSession
-                || Stream.of(desired.fromLeader(), inEffect())
+                || Stream.of(desired.fromLeader(), appliedSite())
                     .allMatch(site -> duty(site, task).orElse(Duty.DRAINED) == Duty.DRAINED),
         timeout);
     return true;
   }
 
-  private Optional<NetworkId> missing(TaskId task, Map<NetworkId, String> networks) {
-    Set<NetworkId> there =
-        inEffect().stream()
+  private Optional<NetworkId> firstMissing(TaskId task, Map<NetworkId, String> networks) {
+    Set<NetworkId> readyNetworks =
+        appliedSite().stream()
             .flatMap(site -> site.table().networks().stream())
             .map(NetworkRow::id)
             .collect(Collectors.toSet());
-    boolean known = duty(inEffect(), task).isPresent();
+    boolean known = duty(appliedSite(), task).isPresent();
     return networks.keySet().stream()
-        .filter(network -> !known || !there.contains(network))
+        .filter(network -> !known || !readyNetworks.contains(network))
         .findFirst();
   }
 
-  private String obstacle(NetworkId network) {
+  private String waitReason(NetworkId network) {
     return applied
         .flatMap(
-            now ->
-                now.lack().or(now::fault).or(() -> Optional.ofNullable(now.unready().get(network))))
-        .orElse(DataPlane.UNDER_WAY);
+            state ->
+                state
+                    .unsupported()
+                    .or(state::fault)
+                    .or(() -> Optional.ofNullable(state.unready().get(network))))
+        .orElse(DataPlane.IN_PROGRESS);
   }
 
   private static Optional<Duty> duty(Optional<Site> site, TaskId task) {
@@ -432,14 +443,14 @@ public final class NetworkCoordinator {
         .map(MemberRow::duty);
   }
 
-  private void want(Desired next) {
+  private void setDesired(Desired next) {
     if (!next.equals(desired)) {
       desired = next;
       notifyAll();
     }
   }
 
-  private void until(BooleanSupplier done, Duration timeout) throws InterruptedException {
+  private void waitUntil(BooleanSupplier done, Duration timeout) throws InterruptedException {
     long end = System.nanoTime() + timeout.toNanos();
     for (long left = timeout.toNanos();
         left > 0 && !done.getAsBoolean();

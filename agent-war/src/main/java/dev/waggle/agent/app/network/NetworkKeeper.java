@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  */
 public final class NetworkKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(NetworkKeeper.class.getName());
-  private static final Duration REPAIR = Duration.ofSeconds(5);
-  private static final Duration AGAIN = Duration.ofSeconds(1);
-  private static final Duration SOON = Duration.ofMillis(200);
+  private static final Duration REPAIR_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration SHORT_DELAY = Duration.ofMillis(200);
 
   /** How long to wait for a leader's table before applying the saved one, which may be stale. */
   private static final Duration LEADER_WAIT = Duration.ofSeconds(3);
@@ -54,10 +54,10 @@ public final class NetworkKeeper implements AutoCloseable {
   private final long begunNanos = System.nanoTime();
   private volatile boolean closed;
 
-  private Optional<Site> held = Optional.empty();
-  private Optional<Site> former = Optional.empty();
-  private Optional<Site> written = Optional.empty();
-  private Optional<Site> applied = Optional.empty();
+  private Optional<Site> latestSite = Optional.empty();
+  private Optional<Site> formerSite = Optional.empty();
+  private Optional<Site> savedSite = Optional.empty();
+  private Optional<Site> appliedSite = Optional.empty();
   private DataPlane.Result result = DataPlane.Result.NOTHING;
   private Map<NetworkId, String> unready = Map.of();
   private Optional<String> fault = Optional.empty();
@@ -82,8 +82,8 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   public void start() {
-    plane.watch(coordinator::hint);
-    coordinator.servedBy(plane);
+    plane.watch(coordinator::hintHostChanged);
+    coordinator.setPlane(plane);
     thread.start();
     if (plane.form() == NetworkForm.MESH) {
       peers.start();
@@ -95,13 +95,13 @@ public final class NetworkKeeper implements AutoCloseable {
   public void close() {
     closed = true;
     peers.close();
-    coordinator.hint();
+    coordinator.hintHostChanged();
     try {
-      thread.join(REPAIR.toMillis());
+      thread.join(REPAIR_INTERVAL.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    Threads.end(AGAIN, thread);
+    Threads.end(RETRY_DELAY, thread);
   }
 
   /** False before the start, and after an error that has ended its thread. */
@@ -110,18 +110,18 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   private void run() {
-    written = file.read();
-    held = written;
-    coordinator.keep(written);
+    savedSite = file.read();
+    latestSite = savedSite;
+    coordinator.setSavedSite(savedSite);
     try {
-      Desired desired = coordinator.next(Optional.empty(), Duration.ZERO);
+      Desired desired = coordinator.awaitChange(Optional.empty(), Duration.ZERO);
       while (!closed) {
-        turn(desired);
-        coordinator.taken(desired);
-        desired = coordinator.next(Optional.of(desired), pause());
+        reconcile(desired);
+        coordinator.markHandled(desired);
+        desired = coordinator.awaitChange(Optional.of(desired), nextDelay());
       }
-      write();
-      written.ifPresent(file::compact);
+      saveSite();
+      savedSite.ifPresent(file::compact);
     } catch (InterruptedException e) {
       LOG.log(Level.DEBUG, "the network thread stops");
     } finally {
@@ -129,33 +129,36 @@ public final class NetworkKeeper implements AutoCloseable {
     }
   }
 
-  private Duration pause() {
-    if (fault.isEmpty() && (result.namesPending() || unready.containsValue(DataPlane.UNDER_WAY))) {
-      return SOON;
+  private Duration nextDelay() {
+    if (fault.isEmpty()
+        && (result.namesPending() || unready.containsValue(DataPlane.IN_PROGRESS))) {
+      return SHORT_DELAY;
     }
-    boolean behind = fault.isPresent() || !held.equals(written) || awaitsFirstApply();
-    return behind ? AGAIN : Duration.ofNanos(repairAtNanos - System.nanoTime());
+    boolean mustRetry = fault.isPresent() || !latestSite.equals(savedSite) || awaitsFirstApply();
+    return mustRetry ? RETRY_DELAY : Duration.ofNanos(repairAtNanos - System.nanoTime());
   }
 
   /** False on a host that lacks root or a package, so that it is not inspected every second. */
   private boolean awaitsFirstApply() {
-    return held.isPresent() && applied.isEmpty() && (host.supportsNetworks() || fault.isPresent());
+    return latestSite.isPresent()
+        && appliedSite.isEmpty()
+        && (host.supportsNetworks() || fault.isPresent());
   }
 
-  private void turn(Desired desired) {
+  private void reconcile(Desired desired) {
     long now = System.nanoTime();
     boolean repair = now - repairAtNanos >= 0;
     try {
-      boolean changed = follow(desired);
+      boolean changed = updateMembership(desired);
       if (repair || changed || awaitsFirstApply()) {
         inspect();
       }
-      boolean trusted =
+      boolean mayApply =
           desired.fromLeader().isPresent() || now - begunNanos >= LEADER_WAIT.toNanos();
-      if (held.isPresent() && trusted && host.lack(desired.self()).isEmpty()) {
-        apply(held.get(), desired, repair);
-      } else if (held.isEmpty() && repair) {
-        former.ifPresent(this::clear); // a standalone container may have kept a bridge in use
+      if (latestSite.isPresent() && mayApply && host.missingSupport(desired.self()).isEmpty()) {
+        apply(latestSite.get(), desired, repair);
+      } else if (latestSite.isEmpty() && repair) {
+        formerSite.ifPresent(this::clear); // a standalone container may have kept a bridge in use
       }
       if (repair || changed) {
         findLeftovers(desired);
@@ -171,17 +174,19 @@ public final class NetworkKeeper implements AutoCloseable {
       fault = Optional.of("internal error on this node: " + e);
     }
     if (repair) {
-      long rest = Math.min(PAUSE_FACTOR * (System.nanoTime() - now), 3 * REPAIR.toNanos());
-      repairAtNanos = System.nanoTime() + Math.max(REPAIR.toNanos(), rest);
+      long restNanos =
+          Math.min(PAUSE_FACTOR * (System.nanoTime() - now), 3 * REPAIR_INTERVAL.toNanos());
+      repairAtNanos = System.nanoTime() + Math.max(REPAIR_INTERVAL.toNanos(), restNanos);
     }
     Optional<Site> inEffect =
-        applied.map(site -> site.with(TableCorrections.without(site.table(), unready.keySet())));
+        appliedSite.map(
+            site -> site.with(TableCorrections.without(site.table(), unready.keySet())));
     List<String> troubles = troubles(desired);
     Optional<NetworkReport> report = desired.self().map(self -> report(self, desired, troubles));
     coordinator.setApplied(
-        new AppliedState(host.lack(desired.self()), inEffect, unready, fault, report));
+        new AppliedState(host.missingSupport(desired.self()), inEffect, unready, fault, report));
     if (now - writeAtNanos >= 0) {
-      write();
+      saveSite();
     }
   }
 
@@ -190,32 +195,33 @@ public final class NetworkKeeper implements AutoCloseable {
    *
    * @return whether a membership has ended or begun
    */
-  private boolean follow(Desired desired) {
-    Optional<Site> over = held.filter(site -> desired.ends(site.self()));
-    if (over.isPresent()) {
+  private boolean updateMembership(Desired desired) {
+    Optional<Site> endedSite = latestSite.filter(site -> desired.hasLeft(site.self()));
+    if (endedSite.isPresent()) {
       inspect();
-      clear(over.get());
+      clear(endedSite.get());
     }
-    boolean begins = key.follow(desired, held);
-    if (over.isPresent()) {
-      file.forgetTable(); // after the key, because the table identifies the key's owner
-      former = over;
-      held = Optional.empty();
-      written = Optional.empty();
-      applied = Optional.empty();
+    boolean joined = key.updateOwner(desired, latestSite);
+    if (endedSite.isPresent()) {
+      file.deleteTable(); // after the key, because the table identifies the key's owner
+      formerSite = endedSite;
+      latestSite = Optional.empty();
+      savedSite = Optional.empty();
+      appliedSite = Optional.empty();
       appliedIndex = 0;
       result = DataPlane.Result.NOTHING;
       unready = Map.of();
     }
-    held = desired.fromLeader().filter(site -> !desired.ends(site.self())).or(() -> held);
-    return begins || over.isPresent();
+    latestSite =
+        desired.fromLeader().filter(site -> !desired.hasLeft(site.self())).or(() -> latestSite);
+    return joined || endedSite.isPresent();
   }
 
   /** Skipped while a member has no table, since it cannot tell its own rules from leftovers. */
   private void findLeftovers(Desired desired) {
     leftovers =
-        host.supportsNetworks() && (held.isPresent() || desired.left())
-            ? plane.leftovers(held.map(Site::swarm))
+        host.supportsNetworks() && (latestSite.isPresent() || desired.left())
+            ? plane.leftovers(latestSite.map(Site::swarm))
             : Optional.empty();
   }
 
@@ -226,13 +232,13 @@ public final class NetworkKeeper implements AutoCloseable {
   }
 
   private void inspect() {
-    host.inspect(Stream.concat(held.stream(), applied.stream()).toList());
+    host.inspect(Stream.concat(latestSite.stream(), appliedSite.stream()).toList());
   }
 
   private void apply(Site fromLeader, Desired desired, boolean repair) {
-    NetworkTable needed = TableCorrections.needed(fromLeader.table());
+    NetworkTable needed = TableCorrections.withoutIdleIngress(fromLeader.table());
     Map<NetworkId, String> missing = new HashMap<>(host.clashes(needed.networks()));
-    Set<String> gone = TableCorrections.gone(needed, desired.ended(), desired.stopping());
+    Set<String> gone = TableCorrections.excludedTasks(needed, desired.ended(), desired.stopping());
     Site site =
         fromLeader.with(
             TableCorrections.withBestMembers(
@@ -248,12 +254,12 @@ public final class NetworkKeeper implements AutoCloseable {
         || !result.unready().isEmpty()
         || result.namesPending()
         || desired.hints() != appliedHints
-        || !applied.equals(Optional.of(site))) {
-      result = plane.apply(site, repair || applied.isEmpty());
+        || !appliedSite.equals(Optional.of(site))) {
+      result = plane.apply(site, repair || appliedSite.isEmpty());
     }
     missing.putAll(result.unready());
     unready = missing;
-    applied = Optional.of(site);
+    appliedSite = Optional.of(site);
     if (!result.namesPending()) {
       appliedIndex = desired.index(); // confirming the index lets drained tasks stop
     }
@@ -264,9 +270,9 @@ public final class NetworkKeeper implements AutoCloseable {
       NetworkCoordinator.Self self, Desired desired, List<String> troubles) {
     // After a restart, keep reporting the known standalone containers, or DNS would drop them.
     List<MemberRow> standalone =
-        applied.isPresent()
+        appliedSite.isPresent()
             ? result.standalone()
-            : held.map(Site::standaloneContainers).orElse(List.of());
+            : latestSite.map(Site::standaloneContainers).orElse(List.of());
     return host.report(self)
         .guests(standalone)
         .stopping(desired.stopping().stream().sorted().toList())
@@ -278,13 +284,13 @@ public final class NetworkKeeper implements AutoCloseable {
   /** Collects the current warnings, and logs the new ones. */
   private List<String> troubles(Desired desired) {
     List<String> troubles = new ArrayList<>(fault.stream().toList());
-    for (NetworkRow network : held.map(site -> site.table().networks()).orElse(List.of())) {
+    for (NetworkRow network : latestSite.map(site -> site.table().networks()).orElse(List.of())) {
       Optional.ofNullable(unready.get(network.id()))
-          .filter(why -> !why.equals(DataPlane.UNDER_WAY))
+          .filter(why -> !why.equals(DataPlane.IN_PROGRESS))
           .ifPresent(why -> troubles.add("network " + network.name() + ": " + why));
     }
     troubles.addAll(result.troubles());
-    troubles.addAll(desired.closed());
+    troubles.addAll(desired.pathWarnings());
     leftovers.ifPresent(troubles::add);
     troubles.stream()
         .filter(trouble -> !logged.contains(trouble))
@@ -293,11 +299,11 @@ public final class NetworkKeeper implements AutoCloseable {
     return troubles;
   }
 
-  private void write() {
-    if (!held.equals(written)) {
-      written = held.filter(file::write);
-      coordinator.keep(written);
-      writeAtNanos = System.nanoTime() + AGAIN.toNanos();
+  private void saveSite() {
+    if (!latestSite.equals(savedSite)) {
+      savedSite = latestSite.filter(file::write);
+      coordinator.setSavedSite(savedSite);
+      writeAtNanos = System.nanoTime() + RETRY_DELAY.toNanos();
     }
   }
 }

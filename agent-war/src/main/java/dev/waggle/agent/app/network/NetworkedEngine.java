@@ -34,18 +34,18 @@ public final class NetworkedEngine implements Engine {
   private static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(10);
 
   /** The longest that an unresponsive node may delay a stop. */
-  private static final Duration DRAIN = Duration.ofSeconds(5);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
   private final Engine engine;
   private final NetworkCoordinator coordinator;
 
   /** The pause between drain and stop. Longer in local mode, where clients hold the task's IP. */
-  private final Duration quiet;
+  private final Duration drainPause;
 
   public NetworkedEngine(Engine engine, NetworkCoordinator coordinator, NetworkForm form) {
     this.engine = engine;
     this.coordinator = coordinator;
-    this.quiet = Duration.ofMillis(form == NetworkForm.LOCAL ? 1_000 : 300);
+    this.drainPause = Duration.ofMillis(form == NetworkForm.LOCAL ? 1_000 : 300);
   }
 
   /** Adds the plugin {@code overlay}, which tells the scheduler that overlays work here. */
@@ -57,7 +57,7 @@ public final class NetworkedEngine implements Engine {
           ? facts.withPlugin(new PluginDescription("Network", OverlayLabels.DRIVER))
           : facts;
     } catch (InterruptedException e) {
-      throw brokenOff(e);
+      throw interruptedFailure(e);
     }
   }
 
@@ -92,11 +92,11 @@ public final class NetworkedEngine implements Engine {
   @Override
   public Optional<ContainerView> stop(TaskRef task, StopRule rule) {
     try {
-      if (coordinator.drain(task.task(), DRAIN)) {
-        Thread.sleep(quiet.toMillis());
+      if (coordinator.drain(task.task(), DRAIN_TIMEOUT)) {
+        Thread.sleep(drainPause.toMillis());
       }
     } catch (InterruptedException e) {
-      throw brokenOff(e);
+      throw interruptedFailure(e);
     }
     return engine.stop(task, rule);
   }
@@ -122,8 +122,8 @@ public final class NetworkedEngine implements Engine {
   }
 
   @Override
-  public Map<TaskId, Boolean> runningOf(NodeId node) {
-    return engine.runningOf(node);
+  public Map<TaskId, Boolean> runningTasks(NodeId node) {
+    return engine.runningTasks(node);
   }
 
   @Override
@@ -132,7 +132,7 @@ public final class NetworkedEngine implements Engine {
   }
 
   @Override
-  public Engine.Watch watch(NodeId node, Changes changed, Runnable broken) {
+  public Engine.Watch watch(NodeId node, ChangeListener changed, Runnable broken) {
     return engine.watch(node, changed, broken);
   }
 
@@ -143,16 +143,16 @@ public final class NetworkedEngine implements Engine {
         .map(NetworkAttachment::network)
         .forEach(network -> overlays.put(network.id(), network.name()));
     try {
-      Optional<String> obstacle = coordinator.awaitNetworks(task.id(), overlays, timeout);
-      if (obstacle.isPresent()) {
-        throw EngineFailure.unclear(obstacle.get());
+      Optional<String> waitReason = coordinator.awaitNetworks(task.id(), overlays, timeout);
+      if (waitReason.isPresent()) {
+        throw EngineFailure.unclear(waitReason.get());
       }
     } catch (InterruptedException e) {
-      throw brokenOff(e);
+      throw interruptedFailure(e);
     }
   }
 
-  private static EngineFailure brokenOff(InterruptedException e) {
+  private static EngineFailure interruptedFailure(InterruptedException e) {
     Thread.currentThread().interrupt();
     return EngineFailure.temporary("interrupted", e);
   }

@@ -20,7 +20,7 @@ final class PeerWatch implements AutoCloseable {
   private static final int ROUNDS_WITH_LEADER = 3;
 
   /** Longer than an election takes. */
-  private static final Duration LEADERLESS = Duration.ofSeconds(5);
+  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
 
   private final NetworkCoordinator coordinator;
   private final PeerChecks checks = new PeerChecks();
@@ -35,7 +35,7 @@ final class PeerWatch implements AutoCloseable {
 
   void start() {
     thread.scheduleAtFixedRate(
-        this::round, ROUND.toMillis(), ROUND.toMillis(), TimeUnit.MILLISECONDS);
+        this::runProbes, ROUND.toMillis(), ROUND.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -43,19 +43,19 @@ final class PeerWatch implements AutoCloseable {
     thread.shutdownNow();
   }
 
-  private void round() {
-    boolean hasLeader = coordinator.timeWithoutSession().compareTo(LEADERLESS) < 0;
+  private void runProbes() {
+    boolean hasLeader = coordinator.timeWithoutSession().compareTo(LEADER_TIMEOUT) < 0;
     if (hasLeader && ++round % ROUNDS_WITH_LEADER != 0) {
       return;
     }
     try {
       List<Check> due =
-          coordinator.inEffect().map(site -> checks.due(site, hasLeader)).orElse(List.of());
+          coordinator.appliedSite().map(site -> checks.due(site, hasLeader)).orElse(List.of());
       if (due.isEmpty()) {
-        coordinator.found(Reach.UNKNOWN, List.of());
+        coordinator.setProbeResults(Reach.UNKNOWN, List.of());
       } else {
-        checks.answered(due, Connects.answered(due));
-        coordinator.found(checks.reach(), checks.troubles());
+        checks.recordResults(due, Connects.probe(due));
+        coordinator.setProbeResults(checks.reach(), checks.troubles());
       }
     } catch (RuntimeException e) {
       LOG.log(Level.DEBUG, "cannot probe other machines; will retry: {0}", e.toString());

@@ -15,7 +15,7 @@ final class TunnelKey {
   private Optional<NodeId> owner = Optional.empty();
   private Optional<String> publicKey = Optional.empty();
 
-  private boolean noted;
+  private boolean ownerSaved;
 
   TunnelKey(DataPlane plane, NetworkFile file) {
     this.plane = plane;
@@ -25,33 +25,33 @@ final class TunnelKey {
   /**
    * Deletes the key if its membership is over, also one that never got a table.
    *
-   * @param held the saved table, which identifies the owner of an older version's key
+   * @param site the saved table, which identifies the owner of an older version's key
    * @return whether a membership begins, which needs a key
    */
-  boolean follow(Desired desired, Optional<Site> held) {
+  boolean updateOwner(Desired desired, Optional<Site> site) {
     Optional<NodeId> self = desired.self().map(Self::node);
-    boolean begins = self.isPresent() && !self.equals(owner);
+    boolean joined = self.isPresent() && !self.equals(owner);
     if (desired.left()
         || owner
             .or(file::keyOwner)
-            .or(() -> held.map(Site::self))
-            .filter(desired::ends)
+            .or(() -> site.map(Site::self))
+            .filter(desired::hasLeft)
             .isPresent()) {
-      file.forgetKey();
+      file.deleteKey();
     }
-    if (desired.left() || begins) {
+    if (desired.left() || joined) {
       owner = self;
       publicKey = Optional.empty();
-      noted = false;
+      ownerSaved = false;
     }
-    return begins;
+    return joined;
   }
 
   /** Loads or creates the key, but only for a member whose host supports networks. */
   void load(boolean supported) {
     publicKey = supported && owner.isPresent() ? plane.tunnelKey() : Optional.empty();
-    if (publicKey.isPresent() && !noted) {
-      noted = owner.filter(file::saveKeyOwner).isPresent();
+    if (publicKey.isPresent() && !ownerSaved) {
+      ownerSaved = owner.filter(file::saveKeyOwner).isPresent();
     }
   }
 

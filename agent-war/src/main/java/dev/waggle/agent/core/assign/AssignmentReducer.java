@@ -41,7 +41,7 @@ public final class AssignmentReducer {
             tasks,
             secrets(Map.of(), set.secrets(), List.of()),
             configs(Map.of(), set.configs(), List.of()));
-    return new Reduction.Taken(next, changed, withdrawn);
+    return new Reduction.Applied(next, changed, withdrawn);
   }
 
   /** Applies an incremental change, if it has the next sequence number. */
@@ -67,29 +67,29 @@ public final class AssignmentReducer {
             tasks,
             secrets(work.secrets(), change.secrets(), change.removedSecrets()),
             configs(work.configs(), change.configs(), change.removedConfigs()));
-    return new Reduction.Taken(next, changed, withdrawn);
+    return new Reduction.Applied(next, changed, withdrawn);
   }
 
   /** Rejects deposed leaders: the fence must be of this swarm and not below the highest so far. */
-  public static boolean isAdmitted(AssignedWork work, Fence offered) {
-    return isAdmitted(work.highest(), offered);
+  public static boolean isAdmitted(AssignedWork work, Fence incoming) {
+    return isAdmitted(work.highest(), incoming);
   }
 
-  public static boolean isAdmitted(Optional<Fence> highest, Fence offered) {
+  public static boolean isAdmitted(Optional<Fence> highest, Fence incoming) {
     return highest
-        .map(held -> held.swarm().equals(offered.swarm()) && !offered.isBelow(held))
+        .map(current -> current.swarm().equals(incoming.swarm()) && !incoming.isBelow(current))
         .orElse(true);
   }
 
   private static void put(
-      Collection<AssignedTask> offered,
-      Map<TaskId, AssignedTask> held,
+      Collection<AssignedTask> incoming,
+      Map<TaskId, AssignedTask> current,
       Map<TaskId, AssignedTask> tasks,
       SortedSet<TaskId> changed) {
-    for (AssignedTask task : offered) {
+    for (AssignedTask task : incoming) {
       TaskId id = task.id();
-      AssignedTask before = held.get(id);
-      AssignedTask after = before == null ? task : notLowered(before, task);
+      AssignedTask before = current.get(id);
+      AssignedTask after = before == null ? task : unlessBackwards(before, task);
       tasks.put(id, after);
       if (!after.equals(before)) {
         changed.add(id);
@@ -98,21 +98,21 @@ public final class AssignmentReducer {
   }
 
   /** Ignores an update that would move the task's desired state backwards. */
-  private static AssignedTask notLowered(AssignedTask held, AssignedTask offered) {
-    return offered.desiredState().isBefore(held.desiredState()) ? held : offered;
+  private static AssignedTask unlessBackwards(AssignedTask current, AssignedTask incoming) {
+    return incoming.desiredState().isBefore(current.desiredState()) ? current : incoming;
   }
 
   private static Map<SecretId, Secret> secrets(
-      Map<SecretId, Secret> held, List<Secret> put, List<SecretId> removed) {
-    Map<SecretId, Secret> secrets = new TreeMap<>(held);
+      Map<SecretId, Secret> current, List<Secret> put, List<SecretId> removed) {
+    Map<SecretId, Secret> secrets = new TreeMap<>(current);
     put.forEach(secret -> secrets.put(secret.id(), secret));
     secrets.keySet().removeAll(removed);
     return secrets;
   }
 
   private static Map<ConfigId, Config> configs(
-      Map<ConfigId, Config> held, List<Config> put, List<ConfigId> removed) {
-    Map<ConfigId, Config> configs = new TreeMap<>(held);
+      Map<ConfigId, Config> current, List<Config> put, List<ConfigId> removed) {
+    Map<ConfigId, Config> configs = new TreeMap<>(current);
     put.forEach(config -> configs.put(config.id(), config));
     configs.keySet().removeAll(removed);
     return configs;

@@ -23,7 +23,7 @@ public final class FollowedEpoch {
   }
 
   /** Records that a manager of a later epoch has refused this node, which starts the minute. */
-  public void refused(long nowMillis) {
+  public void onRefused(long nowMillis) {
     if (refusedAtMillis.isEmpty()) {
       refusedAtMillis = OptionalLong.of(nowMillis);
     }
@@ -32,13 +32,13 @@ public final class FollowedEpoch {
   /**
    * The only epoch whose managers are followed now; empty if any later one is.
    *
-   * @param held the highest fence accepted so far
+   * @param highest the highest fence accepted so far
    */
-  public OptionalLong only(Optional<Fence> held, long nowMillis) {
-    boolean searched =
+  public OptionalLong requiredEpoch(Optional<Fence> highest, long nowMillis) {
+    boolean timedOut =
         refusedAtMillis.isPresent() && nowMillis - refusedAtMillis.getAsLong() >= TIMEOUT_MILLIS;
-    return held.isPresent() && !searched
-        ? OptionalLong.of(held.get().epoch())
+    return highest.isPresent() && !timedOut
+        ? OptionalLong.of(highest.get().epoch())
         : OptionalLong.empty();
   }
 }

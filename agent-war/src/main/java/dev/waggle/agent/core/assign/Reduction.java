@@ -13,7 +13,7 @@ public sealed interface Reduction {
    * @param changed tasks that are new or changed
    * @param withdrawn tasks that are no longer assigned
    */
-  record Taken(AssignedWork work, SortedSet<TaskId> changed, SortedSet<TaskId> withdrawn)
+  record Applied(AssignedWork work, SortedSet<TaskId> changed, SortedSet<TaskId> withdrawn)
       implements Reduction {}
 
   /** The message is from a deposed leader and was ignored. The heartbeat reports {@code held}. */

@@ -36,7 +36,7 @@ public final class DriverSecrets {
    *
    * @throws ContentFault if there is no value
    */
-  public static NodeSupply filled(NodeSupply supply, Secret secret, SecretValue answer) {
+  public static NodeSupply withValue(NodeSupply supply, Secret secret, SecretValue answer) {
     if (answer.value().isEmpty()) {
       String why = "driver " + secret.spec().driverName().orElse("") + ": " + answer.error();
       throw answer.temporary()

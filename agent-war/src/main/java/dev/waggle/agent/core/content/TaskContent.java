@@ -63,7 +63,7 @@ public final class TaskContent {
   }
 
   private AssignedTask expanded() {
-    if (!SpecTemplates.areIn(container)) {
+    if (!SpecTemplates.hasAny(container)) {
       return assigned;
     }
     TaskSpec spec = assigned.task().spec().orElse(TaskSpec.EMPTY);
@@ -80,13 +80,13 @@ public final class TaskContent {
     Payload bytes = reference.secret() ? secret(reference.id()) : config(reference.id());
     return new ContainerFile(
         place,
-        number(file.uid()),
-        number(file.gid()),
+        parseId(file.uid()),
+        parseId(file.gid()),
         (int) (file.mode().orElse(0L) & 07777),
         bytes);
   }
 
-  private static int number(Optional<String> text) {
+  private static int parseId(Optional<String> text) {
     try {
       return Integer.parseInt(text.orElse(""));
     } catch (NumberFormatException e) {
@@ -152,8 +152,8 @@ public final class TaskContent {
     // Return the raw bytes even of a templated secret or config: expansion is not recursive.
     return TaskScope.of(assigned, supply)
         .withFunctions(
-            secrets.andThen(id -> named(storedSecret(id).spec().data())),
-            configs.andThen(id -> named(storedConfig(id).spec().data())),
+            secrets.andThen(id -> bytesOf(storedSecret(id).spec().data())),
+            configs.andThen(id -> bytesOf(storedConfig(id).spec().data())),
             name -> variables.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8));
   }
 
@@ -173,15 +173,15 @@ public final class TaskContent {
     };
   }
 
-  private static byte[] named(Optional<Payload> data) {
+  private static byte[] bytesOf(Optional<Payload> data) {
     return data.map(Payload::bytes).orElseGet(() -> new byte[0]);
   }
 
   /** Returns the container's environment, with its templates expanded. */
   private Map<String, String> variables() {
-    ContainerSpec given = expanded().task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+    ContainerSpec expandedSpec = expanded().task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
     Map<String, String> variables = new TreeMap<>();
-    given.env().orElse(List.of()).stream()
+    expandedSpec.env().orElse(List.of()).stream()
         .map(line -> line.split("=", 2))
         .filter(parts -> parts.length == 2)
         .forEach(parts -> variables.putIfAbsent(parts[0], parts[1]));

@@ -24,24 +24,24 @@ public interface ImageStore {
    *
    * @param key the name that was pulled, which now refers to this image
    * @param added the names that the pull has given to the image
-   * @param fresh whether the engine did not have the image before
+   * @param isNew whether the engine did not have the image before
    */
-  record Pulled(String id, String key, List<String> added, long bytes, boolean fresh) {}
+  record Pulled(String id, String key, List<String> added, long bytes, boolean isNew) {}
 
   /**
    * An image to remove.
    *
    * @param keys the only names that may be removed
-   * @param ended ids of the only containers that may be removed
+   * @param endedContainers ids of the only containers that may be removed
    */
-  record Removal(String id, List<String> keys, Set<String> ended) {}
+  record Removal(String id, List<String> keys, Set<String> endedContainers) {}
 
   enum Result {
     REMOVED,
     /** The image was already gone. */
     ABSENT,
     /** The image stays, because another name or container refers to it. */
-    HELD,
+    IN_USE,
     FAILED
   }
 

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  */
 public final class ImageSweeper {
   /** The query interval. Also how long an answer stays valid, and an image's minimum idle time. */
-  public static final long ASK_MILLIS = 60_000;
+  public static final long QUERY_MILLIS = 60_000;
 
   private static final long PRESSURE_IDLE_MILLIS = 600_000;
   private static final long SAVE_MILLIS = 600_000;
@@ -34,33 +34,33 @@ public final class ImageSweeper {
   private static final int PRESSURE_UNTIL_PERCENT = 80;
 
   private final PulledImages images;
-  private final Deque<String> sweep = new ArrayDeque<>();
+  private final Deque<String> removalQueue = new ArrayDeque<>();
   private Optional<ImageQuestion> question = Optional.empty();
 
   /** The idle time before removal, from the leader's last answer; empty if clean-up is off. */
-  private Optional<Duration> after = Optional.empty();
+  private Optional<Duration> maxIdle = Optional.empty();
 
   private RemovedImages removed;
-  private long questions;
-  private long askAtMillis;
+  private long queryNumber;
+  private long queryAtMillis;
   private long saveAtMillis;
-  private boolean asksEarly;
+  private boolean queryEarly;
   private boolean removing;
   private boolean diskPressure;
 
-  public ImageSweeper(ImageNotes kept, long nowMillis) {
-    images = new PulledImages(kept, nowMillis);
-    removed = kept.removed();
-    askAtMillis = nowMillis;
+  public ImageSweeper(ImageNotes stored, long nowMillis) {
+    images = new PulledImages(stored, nowMillis);
+    removed = stored.removed();
+    queryAtMillis = nowMillis;
     saveAtMillis = nowMillis + SAVE_MILLIS;
   }
 
-  public void pulled(ImageStore.Pulled pull, long nowMillis) {
-    images.pulled(pull, nowMillis);
+  public void onPulled(ImageStore.Pulled pull, long nowMillis) {
+    images.onPulled(pull, nowMillis);
   }
 
   /** Sets how full the engine's disk is. Call it after each removal, too. */
-  public void diskIsAt(int percent) {
+  public void setDiskUsage(int percent) {
     diskPressure =
         diskPressure ? percent > PRESSURE_UNTIL_PERCENT : percent >= PRESSURE_FROM_PERCENT;
   }
@@ -78,51 +78,54 @@ public final class ImageSweeper {
   }
 
   /** Accepts the answer to the open query, unless it comes from a deposed leader. */
-  public void answered(ManagerMessage.UnusedImages answer, AssignedWork work) {
+  public void onAnswer(ManagerMessage.UnusedImages answer, AssignedWork work) {
     if (question.isEmpty()
-        || answer.number() != questions
+        || answer.number() != queryNumber
         || !work.complete()
         || !AssignmentReducer.isAdmitted(work, answer.fence())) {
       return;
     }
-    asksEarly = answer.after().isPresent() && !answer.after().equals(after);
-    after = answer.after();
+    queryEarly = answer.after().isPresent() && !answer.after().equals(maxIdle);
+    maxIdle = answer.after();
     question.get().images().stream()
         .map(ImageQuestion.Image::id)
         .filter(answer.ids()::contains)
         .flatMap(id -> images.get(id).stream())
         .sorted(PulledImages.OLDEST_FIRST)
-        .forEach(image -> sweep.add(image.id));
+        .forEach(image -> removalQueue.add(image.id));
     question = Optional.empty();
   }
 
   /**
-   * Returns the removal to start now, whose result must be passed to {@link #finished}. Call it
-   * after each change of the tasks, and every second.
+   * Returns the removal to start now, whose result must be passed to {@link #onRemovalResult}. Call
+   * it after each change of the tasks, and every second.
    */
   public Optional<ImageStore.Removal> next(Map<TaskId, LocalTask> tasks, long nowMillis) {
     if (!images.all().isEmpty()) {
-      images.usedBy(tasks, nowMillis);
+      images.markUsedBy(tasks, nowMillis);
     }
     if (removing) {
       return Optional.empty();
     }
-    while (!sweep.isEmpty()) {
+    while (!removalQueue.isEmpty()) {
       // Checked again: a task may have come, or the disk may have room by now.
-      Optional<Image> due = images.get(sweep.remove()).filter(image -> isDue(image, nowMillis));
-      if (due.isPresent() && nowMillis < askAtMillis) {
+      Optional<Image> due =
+          images.get(removalQueue.remove()).filter(image -> isDue(image, nowMillis));
+      if (due.isPresent() && nowMillis < queryAtMillis) {
         removing = true;
         return due.map(
-            image -> new ImageStore.Removal(image.id, List.copyOf(image.keys), ended(tasks)));
+            image ->
+                new ImageStore.Removal(image.id, List.copyOf(image.keys), endedContainers(tasks)));
       }
     }
-    if (asksEarly || nowMillis >= askAtMillis) {
-      ask(nowMillis);
+    if (queryEarly || nowMillis >= queryAtMillis) {
+      startQuery(nowMillis);
     }
     return Optional.empty();
   }
 
-  public void finished(ImageStore.Removal removal, ImageStore.Result result, long nowMillis) {
+  public void onRemovalResult(
+      ImageStore.Removal removal, ImageStore.Result result, long nowMillis) {
     removing = false;
     images
         .get(removal.id())
@@ -132,20 +135,20 @@ public final class ImageSweeper {
                 case REMOVED -> {
                   images.forget(image);
                   removed = removed.plusOne(image.bytes);
-                  asksEarly = true; // the next question reports the sweep
+                  queryEarly = true; // the next question reports the sweep
                 }
                 case ABSENT -> images.forget(image);
-                case HELD -> images.use(image, nowMillis);
+                case IN_USE -> images.markUsed(image, nowMillis);
                 case FAILED -> {} // retried after a later query
               }
             });
   }
 
   /** Resets the sweep after the node has left its swarm. The images and their records stay. */
-  public void left() {
-    sweep.clear();
+  public void onSwarmLeft() {
+    removalQueue.clear();
     question = Optional.empty();
-    after = Optional.empty();
+    maxIdle = Optional.empty();
     saveAtMillis = removed.count() > 0 ? Long.MIN_VALUE : saveAtMillis;
     removed = RemovedImages.NONE;
   }
@@ -159,24 +162,25 @@ public final class ImageSweeper {
     return Optional.of(images.notes(removed, nowMillis));
   }
 
-  private void ask(long nowMillis) {
+  private void startQuery(long nowMillis) {
     if (question.isPresent()) {
-      after = Optional.empty(); // nobody answers: keep the heartbeats small
+      maxIdle = Optional.empty(); // nobody answers: keep the heartbeats small
     }
-    asksEarly = false;
-    askAtMillis = nowMillis + ASK_MILLIS;
-    questions++;
-    boolean worthIt =
+    queryEarly = false;
+    queryAtMillis = nowMillis + QUERY_MILLIS;
+    queryNumber++;
+    boolean needsQuery =
         removed.count() > 0
-            || images.all().stream().anyMatch(image -> nowMillis - image.usedMillis >= ASK_MILLIS);
+            || images.all().stream()
+                .anyMatch(image -> nowMillis - image.usedMillis >= QUERY_MILLIS);
     question =
-        worthIt
-            ? Optional.of(new ImageQuestion(questions, inTurn(nowMillis), removed))
+        needsQuery
+            ? Optional.of(new ImageQuestion(queryNumber, nextCandidates(nowMillis), removed))
             : Optional.empty();
   }
 
   /** Rotates the candidates, because the leader never releases images that a service names. */
-  private List<ImageQuestion.Image> inTurn(long nowMillis) {
+  private List<ImageQuestion.Image> nextCandidates(long nowMillis) {
     List<Image> due =
         images.all().stream()
             .filter(image -> isDue(image, nowMillis))
@@ -185,26 +189,26 @@ public final class ImageSweeper {
                     .thenComparing(PulledImages.OLDEST_FIRST))
             .limit(ImageQuestion.MAX_IMAGES)
             .toList();
-    List<ImageQuestion.Image> asked = new ArrayList<>();
-    int room = PulledImages.MAX_NAME_CHARS;
+    List<ImageQuestion.Image> candidates = new ArrayList<>();
+    int charsLeft = PulledImages.MAX_NAME_CHARS;
     for (Image image : due) {
-      room -= image.nameChars();
-      if (room >= 0) {
-        image.lastQuestion = questions;
-        asked.add(new ImageQuestion.Image(image.id, List.copyOf(image.keys)));
+      charsLeft -= image.nameChars();
+      if (charsLeft >= 0) {
+        image.lastQuestion = queryNumber;
+        candidates.add(new ImageQuestion.Image(image.id, List.copyOf(image.keys)));
       }
     }
-    return asked;
+    return candidates;
   }
 
   private boolean isDue(Image image, long nowMillis) {
     long idle = nowMillis - image.usedMillis;
-    return after.isPresent()
-        && (idle >= Math.max(ASK_MILLIS, after.get().toMillis())
+    return maxIdle.isPresent()
+        && (idle >= Math.max(QUERY_MILLIS, maxIdle.get().toMillis())
             || (diskPressure && idle >= PRESSURE_IDLE_MILLIS));
   }
 
-  private static Set<String> ended(Map<TaskId, LocalTask> tasks) {
+  private static Set<String> endedContainers(Map<TaskId, LocalTask> tasks) {
     return tasks.values().stream()
         .filter(task -> task.state().isTerminal())
         .flatMap(task -> task.status().containerStatus().stream())

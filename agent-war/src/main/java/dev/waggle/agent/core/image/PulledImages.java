@@ -32,7 +32,7 @@ final class PulledImages {
 
   private final SortedMap<String, Image> byId = new TreeMap<>();
   private final Map<String, Image> byKey = new HashMap<>();
-  private final SortedMap<TaskId, String> users;
+  private final SortedMap<TaskId, String> imageByTask;
   private boolean changed;
 
   static final class Image {
@@ -53,38 +53,38 @@ final class PulledImages {
     }
   }
 
-  PulledImages(ImageNotes kept, long nowMillis) {
-    users = new TreeMap<>(kept.users());
-    for (ImageNotes.Note note : kept.images()) {
+  PulledImages(ImageNotes stored, long nowMillis) {
+    imageByTask = new TreeMap<>(stored.users());
+    for (ImageNotes.Note note : stored.images()) {
       Image image = new Image(note.id(), note.bytes(), nowMillis - note.idleMillis());
       byId.put(image.id, image);
-      note.keys().forEach(key -> name(image, key));
+      note.keys().forEach(key -> addName(image, key));
     }
     changed = false;
   }
 
-  void pulled(ImageStore.Pulled pull, long nowMillis) {
+  void onPulled(ImageStore.Pulled pull, long nowMillis) {
     Image former = byKey.get(pull.key());
     if (former != null && !former.id.equals(pull.id())) { // the tag has moved
       former.keys.remove(pull.key());
       byKey.remove(pull.key());
       changed = true;
     }
-    if (pull.fresh()) {
+    if (pull.isNew()) {
       byId.putIfAbsent(pull.id(), new Image(pull.id(), pull.bytes(), nowMillis));
     }
     Image image = byId.get(pull.id());
     if (image != null) {
-      name(image, ImageReference.key(image.id));
-      pull.added().forEach(key -> name(image, key));
-      use(image, nowMillis);
+      addName(image, ImageReference.key(image.id));
+      pull.added().forEach(key -> addName(image, key));
+      markUsed(image, nowMillis);
     }
     if (byId.size() > MAX) {
       forget(Collections.min(byId.values(), OLDEST_FIRST));
     }
   }
 
-  private void name(Image image, String key) {
+  private void addName(Image image, String key) {
     if (image.nameChars() + key.length() <= MAX_NAME_CHARS && image.keys.add(key)) {
       byKey.put(key, image);
       changed = true;
@@ -92,28 +92,28 @@ final class PulledImages {
   }
 
   /** Each live task uses the image that it names, and the one that its container was made of. */
-  void usedBy(Map<TaskId, LocalTask> tasks, long nowMillis) {
-    users.values().forEach(id -> get(id).ifPresent(image -> use(image, nowMillis)));
-    users.keySet().retainAll(tasks.keySet());
+  void markUsedBy(Map<TaskId, LocalTask> tasks, long nowMillis) {
+    imageByTask.values().forEach(id -> get(id).ifPresent(image -> markUsed(image, nowMillis)));
+    imageByTask.keySet().retainAll(tasks.keySet());
     Map<String, String> keys = new HashMap<>();
     for (LocalTask task : tasks.values()) {
       if (task.state().isTerminal()) {
-        users.remove(task.id());
+        imageByTask.remove(task.id());
         continue;
       }
       String name =
           task.assigned().task().spec().flatMap(spec -> spec.containerOrEmpty().image()).orElse("");
       Image image = byKey.get(keys.computeIfAbsent(name, ImageReference::key));
       if (image != null) {
-        use(image, nowMillis);
+        markUsed(image, nowMillis);
         if (task.state().isAfter(TaskState.PREPARING)) {
-          users.putIfAbsent(task.id(), image.id);
+          imageByTask.putIfAbsent(task.id(), image.id);
         }
       }
     }
   }
 
-  void use(Image image, long nowMillis) {
+  void markUsed(Image image, long nowMillis) {
     changed |= nowMillis - image.usedMillis > LONG_IDLE_MILLIS;
     image.usedMillis = nowMillis;
   }
@@ -150,7 +150,7 @@ final class PulledImages {
                         image.bytes,
                         nowMillis - image.usedMillis))
             .toList(),
-        new TreeMap<>(users),
+        new TreeMap<>(imageByTask),
         removed);
   }
 }

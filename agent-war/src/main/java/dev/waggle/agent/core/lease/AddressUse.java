@@ -42,7 +42,7 @@ public record AddressUse(Optional<Subnet> range, List<StandaloneEndpoint> contai
   }
 
   /** Whether no container with the address runs, or may be started by the engine itself. */
-  boolean canSpare(String ip) {
+  boolean canRelease(String ip) {
     return containers.stream()
         .filter(one -> one.fixed().equals(Optional.of(ip)))
         .allMatch(one -> one.state() != State.ACTIVE && one.manual());
@@ -72,7 +72,7 @@ public record AddressUse(Optional<Subnet> range, List<StandaloneEndpoint> contai
         .count();
   }
 
-  long abandoned() {
+  long stoppedWithFixedIp() {
     return containers.stream()
         .filter(one -> one.state() != State.ACTIVE && one.fixed().isPresent())
         .count();

@@ -18,12 +18,12 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
   /** Returns this machine's slice of the subnet, from which the engine assigns addresses itself. */
   Optional<Subnet> slice() {
     return addressUse.range().isPresent()
-        ? addressUse.range().filter(Slices.here(site, row)::contains)
+        ? addressUse.range().filter(Slices.ofMachine(site, row)::contains)
         : Slices.forNewNetwork(site, row);
   }
 
   /** How many more containers the engine can start without a fixed address. */
-  long room() {
+  long freeInSlice() {
     long broadcast = Subnet.of(row.subnet()).last();
     return slice()
         .map(
@@ -40,14 +40,14 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
 
   /** Whether the address lies in a slice of this machine, even one that the leader wants back. */
   boolean isInSlice(String ip) {
-    return Slices.here(site, row).stream().anyMatch(slice -> slice.contains(Ipv4.number(ip)));
+    return Slices.ofMachine(site, row).stream().anyMatch(slice -> slice.contains(Ipv4.number(ip)));
   }
 
   /** The leases of this machine's nodes. */
   Stream<MemberRow> leases() {
-    List<NodeId> here = Machine.nodes(site);
+    List<NodeId> localNodes = Machine.nodes(site);
     return site.table().members().stream()
-        .filter(member -> member.isLease() && here.contains(member.node()))
+        .filter(member -> member.isLease() && localNodes.contains(member.node()))
         .filter(member -> member.addressOn(row.id()).isPresent());
   }
 
@@ -56,7 +56,7 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
   }
 
   /** Names the gateway, service or task that has the address. These never give it up on request. */
-  Optional<String> lastingHolder(String ip) {
+  Optional<String> permanentHolder(String ip) {
     if (ip.equals(row.gateway())) {
       return Optional.of("the gateway");
     }
@@ -74,14 +74,14 @@ record Addresses(Site site, NetworkRow row, AddressUse addressUse) {
 
   /** The other machine that has the address for its standalone containers. */
   Optional<String> otherHolder(String ip) {
-    List<NodeId> here = Machine.nodes(site);
+    List<NodeId> localNodes = Machine.nodes(site);
     for (MemberRow member : site.table().members()) {
-      if (!here.contains(member.node()) && has(member, ip)) {
+      if (!localNodes.contains(member.node()) && has(member, ip)) {
         return Optional.of("a container on node " + hostname(member.node()));
       }
     }
     return row.slices().entrySet().stream()
-        .filter(slice -> !here.contains(new NodeId(slice.getKey())))
+        .filter(slice -> !localNodes.contains(new NodeId(slice.getKey())))
         .filter(slice -> Subnet.of(slice.getValue()).contains(Ipv4.number(ip)))
         .findFirst()
         .map(

@@ -27,13 +27,13 @@ public final class LeaseBook {
   static final long TICKET_MILLIS = 11 * 60_000;
 
   private final Map<String, Ticket> tickets = new LinkedHashMap<>();
-  private final Set<String> done = new HashSet<>();
+  private final Set<String> completed = new HashSet<>();
 
   /** Addresses that stopped containers gave up until their next start. The table may lag. */
   private final Set<MemberRow.Address> yielded = new HashSet<>();
 
-  private Map<NetworkId, AddressUse> found = Map.of();
-  private LeaseClaims last = LeaseClaims.NONE;
+  private Map<NetworkId, AddressUse> useByNetwork = Map.of();
+  private LeaseClaims lastClaims = LeaseClaims.NONE;
 
   /** The networks that take standalone containers. */
   public static List<NetworkRow> networksOf(Site site) {
@@ -61,38 +61,39 @@ public final class LeaseBook {
       tickets.remove(id);
       return new AttachAnswer.Refused(404, "network not found");
     }
-    Ticket.Circumstances now =
-        new Ticket.Circumstances(
+    Ticket.Inputs inputs =
+        new Ticket.Inputs(
             hasLeader,
             ticket
-                .wanted()
+                .requestedIp()
                 .filter(ip -> !yielded.contains(MemberRow.Address.of(ticket.network(), ip)))
-                .filter(ip -> used(network.get()).anyMatch(ip::equals))
+                .filter(ip -> usedIps(network.get()).anyMatch(ip::equals))
                 .isPresent(),
-            on(ticket.network()).filter(Ticket::startsInSlice).count(),
-            networks(network.get().site()).flatMap(this::used).count() >= LeaseClaims.MAX_ADDRESSES,
+            ticketsOn(ticket.network()).filter(Ticket::startsInSlice).count(),
+            networks(network.get().site()).flatMap(this::usedIps).count()
+                >= LeaseClaims.MAX_ADDRESSES,
             nowMillis);
-    AttachAnswer admission = ticket.decide(network.get(), now);
+    AttachAnswer admission = ticket.decide(network.get(), inputs);
     if (admission instanceof AttachAnswer.Refused) {
       tickets.remove(id);
     }
-    ticket.held().ifPresent(ip -> yielded.remove(MemberRow.Address.of(ticket.network(), ip)));
+    ticket.grantedIp().ifPresent(ip -> yielded.remove(MemberRow.Address.of(ticket.network(), ip)));
     return admission;
   }
 
   /** Completes a ticket: the engine has attached the container, or has refused it. */
-  public void done(String id) {
+  public void complete(String id) {
     if (tickets.containsKey(id)) {
-      done.add(id);
+      completed.add(id);
     }
   }
 
   /** Returns the completed and expired tickets. A container listing that starts now ends them. */
-  public Set<String> ending(long nowMillis) {
+  public Set<String> finishedTickets(long nowMillis) {
     return tickets.entrySet().stream()
         .filter(
             ticket ->
-                done.contains(ticket.getKey())
+                completed.contains(ticket.getKey())
                     || nowMillis - ticket.getValue().openedMillis() >= TICKET_MILLIS)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
@@ -101,28 +102,32 @@ public final class LeaseBook {
   /**
    * Applies a container listing from the engine.
    *
-   * @param ended the result of {@link #ending} from before the listing started
+   * @param ended the result of {@link #finishedTickets} from before the listing started
    */
-  public void listed(Map<NetworkId, AddressUse> uses, Set<String> ended) {
-    found = Map.copyOf(uses);
+  public void onListed(Map<NetworkId, AddressUse> uses, Set<String> ended) {
+    useByNetwork = Map.copyOf(uses);
     tickets.keySet().removeAll(ended);
-    done.removeAll(ended);
+    completed.removeAll(ended);
     yielded.removeIf(
-        at -> found.getOrDefault(at.network(), AddressUse.NONE).fixed().noneMatch(at.ip()::equals));
+        at ->
+            useByNetwork
+                .getOrDefault(at.network(), AddressUse.NONE)
+                .fixed()
+                .noneMatch(at.ip()::equals));
   }
 
   /** Returns the networks with a pending attachment, which therefore need their bridge. */
-  public Set<NetworkId> awaited() {
+  public Set<NetworkId> awaitedNetworks() {
     return tickets.values().stream().map(Ticket::network).collect(Collectors.toSet());
   }
 
   /** Whether there is no ticket, network or container, so that the engine need not be polled. */
   public boolean isEmpty() {
-    return tickets.isEmpty() && found.values().stream().allMatch(AddressUse.NONE::equals);
+    return tickets.isEmpty() && useByNetwork.values().stream().allMatch(AddressUse.NONE::equals);
   }
 
   public boolean hasBridge(NetworkId network) {
-    return found.getOrDefault(network, AddressUse.NONE).range().isPresent();
+    return useByNetwork.getOrDefault(network, AddressUse.NONE).range().isPresent();
   }
 
   /**
@@ -133,32 +138,32 @@ public final class LeaseBook {
    * @param stored the site that a restart would begin with
    */
   public Optional<LeaseClaims> claims(Site site, Optional<Site> stored) {
-    if (!networksOf(site).stream().map(NetworkRow::id).allMatch(found::containsKey)) {
+    if (!networksOf(site).stream().map(NetworkRow::id).allMatch(useByNetwork::containsKey)) {
       return Optional.empty();
     }
     List<LeaseClaims.Kept> kept = new ArrayList<>();
     List<NetworkId> returned = new ArrayList<>();
     for (Addresses network :
         networks(site).filter(one -> one.row().leasing().isPresent()).toList()) {
-      List<String> ips = toKeep(network);
+      List<String> ips = ipsToKeep(network);
       if (!ips.isEmpty()) {
         kept.add(new LeaseClaims.Kept(network.row().id(), ips));
       }
-      if (returns(network, stored)) {
+      if (canReturnSlice(network, stored)) {
         returned.add(network.row().id());
       }
     }
     List<LeaseClaims.Request> requests =
         tickets.values().stream().flatMap(ticket -> ticket.request().stream()).toList();
-    if (!last.equals(new LeaseClaims(kept, requests, returned, last.serial()))) {
-      last = new LeaseClaims(kept, requests, returned, last.serial() + 1);
+    if (!lastClaims.equals(new LeaseClaims(kept, requests, returned, lastClaims.serial()))) {
+      lastClaims = new LeaseClaims(kept, requests, returned, lastClaims.serial() + 1);
     }
-    return Optional.of(last);
+    return Optional.of(lastClaims);
   }
 
   /** Returns the leases to keep, except those that another node on the same engine holds. */
-  private List<String> toKeep(Addresses network) {
-    Set<String> beside =
+  private List<String> ipsToKeep(Addresses network) {
+    Set<String> siblingLeases =
         network
             .leases()
             .filter(lease -> !lease.node().equals(network.site().self()))
@@ -166,24 +171,29 @@ public final class LeaseBook {
             .map(MemberRow.Address::ip)
             .collect(Collectors.toSet());
     NetworkId id = network.row().id();
-    yields(network).forEach(ip -> yielded.add(MemberRow.Address.of(id, ip)));
-    return used(network)
+    ipsToYield(network).forEach(ip -> yielded.add(MemberRow.Address.of(id, ip)));
+    return usedIps(network)
         .filter(
             ip ->
                 !yielded.contains(MemberRow.Address.of(id, ip))
                     || network.addressUse().isActiveAt(ip))
-        .filter(ip -> network.isHostAddress(ip) && !network.isInSlice(ip) && !beside.contains(ip))
+        .filter(
+            ip ->
+                network.isHostAddress(ip) && !network.isInSlice(ip) && !siblingLeases.contains(ip))
         .sorted()
         .toList();
   }
 
   /** Returns the addresses of stopped containers that another machine wants, as Docker allows. */
-  private Set<String> yields(Addresses network) {
+  private Set<String> ipsToYield(Addresses network) {
     return network.row().leasing().stream()
         .flatMap(leasing -> leasing.wanted().stream())
         .filter(ip -> network.addressUse().fixed().anyMatch(ip::equals))
-        .filter(network.addressUse()::canSpare)
-        .filter(ip -> on(network.row().id()).noneMatch(one -> one.held().equals(Optional.of(ip))))
+        .filter(network.addressUse()::canRelease)
+        .filter(
+            ip ->
+                ticketsOn(network.row().id())
+                    .noneMatch(one -> one.grantedIp().equals(Optional.of(ip))))
         .collect(Collectors.toSet());
   }
 
@@ -191,7 +201,7 @@ public final class LeaseBook {
    * Whether this node can give back its slice of the subnet, which the leader has recalled. The
    * recall must be on disk first, or after a crash the older table would offer the slice again.
    */
-  private boolean returns(Addresses network, Optional<Site> stored) {
+  private boolean canReturnSlice(Addresses network, Optional<Site> stored) {
     Site site = network.site();
     NetworkRow row = network.row();
     Optional<Subnet> slice = Slices.of(site.self(), row);
@@ -206,23 +216,23 @@ public final class LeaseBook {
     return isRecalled
         && isUnused
         && slice
-            .filter(own -> used(network).noneMatch(ip -> own.contains(Ipv4.number(ip))))
+            .filter(own -> usedIps(network).noneMatch(ip -> own.contains(Ipv4.number(ip))))
             .isPresent();
   }
 
-  private Stream<String> used(Addresses network) {
+  private Stream<String> usedIps(Addresses network) {
     return Stream.concat(
             network.addressUse().fixed(),
-            on(network.row().id()).flatMap(ticket -> ticket.held().stream()))
+            ticketsOn(network.row().id()).flatMap(ticket -> ticket.grantedIp().stream()))
         .distinct();
   }
 
-  private Stream<Ticket> on(NetworkId network) {
+  private Stream<Ticket> ticketsOn(NetworkId network) {
     return tickets.values().stream().filter(ticket -> ticket.network().equals(network));
   }
 
   private Stream<Addresses> networks(Site site) {
     return networksOf(site).stream()
-        .map(row -> new Addresses(site, row, found.getOrDefault(row.id(), AddressUse.NONE)));
+        .map(row -> new Addresses(site, row, useByNetwork.getOrDefault(row.id(), AddressUse.NONE)));
   }
 }

@@ -13,7 +13,7 @@ public final class Slices {
   private Slices() {}
 
   /** Returns all slices of this machine, including those that the leader has recalled. */
-  public static List<Subnet> here(Site site, NetworkRow row) {
+  public static List<Subnet> ofMachine(Site site, NetworkRow row) {
     return Machine.nodes(site).stream().flatMap(node -> of(node, row).stream()).toList();
   }
 

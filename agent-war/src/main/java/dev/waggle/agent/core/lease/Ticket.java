@@ -24,17 +24,17 @@ final class Ticket {
   static final long ANSWER_MILLIS = 5_000;
 
   /** The extra wait after a refusal, in which other nodes may release unused addresses. */
-  static final long RETURN_MILLIS = 4_000;
+  static final long RELEASE_WAIT_MILLIS = 4_000;
 
   /** A create takes no lease once this many stopped containers hold one, as after cron jobs. */
-  static final int MAX_ABANDONED = 16;
+  static final int MAX_STOPPED = 16;
 
   private final String id;
   private final Attach attach;
   private final long openedMillis;
   private OptionalLong refusedMillis = OptionalLong.empty();
   private Optional<Granted> granted = Optional.empty();
-  private boolean asks;
+  private boolean needsLease;
 
   /**
    * The inputs of a decision other than the network.
@@ -44,7 +44,7 @@ final class Ticket {
    * @param starting other containers that the engine is giving an address of its choice
    * @param full whether the node has as many leases as it may
    */
-  record Circumstances(
+  record Inputs(
       boolean hasLeader, boolean alreadyHeld, long starting, boolean full, long nowMillis) {}
 
   Ticket(String id, Attach attach, long nowMillis) {
@@ -53,30 +53,30 @@ final class Ticket {
     this.openedMillis = nowMillis;
   }
 
-  AttachAnswer decide(Addresses network, Circumstances now) {
+  AttachAnswer decide(Addresses network, Inputs inputs) {
     if (refusedMillis.isEmpty()
-        && (now.full()
+        && (inputs.full()
             || network.row().leasing().filter(l -> l.refused().contains(id)).isPresent())) {
-      refusedMillis = OptionalLong.of(now.nowMillis());
+      refusedMillis = OptionalLong.of(inputs.nowMillis());
     }
     AttachAnswer admission =
         network
             .leases()
-            .filter(lease -> lease.answers(id))
+            .filter(lease -> lease.isLeaseFor(id))
             .findFirst()
             .<AttachAnswer>map(lease -> new Granted(lease.addressOn(attach.network())))
             .orElseGet(
                 () ->
                     attach
                         .ip()
-                        .map(ip -> chosen(network, ip, now))
-                        .orElseGet(() -> any(network, now)));
+                        .map(ip -> decideFixedIp(network, ip, inputs))
+                        .orElseGet(() -> decideAnyIp(network, inputs)));
     granted = admission instanceof Granted yes ? Optional.of(yes) : Optional.empty();
-    asks = admission instanceof Waiting && !now.full();
+    needsLease = admission instanceof Waiting && !inputs.full();
     return admission;
   }
 
-  private AttachAnswer chosen(Addresses network, String ip, Circumstances now) {
+  private AttachAnswer decideFixedIp(Addresses network, String ip, Inputs inputs) {
     if (!network.isHostAddress(ip)) {
       return new Refused(
           400,
@@ -88,15 +88,15 @@ final class Ticket {
     }
     // An unused lease is not trusted: a report that releases it may be in flight.
     if (network.slice().filter(slice -> slice.contains(Ipv4.number(ip))).isPresent()
-        || (now.alreadyHeld()
+        || (inputs.alreadyHeld()
             && (network.isInSlice(ip) || network.leases().anyMatch(one -> network.has(one, ip))))) {
       return new Granted(attach.ip());
     }
-    Optional<String> lasting = network.lastingHolder(ip);
-    if (mayAsk(network, now) && (lasting.isEmpty() || refusedMillis.isEmpty())) {
+    Optional<String> owner = network.permanentHolder(ip);
+    if (mayAsk(network, inputs) && (owner.isEmpty() || refusedMillis.isEmpty())) {
       return new Waiting();
     }
-    return lasting
+    return owner
         .or(() -> network.otherHolder(ip))
         .or(() -> Optional.of("the swarm").filter(any -> refusedMillis.isPresent()))
         .map(holder -> refused(409, network, "Address already in use: " + holder + " has " + ip))
@@ -104,43 +104,43 @@ final class Ticket {
   }
 
   /** A container that is only created needs no address yet: its start asks again. */
-  private AttachAnswer any(Addresses network, Circumstances now) {
-    boolean fits = attach.step() == Step.CREATE || network.room() > 0;
+  private AttachAnswer decideAnyIp(Addresses network, Inputs inputs) {
+    boolean fits = attach.step() == Step.CREATE || network.freeInSlice() > 0;
     boolean prefersSlice =
         switch (attach.step()) {
-          case CREATE -> network.addressUse().abandoned() >= MAX_ABANDONED;
+          case CREATE -> network.addressUse().stoppedWithFixedIp() >= MAX_STOPPED;
           case CONNECT -> false;
-          case START -> network.room() > now.starting();
+          case START -> network.freeInSlice() > inputs.starting();
         };
-    if (fits && (prefersSlice || refusedMillis.isPresent() || !mayAsk(network, now))) {
+    if (fits && (prefersSlice || refusedMillis.isPresent() || !mayAsk(network, inputs))) {
       return new Granted(Optional.empty());
     }
-    boolean leases = network.row().leasing().isPresent();
-    if (leases && !isOverdue(now)) {
+    boolean canLease = network.row().leasing().isPresent();
+    if (canLease && !isOverdue(inputs)) {
       return new Waiting();
     }
     String why =
-        now.full()
+        inputs.full()
             ? "this node has "
                 + LeaseClaims.MAX_ADDRESSES
                 + " addresses: remove containers that have ended"
             : refusedMillis.isPresent()
                 ? "remove containers that have ended, or create the network with a larger --subnet"
-                : leases
+                : canLease
                     ? "this node has none left, and no leader answers"
                     : "this node has none left: upgrade all managers to give it more";
     return refused(
         503, network, "could not find an available IP in " + network.row().subnet() + ": " + why);
   }
 
-  private boolean mayAsk(Addresses network, Circumstances now) {
-    return now.hasLeader() && network.row().leasing().isPresent() && !isOverdue(now);
+  private boolean mayAsk(Addresses network, Inputs inputs) {
+    return inputs.hasLeader() && network.row().leasing().isPresent() && !isOverdue(inputs);
   }
 
-  private boolean isOverdue(Circumstances now) {
+  private boolean isOverdue(Inputs inputs) {
     return refusedMillis.isPresent()
-        ? now.nowMillis() >= refusedMillis.getAsLong() + RETURN_MILLIS
-        : now.nowMillis() >= openedMillis + ANSWER_MILLIS;
+        ? inputs.nowMillis() >= refusedMillis.getAsLong() + RELEASE_WAIT_MILLIS
+        : inputs.nowMillis() >= openedMillis + ANSWER_MILLIS;
   }
 
   private static AttachAnswer refused(int status, Addresses network, String why) {
@@ -151,7 +151,7 @@ final class Ticket {
     return attach.network();
   }
 
-  Optional<String> wanted() {
+  Optional<String> requestedIp() {
     return attach.ip();
   }
 
@@ -159,16 +159,16 @@ final class Ticket {
     return openedMillis;
   }
 
-  Optional<String> held() {
+  Optional<String> grantedIp() {
     return granted.flatMap(Granted::ip);
   }
 
   boolean startsInSlice() {
-    return attach.step() != Step.CREATE && granted.isPresent() && held().isEmpty();
+    return attach.step() != Step.CREATE && granted.isPresent() && grantedIp().isEmpty();
   }
 
   Optional<LeaseClaims.Request> request() {
     return Optional.of(new LeaseClaims.Request(id, attach.network(), attach.ip()))
-        .filter(any -> asks);
+        .filter(any -> needsLease);
   }
 }

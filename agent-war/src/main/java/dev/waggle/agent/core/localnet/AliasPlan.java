@@ -26,9 +26,9 @@ public final class AliasPlan {
   public static List<Reconnect> steps(Site site, Map<String, Connected> running) {
     List<Reconnect> steps = new ArrayList<>();
     for (MemberRow task : Machine.tasks(site)) {
-      Connected seen = running.get(task.id());
-      if (seen != null) {
-        site.table().networks().forEach(on -> step(site, task, seen, on).ifPresent(steps::add));
+      Connected actual = running.get(task.id());
+      if (actual != null) {
+        site.table().networks().forEach(on -> step(site, task, actual, on).ifPresent(steps::add));
       }
     }
     steps.sort(Comparator.comparing(step -> step.aliases().isEmpty()));
@@ -44,21 +44,21 @@ public final class AliasPlan {
   }
 
   private static Optional<Reconnect> step(
-      Site site, MemberRow task, Connected seen, NetworkRow network) {
+      Site site, MemberRow task, Connected actual, NetworkRow network) {
     Optional<String> ip = task.addressOn(network.id());
     if (ip.isEmpty()) {
       return Optional.empty();
     }
     List<String> names = names(site, task, network);
     boolean serves = task.duty() == Duty.SERVING;
-    List<String> held = seen.aliases().get(network.id());
+    List<String> current = actual.aliases().get(network.id());
     // A reconnect would close the container's host ports, and change the ephemeral ones.
-    boolean leftAlone = names.isEmpty() || task.duty() == Duty.COMING || seen.hasHostPorts();
-    if (held != null && (leftAlone || ServiceAliases.areAmong(held) == serves)) {
+    boolean leftAlone = names.isEmpty() || task.duty() == Duty.COMING || actual.hasHostPorts();
+    if (current != null && (leftAlone || ServiceAliases.areAmong(current) == serves)) {
       return Optional.empty();
     }
     return Optional.of(
-        new Reconnect(task, seen.container(), network, ip.get(), serves ? names : List.of()));
+        new Reconnect(task, actual.container(), network, ip.get(), serves ? names : List.of()));
   }
 
   /** Returns the task's aliases: none on ingress, and none once the service is removed. */

@@ -40,10 +40,10 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
   /**
    * Returns all ports to forward. A node with a loopback address binds them on 127.0.0.1 only.
    *
-   * @param admitted ids of the tasks that have finished connecting to their networks
+   * @param readyTasks ids of the tasks that have finished connecting to their networks
    */
   public static Map<Entrance, Forwarding> of(
-      Site site, List<NetworkId> ingress, Set<String> admitted) {
+      Site site, List<NetworkId> ingress, Set<String> readyTasks) {
     String address = Machine.isOnLoopback(site) ? "127.0.0.1" : "0.0.0.0";
     List<MemberRow> tasks = Machine.tasks(site);
     Map<Entrance, Forwarding> all = new HashMap<>();
@@ -54,7 +54,7 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
               tasks.stream().filter(t -> t.service().equals(Optional.of(service.id()))).toList();
           List<Target> targets =
               own.stream()
-                  .filter(t -> t.duty() == MemberRow.Duty.SERVING && admitted.contains(t.id()))
+                  .filter(t -> t.duty() == MemberRow.Duty.SERVING && readyTasks.contains(t.id()))
                   .flatMap(task -> targets(task, ingress, port))
                   .toList();
           all.put(

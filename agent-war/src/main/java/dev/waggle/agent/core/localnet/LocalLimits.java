@@ -16,9 +16,9 @@ public final class LocalLimits {
   /**
    * Returns one warning for each limit that applies.
    *
-   * @param engineApart whether the engine's networks are out of this node's reach
+   * @param engineUnreachable whether the engine's networks are out of this node's reach
    */
-  public static List<String> of(Site site, boolean engineApart) {
+  public static List<String> of(Site site, boolean engineUnreachable) {
     NetworkTable table = site.table();
     List<String> lines = new ArrayList<>();
     table.nodes().stream()
@@ -40,7 +40,7 @@ public final class LocalLimits {
         .filter(port -> port.protocol() == PortProtocol.SCTP)
         .map(port -> "port " + port.published() + "/sctp is closed: publish it with mode=host")
         .forEach(lines::add);
-    if (engineApart && !ports.isEmpty()) {
+    if (engineUnreachable && !ports.isEmpty()) {
       lines.add(
           "published ports are closed, since this node cannot reach the engine's containers (Docker Desktop, or a rootless engine): publish them with mode=host");
     }
@@ -53,7 +53,7 @@ public final class LocalLimits {
    * @param inUse whether another socket has it
    * @param why the operating system's error message
    */
-  public static String closed(
+  public static String bindWarning(
       Forwarding.Entrance entrance, String service, boolean inUse, String why) {
     String port = "port " + entrance + " of service " + service;
     if (inUse) {

@@ -14,7 +14,7 @@ import java.util.Map;
  */
 final class BackendOrder {
   /** Services with at most this many tasks are simply sorted again. */
-  static final int FEW = 64;
+  static final int MAX_SORTED = 64;
 
   private BackendOrder() {}
 
@@ -22,44 +22,44 @@ final class BackendOrder {
    * @param machine rotates the order, so that machines do not all start with the same task
    * @throws IllegalArgumentException if a removed task is not in the list
    */
-  static <T> List<T> changed(
-      List<T> held, CollectionDiff<T> change, Comparator<T> order, int machine) {
+  static <T> List<T> applyDiff(
+      List<T> current, CollectionDiff<T> change, Comparator<T> order, int machine) {
     CollectionDiff<T> net = change.net(order);
     if (net.isEmpty()) {
-      return held;
+      return current;
     }
-    List<T> turns = new ArrayList<>(held);
-    List<Integer> free = positions(turns, net.removed());
+    List<T> backends = new ArrayList<>(current);
+    List<Integer> free = positions(backends, net.removed());
     int reused = Math.min(free.size(), net.added().size());
     for (int i = 0; i < reused; i++) {
-      turns.set(free.get(i), net.added().get(i));
+      backends.set(free.get(i), net.added().get(i));
     }
-    turns.addAll(net.added().subList(reused, net.added().size()));
+    backends.addAll(net.added().subList(reused, net.added().size()));
     for (int i = free.size() - 1; i >= reused; i--) {
-      turns.set(free.get(i), turns.get(turns.size() - 1));
-      turns.remove(turns.size() - 1);
+      backends.set(free.get(i), backends.get(backends.size() - 1));
+      backends.remove(backends.size() - 1);
     }
-    if (turns.size() <= FEW || held.size() <= FEW) {
-      turns.sort(order);
-      Collections.rotate(turns, machine);
+    if (backends.size() <= MAX_SORTED || current.size() <= MAX_SORTED) {
+      backends.sort(order);
+      Collections.rotate(backends, machine);
     }
-    return Collections.unmodifiableList(turns);
+    return Collections.unmodifiableList(backends);
   }
 
-  private static <T> List<Integer> positions(List<T> turns, List<T> tasks) {
-    Map<T, Integer> left = new HashMap<>();
-    tasks.forEach(task -> left.merge(task, 1, Integer::sum));
+  private static <T> List<Integer> positions(List<T> backends, List<T> tasks) {
+    Map<T, Integer> remaining = new HashMap<>();
+    tasks.forEach(task -> remaining.merge(task, 1, Integer::sum));
     List<Integer> found = new ArrayList<>();
-    for (int i = 0; i < turns.size() && !left.isEmpty(); i++) {
-      T task = turns.get(i);
-      if (left.containsKey(task)) {
-        left.merge(task, -1, Integer::sum);
-        left.remove(task, 0);
+    for (int i = 0; i < backends.size() && !remaining.isEmpty(); i++) {
+      T task = backends.get(i);
+      if (remaining.containsKey(task)) {
+        remaining.merge(task, -1, Integer::sum);
+        remaining.remove(task, 0);
         found.add(i);
       }
     }
-    if (!left.isEmpty()) {
-      throw new IllegalArgumentException("not in the load balancer: " + left.keySet());
+    if (!remaining.isEmpty()) {
+      throw new IllegalArgumentException("not in the load balancer: " + remaining.keySet());
     }
     return found;
   }

@@ -12,7 +12,7 @@ import java.util.function.Function;
  */
 final class Balancer {
   private final RuleTable ip;
-  private final String pick;
+  private final String pickChain;
   private final String map;
   private final Map<String, TaskElements.Tasks> services = new HashMap<>();
 
@@ -45,24 +45,24 @@ final class Balancer {
           "meta l4proto { tcp, udp, sctp } dnat ip addr . port to");
 
   /**
-   * @param longLived the rule that sets the conntrack timeouts, if the kernel supports it
+   * @param timeoutRule the rule that sets the conntrack timeouts, if the kernel supports it
    */
-  Balancer(RuleTable ip, Kind kind, Optional<String> longLived) {
+  Balancer(RuleTable ip, Kind kind, Optional<String> timeoutRule) {
     this.ip = ip;
-    pick = "pick-" + kind.name();
+    pickChain = "pick-" + kind.name();
     map = kind.name();
     ip.map(map, "type " + kind.types());
     String translate =
         "%s %s . meta priority map @%s".formatted(kind.translation(), kind.key(), kind.name());
-    longLived.ifPresent(rule -> ip.rules(pick, rule));
+    timeoutRule.ifPresent(rule -> ip.rules(pickChain, rule));
     // A packet may get its number under the old rules and look it up under the new. So fall back to
     // target 0, then drop: one untranslated packet would break its whole connection.
-    ip.rules(pick, translate, "meta priority set 0:0", translate, "drop");
+    ip.rules(pickChain, translate, "meta priority set 0:0", translate, "drop");
   }
 
   /** Ends the chain with the round-robin choice among a service's targets, at least one. */
   <T> void add(String chain, String service, List<T> choices, Function<T, String> target) {
-    ip.rules(chain, "meta priority set numgen inc mod " + choices.size() + " goto " + pick);
+    ip.rules(chain, "meta priority set numgen inc mod " + choices.size() + " goto " + pickChain);
     services.put(
         service,
         new TaskElements.Tasks(

@@ -40,21 +40,21 @@ final class DataPathRules {
     Consumer<String> machines = outer.set("machines", "type " + outer.addressType());
     for (NodeRow other : plan.machines().others()) {
       machines.accept(other.address());
-      other.otherAddresses().stream().filter(outer::takes).forEach(machines);
+      other.otherAddresses().stream().filter(outer::matchesFamily).forEach(machines);
     }
-    ip.object("counter " + TunnelIntake.ARRIVED + " { }");
-    ip.object("counter " + TunnelIntake.PASSED + " { }");
+    ip.object("counter " + TunnelCheck.ARRIVED + " { }");
+    ip.object("counter " + TunnelCheck.PASSED + " { }");
     // This also clears the frame's routing marks, which must not apply to the outer datagram.
     bridge.rules("wrap", "oifname " + ANY_VXLAN + " meta mark set " + Marks.FRAME);
-    byPort(false).forEach(this::plain);
-    byPort(true).forEach(this::encrypted);
+    byPort(false).forEach(this::addPlainRules);
+    byPort(true).forEach(this::addEncryptedRules);
     ip.rules(
         "nobody",
         "iifname " + ANY_TUNNEL + " tcp flags & (syn | ack) == syn reject with tcp reset");
     ip.rules("guard", "oifname " + ANY_TUNNEL + " drop");
   }
 
-  private void plain(int port, List<NetworkRow> networks) {
+  private void addPlainRules(int port, List<NetworkRow> networks) {
     String datagram = "udp dport " + port + " ";
     String frame = datagram + VNI + vnis(networks) + " ";
     // The receiver may have networks that this machine does not know, so any VNI counts. A
@@ -70,14 +70,14 @@ final class DataPathRules {
     outer.rules("first", datagram + "fib daddr type local notrack");
     outer.rules("guard", datagram + toMachine + fromUnknownHost + "drop");
     outer.rules("nobody", frame + fromUnknownHost + "drop");
-    sent(outer, frame + toMachine, datagram + toMachine);
+    filterOutgoing(outer, frame + toMachine, datagram + toMachine);
   }
 
-  private void encrypted(int port, List<NetworkRow> networks) {
+  private void addEncryptedRules(int port, List<NetworkRow> networks) {
     String datagram = "udp dport " + port + " ";
     String tunnelled = datagram + "iifname " + ANY_TUNNEL;
-    ip.rules("first", tunnelled + " counter name " + TunnelIntake.ARRIVED + " notrack");
-    ip.rules("last", tunnelled + " counter name " + TunnelIntake.PASSED);
+    ip.rules("first", tunnelled + " counter name " + TunnelCheck.ARRIVED + " notrack");
+    ip.rules("last", tunnelled + " counter name " + TunnelCheck.PASSED);
     ip.rules("nobody", datagram + "iifname != " + ANY_TUNNEL + " counter drop");
     Map<NetworkId, Set<String>> senders = plan.endpoints().senders();
     // WireGuard vouches for the source address. A machine sends only into its own networks.
@@ -92,7 +92,7 @@ final class DataPathRules {
               + " drop");
     }
     String outgoing = datagram + "oifname " + ANY_TUNNEL + " ";
-    sent(ip, outgoing + VNI + vnis(networks) + " ", outgoing);
+    filterOutgoing(ip, outgoing + VNI + vnis(networks) + " ", outgoing);
   }
 
   /**
@@ -101,7 +101,7 @@ final class DataPathRules {
    * @param ours matches a frame of one of this machine's networks
    * @param any matches each datagram
    */
-  private static void sent(RuleTable table, String ours, String any) {
+  private static void filterOutgoing(RuleTable table, String ours, String any) {
     String unmarked = "meta mark & " + Marks.FRAME + " == 0 ";
     table.rules(
         "firstout",

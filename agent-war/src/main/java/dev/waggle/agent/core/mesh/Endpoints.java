@@ -41,7 +41,7 @@ public final class Endpoints {
 
   private final Layout layout;
   private final List<MemberRow> members;
-  private final List<MemberRow> own;
+  private final List<MemberRow> localMembers;
   private final Bag<Neighbour> neighbours;
 
   /** How many neighbours each machine has on each encrypted network. */
@@ -60,10 +60,10 @@ public final class Endpoints {
     private final CollectionDiff<Neighbour> neighbours = new CollectionDiff<>();
     private final Map<Pool<NetworkId>, CollectionDiff<String>> targets = new HashMap<>();
     private final Map<Pool<HostPort>, CollectionDiff<Backend>> backends = new HashMap<>();
-    private boolean touchesOwn;
+    private boolean touchesLocal;
 
     void add(MemberRow member, Layout layout, boolean added) {
-      touchesOwn |= layout.machines().isHere(member.node());
+      touchesLocal |= layout.machines().isHere(member.node());
       layout.addNeighbours(member, added ? neighbours.added() : neighbours.removed());
       if (member.service().isPresent()) {
         ServiceId service = member.service().get();
@@ -84,12 +84,12 @@ public final class Endpoints {
     List<Neighbour> fixed = layout.fixedNeighbours();
     this.layout = layout;
     members = List.of();
-    own = List.of();
+    localMembers = List.of();
     neighbours =
         new Bag<Neighbour>(one -> one.ip().hashCode(), NEIGHBOURS)
             .changed(new CollectionDiff<>(List.of(), fixed));
     senders = new HashMap<>();
-    count(fixed, layout, 1);
+    countSenders(fixed, layout, 1);
     targets = Map.of();
     backends = Map.of();
   }
@@ -98,26 +98,27 @@ public final class Endpoints {
     this.layout = layout;
     this.members = members;
     Changes changes = new Changes();
-    Predicate<MemberRow> moved = member -> false;
+    Predicate<MemberRow> affected = member -> false;
     if (!layout.equals(before.layout)) {
-      moved = layout.moved(before.layout);
+      affected = layout.affectedMembers(before.layout);
       changes.neighbours.removed().addAll(before.layout.fixedNeighbours());
       changes.neighbours.added().addAll(layout.fixedNeighbours());
     }
-    CollectionDiff<MemberRow> rows = CollectionDiff.between(before.members, members, BY_ID, moved);
+    CollectionDiff<MemberRow> rows =
+        CollectionDiff.between(before.members, members, BY_ID, affected);
     rows.removed().forEach(member -> changes.add(member, before.layout, false));
     rows.added().forEach(member -> changes.add(member, layout, true));
-    own =
-        changes.touchesOwn
+    localMembers =
+        changes.touchesLocal
             ? members.stream().filter(member -> layout.machines().isHere(member.node())).toList()
-            : before.own;
+            : before.localMembers;
     neighbours = before.neighbours.changed(changes.neighbours);
     senders = new HashMap<>(before.senders);
-    count(changes.neighbours.removed(), before.layout, -1);
-    count(changes.neighbours.added(), layout, 1);
+    countSenders(changes.neighbours.removed(), before.layout, -1);
+    countSenders(changes.neighbours.added(), layout, 1);
     int machine = layout.machines().here().number();
-    targets = changed(before.targets, changes.targets, Comparator.naturalOrder(), machine);
-    backends = changed(before.backends, changes.backends, BACKENDS, machine);
+    targets = applyDiffs(before.targets, changes.targets, Comparator.naturalOrder(), machine);
+    backends = applyDiffs(before.backends, changes.backends, BACKENDS, machine);
   }
 
   static Endpoints of(Site site) {
@@ -127,7 +128,7 @@ public final class Endpoints {
 
   /** Incremental {@link #of}. Only the {@link BackendOrder} of large services may differ. */
   Endpoints next(Site site) {
-    Layout next = layout.isOf(site) ? layout : new Layout(site);
+    Layout next = layout.matches(site) ? layout : new Layout(site);
     return next.machines().here().number() == layout.machines().here().number()
         ? new Endpoints(this, next, site.table().members())
         : of(site);
@@ -137,8 +138,8 @@ public final class Endpoints {
     return layout;
   }
 
-  List<MemberRow> own() {
-    return own;
+  List<MemberRow> localMembers() {
+    return localMembers;
   }
 
   /** Returns all addresses on other machines. Neighbours with the same IP share a shard. */
@@ -151,7 +152,7 @@ public final class Endpoints {
     CollectionDiff<MemberRow> rows = CollectionDiff.between(before.members, members, BY_ID);
     Set<String> released = addressesOfTasks(rows.removed());
     released.removeAll(addressesOfTasks(rows.added()));
-    released.removeAll(addressesOfTasks(before.own));
+    released.removeAll(addressesOfTasks(before.localMembers));
     return released;
   }
 
@@ -180,7 +181,7 @@ public final class Endpoints {
     return backends.getOrDefault(new Pool<>(service, port), List.of());
   }
 
-  private void count(List<Neighbour> some, Layout of, int step) {
+  private void countSenders(List<Neighbour> some, Layout of, int step) {
     for (Neighbour one : some) {
       if (of.network(one.network()).orElseThrow().encrypted()) {
         Sender sender = new Sender(one.network(), one.via());
@@ -190,20 +191,23 @@ public final class Endpoints {
     }
   }
 
-  private static <K, T> Map<K, List<T>> changed(
-      Map<K, List<T>> held, Map<K, CollectionDiff<T>> changes, Comparator<T> order, int machine) {
+  private static <K, T> Map<K, List<T>> applyDiffs(
+      Map<K, List<T>> current,
+      Map<K, CollectionDiff<T>> changes,
+      Comparator<T> order,
+      int machine) {
     if (changes.isEmpty()) {
-      return held;
+      return current;
     }
-    Map<K, List<T>> pools = new HashMap<>(held);
+    Map<K, List<T>> pools = new HashMap<>(current);
     changes.forEach(
         (pool, change) -> {
-          List<T> turns =
-              BackendOrder.changed(held.getOrDefault(pool, List.of()), change, order, machine);
-          if (turns.isEmpty()) {
+          List<T> ordered =
+              BackendOrder.applyDiff(current.getOrDefault(pool, List.of()), change, order, machine);
+          if (ordered.isEmpty()) {
             pools.remove(pool);
           } else {
-            pools.put(pool, turns);
+            pools.put(pool, ordered);
           }
         });
     return pools;

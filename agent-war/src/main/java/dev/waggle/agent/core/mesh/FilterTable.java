@@ -41,7 +41,7 @@ record FilterTable(List<String> found) {
   }
 
   /** Returns the index of the first unconditional drop or reject, which acts as the policy. */
-  int beforePolicy(List<String> rules, int from) {
+  int firstDropIndex(List<String> rules, int from) {
     int count = from;
     while (count < rules.size() && target(rules.get(count)).filter(this::refuses).isEmpty()) {
       count++;
@@ -65,10 +65,10 @@ record FilterTable(List<String> found) {
         .map(rule -> rule.group(1));
   }
 
-  /** Returns commands that make these our only rules, after {@code behind} foreign ones. */
-  List<String> place(String chain, int behind, List<String> rules) {
+  /** Returns commands that make these our only rules, after {@code position} foreign ones. */
+  List<String> place(String chain, int position, List<String> rules) {
     List<String> wanted = new ArrayList<>(foreign(chain));
-    wanted.addAll(behind, rules);
+    wanted.addAll(position, rules);
     return arrange(chain, wanted);
   }
 

@@ -69,26 +69,26 @@ public record FirewallLines(List<String> found) {
   /**
    * Commands for {@code iptables-restore --noflush}; none if all is in place.
    *
-   * @param projects the bridges of the engine's own networks
+   * @param engineBridges the bridges of the engine's own networks
    */
-  public List<String> keep(List<String> projects) {
-    return keep(projects, FOR_HOST);
+  public List<String> commands(List<String> engineBridges) {
+    return commands(engineBridges, FOR_HOST);
   }
 
   /** Returns the commands for {@code ip6tables}. They also allow neighbour discovery. */
-  public List<String> keepIpv6(List<String> projects) {
+  public List<String> ipv6Commands(List<String> engineBridges) {
     String icmp = FROM_BRIDGES + " -p ipv6-icmp -m icmp6 --icmpv6-type ";
-    return keep(projects, List.of(icmp + 135, icmp + 136));
+    return commands(engineBridges, List.of(icmp + 135, icmp + 136));
   }
 
-  private List<String> keep(List<String> projects, List<String> input) {
+  private List<String> commands(List<String> engineBridges, List<String> input) {
     List<String> commands = new ArrayList<>();
     List<String> engine = engineChains();
     for (String chain : engine) {
       // Move ours back to the head, where the engine inserts the rules of each new network.
       commands.addAll(table().place(chain, 0, lines(chain, CROSSING, "RETURN")));
     }
-    commands.addAll(forward(projects));
+    commands.addAll(forwardCommands(engineBridges));
     // In Docker these packets bypass INPUT. Still, rules that the operator inserts stay ahead.
     List<String> accepted = lines(INPUT, input, "ACCEPT");
     if (!table().ours(INPUT).equals(accepted)) {
@@ -107,7 +107,7 @@ public record FirewallLines(List<String> found) {
     return found.stream().filter(FilterTable::isOurs).map(FilterTable::deletion).toList();
   }
 
-  private List<String> forward(List<String> projects) {
+  private List<String> forwardCommands(List<String> engineBridges) {
     List<String> commands = new ArrayList<>();
     List<String> wanted = new ArrayList<>(table().foreign(FORWARD));
     int user = wanted.indexOf(TO_USER);
@@ -117,16 +117,16 @@ public record FirewallLines(List<String> found) {
       commands.addAll(List.of(deletion(TO_USER), "-I FORWARD 1 -j " + USER));
     }
     // If a script has duplicated a jump, the first one counts.
-    int behindJumps =
+    int afterJumps =
         wanted.stream()
             .filter(rule -> entersEngine(rule) || entersUser(rule))
             .mapToInt(rule -> wanted.indexOf(rule) + 1)
             .max()
             .orElse(0);
-    int last = table().beforePolicy(wanted, behindJumps);
-    wanted.addAll(last, fromTasks(projects));
-    wanted.addAll(hasEngine() ? behindJumps : last, crossing());
-    guardPorts(wanted, behindJumps);
+    int last = table().firstDropIndex(wanted, afterJumps);
+    wanted.addAll(last, fromTasks(engineBridges));
+    wanted.addAll(hasEngine() ? afterJumps : last, crossingRules());
+    guardPorts(wanted, afterJumps);
     commands.addAll(table().arrange(FORWARD, wanted));
     return commands;
   }
@@ -135,12 +135,12 @@ public record FirewallLines(List<String> found) {
    * Adds our own jump to {@code DOCKER-USER} for published ports, because the engine briefly
    * deletes its jump at times. An ACCEPT follows, so that a rate limit counts no packet twice.
    */
-  private void guardPorts(List<String> wanted, int behindJumps) {
+  private void guardPorts(List<String> wanted, int afterJumps) {
     int user = wanted.indexOf(TO_USER);
     if (user >= 0
         && hasEngine()
         && hasUserRules()
-        && wanted.subList(user + 1, behindJumps).stream().allMatch(FirewallLines::entersEngine)) {
+        && wanted.subList(user + 1, afterJumps).stream().allMatch(FirewallLines::entersEngine)) {
       String rule = "-A FORWARD " + TO_BRIDGES + TRANSLATED + OURS;
       wanted.addAll(user, List.of(rule + USER, rule + "ACCEPT"));
     }
@@ -150,7 +150,7 @@ public record FirewallLines(List<String> found) {
     return table().foreign(USER).stream().anyMatch(rule -> !rule.endsWith(" -j RETURN"));
   }
 
-  private List<String> crossing() {
+  private List<String> crossingRules() {
     List<String> rules = lines(FORWARD, CROSSING, "ACCEPT");
     // If a flush of FORWARD removed the jump to the operator's DOCKER-USER rules, add our own.
     if (found.stream().noneMatch(FirewallLines::entersUser) && hasUserRules()) {
@@ -160,9 +160,9 @@ public record FirewallLines(List<String> found) {
   }
 
   /** Also blocks the engine's bridges, because a restored ruleset may not isolate newer ones. */
-  private List<String> fromTasks(List<String> projects) {
+  private List<String> fromTasks(List<String> engineBridges) {
     List<String> isolated =
-        projects.stream()
+        engineBridges.stream()
             .filter(any -> !engineChains().isEmpty())
             .map(bridge -> FROM_BRIDGES + " -o " + bridge)
             .toList();

@@ -60,7 +60,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
   /** Also includes the local routes that make the host answer ARP for virtual addresses. */
   public static HostRoutes of(MeshPlan plan) {
     HostRoutes all = ofNetworks(plan);
-    plan.answered()
+    plan.arpAddresses()
         .forEach(at -> all.routes.add(new Route(OVERLAYS, true, at.address(), at.device())));
     return all;
   }
@@ -85,7 +85,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
         .toList();
   }
 
-  public HostRoutes and(HostRoutes other) {
+  public HostRoutes union(HostRoutes other) {
     HostRoutes both = new HostRoutes(new HashSet<>(addresses), new HashSet<>(routes));
     both.addresses.addAll(other.addresses);
     both.routes.addAll(other.routes);

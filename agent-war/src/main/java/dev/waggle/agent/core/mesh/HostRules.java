@@ -17,9 +17,9 @@ import java.util.function.Consumer;
  */
 final class HostRules {
   /** Translates the source to the gateway of the outgoing bridge. */
-  static final String AS_GATEWAY = "snat to oifname map @gateways";
+  static final String SNAT_GATEWAY = "snat to oifname map @gateways";
 
-  static final String ENTER = "meta mark set meta mark | " + Marks.OVERLAY;
+  static final String MARK_OVERLAY = "meta mark set meta mark | " + Marks.OVERLAY;
 
   private final MeshPlan plan;
   private final RuleTable ip;
@@ -34,7 +34,7 @@ final class HostRules {
    *
    * @param source the address from which a UDP server of the host replies to a container
    */
-  void gateways(RuleTable arp, Optional<String> source) {
+  void addGatewayRules(RuleTable arp, Optional<String> source) {
     String type = "type ifname : ipv4_addr";
     // The map is not named "gateway", which nft may parse as a keyword in a saved ruleset.
     BiConsumer<String, String> gateway =
@@ -56,11 +56,11 @@ final class HostRules {
     ip.rules("firstout", "oifname " + ANY_BRIDGE + " icmp type redirect drop");
   }
 
-  void steering() {
+  void addMarkRules() {
     ip.rules(
         "inward",
-        "ct direction original ct status dnat " + ENTER,
-        "ct direction reply " + Marks.has(Marks.OVERLAY) + " " + ENTER);
+        "ct direction original ct status dnat " + MARK_OVERLAY,
+        "ct direction reply " + Marks.has(Marks.OVERLAY) + " " + MARK_OVERLAY);
     ip.rules(
         "steer",
         "iifname @bridges ct direction original " + Marks.set(Marks.OVERLAY),
@@ -72,7 +72,7 @@ final class HostRules {
    * Allows the two connections that the host opens itself: {@code docker-proxy} to a container with
    * a host port, and the {@link PeerChecks}.
    */
-  void ownConnections(List<Audit.Proxied> proxied) {
+  void allowHostConnections(List<Audit.Proxied> proxied) {
     Consumer<String> targets = ip.set("proxied", "type ipv4_addr . inet_proto . inet_service");
     proxied.forEach(one -> targets.accept(one.ip() + " . " + one.protocol() + " . " + one.port()));
     Consumer<String> peers = ip.set("peers", "type ipv4_addr");
@@ -83,7 +83,7 @@ final class HostRules {
         "steerout",
         untranslated + "meta skuid 0 ip daddr . meta l4proto . th dport @proxied " + allow,
         untranslated + "ip saddr " + HOST + " ip daddr @peers " + allow,
-        "ct direction original " + Marks.has(Marks.HOST) + " " + ENTER);
+        "ct direction original " + Marks.has(Marks.HOST) + " " + MARK_OVERLAY);
     // Also block sockets bound to a bridge, which need no route. Drop rather than reject, because
     // docker-proxy may connect just before its rule exists, and its next SYN then passes.
     ip.rules(
@@ -94,14 +94,14 @@ final class HostRules {
         .here()
         .ingressAddress()
         .ifPresent(here -> ip.rules("post", own + "ip daddr @peers snat to " + here));
-    ip.rules("post", own + AS_GATEWAY);
+    ip.rules("post", own + SNAT_GATEWAY);
   }
 
   /** Serves published ports on 127.0.0.1 without {@code route_localnet}, which exposes loopback. */
-  void loopback(boolean engineLacksProxy) {
+  void addLoopbackRules(boolean engineLacksProxy) {
     if (engineLacksProxy) {
       // Such an engine DNATs host ports on 127.0.0.1 itself, so the mark must be set earlier.
-      ip.rules("firstout", "ip daddr 127.0.0.0/8 " + ENTER);
+      ip.rules("firstout", "ip daddr 127.0.0.0/8 " + MARK_OVERLAY);
     }
     ip.rules(
         "firstout", "ip saddr 127.0.0.1 meta l4proto . th dport @published ip saddr set " + HOST);
@@ -111,11 +111,12 @@ final class HostRules {
   }
 
   /** Filters what containers send to their host. DNS and virtual addresses are handled earlier. */
-  void input(RuleTable ip6) {
+  void addInputRules(RuleTable ip6) {
     for (NetworkRow network : plan.networks()) {
       // rp_filter is loose, so check sources here. A machine's ingress address fits any ingress.
       List<NetworkRow> sources = network.ingress() ? plan.ingresses() : List.of(network);
-      String own = MeshPlan.any(sources.stream().flatMap(row -> row.subnets().stream()).toList());
+      String own =
+          MeshPlan.nftSet(sources.stream().flatMap(row -> row.subnets().stream()).toList());
       ip.rules("forged", "iifname " + device(network.id()) + " ip saddr != " + own + " drop");
     }
     ip.rules("forged");
@@ -134,7 +135,7 @@ final class HostRules {
    * As in Docker, the operator's NAT rules must see only traffic that leaves an overlay. So traffic
    * inside gets an identity NAT, because the first translation wins. Call it after all other rules.
    */
-  void besideOtherNat() {
+  void addIdentityNat() {
     // Only an IPv4 subnet may hold an address of the host, and some kernels have no fib for IPv6.
     String notHost = ip.isIpv6() ? "" : " fib daddr type != local";
     ip.rules(

@@ -17,17 +17,17 @@ import java.util.function.BiConsumer;
  * client that would need source NAT is left to the port's proxy, and arrives by IPv4.
  */
 final class Ipv6PortRules {
-  static final String COPY = "fib daddr type local dup to " + Ipv6Routes.ENTRY_MACHINE;
+  static final String DUP_TO_ENTRY = "fib daddr type local dup to " + Ipv6Routes.ENTRY_MACHINE;
 
   private final MeshPlan plan;
   private final RuleTable ip6;
-  private final Optional<String> longLived;
+  private final Optional<String> timeoutRule;
   private final List<Ipv6Pool> ingress;
 
-  Ipv6PortRules(MeshPlan plan, RuleTable ip6, Optional<String> longLived) {
+  Ipv6PortRules(MeshPlan plan, RuleTable ip6, Optional<String> timeoutRule) {
     this.plan = plan;
     this.ip6 = ip6;
-    this.longLived = longLived;
+    this.timeoutRule = timeoutRule;
     this.ingress = plan.ingresses().stream().flatMap(row -> row.ipv6().stream()).toList();
   }
 
@@ -38,27 +38,28 @@ final class Ipv6PortRules {
     if (ingress.isEmpty()) {
       return;
     }
-    answersByUdp();
-    PortRules.entryMachines(plan, ip6, bridge);
-    PortRules.remember(
-        plan, ip6, longLived, MeshPlan.any(ingress.stream().map(Ipv6Pool::subnet).toList()));
+    fixUdpReplySource();
+    PortRules.addEntryMaps(plan, ip6, bridge);
+    PortRules.trackEntryMachine(
+        plan, ip6, timeoutRule, MeshPlan.nftSet(ingress.stream().map(Ipv6Pool::subnet).toList()));
     if (!hasModules) {
       return;
     }
-    ports();
+    addPortRules();
     // Replies must return through the machine that the client connected to, even if the client is
     // this machine. A packet to a local address cannot be routed away, so send a copy there.
     ip6.rules(
         "steer",
-        "meta mark & 0xffff0000 == %s iifname @bridges %s drop".formatted(Marks.RELAYED, COPY));
+        "meta mark & 0xffff0000 == %s iifname @bridges %s drop"
+            .formatted(Marks.RELAYED, DUP_TO_ENTRY));
   }
 
-  private void ports() {
+  private void addPortRules() {
     BiConsumer<String, String> ports = ip6.map("ports", "type inet_proto . inet_service : verdict");
-    Balancer balancer = new Balancer(ip6, Balancer.PUBLISHED.forIpv6(), longLived);
-    boolean open = !plan.ipv6Ports().isEmpty() && ingress.size() == plan.ingresses().size();
+    Balancer balancer = new Balancer(ip6, Balancer.PUBLISHED.forIpv6(), timeoutRule);
+    boolean enabled = !plan.ipv6Ports().isEmpty() && ingress.size() == plan.ingresses().size();
     for (MeshPlan.Published one : plan.published()) {
-      if (open && one.keepsClientAddress() && !one.backends().isEmpty()) {
+      if (enabled && one.keepsClientAddress() && !one.backends().isEmpty()) {
         ports.accept(one.port().key(), "goto " + one.port().chain());
         balancer.add(
             one.port().chain(),
@@ -84,7 +85,7 @@ final class Ipv6PortRules {
   }
 
   /** Fixes the source of UDP replies, which a server sends from its default route's address. */
-  private void answersByUdp() {
+  private void fixUdpReplySource() {
     BiConsumer<String, String> answers =
         ip6.map("answers", "type ipv6_addr . inet_service : ipv6_addr");
     for (DualStack network : plan.dualStacks()) {
@@ -95,19 +96,19 @@ final class Ipv6PortRules {
           "first",
           "iifname %s ip6 daddr != %s ip6 saddr set ip6 saddr . udp sport map @answers"
               .formatted(quoted(network.bridge()), network.pool().subnet()));
-      for (MemberRow task : plan.own()) {
-        Optional<String> own = task.addressOn(network.row().id()).map(network.pool()::address);
-        Optional<String> asked =
-            own.flatMap(
+      for (MemberRow task : plan.localMembers()) {
+        Optional<String> taskIp = task.addressOn(network.row().id()).map(network.pool()::address);
+        Optional<String> ingressIp =
+            taskIp.flatMap(
                 any ->
                     task.addresses().stream()
                         .flatMap(at -> onIngress(at.ip()).stream())
                         .findFirst());
         for (MeshPort port : task.ports()) {
-          if (asked.isPresent()
+          if (ingressIp.isPresent()
               && port.protocol() == PortProtocol.UDP
               && MeshPlanner.isPort(port.target())) {
-            answers.accept(own.orElseThrow() + " . " + port.target(), asked.get());
+            answers.accept(taskIp.orElseThrow() + " . " + port.target(), ingressIp.get());
           }
         }
       }

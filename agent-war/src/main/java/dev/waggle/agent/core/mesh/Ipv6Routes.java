@@ -41,7 +41,7 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
       routes.add(route(pool.subnet(), "", network.bridge(), HostRoutes.OVERLAYS));
       routes.add(route(pool.subnet(), DEAD_END_HOP, network.bridge(), HostRoutes.DEAD_ENDS));
     }
-    wayBack(plan)
+    returnBridge(plan)
         .ifPresent(
             bridge -> {
               routes.add(route("default", RETURN_HOP, bridge, Wiring.ROUTES));
@@ -60,14 +60,14 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
 
   /** Returns the idempotent command that adds the neighbour entry of the return route. */
   public static Optional<String> returnHop(MeshPlan plan) {
-    return wayBack(plan)
+    return returnBridge(plan)
         .map(
             bridge ->
                 "neigh replace %s dev %s lladdr %s nud permanent"
                     .formatted(RETURN_HOP, bridge, Wiring.RETURN_MAC));
   }
 
-  private static Optional<String> wayBack(MeshPlan plan) {
+  private static Optional<String> returnBridge(MeshPlan plan) {
     return plan.ingress()
         .filter(row -> row.ipv6().isPresent())
         .map(row -> Devices.bridge(row.id()));

@@ -25,33 +25,33 @@ final class Ipv6Rules {
   private final MeshPlan plan;
   private final List<DualStack> networks;
   private final RuleTable ip6;
-  private final Optional<String> longLived;
+  private final Optional<String> timeoutRule;
 
-  Ipv6Rules(MeshPlan plan, RuleTable ip6, Optional<String> longLived) {
+  Ipv6Rules(MeshPlan plan, RuleTable ip6, Optional<String> timeoutRule) {
     this.plan = plan;
     this.networks = plan.dualStacks();
     this.ip6 = ip6;
-    this.longLived = longLived;
+    this.timeoutRule = timeoutRule;
   }
 
   void write(RuleTable bridge, MeshRules.Host host) {
-    new HostRules(plan, ip6).steering();
-    virtuals();
-    ownMembers(bridge);
-    new Ipv6PortRules(plan, ip6, longLived).write(bridge, !host.lacksIpv6Modules());
-    input();
-    output(host.audit());
-    isolation();
+    new HostRules(plan, ip6).addMarkRules();
+    addVipRules();
+    addLocalMemberRules(bridge);
+    new Ipv6PortRules(plan, ip6, timeoutRule).write(bridge, !host.lacksIpv6Modules());
+    addInputRules();
+    addOutputRules(host.audit());
+    addIsolationRules();
   }
 
-  private void virtuals() {
+  private void addVipRules() {
     BiConsumer<String, String> vips = ip6.map("vips", "type ifname . ipv6_addr : verdict");
-    Consumer<String> answered = ip6.set("answered", "type ipv6_addr");
-    Balancer balancer = new Balancer(ip6, Balancer.VIRTUAL.forIpv6(), longLived);
+    Consumer<String> allVips = ip6.set("answered", "type ipv6_addr");
+    Balancer balancer = new Balancer(ip6, Balancer.VIRTUAL.forIpv6(), timeoutRule);
     for (DualStack network : networks) {
       for (MeshPlan.Virtual one : plan.virtualsOn(network.row().id())) {
         String address = network.pool().address(one.ip());
-        answered.accept(address);
+        allVips.accept(address);
         if (!one.targets().isEmpty()) {
           String chain = "v-" + one.ip();
           vips.accept(quoted(network.bridge()) + " . " + address, "goto " + chain);
@@ -63,17 +63,17 @@ final class Ipv6Rules {
     ip6.rules("pre", "meta l4proto { tcp, udp, sctp } iifname . ip6 daddr vmap @vips");
   }
 
-  private void ownMembers(RuleTable bridge) {
+  private void addLocalMemberRules(RuleTable bridge) {
     Consumer<String> self = ip6.set("self", "type ipv6_addr . ipv6_addr");
     BiConsumer<String, String> gateway = ip6.map("gateways", "type ifname : ipv6_addr");
     for (DualStack network : networks) {
       gateway.accept(quoted(network.bridge()), network.pool().gateway());
-      plan.own().stream()
+      plan.localMembers().stream()
           .flatMap(member -> member.addressOn(network.row().id()).stream())
           .map(network.pool()::address)
           .forEach(ip -> self.accept(ip + " . " + ip));
     }
-    ip6.rules("post", "ct status dnat ip6 saddr . ip6 daddr @self " + HostRules.AS_GATEWAY);
+    ip6.rules("post", "ct status dnat ip6 saddr . ip6 daddr @self " + HostRules.SNAT_GATEWAY);
     // As on IPv4, the frame for a container that is not known yet is routed into its own bridge.
     bridge.rules(
         "pre",
@@ -83,7 +83,7 @@ final class Ipv6Rules {
   }
 
   /** Filters traffic to the host's own programs. */
-  private void input() {
+  private void addInputRules() {
     for (DualStack network : networks) {
       String device = quoted(network.bridge());
       String subnet = network.pool().subnet();
@@ -105,7 +105,7 @@ final class Ipv6Rules {
   /**
    * The host opens only the connections of {@code docker-proxy} to a container with a host port.
    */
-  private void output(Audit audit) {
+  private void addOutputRules(Audit audit) {
     Consumer<String> proxied = ip6.set("proxied", "type ipv6_addr . inet_proto . inet_service");
     for (DualStack network : networks) {
       audit.proxied().stream()
@@ -123,14 +123,14 @@ final class Ipv6Rules {
         "steerout",
         "ct direction original meta skuid 0 ip6 daddr . meta l4proto . th dport @proxied "
             + Marks.set(Marks.HOST),
-        "ct direction original " + Marks.has(Marks.HOST) + " " + HostRules.ENTER);
+        "ct direction original " + Marks.has(Marks.HOST) + " " + HostRules.MARK_OVERLAY);
     ip6.rules(
         "leave",
         "oifname @bridges icmpv6 type nd-redirect drop",
         "oifname @bridges ct state new ct status & dnat == 0 " + Marks.lacks(Marks.HOST) + " drop");
   }
 
-  private void isolation() {
+  private void addIsolationRules() {
     Consumer<String> bridges = ip6.set("bridges", "type ifname");
     Consumer<String> same = ip6.set("same", "type ifname . ifname");
     Consumer<String> internal = ip6.set("internal", "type ifname");
@@ -159,6 +159,6 @@ final class Ipv6Rules {
         "oifname " + ANY_BRIDGE + " " + UNSOLICITED + "drop");
     Consumer<String> nets = ip6.set("nets", "type ipv6_addr; flags interval");
     networks.forEach(network -> nets.accept(network.pool().subnet()));
-    new HostRules(plan, ip6).besideOtherNat();
+    new HostRules(plan, ip6).addIdentityNat();
   }
 }

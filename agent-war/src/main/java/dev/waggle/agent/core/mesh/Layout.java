@@ -46,7 +46,7 @@ final class Layout {
     ingress = rows.stream().filter(NetworkRow::ingress).toList();
   }
 
-  boolean isOf(Site site) {
+  boolean matches(Site site) {
     return self.equals(site.self())
         && nodes.equals(site.table().nodes())
         && rows.equals(site.table().networks());
@@ -65,23 +65,23 @@ final class Layout {
   }
 
   /** Matches the members whose derived entries may differ between the two layouts. */
-  Predicate<MemberRow> moved(Layout other) {
-    Set<NodeId> movedNodes =
+  Predicate<MemberRow> affectedMembers(Layout other) {
+    Set<NodeId> changedNodes =
         Stream.concat(nodes.stream(), other.nodes.stream())
             .map(NodeRow::id)
             .filter(node -> !traits(node).equals(other.traits(node)))
             .collect(Collectors.toSet());
-    Set<NetworkId> movedNetworks =
+    Set<NetworkId> changedNetworks =
         Stream.concat(rows.stream(), other.rows.stream())
             .map(NetworkRow::id)
             .filter(network -> !traits(network).equals(other.traits(network)))
             .collect(Collectors.toSet());
     return member ->
         member.service().isEmpty()
-            || (!movedNodes.isEmpty() && movedNodes.contains(member.node()))
-            || (!movedNetworks.isEmpty()
+            || (!changedNodes.isEmpty() && changedNodes.contains(member.node()))
+            || (!changedNetworks.isEmpty()
                 && member.addresses().stream()
-                    .anyMatch(at -> movedNetworks.contains(at.network())));
+                    .anyMatch(at -> changedNetworks.contains(at.network())));
   }
 
   /** Returns the fields of a node on which the derived entries depend. */
@@ -105,7 +105,7 @@ final class Layout {
           .slices()
           .forEach(
               (node, slice) ->
-                  addresses(slice).forEach(ip -> reach(network, ip, new NodeId(node), all)));
+                  addresses(slice).forEach(ip -> addNeighbour(network, ip, new NodeId(node), all)));
     }
     // Add each machine to every ingress network, because replies find it by its MAC address.
     if (machines.here().ingressAddress().isPresent()) {
@@ -130,7 +130,7 @@ final class Layout {
     for (MemberRow.Address address : member.addresses()) {
       NetworkRow network = networks.get(address.network());
       if (network != null && foreignSlice(member, network, address.ip()).isEmpty()) {
-        reach(network, address.ip(), member.node(), to);
+        addNeighbour(network, address.ip(), member.node(), to);
       }
     }
   }
@@ -169,7 +169,7 @@ final class Layout {
       for (MeshPort port : task.ports()) {
         if (MeshPlanner.isPort(port.target())) {
           to.accept(
-              MeshPlanner.outside(port),
+              MeshPlanner.hostPort(port),
               new Backend(ip.get(), port.target(), machine.address(), machine.otherAddresses()));
         }
       }
@@ -180,12 +180,13 @@ final class Layout {
     return task.duty() == MemberRow.Duty.SERVING && machines.of(task.node()).isPresent();
   }
 
-  private void reach(NetworkRow network, String ip, NodeId node, List<Neighbour> to) {
+  private void addNeighbour(NetworkRow network, String ip, NodeId node, List<Neighbour> to) {
     if (!machines.isHere(node) && !ip.equals(network.gateway())) {
       machines
           .of(node)
           .ifPresent(
-              there -> to.add(new Neighbour(network.id(), ip, Ipv4.mac(ip), via(network, there))));
+              remote ->
+                  to.add(new Neighbour(network.id(), ip, Ipv4.mac(ip), via(network, remote))));
     }
   }
 

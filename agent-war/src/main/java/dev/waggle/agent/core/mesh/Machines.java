@@ -55,7 +55,7 @@ public final class Machines {
                     new NetworkFailure(
                         "the managers have not added this node to the overlay networks yet"));
     Predicate<NodeRow> isHere = Machine.has(site);
-    byAddress.keySet().removeIf(address -> Ipv6.is(address) != hasIpv6());
+    byAddress.keySet().removeIf(address -> Ipv6.isIpv6(address) != hasIpv6());
     for (NodeRow node : nodes) {
       Optional.ofNullable(isHere.test(node) ? here : byAddress.get(node.address()))
           .ifPresent(machine -> ofNode.put(node.id(), machine));
@@ -70,7 +70,7 @@ public final class Machines {
 
   /** Whether the data path has IPv6, and not IPv4. */
   boolean hasIpv6() {
-    return Ipv6.is(here.address());
+    return Ipv6.isIpv6(here.address());
   }
 
   /** One node for each other machine. */
@@ -89,7 +89,7 @@ public final class Machines {
 
   /** Returns the MAC of all of a machine's bridges. It is the same for all nodes there. */
   static String mac(NodeRow machine) {
-    if (Ipv6.is(machine.address())) {
+    if (Ipv6.isIpv6(machine.address())) {
       long hash =
           UUID.nameUUIDFromBytes(machine.address().getBytes(StandardCharsets.US_ASCII))
               .getLeastSignificantBits();

@@ -18,14 +18,14 @@ import java.util.function.Function;
 /**
  * The routing plan of one machine: its networks, virtual IPs and published ports.
  *
- * @param own the tasks and standalone containers on this machine
+ * @param localMembers the tasks and standalone containers on this machine
  * @param endpoints with all addresses on other machines: nothing is flooded or learned
  * @param troubles warnings about parts of the table that cannot be implemented
  */
 public record MeshPlan(
     Machines machines,
     List<NetworkRow> networks,
-    List<MemberRow> own,
+    List<MemberRow> localMembers,
     Endpoints endpoints,
     List<Virtual> virtuals,
     List<Published> published,
@@ -129,15 +129,15 @@ public record MeshPlan(
 
   /** Formats one attribute of all ingress networks as an nftables match value. */
   String anyIngress(Function<NetworkRow, String> part) {
-    return any(ingresses().stream().map(part).toList());
+    return nftSet(ingresses().stream().map(part).toList());
   }
 
-  static String any(List<String> all) {
+  static String nftSet(List<String> all) {
     return all.size() == 1 ? all.get(0) : "{ " + String.join(", ", all) + " }";
   }
 
   /** Returns the virtual IPs and the machine's ingress address, for which the host answers ARP. */
-  List<Wiring.At> answered() {
+  List<Wiring.At> arpAddresses() {
     List<Wiring.At> all = new ArrayList<>();
     virtuals.forEach(one -> all.add(new Wiring.At(Devices.bridge(one.network()), one.ip())));
     for (NetworkRow ingress : ingresses()) {
@@ -155,7 +155,7 @@ public record MeshPlan(
     return new MeshPlan(
         machines,
         networks,
-        own,
+        localMembers,
         endpoints,
         virtuals,
         published.stream().filter(one -> !taken.contains(one.port())).toList(),

@@ -30,7 +30,7 @@ final class MeshPlanner {
   }
 
   MeshPlan plan() {
-    endpoints.own().forEach(this::checkAddresses);
+    endpoints.localMembers().forEach(this::checkAddresses);
     List<Virtual> virtuals = new ArrayList<>();
     table.services().forEach(service -> addVirtuals(service, virtuals));
     Map<HostPort, Published> published = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class MeshPlanner {
     return new MeshPlan(
         layout.machines(),
         table.networks(),
-        endpoints.own(),
+        endpoints.localMembers(),
         endpoints,
         virtuals,
         List.copyOf(published.values()),
@@ -76,16 +76,16 @@ final class MeshPlanner {
           && List.of(dataPath, dataPath + 1, PeerChecks.TUNNEL_PORT).contains(port.published())) {
         troubles.add(
             "port "
-                + outside(port)
+                + hostPort(port)
                 + " is used by overlay networks: publish another port for "
                 + service.name());
       } else if (isPort(port.published())) {
         published.putIfAbsent(
-            outside(port),
+            hostPort(port),
             new Published(
-                outside(port),
+                hostPort(port),
                 service.keepsClientAddress(),
-                endpoints.backends(service.id(), outside(port))));
+                endpoints.backends(service.id(), hostPort(port))));
       }
     }
   }
@@ -95,7 +95,7 @@ final class MeshPlanner {
     return number > 0 && number <= 0xffff;
   }
 
-  static HostPort outside(MeshPort port) {
+  static HostPort hostPort(MeshPort port) {
     return new HostPort(port.protocol(), port.published());
   }
 }

@@ -37,7 +37,7 @@ public final class MeshRules {
   private final MeshPlan plan;
 
   /** The rule that applies {@link #TIMEOUT}, overriding the host's idle timeout. */
-  private final Optional<String> longLived;
+  private final Optional<String> timeoutRule;
 
   private final RuleTable ip;
   private final RuleTable ip6;
@@ -82,7 +82,7 @@ public final class MeshRules {
     this.ip = successor("ip", before);
     this.ip6 = successor("ip6", before);
     this.plan = plan;
-    this.longLived =
+    this.timeoutRule =
         Optional.of("meta l4proto tcp ct timeout set \"balanced\"")
             .filter(rule -> host.hasTimeouts());
   }
@@ -108,8 +108,8 @@ public final class MeshRules {
   public static List<RuleTable> of(
       MeshPlan plan, NameRules names, Host host, List<RuleTable> before) {
     MeshRules rules = new MeshRules(plan, host, before);
-    HostRules ofHost = new HostRules(plan, rules.ip);
-    rules.hooks();
+    HostRules hostRules = new HostRules(plan, rules.ip);
+    rules.addHooks();
     rules.engineBridges(rules.ip, host);
     List<MeshPlan.DualStack> dual = plan.dualStacks();
     if (plan.machines().hasIpv6() || !dual.isEmpty()) {
@@ -119,26 +119,26 @@ public final class MeshRules {
     new DataPathRules(plan, rules.ip, plan.machines().hasIpv6() ? rules.ip6 : rules.ip)
         .write(rules.bridge);
     names.write(rules.ip);
-    rules.virtuals();
-    ofHost.gateways(rules.arp, host.source());
-    ofHost.steering();
-    ofHost.loopback(host.engineLacksProxy());
-    ofHost.input(rules.ip6);
-    rules.ownMembers(host.audit());
-    ofHost.ownConnections(host.audit().proxied());
-    new PortRules(plan, rules.ip, rules.ip6, rules.bridge, rules.longLived).write(host);
+    rules.addVipRules();
+    hostRules.addGatewayRules(rules.arp, host.source());
+    hostRules.addMarkRules();
+    hostRules.addLoopbackRules(host.engineLacksProxy());
+    hostRules.addInputRules(rules.ip6);
+    rules.addLocalMemberRules(host.audit());
+    hostRules.allowHostConnections(host.audit().proxied());
+    new PortRules(plan, rules.ip, rules.ip6, rules.bridge, rules.timeoutRule).write(host);
     MtuRules.write(rules.ip, plan.networks());
-    rules.isolation();
+    rules.addIsolationRules();
     if (!dual.isEmpty()) {
       rules.translationHooks(rules.ip6);
       MtuRules.write(rules.ip6, dual.stream().map(MeshPlan.DualStack::row).toList());
-      new Ipv6Rules(plan, rules.ip6, rules.longLived).write(rules.bridge, host);
+      new Ipv6Rules(plan, rules.ip6, rules.timeoutRule).write(rules.bridge, host);
     }
     return List.of(rules.ip, rules.ip6, rules.bridge, rules.arp);
   }
 
   /** Returns the command that marks a subnet's connections from before an upgrade as overlay. */
-  public static String adoption(String subnet) {
+  public static String markOldFlowsCommand(String subnet) {
     return "conntrack -U -s %1$s --mark %2$s/%2$s".formatted(subnet, Marks.OVERLAY);
   }
 
@@ -152,12 +152,12 @@ public final class MeshRules {
     return "table ip6 "
         + RuleTable.NAME
         + "-trial {\nchain trial {\n"
-        + Ipv6PortRules.COPY
+        + Ipv6PortRules.DUP_TO_ENTRY
         + "\n}\n}\n";
   }
 
   /** Declares the base chains. Their priorities put them just before the engine's own rules. */
-  private void hooks() {
+  private void addHooks() {
     filterHooks(ip);
     translationHooks(ip);
     ip.hook("leave", "type filter hook output priority 0");
@@ -176,7 +176,7 @@ public final class MeshRules {
   }
 
   private void translationHooks(RuleTable table) {
-    longLived.ifPresent(rule -> table.object(TIMEOUT.formatted(table.family())));
+    timeoutRule.ifPresent(rule -> table.object(TIMEOUT.formatted(table.family())));
     table.hook("remember", "type filter hook prerouting priority -150");
     table.hook("pre", "type nat hook prerouting priority -110");
     table.hook("steer", "type filter hook prerouting priority -90");
@@ -210,9 +210,9 @@ public final class MeshRules {
         .forEach(table.set("engine", "type ifname"));
   }
 
-  private void virtuals() {
+  private void addVipRules() {
     BiConsumer<String, String> vips = ip.map("vips", "type ifname . ipv4_addr : verdict");
-    Balancer balancer = new Balancer(ip, Balancer.VIRTUAL, longLived);
+    Balancer balancer = new Balancer(ip, Balancer.VIRTUAL, timeoutRule);
     for (Virtual one : plan.virtuals()) {
       if (!one.targets().isEmpty()) {
         String chain = "v-" + one.ip();
@@ -221,14 +221,15 @@ public final class MeshRules {
       }
     }
     balancer.finish();
-    Consumer<String> answered = ip.set("answered", "type ifname . ipv4_addr");
-    plan.answered().forEach(at -> answered.accept(quoted(at.device()) + " . " + at.address()));
-    String ported = "meta l4proto { tcp, udp, sctp } ";
+    Consumer<String> arpAddresses = ip.set("answered", "type ifname . ipv4_addr");
+    plan.arpAddresses()
+        .forEach(at -> arpAddresses.accept(quoted(at.device()) + " . " + at.address()));
+    String hasPorts = "meta l4proto { tcp, udp, sctp } ";
     // Without a task the client is refused at once: no program listens on port 0.
     ip.rules(
         "pre",
-        ported + "iifname . ip daddr vmap @vips",
-        "iifname . ip daddr @answered " + ported + "dnat to " + Wiring.HOST + ":0",
+        hasPorts + "iifname . ip daddr vmap @vips",
+        "iifname . ip daddr @answered " + hasPorts + "dnat to " + Wiring.HOST + ":0",
         "iifname . ip daddr @answered meta l4proto icmp dnat to " + Wiring.HOST);
     // A rejected datagram leaves no conntrack entry, so its sender reaches the first new task.
     ip.rules(
@@ -237,16 +238,16 @@ public final class MeshRules {
         "ip daddr " + Wiring.HOST + " meta l4proto { udp, sctp } th dport 0 reject");
   }
 
-  private void ownMembers(Audit audit) {
+  private void addLocalMemberRules(Audit audit) {
     Consumer<String> self = ip.set("self", "type ipv4_addr . ipv4_addr");
-    BiConsumer<String, String> known = bridge.map("known", "type ether_addr : ether_addr");
+    BiConsumer<String, String> macMap = bridge.map("known", "type ether_addr : ether_addr");
     String machine = Machines.mac(plan.machines().here());
-    known.accept(machine, machine);
-    for (MemberRow member : plan.own()) {
+    macMap.accept(machine, machine);
+    for (MemberRow member : plan.localMembers()) {
       for (MemberRow.Address address : member.addresses()) {
         self.accept(address.ip() + " . " + address.ip());
         String derived = Ipv4.mac(address.ip());
-        known.accept(
+        macMap.accept(
             derived, audit.strangeMacs().getOrDefault(address.ip(), address.mac().orElse(derived)));
       }
     }
@@ -258,7 +259,7 @@ public final class MeshRules {
                 .map(any -> " oifname != " + plan.anyIngress(one -> device(one.id())))
                 .orElse("")
             + " "
-            + HostRules.AS_GATEWAY);
+            + HostRules.SNAT_GATEWAY);
     // Other machines send to the MAC address that follows from the IP address. The frame for a
     // container that is not known yet is routed into its own bridge, and ARP finds it.
     bridge.rules(
@@ -268,7 +269,7 @@ public final class MeshRules {
             .formatted(ANY_VXLAN, machine, Marks.OVERLAY));
   }
 
-  private void isolation() {
+  private void addIsolationRules() {
     Consumer<String> same = ip.set("same", "type ifname . ifname");
     Consumer<String> internal = ip.set("internal", "type ifname");
     for (NetworkRow network : plan.networks()) {
@@ -282,7 +283,7 @@ public final class MeshRules {
           "iifname "
               + device(network.id())
               + " ip daddr "
-              + MeshPlan.any(network.subnets())
+              + MeshPlan.nftSet(network.subnets())
               + " drop");
     }
     ip.rules("stray");
@@ -295,7 +296,7 @@ public final class MeshRules {
         "iifname @internal ct state new drop",
         "iifname @bridges ct state new jump stray",
         "oifname " + ANY_BRIDGE + " ct state new ct status & dnat == 0 drop");
-    new HostRules(plan, ip).besideOtherNat();
+    new HostRules(plan, ip).addIdentityNat();
   }
 
   static String device(NetworkId network) {

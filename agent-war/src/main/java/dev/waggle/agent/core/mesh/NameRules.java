@@ -46,10 +46,10 @@ public record NameRules(
 
   /** Appends to the chains {@code pre} and {@code nobody}. Must precede all NAT and drop rules. */
   void write(RuleTable ip) {
-    String full = "ifname . ipv4_addr . ipv4_addr";
-    BiConsumer<String, Integer> ofKnownSenders = routes(ip, "askers", full);
+    String keyType = "ifname . ipv4_addr . ipv4_addr";
+    BiConsumer<String, Integer> ofKnownSenders = routes(ip, "askers", keyType);
     knownSenders.forEach((source, port) -> ofKnownSenders.accept(key(source), port));
-    BiConsumer<String, Integer> ofDetours = routes(ip, "detours", full);
+    BiConsumer<String, Integer> ofDetours = routes(ip, "detours", keyType);
     detours.forEach((source, port) -> ofDetours.accept(key(source), port));
     BiConsumer<String, Integer> ofUnknownSenders = routes(ip, "strangers", "ifname . ipv4_addr");
     unknownSenders.forEach(
@@ -68,10 +68,10 @@ public record NameRules(
         onOverlay + TO + "iifname . ip daddr map @strangers",
         onOverlay + "iifname != @internal " + TO + "ip daddr map @relays",
         QUERY + "iifname @engine " + TO + "ip daddr map @relays");
-    guard(ip);
+    restrictAccess(ip);
   }
 
-  private void guard(RuleTable ip) {
+  private void restrictAccess(RuleTable ip) {
     Consumer<String> listeners = ip.set("listeners", "type inet_service");
     new TreeSet<>(running).forEach(port -> listeners.accept(port.toString()));
     Consumer<String> detoured = ip.set("detoured", "type ipv4_addr");

@@ -32,19 +32,19 @@ public final class PeerChecks {
   private static final int MAX_MISSES = 3;
 
   /** Limits the healthy probes per round while there is a leader, which monitors all machines. */
-  private static final int AT_ONCE = 16;
+  private static final int MAX_PER_ROUND = 16;
 
   /** Any port will do: the rules of the other machine refuse them all. */
   private static final String ANY_PORT = ":9";
 
   /** VXLAN bypasses connection tracking, so a rule for the state NEW never matches it. */
-  private static final String UNTRACKED =
+  private static final String CONNTRACK_HINT =
       " (whatever its conntrack state). If it is, run \"waggle doctor\" on both";
 
   private final Map<Check, Integer> misses = new LinkedHashMap<>();
   private Set<String> reachable = Set.of();
   private boolean hasLeader;
-  private Optional<Site> planned = Optional.empty();
+  private Optional<Site> plannedSite = Optional.empty();
 
   /**
    * A probe of one machine.
@@ -54,7 +54,7 @@ public final class PeerChecks {
    * @param to host and port
    * @param tunnelled whether the probe tests the tunnel of encrypted networks
    * @param trouble the warning, if any, when the probe fails although the machine is alive
-   * @param vxlanPort the port that also gets an empty datagram, for {@link TunnelIntake}
+   * @param vxlanPort the port that also gets an empty datagram, for {@link TunnelCheck}
    */
   public record Check(
       String machine,
@@ -75,8 +75,8 @@ public final class PeerChecks {
    * @param hasLeader whether a leader reports which machines are alive
    */
   public List<Check> due(Site site, boolean hasLeader) {
-    if (this.hasLeader != hasLeader || !planned.equals(Optional.of(site))) {
-      Set<Check> all = all(site, hasLeader);
+    if (this.hasLeader != hasLeader || !plannedSite.equals(Optional.of(site))) {
+      Set<Check> all = allChecks(site, hasLeader);
       misses.keySet().retainAll(all);
       all.forEach(check -> misses.putIfAbsent(check, 0));
       reachable =
@@ -86,19 +86,19 @@ public final class PeerChecks {
               .collect(Collectors.toSet());
     }
     this.hasLeader = hasLeader;
-    planned = Optional.of(site);
+    plannedSite = Optional.of(site);
     List<Check> due = new ArrayList<>();
     misses.forEach(
         (check, count) -> {
-          if (!hasLeader || count > 0 || due.size() < AT_ONCE) {
+          if (!hasLeader || count > 0 || due.size() < MAX_PER_ROUND) {
             due.add(check);
           }
         });
     return due;
   }
 
-  public void answered(List<Check> asked, Set<Check> answered) {
-    for (Check check : asked) {
+  public void recordResults(List<Check> sent, Set<Check> answered) {
+    for (Check check : sent) {
       int before = misses.getOrDefault(check, 0);
       misses.remove(check); // moves it to the end of the queue
       misses.put(check, answered.contains(check) ? 0 : Math.min(MAX_MISSES, before + 1));
@@ -134,7 +134,7 @@ public final class PeerChecks {
         .toList();
   }
 
-  private static Set<Check> all(Site site, boolean hasLeader) {
+  private static Set<Check> allChecks(Site site, boolean hasLeader) {
     NetworkTable table = site.table();
     Set<Check> all = new LinkedHashSet<>();
     if (table.networks().isEmpty()) {
@@ -162,10 +162,10 @@ public final class PeerChecks {
                 .of(node)
                 .filter(machine -> !machines.isHere(machine.id()))
                 .ifPresent(machine -> tunnelled.merge(machine, hasTunnel, Boolean::logicalOr)));
-    Optional<String> own = machines.here().ingressAddress();
+    Optional<String> ownIp = machines.here().ingressAddress();
     Optional<NetworkRow> ingress =
         table.networks().stream()
-            .filter(row -> row.ingress() && !row.encrypted() && own.isPresent())
+            .filter(row -> row.ingress() && !row.encrypted() && ownIp.isPresent())
             .findFirst();
     tunnelled.forEach(
         (other, hasTunnel) -> {
@@ -179,14 +179,15 @@ public final class PeerChecks {
                               ip ->
                                   hasWorkingIngress(table, other, ip)
                                       && hasWorkingIngress(
-                                          table, machines.here(), own.orElseThrow()))
+                                          table, machines.here(), ownIp.orElseThrow()))
                           .map(
                               ip ->
                                   new Check(
                                       other.address(),
                                       Optional.of(Wiring.HOST),
                                       ip + ANY_PORT,
-                                      closed(other, "the overlay", network.port(), UNTRACKED))))
+                                      portWarning(
+                                          other, "the overlay", network.port(), CONNTRACK_HINT))))
               .or(
                   () ->
                       other
@@ -204,7 +205,7 @@ public final class PeerChecks {
                     Optional.of(Machines.tunnelAddress(machines.here())),
                     Machines.tunnelAddress(other) + ANY_PORT,
                     true,
-                    closed(other, "encrypted networks", TUNNEL_PORT, ""),
+                    portWarning(other, "encrypted networks", TUNNEL_PORT, ""),
                     table.networks().stream()
                         .filter(NetworkRow::encrypted)
                         .mapToInt(Wiring::port)
@@ -221,12 +222,12 @@ public final class PeerChecks {
         && ingress.stream().map(NetworkRow::id).noneMatch(machine.broken()::contains);
   }
 
-  private static Optional<String> closed(NodeRow other, String over, int port, String hint) {
+  private static Optional<String> portWarning(NodeRow other, String path, int port, String hint) {
     return Optional.of(
         "cannot reach "
             + other.hostname()
             + " over "
-            + over
+            + path
             + ": is "
             + port
             + "/udp open?"

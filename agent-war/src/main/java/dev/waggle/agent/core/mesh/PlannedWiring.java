@@ -28,13 +28,13 @@ import java.util.stream.Stream;
  */
 public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String> tunnel) {
   /** Up to this many neighbours, a listing is quick enough for each reconciliation. */
-  private static final int SMALL = 2_000;
+  private static final int MAX_SMALL_SIZE = 2_000;
 
   public boolean isLarge() {
-    return plan.endpoints().neighbours().size() > SMALL;
+    return plan.endpoints().neighbours().size() > MAX_SMALL_SIZE;
   }
 
-  public Wiring whole() {
+  public Wiring full() {
     return Wiring.of(plan, ownsAddress, tunnel);
   }
 
@@ -60,39 +60,39 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
    * @param found the devices of the host
    * @return empty if a device that stays has been changed, and may have lost its entries
    */
-  public Optional<Rewiring> after(PlannedWiring before, Wiring found) {
-    Map<String, Wiring.Vxlan> had = before.devices().vxlans();
-    Set<String> fresh = new HashSet<>();
+  public Optional<Rewiring> stepsFrom(PlannedWiring before, Wiring found) {
+    Map<String, Wiring.Vxlan> oldVxlans = before.devices().vxlans();
+    Set<String> newVxlans = new HashSet<>();
     for (Map.Entry<String, Wiring.Vxlan> wanted : devices().vxlans().entrySet()) {
-      Wiring.Vxlan old = had.get(wanted.getKey());
-      Wiring.Vxlan there = found.vxlans().get(wanted.getKey());
-      if (old == null && there == null) {
-        fresh.add(wanted.getKey());
+      Wiring.Vxlan old = oldVxlans.get(wanted.getKey());
+      Wiring.Vxlan actual = found.vxlans().get(wanted.getKey());
+      if (old == null && actual == null) {
+        newVxlans.add(wanted.getKey());
       } else if (old == null
-          || there == null
+          || actual == null
           || !isAlike(old, wanted.getValue())
-          || !isAlike(there, wanted.getValue())) {
+          || !isAlike(actual, wanted.getValue())) {
         return Optional.empty();
       }
     }
     Bag<Neighbour> neighbours = plan.endpoints().neighbours();
-    List<Neighbour> held = new ArrayList<>();
+    List<Neighbour> oldEntries = new ArrayList<>();
     List<Neighbour> needed = new ArrayList<>();
     neighbours.compare(
         before.plan.endpoints().neighbours(),
         (old, shard) -> {
-          held.addAll(old);
+          oldEntries.addAll(old);
           needed.addAll(shard);
         });
-    Set<NetworkId> bare =
+    Set<NetworkId> newNetworks =
         plan.networks().stream()
             .map(NetworkRow::id)
-            .filter(id -> fresh.contains(Devices.vxlan(id)))
+            .filter(id -> newVxlans.contains(Devices.vxlan(id)))
             .collect(Collectors.toSet());
-    if (!bare.isEmpty()) {
-      neighbours.items().filter(one -> bare.contains(one.network())).forEach(needed::add);
+    if (!newNetworks.isEmpty()) {
+      neighbours.items().filter(one -> newNetworks.contains(one.network())).forEach(needed::add);
     }
-    Wiring entries = before.with(held);
+    Wiring entries = before.with(oldEntries);
     return Optional.of(new Rewiring(found.with(entries.arp(), entries.fdb()), with(needed)));
   }
 
@@ -101,18 +101,18 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
    *
    * @param suspect the entries to reset; only their keys are used
    */
-  public Rewiring mending(Wiring suspect) {
-    Wiring whole = whole();
+  public Rewiring repairSteps(Wiring suspect) {
+    Wiring full = full();
     return new Rewiring(
-        whole.with(unknown(suspect.arp()), unknown(suspect.fdb())),
-        whole.with(only(whole.arp(), suspect.arp()), only(whole.fdb(), suspect.fdb())));
+        full.with(blanked(suspect.arp()), blanked(suspect.fdb())),
+        full.with(only(full.arp(), suspect.arp()), only(full.fdb(), suspect.fdb())));
   }
 
   /** Returns the host's entries that are wrong, missing or surplus. */
   public Wiring differences(Map<At, String> arp, Map<At, String> fdb) {
-    Wiring whole = whole();
-    Predicate<At> own = at -> whole.vxlans().containsKey(at.device());
-    return whole.with(differing(whole.arp(), arp, own), differing(whole.fdb(), fdb, own));
+    Wiring full = full();
+    Predicate<At> own = at -> full.vxlans().containsKey(at.device());
+    return full.with(differing(full.arp(), arp, own), differing(full.fdb(), fdb, own));
   }
 
   private static Map<At, String> differing(
@@ -124,7 +124,7 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
     return differing;
   }
 
-  private static Map<At, String> unknown(Map<At, String> entries) {
+  private static Map<At, String> blanked(Map<At, String> entries) {
     return entries.keySet().stream().collect(Collectors.toMap(at -> at, at -> ""));
   }
 

@@ -38,40 +38,43 @@ final class PortRules {
   private final RuleTable ip;
   private final RuleTable ip6;
   private final RuleTable bridge;
-  private final Optional<String> longLived;
+  private final Optional<String> timeoutRule;
 
   PortRules(
-      MeshPlan plan, RuleTable ip, RuleTable ip6, RuleTable bridge, Optional<String> longLived) {
+      MeshPlan plan, RuleTable ip, RuleTable ip6, RuleTable bridge, Optional<String> timeoutRule) {
     this.plan = plan;
     this.ip = ip;
     this.ip6 = ip6;
     this.bridge = bridge;
-    this.longLived = longLived;
+    this.timeoutRule = timeoutRule;
   }
 
   void write(MeshRules.Host host) {
-    ports(host.proxied());
-    machines();
-    answersByUdp();
+    addPortRules(host.proxied());
+    addMachineMaps();
+    fixUdpReplySource();
     Consumer<String> nets = ip.set("nets", "type ipv4_addr; flags interval");
     plan.networks().forEach(network -> network.subnets().forEach(nets));
     if (plan.ingress().isPresent()) {
-      wayBack();
-      plan.machines().here().ingressAddress().ifPresent(own -> sources(own, host.ownsAddress()));
+      addReturnRules();
+      plan.machines()
+          .here()
+          .ingressAddress()
+          .ifPresent(own -> addSourceNat(own, host.ownsAddress()));
     }
     // Source NAT for a host port's client whose address lies in the subnet of an overlay.
     ip.rules(
         "post",
         "ct status dnat oifname @bridges %s ip saddr @nets %s"
-            .formatted(Marks.lacks(Marks.OVERLAY), HostRules.AS_GATEWAY));
+            .formatted(Marks.lacks(Marks.OVERLAY), HostRules.SNAT_GATEWAY));
   }
 
-  private void ports(Set<MeshPlan.HostPort> proxied) {
+  private void addPortRules(Set<MeshPlan.HostPort> proxied) {
     String type = "type inet_proto . inet_service";
     BiConsumer<String, String> ports = ip.map("ports", type + " : verdict");
     Consumer<String> published = ip.set("published", type);
     Consumer<String> refusedByIpv6 = ip6.set("published", type);
-    Balancer balancer = new Balancer(ip, Balancer.PUBLISHED, longLived);
+    Balancer balancer = new Balancer(ip, Balancer.PUBLISHED, timeoutRule);
     for (Published one : plan.published()) {
       String key = one.port().key();
       published.accept(key);
@@ -100,7 +103,7 @@ final class PortRules {
   }
 
   /** Declares the maps that identify the entry machine by a frame's source MAC address. */
-  static void entryMachines(MeshPlan plan, RuleTable ip, RuleTable bridge) {
+  static void addEntryMaps(MeshPlan plan, RuleTable ip, RuleTable bridge) {
     BiConsumer<String, String> marks = ip.map("asked", "type ether_addr : mark");
     BiConsumer<String, String> zones = ip.map("zones", "typeof ether saddr : ct zone");
     BiConsumer<String, String> macs = bridge.map("asked", "type mark : ether_addr");
@@ -112,38 +115,39 @@ final class PortRules {
     }
   }
 
-  private void machines() {
-    entryMachines(plan, ip, bridge);
+  private void addMachineMaps() {
+    addEntryMaps(plan, ip, bridge);
     ip.set("home", "type ipv4_addr . ipv4_addr");
-    Map<String, TaskElements.Tasks> homes = new HashMap<>();
+    Map<String, TaskElements.Tasks> taskHosts = new HashMap<>();
     for (Published one : plan.published()) {
       List<Backend> tasks = one.backends();
-      homes.put(one.port().toString(), new TaskElements.Tasks(tasks, i -> homes(tasks.get(i))));
+      taskHosts.put(
+          one.port().toString(), new TaskElements.Tasks(tasks, i -> taskHosts(tasks.get(i))));
     }
-    ip.fill("home", homes);
+    ip.fill("home", taskHosts);
   }
 
-  private static List<String> homes(Backend task) {
+  private static List<String> taskHosts(Backend task) {
     return Stream.concat(Stream.of(task.machine()), task.otherAddresses().stream())
-        .filter(machine -> !Ipv6.is(machine))
+        .filter(machine -> !Ipv6.isIpv6(machine))
         .map(machine -> machine + " . " + task.ip())
         .toList();
   }
 
   /** Fixes the source of UDP replies, which a server sends from its default route's address. */
-  private void answersByUdp() {
+  private void fixUdpReplySource() {
     BiConsumer<String, String> answers =
         ip.map("answers", "type ipv4_addr . inet_service : ipv4_addr");
     Set<NetworkId> used = new HashSet<>();
-    for (MemberRow task : plan.own()) {
-      Optional<String> asked =
+    for (MemberRow task : plan.localMembers()) {
+      Optional<String> ingressIp =
           plan.ingresses().stream().flatMap(one -> task.addressOn(one.id()).stream()).findFirst();
       for (MeshPort port : task.ports()) {
         if (port.protocol() == PortProtocol.UDP
             && MeshPlanner.isPort(port.target())
-            && asked.isPresent()) {
+            && ingressIp.isPresent()) {
           task.addresses()
-              .forEach(own -> answers.accept(own.ip() + " . " + port.target(), asked.get()));
+              .forEach(own -> answers.accept(own.ip() + " . " + port.target(), ingressIp.get()));
           task.addresses().forEach(own -> used.add(own.network()));
         }
       }
@@ -155,7 +159,7 @@ final class PortRules {
             "iifname "
                 + MeshRules.device(network.id())
                 + " ip daddr != "
-                + MeshPlan.any(network.subnets())
+                + MeshPlan.nftSet(network.subnets())
                 + " ip saddr set ip saddr . udp sport map @answers");
       }
     }
@@ -170,13 +174,14 @@ final class PortRules {
    *
    * @param subnets of ingress, in the table's family
    */
-  static void remember(MeshPlan plan, RuleTable ip, Optional<String> longLived, String subnets) {
+  static void trackEntryMachine(
+      MeshPlan plan, RuleTable ip, Optional<String> timeoutRule, String subnets) {
     String bridges = plan.anyIngress(one -> MeshRules.device(one.id()));
     String from = "iifname " + bridges;
     // A client may use one source port towards two machines, which may pick the same task. In zones
     // of their own these are two connections, and the kernel gives one another port.
     ip.rules("first", from + " ct original zone set ether saddr map @zones");
-    longLived.ifPresent(rule -> ip.rules("remember", from + " ct state new " + rule));
+    timeoutRule.ifPresent(rule -> ip.rules("remember", from + " ct state new " + rule));
     ip.rules("remember", from + " ct state new ct mark set ether saddr map @asked");
     ip.rules(
         "steer",
@@ -188,8 +193,8 @@ final class PortRules {
             .formatted(from, bridges, Marks.lacks(Marks.RELAYED)));
   }
 
-  private void wayBack() {
-    remember(plan, ip, longLived, plan.anyIngress(NetworkRow::subnet));
+  private void addReturnRules() {
+    trackEntryMachine(plan, ip, timeoutRule, plan.anyIngress(NetworkRow::subnet));
     bridge.rules(
         "post", "ether daddr " + Wiring.RETURN_MAC + " ether daddr set meta mark map @asked");
     // A task's request to its own machine is bridged, not routed, and would keep the task's MAC.
@@ -205,13 +210,13 @@ final class PortRules {
    * Applies source NAT where the task's reply would bypass this machine's translation: the client
    * is on this machine or the task's, or the task would look for its address on its own link.
    */
-  private void sources(String onIngress, boolean ownsAddress) {
+  private void addSourceNat(String onIngress, boolean ownsAddress) {
     String address = plan.machines().here().address();
-    boolean hidden =
-        Ipv6.is(address)
+    boolean unreachable =
+        Ipv6.isIpv6(address)
             || plan.networks().stream()
                 .anyMatch(network -> Subnet.of(network.subnet()).contains(Ipv4.number(address)));
-    String asMachine = " snat to " + (ownsAddress && !hidden ? address : onIngress);
+    String asMachine = " snat to " + (ownsAddress && !unreachable ? address : onIngress);
     String to = "oifname " + ingressBridges() + " ";
     String translated = "ct status dnat " + to;
     ip.rules("post", translated + Marks.has(Marks.MASQUERADED) + " snat to " + onIngress);

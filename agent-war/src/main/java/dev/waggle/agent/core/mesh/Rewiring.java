@@ -20,26 +20,26 @@ public final class Rewiring {
   private final List<String> bridge = new ArrayList<>();
 
   /** VXLAN devices that stay, with their entries. */
-  private final Set<String> kept = new HashSet<>();
+  private final Set<String> keptVxlans = new HashSet<>();
 
   public Rewiring(Wiring found, Wiring wanted) {
     this.found = found;
     this.wanted = wanted;
-    devices();
+    diffDevices();
     boolean devicesChange = !ip.isEmpty();
-    entries(
+    diffEntries(
         found.arp(),
         wanted.arp(),
         at -> ip.add("neigh del " + on(at)),
         (at, mac) -> ip.add("neigh replace " + on(at) + " lladdr " + mac + " nud permanent"));
-    entries(
+    diffEntries(
         found.fdb(),
         wanted.fdb(),
         at -> bridge.add("fdb del " + on(at) + " self"),
         (at, via) -> bridge.add("fdb replace " + on(at) + " dst " + via + " self permanent"));
 
-    if (devicesChange || !wanted.wayBack().equals(found.wayBack())) {
-      wanted.wayBack().ifPresent(this::wayBack);
+    if (devicesChange || !wanted.returnBridge().equals(found.returnBridge())) {
+      wanted.returnBridge().ifPresent(this::addReturnRoute);
     }
   }
 
@@ -53,7 +53,7 @@ public final class Rewiring {
     return List.copyOf(bridge);
   }
 
-  private void devices() {
+  private void diffDevices() {
     found
         .vxlans()
         .forEach(
@@ -62,7 +62,7 @@ public final class Rewiring {
               if (next != null
                   && (device.shape().isEmpty() || next.shape().equals(device.shape()))
                   && device.bridge().isPresent()) {
-                kept.add(name);
+                keptVxlans.add(name);
               } else {
                 ip.add("link del " + name);
               }
@@ -80,14 +80,14 @@ public final class Rewiring {
         .vxlans()
         .forEach(
             (name, device) -> {
-              Vxlan held = kept.contains(name) ? found.vxlans().get(name) : null;
-              if (held == null || held.shape().isEmpty()) {
-                shape(name, device.shape().orElseThrow(), held != null);
+              Vxlan current = keptVxlans.contains(name) ? found.vxlans().get(name) : null;
+              if (current == null || current.shape().isEmpty()) {
+                createOrAdopt(name, device.shape().orElseThrow(), current != null);
               }
               // The MTU of a device in use only grows: its containers keep theirs.
-              if (held == null
-                  || held.mtu() < device.mtu()
-                  || !held.bridge().equals(device.bridge())) {
+              if (current == null
+                  || current.mtu() < device.mtu()
+                  || !current.bridge().equals(device.bridge())) {
                 ip.add(
                     "link set "
                         + name
@@ -104,7 +104,7 @@ public final class Rewiring {
    * Creates the VXLAN device, or adopts an older version's without interrupting traffic. Its name
    * fixes VNI and port, and it is deleted with its tunnel, so only the local address can differ.
    */
-  private void shape(String name, Shape shape, boolean exists) {
+  private void createOrAdopt(String name, Shape shape, boolean exists) {
     ip.add(
         exists
             ? "link set " + name + " type vxlan local " + shape.local().orElse("0.0.0.0")
@@ -112,23 +112,23 @@ public final class Rewiring {
     ip.add("link set " + name + " alias \"" + shape.options() + "\"");
   }
 
-  private void entries(
-      Map<At, String> held,
+  private void diffEntries(
+      Map<At, String> current,
       Map<At, String> needed,
       Consumer<At> delete,
       BiConsumer<At, String> put) {
-    held.keySet().stream()
-        .filter(at -> !needed.containsKey(at) && kept.contains(at.device()))
+    current.keySet().stream()
+        .filter(at -> !needed.containsKey(at) && keptVxlans.contains(at.device()))
         .forEach(delete);
     needed.forEach(
         (at, value) -> {
-          if (!value.equals(held.get(at)) || !kept.contains(at.device())) {
+          if (!value.equals(current.get(at)) || !keptVxlans.contains(at.device())) {
             put.accept(at, value);
           }
         });
   }
 
-  private void wayBack(String ingress) {
+  private void addReturnRoute(String ingress) {
     ip.add(
         "neigh replace %s dev %s lladdr %s nud permanent"
             .formatted(Wiring.RETURN_HOP, ingress, Wiring.RETURN_MAC));

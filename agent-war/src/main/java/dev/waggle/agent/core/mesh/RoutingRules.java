@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * @param found all rules of the host
  */
 public record RoutingRules(List<Rule> found) {
-  private static final int FIRST = 5187;
-  private static final int BEHIND_THE_HOSTS = 40187;
+  private static final int FIRST_PRIORITY = 5187;
+  private static final int LAST_PRIORITY = 40187;
   public static final List<String> TABLES =
       List.of(Wiring.ROUTES, HostRoutes.OVERLAYS, HostRoutes.DEAD_ENDS);
 
@@ -32,28 +32,29 @@ public record RoutingRules(List<Rule> found) {
   }
 
   /** Returns lines for {@code ip -batch}. They add before they delete, to leave no gap. */
-  public List<String> keep(List<NetworkRow> networks, HostAddresses host) {
-    List<Rule> wanted = ofMarks();
-    wanted.add(new Rule(BEHIND_THE_HOSTS, "", HostRoutes.DEAD_ENDS, true));
+  public List<String> commands(List<NetworkRow> networks, HostAddresses host) {
+    List<Rule> wanted = markRules();
+    wanted.add(new Rule(LAST_PRIORITY, "", HostRoutes.DEAD_ENDS, true));
     for (NetworkRow network : networks) {
       // A blackhole or unreachable route would end the lookup before the dead-end table.
       network.subnets().stream()
           .filter(subnet -> host.rejects(Subnet.of(subnet)))
           .forEach(
               subnet ->
-                  wanted.add(new Rule(FIRST + 2, "to " + subnet, HostRoutes.DEAD_ENDS, true)));
+                  wanted.add(
+                      new Rule(FIRST_PRIORITY + 2, "to " + subnet, HostRoutes.DEAD_ENDS, true)));
     }
     return steps(wanted);
   }
 
-  /** Like {@link #keep}, for {@link Ipv6Routes}. */
-  public List<String> keepIpv6() {
-    List<Rule> wanted = ofMarks();
-    wanted.add(new Rule(FIRST + 2, "", HostRoutes.DEAD_ENDS, true));
+  /** Like {@link #commands}, for {@link Ipv6Routes}. */
+  public List<String> ipv6Commands() {
+    List<Rule> wanted = markRules();
+    wanted.add(new Rule(FIRST_PRIORITY + 2, "", HostRoutes.DEAD_ENDS, true));
     return steps(wanted);
   }
 
-  private List<Rule> ofMarks() {
+  private List<Rule> markRules() {
     // Stay ahead of foreign rules. wg-quick adds its rules in front of all others, and they would
     // send marked packets into the VPN.
     int ahead =
@@ -62,11 +63,11 @@ public record RoutingRules(List<Rule> found) {
             .mapToInt(rule -> rule.priority() - 1)
             .min()
             .orElse(Integer.MAX_VALUE);
-    int second = Math.min(FIRST + 1, ahead);
+    int second = Math.min(FIRST_PRIORITY + 1, ahead);
     List<Rule> wanted = new ArrayList<>();
     wanted.add(
         new Rule(
-            Math.min(FIRST, ahead),
+            Math.min(FIRST_PRIORITY, ahead),
             "fwmark " + Marks.RELAYED + "/0xffff0000",
             Wiring.ROUTES,
             true));

@@ -31,9 +31,9 @@ public final class RuleTable {
   private final Map<String, Chain> chains = new LinkedHashMap<>();
 
   /** The per-task elements of sets and maps, by set name. */
-  private final Map<String, TaskElements> ofTasks = new LinkedHashMap<>();
+  private final Map<String, TaskElements> taskElements = new LinkedHashMap<>();
 
-  private Optional<String> seal = Optional.empty();
+  private Optional<String> versionChain = Optional.empty();
 
   private record Elements(String kind, String type, Map<String, String> byKey) {}
 
@@ -56,7 +56,7 @@ public final class RuleTable {
   /** Returns an empty table that reuses this one's per-task elements. */
   RuleTable successor() {
     RuleTable next = new RuleTable(family);
-    next.ofTasks.putAll(ofTasks);
+    next.taskElements.putAll(taskElements);
     return next;
   }
 
@@ -73,8 +73,8 @@ public final class RuleTable {
     return family.equals("ip6");
   }
 
-  boolean takes(String address) {
-    return Ipv6.is(address) == isIpv6();
+  boolean matchesFamily(String address) {
+    return Ipv6.isIpv6(address) == isIpv6();
   }
 
   void object(String declaration) {
@@ -97,11 +97,11 @@ public final class RuleTable {
 
   /** Fills a declared set or map; an element of a map is {@code KEY : VALUE}. */
   void fill(String name, Map<String, TaskElements.Tasks> byService) {
-    ofTasks.put(name, ofTasks(name).next(byService));
+    taskElements.put(name, taskElements(name).next(byService));
   }
 
-  private TaskElements ofTasks(String name) {
-    return ofTasks.getOrDefault(name, TaskElements.NONE);
+  private TaskElements taskElements(String name) {
+    return taskElements.getOrDefault(name, TaskElements.NONE);
   }
 
   /** Declares a base chain. */
@@ -116,11 +116,12 @@ public final class RuleTable {
   }
 
   /** Returns the counts that a listing of this table shows if nobody has changed it. */
-  public Found intact() {
-    Map<String, Integer> rules = new HashMap<>(Map.of(STAMP, 1, STAMPED, 0, seal(), 0));
+  public Found expectedCounts() {
+    Map<String, Integer> rules = new HashMap<>(Map.of(STAMP, 1, STAMPED, 0, versionChain(), 0));
     chains.forEach((name, chain) -> rules.put(name, chain.rules().size()));
     Map<String, Integer> elements = new HashMap<>();
-    sets.forEach((name, set) -> elements.put(name, set.byKey().size() + ofTasks(name).count()));
+    sets.forEach(
+        (name, set) -> elements.put(name, set.byKey().size() + taskElements(name).count()));
     return new Found(rules, elements);
   }
 
@@ -130,12 +131,12 @@ public final class RuleTable {
    */
   public String probe() {
     return "delete chain %1$s %2$s %3$s ; delete chain %1$s %2$s %4$s"
-        .formatted(family, NAME, seal(), STAMPED);
+        .formatted(family, NAME, versionChain(), STAMPED);
   }
 
   /** Whether the kernel has this version of the table, even if it was changed since. */
-  public boolean isSealedIn(Found found) {
-    return found.rules().containsKey(seal());
+  public boolean isVersionIn(Found found) {
+    return found.rules().containsKey(versionChain());
   }
 
   /** Returns a script that deletes the family's table, if it exists. */
@@ -144,7 +145,7 @@ public final class RuleTable {
   }
 
   /** Returns a script that rewrites the whole table. Hooks and conntrack timeouts stay. */
-  public String over(Found found) {
+  public String rewriteScript(Found found) {
     StringBuilder script = new StringBuilder("table " + family + " " + NAME + " {\n");
     objects.forEach(object -> script.append(object).append('\n'));
     sets.forEach(
@@ -164,11 +165,13 @@ public final class RuleTable {
             });
     found.rules().keySet().stream()
         .filter(
-            name -> !chains.containsKey(name) && !List.of(STAMP, STAMPED, seal()).contains(name))
+            name ->
+                !chains.containsKey(name)
+                    && !List.of(STAMP, STAMPED, versionChain()).contains(name))
         .sorted()
         .forEach(emptied::rules);
     script.append(differences(emptied));
-    appendCommand(script, "add chain", seal());
+    appendCommand(script, "add chain", versionChain());
     appendCommand(script, "add chain", STAMPED);
     appendCommand(script, "flush chain", STAMP);
     appendCommand(script, "add rule", STAMP + " jump " + STAMPED);
@@ -176,17 +179,18 @@ public final class RuleTable {
   }
 
   /** Returns a script with only the changes since {@code before}; empty if there are none. */
-  public String after(RuleTable before) {
+  public String updateScript(RuleTable before) {
     if (!sets.keySet().equals(before.sets.keySet())) {
-      return over(before.intact()); // the first network with IPv6 has come, or the last has gone
+      return rewriteScript(
+          before.expectedCounts()); // the first network with IPv6 has come, or the last has gone
     }
     String differences = differences(before);
-    if (seal().equals(before.seal())) {
+    if (versionChain().equals(before.versionChain())) {
       return differences;
     }
     StringBuilder script = new StringBuilder(differences);
-    appendCommand(script, "add chain", seal());
-    appendCommand(script, "delete chain", before.seal());
+    appendCommand(script, "add chain", versionChain());
+    appendCommand(script, "delete chain", before.versionChain());
     return script.toString();
   }
 
@@ -215,13 +219,13 @@ public final class RuleTable {
         });
     sets.forEach(
         (name, set) -> {
-          Elements held = before.sets.get(name);
+          Elements current = before.sets.get(name);
           elements(
               script,
               name,
-              held == null ? Map.of() : held.byKey(),
+              current == null ? Map.of() : current.byKey(),
               set.byKey(),
-              ofTasks(name).since(before.ofTasks(name)));
+              taskElements(name).since(before.taskElements(name)));
         });
     before.chains.keySet().stream()
         .filter(name -> !chains.containsKey(name))
@@ -232,29 +236,29 @@ public final class RuleTable {
   private void elements(
       StringBuilder script,
       String set,
-      Map<String, String> held,
+      Map<String, String> current,
       Map<String, String> wanted,
       CollectionDiff<String> tasks) {
-    List<String> gone = new ArrayList<>();
-    tasks.removed().forEach(element -> gone.add(key(element)));
-    held.forEach(
+    List<String> toDelete = new ArrayList<>();
+    tasks.removed().forEach(element -> toDelete.add(key(element)));
+    current.forEach(
         (key, value) -> {
           if (!value.equals(wanted.get(key))) {
-            gone.add(key);
+            toDelete.add(key);
           }
         });
-    List<String> fresh = new ArrayList<>(tasks.added());
+    List<String> toAdd = new ArrayList<>(tasks.added());
     wanted.forEach(
         (key, value) -> {
-          if (!value.equals(held.get(key))) {
-            fresh.add(value.isEmpty() ? key : key + " : " + value);
+          if (!value.equals(current.get(key))) {
+            toAdd.add(value.isEmpty() ? key : key + " : " + value);
           }
         });
-    if (!gone.isEmpty()) {
-      appendCommand(script, "delete element", set + " { " + String.join(", ", gone) + " }");
+    if (!toDelete.isEmpty()) {
+      appendCommand(script, "delete element", set + " { " + String.join(", ", toDelete) + " }");
     }
-    if (!fresh.isEmpty()) {
-      appendCommand(script, "add element", set + " { " + String.join(", ", fresh) + " }");
+    if (!toAdd.isEmpty()) {
+      appendCommand(script, "add element", set + " { " + String.join(", ", toAdd) + " }");
     }
   }
 
@@ -264,12 +268,12 @@ public final class RuleTable {
   }
 
   /** Names an empty chain by a hash of the content, to detect a restored older table. */
-  private String seal() {
-    if (seal.isEmpty()) {
+  private String versionChain() {
+    if (versionChain.isEmpty()) {
       StringBuilder text = new StringBuilder();
       sets.forEach(
           (name, set) -> {
-            text.append(name).append(set.type()).append(ofTasks(name).digest());
+            text.append(name).append(set.type()).append(taskElements(name).digest());
             set.byKey().forEach((key, value) -> text.append(key).append('=').append(value));
           });
       chains.forEach(
@@ -278,9 +282,9 @@ public final class RuleTable {
             chain.rules().forEach(text::append);
           });
       // Not the maps' own hash codes: they are sums, in which swapped targets cancel out.
-      seal = Optional.of("s-" + Integer.toHexString(text.toString().hashCode()));
+      versionChain = Optional.of("s-" + Integer.toHexString(text.toString().hashCode()));
     }
-    return seal.get();
+    return versionChain.get();
   }
 
   private void appendCommand(StringBuilder script, String command, String rest) {

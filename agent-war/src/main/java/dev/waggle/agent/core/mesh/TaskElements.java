@@ -26,7 +26,7 @@ final class TaskElements {
    *
    * @param elementsAt the elements for a position; must depend only on it, its task and the service
    */
-  record Tasks(List<?> turns, IntFunction<List<String>> elementsAt) {
+  record Tasks(List<?> backends, IntFunction<List<String>> elementsAt) {
     private static final Tasks NONE = new Tasks(List.of(), position -> List.of());
   }
 
@@ -71,8 +71,8 @@ final class TaskElements {
   }
 
   private static void compare(Tasks before, Tasks after, CollectionDiff<String> change) {
-    List<?> old = before.turns();
-    List<?> fresh = after.turns();
+    List<?> old = before.backends();
+    List<?> fresh = after.backends();
     if (Objects.equals(old, fresh)) {
       return;
     }

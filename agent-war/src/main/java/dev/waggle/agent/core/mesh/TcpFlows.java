@@ -20,19 +20,19 @@ public final class TcpFlows {
     this.released = now.endpoints().releasedSince(before.endpoints());
   }
 
-  public boolean mayBeStranded() {
+  public boolean mayHaveStale() {
     return !released.isEmpty();
   }
 
   /**
-   * @param own matches the host's addresses. Flows that other programs translated are kept.
+   * @param isLocal matches the host's addresses. Flows that other programs translated are kept.
    */
-  public boolean isStranded(Flow tracked, Predicate<String> own) {
+  public boolean isStale(Flow tracked, Predicate<String> isLocal) {
     Flow flow = tracked.inIpv4(before.ipv6Pools());
     HostPort port = new HostPort(PortProtocol.TCP, flow.port());
     return released.contains(flow.translated())
         && (before.virtuals().stream().anyMatch(virtual -> virtual.ip().equals(flow.original()))
-            || (own.test(tracked.original())
+            || (isLocal.test(tracked.original())
                 && before.published().stream().anyMatch(one -> one.port().equals(port))));
   }
 }

@@ -38,25 +38,26 @@ public final class UdpFlows {
   }
 
   /** Whether the change from {@code before} can have left a flow behind. */
-  public boolean mayStrand(UdpFlows before) {
+  public boolean mayHaveStale(UdpFlows before) {
     return !byPort.equals(before.byPort)
         || before.byVip.entrySet().stream()
-            .anyMatch(held -> loses(held.getValue(), byVip.getOrDefault(held.getKey(), List.of())));
+            .anyMatch(
+                old -> hasLostTask(old.getValue(), byVip.getOrDefault(old.getKey(), List.of())));
   }
 
   /** Whether a task was removed. Only tasks that changed position need a search. */
-  private static boolean loses(List<String> held, List<String> now) {
-    if (Objects.equals(held, now)) {
+  private static boolean hasLostTask(List<String> old, List<String> now) {
+    if (Objects.equals(old, now)) {
       return false;
     }
     Set<String> moved = new HashSet<>();
-    for (int i = 0; i < held.size(); i++) {
-      if (i >= now.size() || !held.get(i).equals(now.get(i))) {
-        moved.add(held.get(i));
+    for (int i = 0; i < old.size(); i++) {
+      if (i >= now.size() || !old.get(i).equals(now.get(i))) {
+        moved.add(old.get(i));
       }
     }
     for (int i = 0; i < now.size() && !moved.isEmpty(); i++) {
-      if (i >= held.size() || !held.get(i).equals(now.get(i))) {
+      if (i >= old.size() || !old.get(i).equals(now.get(i))) {
         moved.remove(now.get(i));
       }
     }
@@ -66,15 +67,15 @@ public final class UdpFlows {
   /**
    * Whether the flow leads to a destination that a new flow would not get.
    *
-   * @param own matches the host's addresses; flows to the same port on other hosts are kept
+   * @param isLocal matches the host's addresses; flows to the same port on other hosts are kept
    */
-  public boolean isStranded(Flow tracked, UdpFlows before, Predicate<String> own) {
+  public boolean isStale(Flow tracked, UdpFlows before, Predicate<String> isLocal) {
     Flow flow = tracked.inIpv4(ipv6);
     if (byVip.containsKey(flow.original()) || before.byVip.containsKey(flow.original())) {
       return !byVip.getOrDefault(flow.original(), List.of()).contains(flow.translated());
     }
     return (byPort.containsKey(flow.port()) || before.byPort.containsKey(flow.port()))
-        && own.test(flow.original())
+        && isLocal.test(flow.original())
         && byPort.getOrDefault(flow.port(), List.of()).stream()
             .noneMatch(task -> task.ip().equals(flow.translated()));
   }

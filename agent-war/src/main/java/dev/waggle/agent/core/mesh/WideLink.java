@@ -29,7 +29,7 @@ public record WideLink(NetworkRow network, String device, String ip, int mtu) {
 
   /** Requires TCP-only ports, since UDP replies would cross the overlay with the larger MTU. */
   public boolean isAllowedIn(MeshPlan plan) {
-    return plan.own().stream()
+    return plan.localMembers().stream()
         .filter(member -> member.addressOn(network.id()).filter(ip::equals).isPresent())
         .flatMap(member -> member.ports().stream())
         .allMatch(port -> port.protocol() == PortProtocol.TCP);

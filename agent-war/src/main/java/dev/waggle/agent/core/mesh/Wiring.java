@@ -21,14 +21,14 @@ import java.util.regex.Pattern;
  * @param arp from a device and an IP address to a MAC address
  * @param fdb from a device and a MAC address to the machine that has it, as {@code bridge fdb} says
  *     it after {@code dst}
- * @param wayBack the bridge of the return route, for replies to other machines' clients
+ * @param returnBridge the bridge of the return route, for replies to other machines' clients
  */
 public record Wiring(
     Map<String, String> bridges,
     Map<String, Vxlan> vxlans,
     Map<At, String> arp,
     Map<At, String> fdb,
-    Optional<String> wayBack) {
+    Optional<String> returnBridge) {
   public static final Wiring NOTHING =
       new Wiring(Map.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
 
@@ -108,7 +108,7 @@ public record Wiring(
     Map<String, String> bridges = new HashMap<>();
     Map<String, Vxlan> vxlans = new HashMap<>();
     Map<NetworkId, String> devices = new HashMap<>();
-    Map<NetworkId, String> ways = new HashMap<>();
+    Map<NetworkId, String> viaSuffixes = new HashMap<>();
     for (NetworkRow network : plan.networks()) {
       String bridge = Devices.bridge(network.id());
       bridges.put(bridge, Machines.mac(here));
@@ -125,7 +125,7 @@ public record Wiring(
                     Optional.empty());
         // Each entry must name the tunnel: else its frames take the default route while that is
         // down.
-        shape.tunnel().ifPresent(only -> ways.put(network.id(), " via " + only));
+        shape.tunnel().ifPresent(only -> viaSuffixes.put(network.id(), " via " + only));
         devices.put(network.id(), Devices.vxlan(network.id()));
         vxlans.put(
             Devices.vxlan(network.id()),
@@ -145,7 +145,7 @@ public record Wiring(
         if (pool != null && pool.maps(one.ip())) {
           arp.put(new At(device, pool.address(one.ip())), one.mac());
         }
-        fdb.put(new At(device, one.mac()), one.via() + ways.getOrDefault(one.network(), ""));
+        fdb.put(new At(device, one.mac()), one.via() + viaSuffixes.getOrDefault(one.network(), ""));
       }
     }
     Optional<NetworkId> ingress = plan.ingress().map(NetworkRow::id);
@@ -154,7 +154,7 @@ public record Wiring(
   }
 
   public Wiring with(Map<At, String> otherArp, Map<At, String> otherFdb) {
-    return new Wiring(bridges, vxlans, otherArp, otherFdb, wayBack);
+    return new Wiring(bridges, vxlans, otherArp, otherFdb, returnBridge);
   }
 
   /** Encrypted networks have their own port, so that one rule can drop unencrypted traffic. */

@@ -23,7 +23,7 @@ public final class Catalog {
   public static final Catalog EMPTY = new Catalog(NetworkTable.EMPTY, Map.of());
 
   /** At this many names, about 250 tasks, a resolver needs 10 ms to reload a network. */
-  static final int LARGE = 2000;
+  static final int LARGE_NETWORK_NAMES = 2000;
 
   private final NetworkTable table;
   private final Map<NetworkId, NetworkNames> networks;
@@ -47,13 +47,13 @@ public final class Catalog {
     Map<NetworkId, Rows> fresh = new HashMap<>();
     for (NetworkRow network : other.networks()) {
       if (!network.ingress()) {
-        Optional<NetworkNames> held =
+        Optional<NetworkNames> reusable =
             Optional.ofNullable(networks.get(network.id()))
                 .filter(names -> names.network().name().equals(network.name()))
                 .filter(names -> names.network().subnet().equals(network.subnet()))
                 .filter(names -> names.network().pools().equals(network.pools()));
-        next.put(network.id(), held.orElseGet(() -> new NetworkNames(network)));
-        (held.isPresent() ? kept : fresh).put(network.id(), new Rows());
+        next.put(network.id(), reusable.orElseGet(() -> new NetworkNames(network)));
+        (reusable.isPresent() ? kept : fresh).put(network.id(), new Rows());
       }
     }
     if (!kept.isEmpty()) {
@@ -77,13 +77,15 @@ public final class Catalog {
     CollectionDiff<ServiceRow> services =
         CollectionDiff.between(
             before.services(), after.services(), Comparator.comparing(ServiceRow::id));
-    Set<ServiceId> restacked = restacked(services);
+    Set<ServiceId> stackChanges = stackChanges(services);
     CollectionDiff<MemberRow> members =
         CollectionDiff.between(
             before.members(),
             after.members(),
             Comparator.comparing(MemberRow::id),
-            row -> !restacked.isEmpty() && row.service().filter(restacked::contains).isPresent());
+            row ->
+                !stackChanges.isEmpty()
+                    && row.service().filter(stackChanges::contains).isPresent());
     Function<ServiceRow, Stream<Rows>> ofService =
         row -> rowsOf(row.networks().stream().map(ServiceRow.Presence::network), to);
     Function<MemberRow, Stream<Rows>> ofMember =
@@ -105,7 +107,7 @@ public final class Catalog {
   }
 
   /** The services whose tasks belong to another stack on some network, or to none any more. */
-  private static Set<ServiceId> restacked(CollectionDiff<ServiceRow> services) {
+  private static Set<ServiceId> stackChanges(CollectionDiff<ServiceRow> services) {
     Map<ServiceId, List<Object>> before = stacks(services.removed());
     Map<ServiceId, List<Object>> after = stacks(services.added());
     return services
@@ -136,10 +138,11 @@ public final class Catalog {
    * Returns a view of only the large networks, so that many views can share one resolver for them.
    * Empty if there are none, or if the view forwards: over TCP dnsmasq stops at the first refusal.
    */
-  public Optional<NameView> shared(NameView view) {
+  public Optional<NameView> sharedView(NameView view) {
     List<NetworkId> large =
         view.networks().stream()
-            .filter(id -> networks.containsKey(id) && networks.get(id).size() >= LARGE)
+            .filter(
+                id -> networks.containsKey(id) && networks.get(id).size() >= LARGE_NETWORK_NAMES)
             // A view would filter the AAAA records out of the shared resolver's answers.
             .filter(id -> networks.containsKey(id) && networks.get(id).network().ipv6().isEmpty())
             .toList();

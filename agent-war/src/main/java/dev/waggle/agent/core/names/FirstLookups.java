@@ -56,7 +56,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
       Integer port = resolvers.get(view);
       if (port != null) {
         catalog.zone(view).names().stream()
-            .filter(FirstLookups::takes)
+            .filter(FirstLookups::getsRule)
             .takeWhile(name -> names.size() < MAX_NAMES)
             .forEach(name -> names.putIfAbsent(name, port));
       }
@@ -68,7 +68,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
    * Whether the name gets a rule. Domains do not, even as aliases: the host must still resolve them
    * externally. Container ids do not, because they are never a first lookup.
    */
-  private static boolean takes(String name) {
+  private static boolean getsRule(String name) {
     return name.matches("(tasks\\.)?[a-z0-9_-]{1,63}") && !name.matches("[0-9a-f]{12}");
   }
 

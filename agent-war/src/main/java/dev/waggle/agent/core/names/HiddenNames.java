@@ -27,23 +27,23 @@ final class HiddenNames {
   private final Set<NetworkId> ingress;
   private final Map<String, List<MemberRow>> holders = new TreeMap<>();
 
-  private final Map<Zone, List<Contest>> contests = new HashMap<>();
+  private final Map<Zone, List<Conflict>> conflicts = new HashMap<>();
 
   /**
    * A name of a local container for which the zone has more or other addresses.
    *
    * @param unrelated whether the zone's answer is unrelated to that container
    */
-  private record Contest(
+  private record Conflict(
       String name, MemberRow holder, boolean unrelated, boolean ownStack, boolean hidesService) {}
 
-  HiddenNames(List<NetworkRow> networks, List<MemberRow> own) {
+  HiddenNames(List<NetworkRow> networks, List<MemberRow> localMembers) {
     ingress =
         networks.stream()
             .filter(NetworkRow::ingress)
             .map(NetworkRow::id)
             .collect(Collectors.toSet());
-    for (MemberRow member : own) {
+    for (MemberRow member : localMembers) {
       List<String> names = new ArrayList<>(member.names());
       member.addresses().forEach(address -> names.addAll(address.aliases()));
       for (String name : names) {
@@ -55,17 +55,21 @@ final class HiddenNames {
   }
 
   /** Returns a warning if a name on these networks would resolve to an unrelated container. */
-  Optional<String> wrong(Set<NetworkId> networks, Zone zone) {
-    return contests(networks, zone)
-        .filter(Contest::unrelated)
-        .filter(contest -> contest.ownStack() || ingress.containsAll(shared(contest, networks)))
+  Optional<String> warning(Set<NetworkId> networks, Zone zone) {
+    return conflicts(networks, zone)
+        .filter(Conflict::unrelated)
+        .filter(
+            conflict ->
+                conflict.ownStack() || ingress.containsAll(sharedNetworks(conflict, networks)))
         .findFirst()
         .map(
-            contest ->
+            conflict ->
                 "container %s has the name \"%s\", which tasks on this node also use for another service. A program that ignores /etc/hosts may find the wrong one at its start: give it another hostname or alias"
                     .formatted(
-                        contest.holder().names().stream().findFirst().orElse(contest.holder().id()),
-                        contest.name()));
+                        conflict.holder().names().stream()
+                            .findFirst()
+                            .orElse(conflict.holder().id()),
+                        conflict.name()));
   }
 
   /**
@@ -73,19 +77,19 @@ final class HiddenNames {
    * standalone containers the engine's answer stands, since they may be one Compose project.
    */
   boolean isIncomplete(Set<NetworkId> networks, Zone zone, boolean task) {
-    return contests(networks, zone)
+    return conflicts(networks, zone)
         .anyMatch(
-            contest ->
-                !contest.unrelated()
-                    || (contest.hidesService()
-                        && (task || contest.holder().service().isPresent())));
+            conflict ->
+                !conflict.unrelated()
+                    || (conflict.hidesService()
+                        && (task || conflict.holder().service().isPresent())));
   }
 
   /** Returns the right addresses for names that would resolve to an unrelated container. */
   List<PinnedName> pins(Set<NetworkId> networks, Zone zone) {
-    return contests(networks, zone)
-        .filter(Contest::unrelated)
-        .map(Contest::name)
+    return conflicts(networks, zone)
+        .filter(Conflict::unrelated)
+        .map(Conflict::name)
         .distinct()
         .flatMap(
             name ->
@@ -95,29 +99,29 @@ final class HiddenNames {
         .toList();
   }
 
-  private Stream<Contest> contests(Set<NetworkId> networks, Zone zone) {
-    return contests.computeIfAbsent(zone, this::contests).stream()
-        .filter(contest -> !shared(contest, networks).isEmpty());
+  private Stream<Conflict> conflicts(Set<NetworkId> networks, Zone zone) {
+    return conflicts.computeIfAbsent(zone, this::conflicts).stream()
+        .filter(conflict -> !sharedNetworks(conflict, networks).isEmpty());
   }
 
-  private List<Contest> contests(Zone zone) {
-    List<Contest> found = new ArrayList<>();
+  private List<Conflict> conflicts(Zone zone) {
+    List<Conflict> found = new ArrayList<>();
     holders.forEach(
         (name, members) -> {
           List<Claim> winners = zone.winners(name);
           Set<String> groups = winners.stream().map(Claim::group).collect(Collectors.toSet());
           List<String> addresses = zone.addresses(name);
           // A single address is never incomplete: a replica can stand in for its virtual IP.
-          boolean more = addresses.size() > 1 && !ofHolders(members).containsAll(addresses);
+          boolean incomplete = addresses.size() > 1 && !addressesOf(members).containsAll(addresses);
           for (MemberRow holder : members) {
             String group = holder.service().map(ServiceId::value).orElse(holder.id());
-            if (!winners.isEmpty() && (more || !groups.contains(group))) {
+            if (!winners.isEmpty() && (incomplete || !groups.contains(group))) {
               found.add(
-                  new Contest(
+                  new Conflict(
                       name,
                       holder,
                       !groups.contains(group),
-                      zone.isOwn(winners.get(0)),
+                      zone.isOwnStack(winners.get(0)),
                       winners.get(0).kind().compareTo(NetworkNames.Kind.ALIAS) <= 0));
             }
           }
@@ -125,14 +129,14 @@ final class HiddenNames {
     return found;
   }
 
-  private static Set<String> ofHolders(List<MemberRow> members) {
+  private static Set<String> addressesOf(List<MemberRow> members) {
     return members.stream()
         .flatMap(member -> member.addresses().stream().map(MemberRow.Address::ip))
         .collect(Collectors.toSet());
   }
 
-  private static List<NetworkId> shared(Contest contest, Set<NetworkId> networks) {
-    return contest.holder().addresses().stream()
+  private static List<NetworkId> sharedNetworks(Conflict conflict, Set<NetworkId> networks) {
+    return conflict.holder().addresses().stream()
         .map(MemberRow.Address::network)
         .filter(networks::contains)
         .toList();

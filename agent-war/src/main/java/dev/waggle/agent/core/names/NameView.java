@@ -37,8 +37,8 @@ public record NameView(
     return outside.stream().anyMatch(server -> server.endsWith("#" + NameRules.ENGINE_PORT));
   }
 
-  NameView forwarding(List<String> servers, List<String> but) {
-    return new NameView(networks, stack, servers, but, links);
+  NameView forwarding(List<String> servers, List<String> exceptions) {
+    return new NameView(networks, stack, servers, exceptions, links);
   }
 
   /** Sorts the aliases, because the resolver's file name derives from the view's toString. */

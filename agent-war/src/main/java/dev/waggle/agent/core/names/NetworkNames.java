@@ -116,7 +116,7 @@ final class NetworkNames {
           serving.put(id, addresses.applyTo(before.serving(id), Comparator.naturalOrder()));
           serving.remove(id, List.of());
           if (!Objects.equals(before.services.get(id), services.get(id))
-              || !before.answer(id).equals(answer(id))) {
+              || !before.answerIps(id).equals(answerIps(id))) {
             before.add(id, change.removed());
             add(id, change.added());
           }
@@ -182,7 +182,7 @@ final class NetworkNames {
     return serving.getOrDefault(service, List.of());
   }
 
-  private List<String> answer(ServiceId service) {
+  private List<String> answerIps(ServiceId service) {
     List<String> all = serving(service);
     return all.size() <= MAX_ADDRESSES ? all : List.copyOf(all.subList(0, MAX_ADDRESSES));
   }
@@ -202,7 +202,7 @@ final class NetworkNames {
         boolean chosen = i > 0 || member.service().isEmpty();
         Kind as = i < member.names().size() ? kind : Kind.ALIAS;
         Claim claim = new Claim(member.id(), group, stack, as, ip, chosen);
-        claim(names.get(i), claim, i == 0 ? Reverse.OF_MEMBER : Reverse.NO, to);
+        addEntries(names.get(i), claim, i == 0 ? Reverse.OF_MEMBER : Reverse.NO, to);
       }
       if (member.duty() == Duty.SERVING) {
         member.service().ifPresent(service -> tasks.apply(service).add(address.ip()));
@@ -216,24 +216,24 @@ final class NetworkNames {
       return;
     }
     String id = of.value();
-    List<String> tasks = answer(of);
+    List<String> tasks = answerIps(of);
     for (ServiceRow.Presence presence : service.networks()) {
       if (presence.network().equals(network.id())) {
-        List<String> front = presence.vip().map(List::of).orElse(tasks);
+        List<String> serviceIps = presence.vip().map(List::of).orElse(tasks);
         List<String> names = new ArrayList<>(List.of(service.name()));
         names.addAll(presence.aliases());
         for (String name : names) {
           Kind kind = name.equals(service.name()) ? Kind.SERVICE : Kind.ALIAS;
           Reverse reverse = kind == Kind.SERVICE ? Reverse.OF_SERVICE : Reverse.NO;
-          claim(name, new Claim(id, id, service.stack(), kind, front, true), reverse, to);
+          addEntries(name, new Claim(id, id, service.stack(), kind, serviceIps, true), reverse, to);
           Claim all = new Claim(id, id, service.stack(), kind, tasks, false);
-          claim("tasks." + name, all, Reverse.NO, to);
+          addEntries("tasks." + name, all, Reverse.NO, to);
         }
       }
     }
   }
 
-  private void claim(String asWritten, Claim claim, Reverse reverse, List<Entry> to) {
+  private void addEntries(String asWritten, Claim claim, Reverse reverse, List<Entry> to) {
     String plain = asWritten.toLowerCase(Locale.ROOT);
     String full = plain + "." + network.name().toLowerCase(Locale.ROOT);
     boolean hasFull = isName(full);
@@ -248,14 +248,14 @@ final class NetworkNames {
   /** Diffs by address: each task change replaces its service's claim, but few of its lines. */
   private static CollectionDiff<Line> lines(CollectionDiff<Entry> change) {
     CollectionDiff<Line> lines = new CollectionDiff<>();
-    Map<List<Object>, Entry> gone = new HashMap<>();
+    Map<List<Object>, Entry> removed = new HashMap<>();
     for (Entry entry : change.removed()) {
-      if (gone.putIfAbsent(key(entry), entry) != null) {
+      if (removed.putIfAbsent(key(entry), entry) != null) {
         addLines(entry, entry.claim().addresses(), lines.removed());
       }
     }
     for (Entry entry : change.added()) {
-      Entry old = gone.isEmpty() ? null : gone.remove(key(entry));
+      Entry old = removed.isEmpty() ? null : removed.remove(key(entry));
       CollectionDiff<String> addresses =
           CollectionDiff.between(
               old == null ? List.of() : old.claim().addresses(),
@@ -264,7 +264,7 @@ final class NetworkNames {
       addLines(entry, addresses.removed(), lines.removed());
       addLines(entry, addresses.added(), lines.added());
     }
-    gone.values().forEach(entry -> addLines(entry, entry.claim().addresses(), lines.removed()));
+    removed.values().forEach(entry -> addLines(entry, entry.claim().addresses(), lines.removed()));
     return lines;
   }
 

@@ -18,7 +18,7 @@ final class PairRelays {
 
   /** Adds the pair of an existing container. */
   void add(Client client, Map<NetworkRow, String> addresses) {
-    ServerPair.in(client.dns()).ifPresent(pair -> add(pair, addresses));
+    ServerPair.fromDns(client.dns()).ifPresent(pair -> add(pair, addresses));
   }
 
   private void add(ServerPair pair, Map<NetworkRow, String> addresses) {
@@ -32,8 +32,8 @@ final class PairRelays {
   }
 
   /** Adds the pair of a task that will be created with these servers. */
-  void expect(List<String> named, Map<NetworkRow, String> addresses) {
-    ServerPair.of(named)
+  void expect(List<String> nameservers, Map<NetworkRow, String> addresses) {
+    ServerPair.of(nameservers)
         .filter(pair -> !addresses.keySet().stream().allMatch(NetworkRow::internal))
         .filter(
             pair -> pair.canBeRelayed(addresses.keySet().stream().map(NetworkRow::subnet).toList()))

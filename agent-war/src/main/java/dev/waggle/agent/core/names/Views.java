@@ -52,7 +52,7 @@ public final class Views {
   private final Set<String> troubles = new TreeSet<>();
   private final PairRelays pairs = new PairRelays();
   private final Map<Client, List<PinnedName>> pins = new HashMap<>();
-  private boolean missesTask;
+  private boolean needsRefresh;
 
   /**
    * The properties of the machine on which the views depend.
@@ -72,26 +72,32 @@ public final class Views {
     plan.networks().forEach(network -> networks.put(network.id(), network));
     this.catalog = catalog;
     this.host = host;
-    this.hidden = new HiddenNames(plan.networks(), plan.own());
-    Map<String, Client> known = new LinkedHashMap<>();
+    this.hidden = new HiddenNames(plan.networks(), plan.localMembers());
+    Map<String, Client> clientsById = new LinkedHashMap<>();
     host.engine()
         .map(engine -> engine.containers().stream())
-        .orElseGet(() -> plan.own().stream().map(Client::of).filter(client -> !client.task()))
-        .filter(client -> !joined(client).isEmpty())
+        .orElseGet(
+            () -> plan.localMembers().stream().map(Client::of).filter(client -> !client.task()))
+        .filter(client -> !overlays(client).isEmpty())
         // If two containers share an address, the running one comes last and wins.
         .sorted(Comparator.comparing(client -> client.pid() > 0))
-        .forEach(client -> known.put(client.id(), client));
-    List<MemberRow> tasks = plan.own().stream().filter(row -> row.service().isPresent()).toList();
-    standalone.putAll(known);
+        .forEach(client -> clientsById.put(client.id(), client));
+    List<MemberRow> tasks =
+        plan.localMembers().stream().filter(row -> row.service().isPresent()).toList();
+    standalone.putAll(clientsById);
     tasks.forEach(task -> standalone.remove(task.id()));
     plan.networks().stream().filter(NetworkRow::attachable).forEach(this::unknownSenders);
     standalone
         .values()
-        .forEach(container -> serve(container, Optional.empty(), withoutGateways(container)));
+        .forEach(container -> addClient(container, Optional.empty(), withoutGateways(container)));
     Map<ServiceId, String> stacks = new HashMap<>();
     services.forEach(row -> row.stack().ifPresent(stack -> stacks.put(row.id(), stack)));
     tasks.forEach(
-        row -> task(row, Optional.ofNullable(known.get(row.id())), row.service().map(stacks::get)));
+        row ->
+            addTask(
+                row,
+                Optional.ofNullable(clientsById.get(row.id())),
+                row.service().map(stacks::get)));
     host.engine()
         .filter(engine -> !networks.isEmpty())
         .map(DnsClients::containers)
@@ -117,12 +123,12 @@ public final class Views {
   public Map<Client, NameView> starting(Set<String> ids) {
     Map<Client, NameView> starting = new LinkedHashMap<>();
     standalone.values().stream()
-        .filter(container -> refuses() && ids.contains(container.id()) && lacksGateway(container))
+        .filter(container -> canRefuse() && ids.contains(container.id()) && lacksGateway(container))
         .forEach(
             container ->
                 starting.put(
                     container,
-                    view(joined(container), Optional.empty()).linking(container.links())));
+                    view(overlays(container), Optional.empty()).linking(container.links())));
     return starting;
   }
 
@@ -175,8 +181,8 @@ public final class Views {
   }
 
   /** Whether a task needs a detour, and the engine had not started it when it last answered. */
-  public boolean missesTask() {
-    return missesTask;
+  public boolean needsRefresh() {
+    return needsRefresh;
   }
 
   private void unknownSenders(NetworkRow network) {
@@ -187,16 +193,18 @@ public final class Views {
             .toList();
     NameView view =
         view(
-            Stream.concat(Stream.of(network), expected.stream().flatMap(it -> joined(it).stream()))
+            Stream.concat(
+                    Stream.of(network), expected.stream().flatMap(it -> overlays(it).stream()))
                 .distinct()
                 .toList(),
             Optional.empty());
     // A running container counts too: it may restart with another address.
     boolean forwards =
-        !refuses()
+        !canRefuse()
             || standalone.values().stream()
                 .anyMatch(
-                    container -> joined(container).contains(network) && hasOnlyGateway(container));
+                    container ->
+                        overlays(container).contains(network) && hasOnlyGateway(container));
 
     // Never forward on an internal network, where any container could pose as an unknown sender.
     unknownSenders.put(
@@ -205,20 +213,20 @@ public final class Views {
   }
 
   /** Prefers the running container: a user may have connected it to further networks. */
-  private void task(MemberRow row, Optional<Client> running, Optional<String> stack) {
+  private void addTask(MemberRow row, Optional<Client> running, Optional<String> stack) {
     Client planned = Client.of(row);
-    boolean wantsDetour = serve(running.orElse(planned), stack, withoutGateways(planned));
-    missesTask |= wantsDetour && running.isEmpty() && row.duty() != MemberRow.Duty.LEAVING;
+    boolean wantsDetour = addClient(running.orElse(planned), stack, withoutGateways(planned));
+    needsRefresh |= wantsDetour && running.isEmpty() && row.duty() != MemberRow.Duty.LEAVING;
   }
 
   /**
-   * @param named the nameservers that the user has set for the container
+   * @param configured the nameservers that the user has set for the container
    * @return whether the container needs a detour
    */
-  private boolean serve(Client client, Optional<String> stack, List<String> named) {
-    NameView view = view(joined(client), stack).linking(client.links());
-    NameView forwarding = forwarding(view, client, named);
-    assignView(client, !refuses() || hasOnlyGateway(client) ? forwarding : view);
+  private boolean addClient(Client client, Optional<String> stack, List<String> configured) {
+    NameView view = view(overlays(client), stack).linking(client.links());
+    NameView forwarding = forwarding(view, client, configured);
+    assignView(client, !canRefuse() || hasOnlyGateway(client) ? forwarding : view);
     if (view.networks().isEmpty()) {
       return false;
     }
@@ -226,12 +234,13 @@ public final class Views {
         .filter(engine -> client.task() && client.pid() == 0)
         .ifPresent(
             engine ->
-                pairs.expect(named.isEmpty() ? engine.nameservers() : named, addresses(client)));
+                pairs.expect(
+                    configured.isEmpty() ? engine.nameservers() : configured, addresses(client)));
     if (lacksGateway(client)) {
       if (detour(client, view).filter(host.detoured()::contains).isEmpty()) {
         // Until it has its detour: some engines send queries from the container's own address.
         for (String server :
-            servers(named).stream().filter(it -> Ipv4.parse(it).isPresent()).toList()) {
+            servers(configured).stream().filter(it -> Ipv4.parse(it).isPresent()).toList()) {
           addresses(client)
               .forEach(
                   (on, ip) -> knownSenders.put(new QuerySource(on.id(), ip, server), forwarding));
@@ -242,8 +251,8 @@ public final class Views {
     if (host.engine().isEmpty()) {
       return false;
     }
-    Set<NetworkId> on = joined(client).stream().map(NetworkRow::id).collect(Collectors.toSet());
-    Optional<String> warning = hidden.wrong(on, catalog.zone(view));
+    Set<NetworkId> on = overlays(client).stream().map(NetworkRow::id).collect(Collectors.toSet());
+    Optional<String> warning = hidden.warning(on, catalog.zone(view));
     warning.ifPresent(troubles::add);
     // Containers from an older version keep resolving the name as they always have.
     boolean wanted =
@@ -251,11 +260,11 @@ public final class Views {
             || (detours.size() < MAX_DETOURS
                 && !hasOnlyGateway(client)
                 && hidden.isIncomplete(on, catalog.zone(view), client.task()));
-    if (wanted && refuses()) {
+    if (wanted && canRefuse()) {
       pins.put(client, hidden.pins(on, catalog.zone(view)));
       detour(client, view);
     }
-    return wanted && refuses();
+    return wanted && canRefuse();
   }
 
   /** Whether the first nameserver is not a gateway. Unknown, so false, for an unstarted task. */
@@ -267,7 +276,7 @@ public final class Views {
   private Optional<Detour> detour(Client client, NameView view) {
     Optional<Detour> detour =
         addresses(client).entrySet().stream()
-            .filter(at -> refuses() && client.pid() > 0 && !at.getKey().ingress())
+            .filter(at -> canRefuse() && client.pid() > 0 && !at.getKey().ingress())
             .findFirst()
             .map(
                 at ->
@@ -288,7 +297,7 @@ public final class Views {
     }
   }
 
-  private boolean refuses() {
+  private boolean canRefuse() {
     return host.canRefuse() && host.engine().isPresent();
   }
 
@@ -300,23 +309,24 @@ public final class Views {
 
   /** Drops gateways from the nameservers: forwarding to one would query the host's port 53. */
   private List<String> withoutGateways(Client client) {
-    List<String> gateways = joined(client).stream().map(NetworkRow::gateway).toList();
+    List<String> gateways = overlays(client).stream().map(NetworkRow::gateway).toList();
     return ServerPair.withoutRelay(client.dns()).stream()
         .filter(server -> !gateways.contains(server))
         .toList();
   }
 
-  private NameView forwarding(NameView view, Client client, List<String> named) {
-    boolean open = client.wayOut() || !joined(client).stream().allMatch(NetworkRow::internal);
-    return open ? view.forwarding(servers(named), List.of()) : view;
+  private NameView forwarding(NameView view, Client client, List<String> configured) {
+    boolean hasEgress =
+        client.wayOut() || !overlays(client).stream().allMatch(NetworkRow::internal);
+    return hasEgress ? view.forwarding(servers(configured), List.of()) : view;
   }
 
   /** Returns the container's nameservers, else the engine's. Relays, or none, mean the host's. */
-  private List<String> servers(List<String> named) {
-    boolean relayed = named.stream().anyMatch(server -> server.startsWith("169.254.187."));
+  private List<String> servers(List<String> configured) {
+    boolean relayed = configured.stream().anyMatch(server -> server.startsWith("169.254.187."));
     return usable(
         Stream.of(
-                relayed ? host.nameservers() : named,
+                relayed ? host.nameservers() : configured,
                 host.engine().map(DnsClients::nameservers).orElse(List.of()))
             .filter(servers -> !servers.isEmpty())
             .findFirst()
@@ -329,12 +339,12 @@ public final class Views {
         .toList();
   }
 
-  private List<NetworkRow> joined(Client client) {
-    List<NetworkRow> joined = new ArrayList<>();
+  private List<NetworkRow> overlays(Client client) {
+    List<NetworkRow> overlays = new ArrayList<>();
     client
         .places()
-        .forEach(at -> Optional.ofNullable(networks.get(at.network())).ifPresent(joined::add));
-    return joined;
+        .forEach(at -> Optional.ofNullable(networks.get(at.network())).ifPresent(overlays::add));
+    return overlays;
   }
 
   private Map<NetworkRow, String> addresses(Client client) {
@@ -346,13 +356,13 @@ public final class Views {
     return addresses;
   }
 
-  private static NameView view(List<NetworkRow> joined, Optional<String> stack) {
-    List<NetworkId> named =
-        joined.stream()
+  private static NameView view(List<NetworkRow> overlays, Optional<String> stack) {
+    List<NetworkId> configured =
+        overlays.stream()
             .filter(network -> !network.ingress())
             .sorted(Comparator.comparing(NetworkRow::name))
             .map(NetworkRow::id)
             .toList();
-    return NameView.of(named, stack.filter(own -> !named.isEmpty()));
+    return NameView.of(configured, stack.filter(own -> !configured.isEmpty()));
   }
 }

@@ -51,7 +51,7 @@ public final class Zone {
    * removed part. Returns empty if the zones have different views or networks, or have links.
    */
   public Optional<Map<Integer, String>> partsSince(Zone before) {
-    if (!isLike(before) || !view.links().isEmpty()) {
+    if (!hasSameScope(before) || !view.links().isEmpty()) {
       return Optional.empty();
     }
     Set<Integer> parts = new TreeSet<>();
@@ -82,7 +82,7 @@ public final class Zone {
   public record Overrides(Zone zone, Zone shared, Set<String> names) {
     /** Returns the names that the view's resolver answers itself, ahead of the shared one. */
     public ZoneFiles files() {
-      return zone.filesBefore(shared, names);
+      return zone.overrideFiles(shared, names);
     }
   }
 
@@ -93,24 +93,25 @@ public final class Zone {
   public Overrides overrides(Zone shared, Optional<Overrides> earlier) {
     Set<String> names = new TreeSet<>();
     if (view.stack().isPresent()) {
-      Optional<Overrides> like =
-          earlier.filter(old -> isLike(old.zone()) && shared.isLike(old.shared()));
+      Optional<Overrides> reusable =
+          earlier.filter(old -> hasSameScope(old.zone()) && shared.hasSameScope(old.shared()));
       Stream<String> candidates =
-          like.filter(any -> view.links().isEmpty())
+          reusable
+              .filter(any -> view.links().isEmpty())
               .map(old -> Stream.concat(old.names().stream(), namesSince(old.zone()).stream()))
               .orElseGet(
                   () -> shared.networks.stream().flatMap(on -> on.namesOf(view.stack().get())));
-      Set<String> held = like.map(Overrides::names).orElse(Set.of());
+      Set<String> oldNames = reusable.map(Overrides::names).orElse(Set.of());
       candidates
           .distinct()
-          .filter(name -> shared.claims(name).stream().anyMatch(this::isOwn))
-          .filter(name -> held.contains(name) || !winners(name).equals(shared.winners(name)))
+          .filter(name -> shared.claims(name).stream().anyMatch(this::isOwnStack))
+          .filter(name -> oldNames.contains(name) || !winners(name).equals(shared.winners(name)))
           .forEach(names::add);
     }
     return new Overrides(this, shared, names);
   }
 
-  private ZoneFiles filesBefore(Zone shared, Set<String> overridden) {
+  private ZoneFiles overrideFiles(Zone shared, Set<String> overridden) {
     Set<String> names = new LinkedHashSet<>(overridden);
     for (NetworkNames network : networks) {
       if (!shared.networks.contains(network)) {
@@ -125,7 +126,7 @@ public final class Zone {
     return files(names);
   }
 
-  private boolean isLike(Zone other) {
+  private boolean hasSameScope(Zone other) {
     return view.equals(other.view) && ids().equals(other.ids());
   }
 
@@ -158,7 +159,7 @@ public final class Zone {
     return all.stream().filter(one -> rank(one) == best && owners.add(one.owner())).toList();
   }
 
-  boolean isOwn(Claim claim) {
+  boolean isOwnStack(Claim claim) {
     return claim.stack().isPresent() && claim.stack().equals(view.stack());
   }
 
@@ -169,7 +170,7 @@ public final class Zone {
   }
 
   private int rank(Claim claim) {
-    return claim.kind().ordinal() + (isOwn(claim) ? 0 : Kind.OTHER_HOST.ordinal() + 1);
+    return claim.kind().ordinal() + (isOwnStack(claim) ? 0 : Kind.OTHER_HOST.ordinal() + 1);
   }
 
   private Optional<String> nameOf(String address) {

@@ -68,22 +68,22 @@ public final class ZoneFiles {
   }
 
   private Map<Integer, String> hosts(ToIntFunction<String> partOf, IntPredicate wanted) {
-    Map<Integer, StringBuilder> firsts = new TreeMap<>();
+    Map<Integer, StringBuilder> reverseNames = new TreeMap<>();
     Map<Integer, StringBuilder> others = new TreeMap<>();
     answers.forEach(
         (name, claims) -> {
-          int room = MAX_IPV6_ADDRESSES;
+          int ipv6Left = MAX_IPV6_ADDRESSES;
           for (String ip : addresses(claims)) {
             int part = partOf.applyAsInt(ip);
             if (wanted.test(part)) {
               // The first name of an address is the answer to a reverse lookup.
               StringBuilder text =
-                  (reverse.apply(ip).filter(name::equals).isPresent() ? firsts : others)
+                  (reverse.apply(ip).filter(name::equals).isPresent() ? reverseNames : others)
                       .computeIfAbsent(part, none -> new StringBuilder());
               text.append(ip).append(' ').append(name).append('\n');
               for (Ipv6Pool pool : ipv6) {
-                if (room > 0 && pool.maps(ip)) {
-                  room--;
+                if (ipv6Left > 0 && pool.maps(ip)) {
+                  ipv6Left--;
                   text.append(pool.address(ip)).append(' ').append(name).append('\n');
                 }
               }
@@ -91,7 +91,7 @@ public final class ZoneFiles {
           }
         });
     Map<Integer, String> parts = new TreeMap<>();
-    firsts.forEach((part, text) -> parts.put(part, text.toString()));
+    reverseNames.forEach((part, text) -> parts.put(part, text.toString()));
     others.forEach((part, text) -> parts.merge(part, text.toString(), String::concat));
     return parts;
   }
@@ -105,7 +105,7 @@ public final class ZoneFiles {
     answers.forEach(
         (name, claims) -> {
           if (claims.stream().allMatch(claim -> claim.addresses().isEmpty())) {
-            local(text, name, claims);
+            appendLocalOnly(text, name, claims);
           }
         });
     return text.toString();
@@ -118,7 +118,7 @@ public final class ZoneFiles {
    * @param singleWords whether unknown names without a dot are forwarded
    * @param domains whether the other records of a user's name with a dot are forwarded
    */
-  public String known(boolean singleWords, boolean domains) {
+  public String localOnlyLines(boolean singleWords, boolean domains) {
     StringBuilder text = new StringBuilder(singleWords || subnets.isEmpty() ? "" : "server=//\n");
     subnets.forEach(subnet -> text.append("rev-server=").append(subnet).append('\n'));
     answers.forEach(
@@ -127,13 +127,13 @@ public final class ZoneFiles {
               claims.stream()
                   .anyMatch(claim -> claim.chosenByUser() && !claim.addresses().isEmpty());
           if (name.indexOf('.') > 0 ? !(domains && isDomain) : singleWords) {
-            local(text, name, claims);
+            appendLocalOnly(text, name, claims);
           }
         });
     return text.toString();
   }
 
-  private static void local(StringBuilder text, String name, List<Claim> claims) {
+  private static void appendLocalOnly(StringBuilder text, String name, List<Claim> claims) {
     text.append("server=/").append(name).append("/\n");
     // That line covers all names below it, too: a service "app" would hide a top-level domain.
     if (claims.stream().anyMatch(Claim::chosenByUser)) {

@@ -52,19 +52,19 @@ public record Audit(
     Map<String, String> strangeMacs = new HashMap<>();
     List<String> troubles = new ArrayList<>();
     for (MemberRow task : table.members()) {
-      Map<NetworkId, Endpoint> held = running.get(task.id());
-      if (held == null) {
+      Map<NetworkId, Endpoint> actual = running.get(task.id());
+      if (actual == null) {
         continue;
       }
       for (NetworkRow network : table.networks()) {
         Optional<String> wanted = task.addressOn(network.id());
         Optional<Endpoint> found =
-            Optional.ofNullable(held.get(network.id()))
+            Optional.ofNullable(actual.get(network.id()))
                 .filter(endpoint -> wanted.equals(Optional.of(endpoint.ip())));
         found
             .filter(own -> !own.mac().isEmpty() && !own.mac().equals(Ipv4.mac(own.ip())))
             .ifPresent(own -> strangeMacs.put(own.ip(), own.mac()));
-        if (wanted.isPresent() && found.isEmpty() && isToRun(task)) {
+        if (wanted.isPresent() && found.isEmpty() && shouldRun(task)) {
           troubles.add(unreachable(task, network, wanted.get()));
         }
       }
@@ -76,7 +76,7 @@ public record Audit(
     return new Audit(strangeMacs, ports, devices, troubles);
   }
 
-  public Audit and(List<String> moreTroubles) {
+  public Audit withMoreTroubles(List<String> moreTroubles) {
     return new Audit(
         strangeMacs,
         proxied,
@@ -84,7 +84,7 @@ public record Audit(
         Stream.concat(troubles.stream(), moreTroubles.stream().sorted()).toList());
   }
 
-  private static boolean isToRun(MemberRow task) {
+  private static boolean shouldRun(MemberRow task) {
     return task.duty() == Duty.COMING || task.duty() == Duty.SERVING;
   }
 

@@ -52,11 +52,13 @@ public final class Bag<T> {
     }
     Map<Integer, CollectionDiff<T>> parts = new TreeMap<>();
     Function<T, CollectionDiff<T>> partOf =
-        item -> parts.computeIfAbsent(number(key.applyAsInt(item)), none -> new CollectionDiff<>());
+        item ->
+            parts.computeIfAbsent(
+                shardNumber(key.applyAsInt(item)), none -> new CollectionDiff<>());
     change.removed().forEach(item -> partOf.apply(item).removed().add(item));
     change.added().forEach(item -> partOf.apply(item).added().add(item));
     SortedMap<Integer, List<T>> next = new TreeMap<>(shards);
-    parts.forEach((number, part) -> next.put(number, part.applyTo(numbered(number), order)));
+    parts.forEach((number, part) -> next.put(number, part.applyTo(shardAt(number), order)));
     return new Bag<>(key, order, next, size + change.added().size() - change.removed().size());
   }
 
@@ -69,13 +71,13 @@ public final class Bag<T> {
   }
 
   /** Returns the shard for this key. It may also hold items with other keys. */
-  public List<T> shard(int of) {
-    return numbered(number(of));
+  public List<T> shard(int shardKey) {
+    return shardAt(shardNumber(shardKey));
   }
 
   /** Finds the key's items whose text equals {@code wanted}. The bag must sort by that text. */
-  public List<T> find(int of, Function<T, String> text, String wanted) {
-    List<T> shard = shard(of);
+  public List<T> find(int shardKey, Function<T, String> text, String wanted) {
+    List<T> shard = shard(shardKey);
     int from = CollectionDiff.firstFrom(shard, 0, one -> text.apply(one).compareTo(wanted) >= 0);
     return shard.subList(
         from, CollectionDiff.firstFrom(shard, from, one -> !text.apply(one).equals(wanted)));
@@ -88,7 +90,7 @@ public final class Bag<T> {
     }
     shards.forEach(
         (number, shard) -> {
-          List<T> old = before.numbered(number);
+          List<T> old = before.shardAt(number);
           if (!Objects.equals(old, shard)) {
             differing.accept(old, shard);
           }
@@ -124,11 +126,11 @@ public final class Bag<T> {
     }
   }
 
-  private List<T> numbered(int number) {
+  private List<T> shardAt(int number) {
     return shards.getOrDefault(number, List.of());
   }
 
-  private static int number(int key) {
+  private static int shardNumber(int key) {
     return (key ^ key >>> 16) & (SHARDS - 1);
   }
 }

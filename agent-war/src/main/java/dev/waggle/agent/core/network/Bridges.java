@@ -15,7 +15,7 @@ import java.util.Set;
  */
 public interface Bridges {
   /**
-   * The state of the bridges after {@link #keep}.
+   * The state of the bridges after {@link #reconcile}.
    *
    * @param unready the networks that could not be created, each with the reason
    * @param ids the runtime's own ids of this swarm's bridges; a recreated one has a new id
@@ -46,7 +46,7 @@ public interface Bridges {
    * Makes the bridges of the site's networks, and removes this swarm's other ones. One that is
    * still in use stays until a later call.
    */
-  Kept keep(Site site);
+  Kept reconcile(Site site);
 
   /** Runs calls of this interface that may share one list of networks and one of containers. */
   default void withCachedLists(Runnable calls) {
@@ -77,7 +77,7 @@ public interface Bridges {
 
   /**
    * Sets the listener for changes of a network or its containers. Calls come on any thread and may
-   * be spurious. A broken watch is resumed by the next {@link #keep}.
+   * be spurious. A broken watch is resumed by the next {@link #reconcile}.
    */
   void watch(Runnable changed);
 

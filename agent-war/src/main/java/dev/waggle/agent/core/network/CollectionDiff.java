@@ -24,28 +24,28 @@ public record CollectionDiff<T>(List<T> removed, List<T> added) {
   public static <T> CollectionDiff<T> between(
       List<T> before, List<T> after, Comparator<? super T> order, Predicate<? super T> stale) {
     CollectionDiff<T> change = new CollectionDiff<>();
-    int old = 0;
-    int fresh = 0;
-    while (old < before.size() && fresh < after.size()) {
-      T was = before.get(old);
-      T is = after.get(fresh);
-      if (Objects.equals(was, is) && !stale.test(is)) {
-        old++;
-        fresh++;
+    int oldIndex = 0;
+    int newIndex = 0;
+    while (oldIndex < before.size() && newIndex < after.size()) {
+      T oldItem = before.get(oldIndex);
+      T newItem = after.get(newIndex);
+      if (Objects.equals(oldItem, newItem) && !stale.test(newItem)) {
+        oldIndex++;
+        newIndex++;
         continue;
       }
-      int side = order.compare(was, is);
+      int side = order.compare(oldItem, newItem);
       if (side <= 0) {
-        change.removed.add(was);
-        old++;
+        change.removed.add(oldItem);
+        oldIndex++;
       }
       if (side >= 0) {
-        change.added.add(is);
-        fresh++;
+        change.added.add(newItem);
+        newIndex++;
       }
     }
-    change.removed.addAll(before.subList(old, before.size()));
-    change.added.addAll(after.subList(fresh, after.size()));
+    change.removed.addAll(before.subList(oldIndex, before.size()));
+    change.added.addAll(after.subList(newIndex, after.size()));
     return change;
   }
 
@@ -103,12 +103,12 @@ public record CollectionDiff<T>(List<T> removed, List<T> added) {
   }
 
   /** Binary search for the first index from {@code low} that matches. All later ones must, too. */
-  static <T> int firstFrom(List<T> sorted, int low, Predicate<T> reached) {
+  static <T> int firstFrom(List<T> sorted, int low, Predicate<T> matches) {
     int from = low;
     int to = sorted.size();
     while (from < to) {
       int middle = (from + to) >>> 1;
-      if (reached.test(sorted.get(middle))) {
+      if (matches.test(sorted.get(middle))) {
         to = middle;
       } else {
         from = middle + 1;

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public interface DataPlane {
   /** The reason given for a network that is not ready yet though nothing is wrong. */
-  String UNDER_WAY = "it is being set up on this node";
+  String IN_PROGRESS = "it is being set up on this node";
 
   /**
    * The result of applying a site.
@@ -46,7 +46,7 @@ public interface DataPlane {
   NetworkForm form();
 
   /** Describes what this host lacks for overlay networks, and the fix. Changes nothing. */
-  Optional<String> lack();
+  Optional<String> missingSupport();
 
   /** This node's public key for encrypted networks, made if need be; empty if it has no tunnel. */
   Optional<String> tunnelKey();
@@ -77,10 +77,12 @@ public interface DataPlane {
    *
    * @param pid the container's current pid; 0 if it is stopped
    */
-  default void expect(String container, long pid) {}
+  default void expectStart(String container, long pid) {}
 
-  /** Ends an {@link #expect}, once the start has returned and a refresh has run. Any thread. */
-  default void started(String container) {}
+  /**
+   * Ends an {@link #expectStart}, once the start has returned and a refresh has run. Any thread.
+   */
+  default void onStarted(String container) {}
 
   /**
    * Returns a warning if rules of another swarm's earlier node still serve ports on this host.

@@ -12,20 +12,20 @@ import java.util.Map;
  * pass a task back and forth.
  */
 public final class FailedNetworks {
-  static final Duration REMEMBERED = Duration.ofMinutes(1);
+  static final Duration RETENTION = Duration.ofMinutes(1);
 
   private final Map<NetworkId, Long> failedAtNanos = new HashMap<>();
 
-  public void failed(NetworkId network, long nowNanos) {
+  public void recordFailure(NetworkId network, long nowNanos) {
     failedAtNanos.put(network, nowNanos);
   }
 
-  public void inEffect(Site site) {
-    site.busy().forEach(network -> failedAtNanos.remove(network.id()));
+  public void clearWorking(Site site) {
+    site.activeNetworks().forEach(network -> failedAtNanos.remove(network.id()));
   }
 
-  public List<NetworkId> at(long nowNanos) {
-    failedAtNanos.values().removeIf(nanos -> nowNanos - nanos > REMEMBERED.toNanos());
+  public List<NetworkId> recentFailures(long nowNanos) {
+    failedAtNanos.values().removeIf(nanos -> nowNanos - nanos > RETENTION.toNanos());
     return List.copyOf(failedAtNanos.keySet());
   }
 }

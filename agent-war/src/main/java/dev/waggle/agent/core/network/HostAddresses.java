@@ -28,19 +28,19 @@ public record HostAddresses(
     List<Owned> addresses, List<Routed> routes, List<String> nameservers, List<OwnedIpv6> ipv6) {
   public static final HostAddresses NONE = new HostAddresses(List.of(), List.of(), List.of());
 
-  private static final int ETHERNET = 1500;
+  private static final int ETHERNET_MTU = 1500;
   private static final int MAX_ADDRESSES = 16;
   private static final String OWN_NETWORK =
       " is this node's own network: recreate the overlay with another --subnet";
   private static final Subnet LOOPBACK = Subnet.of("127.0.0.0/8");
 
   /** Routes this wide or wider, like a VPN's 10.0.0.0/8, do not show which subnets are in use. */
-  private static final int WIDE = 8;
+  private static final int WIDE_PREFIX = 8;
 
   private static final Pattern ENGINE = Pattern.compile("docker.*|br-[0-9a-f]{12}");
 
   /** Devices whose addresses never leave the host, and are the same on many. */
-  private static final Pattern INNER = Pattern.compile(ENGINE + "|virbr.*");
+  private static final Pattern INTERNAL = Pattern.compile(ENGINE + "|virbr.*");
 
   /**
    * An address of a device.
@@ -62,7 +62,7 @@ public record HostAddresses(
 
   /** Whether an external device has this address. False for loopback, or a NAT's public IP. */
   public boolean owns(String ip) {
-    return outer().anyMatch(owned -> owned.ip().equals(ip)) || ipv6(ip).isPresent();
+    return external().anyMatch(owned -> owned.ip().equals(ip)) || ipv6(ip).isPresent();
   }
 
   /** Whether the address belongs to this host, not counting the gateways of overlays. */
@@ -76,15 +76,15 @@ public record HostAddresses(
    */
   public int mtu(String ip) {
     Stream<Owned> ofDefault =
-        outer().filter(owned -> routes.contains(new Routed(owned.device(), new Subnet(0, 0))));
+        external().filter(owned -> routes.contains(new Routed(owned.device(), new Subnet(0, 0))));
     return Math.min(
-        ETHERNET,
-        Stream.concat(outer().filter(owned -> owned.ip().equals(ip)), ofDefault)
+        ETHERNET_MTU,
+        Stream.concat(external().filter(owned -> owned.ip().equals(ip)), ofDefault)
             .findFirst()
             .map(Owned::mtu)
-            .filter(any -> !Ipv6.is(ip))
+            .filter(any -> !Ipv6.isIpv6(ip))
             .or(() -> ipv6(ip).map(OwnedIpv6::mtu))
-            .orElse(ETHERNET));
+            .orElse(ETHERNET_MTU));
   }
 
   /** Returns the MTU of the default route's device. */
@@ -118,11 +118,11 @@ public record HostAddresses(
   }
 
   /** Returns the host's other addresses that other machines may see as its source. */
-  public List<String> addressesBeside(String ip) {
+  public List<String> otherAddresses(String ip) {
     return Stream.concat(
-            outer().filter(owned -> !INNER.matcher(owned.device()).matches()).map(Owned::ip),
+            external().filter(owned -> !INTERNAL.matcher(owned.device()).matches()).map(Owned::ip),
             ipv6.stream()
-                .filter(owned -> Ipv6.is(ip) && !INNER.matcher(owned.device()).matches())
+                .filter(owned -> Ipv6.isIpv6(ip) && !INTERNAL.matcher(owned.device()).matches())
                 .map(OwnedIpv6::ip))
         .filter(other -> !other.equals(ip))
         .distinct()
@@ -142,13 +142,13 @@ public record HostAddresses(
    */
   public List<Subnet> used(Collection<NetworkId> networks) {
     Set<String> ours = networks.stream().map(Devices::bridge).collect(Collectors.toSet());
-    List<Subnet> carried =
+    List<Subnet> overlaySubnets =
         addresses.stream()
             .filter(owned -> ours.contains(owned.device()))
             .map(Owned::subnet)
             .toList();
     return used(ours::contains).stream()
-        .flatMap(subnet -> around(subnet, carried))
+        .flatMap(subnet -> subtract(subnet, overlaySubnets))
         .distinct()
         .toList();
   }
@@ -169,23 +169,23 @@ public record HostAddresses(
     return used.stream().filter(subnet -> !engines.contains(subnet)).toList();
   }
 
-  private static Stream<Subnet> around(Subnet subnet, List<Subnet> holes) {
-    List<Subnet> met = holes.stream().filter(subnet::overlaps).toList();
-    if (met.isEmpty()) {
+  private static Stream<Subnet> subtract(Subnet subnet, List<Subnet> holes) {
+    List<Subnet> overlapping = holes.stream().filter(subnet::overlaps).toList();
+    if (overlapping.isEmpty()) {
       return Stream.of(subnet);
     }
-    if (met.stream().anyMatch(hole -> hole.length() <= subnet.length())) {
+    if (overlapping.stream().anyMatch(hole -> hole.length() <= subnet.length())) {
       return Stream.empty();
     }
     return Stream.of(subnet.first(), subnet.last())
-        .flatMap(end -> around(new Subnet(end, subnet.length() + 1), met));
+        .flatMap(end -> subtract(new Subnet(end, subnet.length() + 1), overlapping));
   }
 
   private List<Subnet> used(Predicate<String> ours) {
     Stream<Routed> reached =
         Stream.concat(
             addresses.stream().map(owned -> new Routed(owned.device(), owned.subnet())),
-            routes.stream().filter(route -> route.subnet().length() > WIDE));
+            routes.stream().filter(route -> route.subnet().length() > WIDE_PREFIX));
     return Stream.concat(
             reached
                 .filter(
@@ -235,7 +235,7 @@ public record HostAddresses(
     return clashes;
   }
 
-  private Stream<Owned> outer() {
+  private Stream<Owned> external() {
     return addresses.stream()
         .filter(
             owned ->

@@ -41,7 +41,7 @@ public final class IdleNetworks {
     }
     List<NetworkId> ids = idle.stream().map(NetworkRow::id).toList();
     NetworkTable busy = TableCorrections.without(table, Set.copyOf(ids));
-    boolean unused = TableCorrections.needed(busy).networks().isEmpty();
+    boolean unused = TableCorrections.withoutIdleIngress(busy).networks().isEmpty();
     return new Site(site.swarm(), site.self(), unused ? table.withNetworks(idle) : table, ids);
   }
 }

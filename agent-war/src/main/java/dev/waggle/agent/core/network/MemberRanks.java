@@ -24,12 +24,12 @@ final class MemberRanks {
   private final NodeId self;
   private final Predicate<NodeRow> isHere;
   private final boolean hasIngress;
-  private final boolean blind;
+  private final boolean localDoubted;
   private final Reach reach;
 
   /** Best first. DOUBTED means that nobody can confirm that the task still runs. */
   private enum Rank {
-    VOUCHED_FOR,
+    HEALTHY,
     DOUBTED,
     UNREACHABLE
   }
@@ -39,13 +39,13 @@ final class MemberRanks {
    */
   private record Group(Optional<ServiceId> service, Optional<NetworkId> network) {}
 
-  MemberRanks(Site site, boolean blind, Reach reach) {
+  MemberRanks(Site site, boolean localDoubted, Reach reach) {
     site.table().nodes().forEach(node -> nodes.put(node.id(), node));
     site.table().networks().forEach(network -> networks.put(network.id(), network));
     this.self = site.self();
     this.isHere = Machine.has(site);
     this.hasIngress = site.table().networks().stream().anyMatch(NetworkRow::ingress);
-    this.blind = blind;
+    this.localDoubted = localDoubted;
     this.reach = reach;
   }
 
@@ -54,10 +54,13 @@ final class MemberRanks {
    * and only as many other members as it takes to find a better one.
    */
   List<Integer> suspects(List<MemberRow> members, Set<String> ended) {
-    Set<NodeId> shaky =
-        nodes.values().stream().filter(this::isShaky).map(NodeRow::id).collect(Collectors.toSet());
+    Set<NodeId> impaired =
+        nodes.values().stream()
+            .filter(this::isImpaired)
+            .map(NodeRow::id)
+            .collect(Collectors.toSet());
     List<Integer> suspects = new ArrayList<>();
-    if (shaky.isEmpty() && ended.isEmpty()) {
+    if (impaired.isEmpty() && ended.isEmpty()) {
       return suspects;
     }
     for (int i = 0; i < members.size(); i++) {
@@ -67,7 +70,7 @@ final class MemberRanks {
       }
       if (!ended.isEmpty() && ended.contains(member.id())) {
         suspects.add(i);
-      } else if (!shaky.isEmpty() && shaky.contains(member.node())) {
+      } else if (!impaired.isEmpty() && impaired.contains(member.node())) {
         suspects.add(i);
         add(member);
       }
@@ -77,35 +80,35 @@ final class MemberRanks {
   }
 
   private void findBetter(List<MemberRow> members, Set<String> ended) {
-    Map<Optional<ServiceId>, Set<Group>> open = new HashMap<>();
+    Map<Optional<ServiceId>, Set<Group>> unresolved = new HashMap<>();
     best.forEach(
         (group, rank) -> {
-          if (rank != Rank.VOUCHED_FOR) {
-            open.computeIfAbsent(group.service(), none -> new HashSet<>()).add(group);
+          if (rank != Rank.HEALTHY) {
+            unresolved.computeIfAbsent(group.service(), none -> new HashSet<>()).add(group);
           }
         });
-    for (int i = 0; i < members.size() && !open.isEmpty(); i++) {
+    for (int i = 0; i < members.size() && !unresolved.isEmpty(); i++) {
       MemberRow member = members.get(i);
-      Set<Group> groups = open.get(member.service());
+      Set<Group> groups = unresolved.get(member.service());
       if (groups != null
           && member.duty() == MemberRow.Duty.SERVING
           && !ended.contains(member.id())) {
         add(member);
-        groups.removeIf(group -> best.get(group) == Rank.VOUCHED_FOR);
+        groups.removeIf(group -> best.get(group) == Rank.HEALTHY);
         if (groups.isEmpty()) {
-          open.remove(member.service());
+          unresolved.remove(member.service());
         }
       }
     }
   }
 
   /** False only if {@link #rank} gives the node's members the best rank on every network. */
-  private boolean isShaky(NodeRow node) {
+  private boolean isImpaired(NodeRow node) {
     return node.doubted()
         || !node.broken().isEmpty()
         || (hasIngress && node.ingressAddress().isEmpty())
-        || (blind && isHere.test(node))
-        || !reach.leadsEverywhereTo(node);
+        || (localDoubted && isHere.test(node))
+        || !reach.reachesOnAllNetworks(node);
   }
 
   private void add(MemberRow member) {
@@ -132,7 +135,7 @@ final class MemberRanks {
   }
 
   /** Whether the network is in effect on this node. */
-  boolean knows(NetworkId network) {
+  boolean hasNetwork(NetworkId network) {
     return networks.containsKey(network);
   }
 
@@ -145,20 +148,20 @@ final class MemberRanks {
     NodeRow node = nodes.get(member.node());
     NetworkRow network = networks.get(id);
     if (node == null || network == null) {
-      return Rank.VOUCHED_FOR;
+      return Rank.HEALTHY;
     }
     boolean here = isHere.test(node);
     boolean lacksNetwork =
         network.ingress()
             ? node.ingressAddress().isEmpty() || node.broken().stream().anyMatch(this::isIngress)
             : node.broken().contains(id);
-    if (!node.id().equals(self) && (!reach.leadsTo(node, network) || (lacksNetwork && !here))) {
+    if (!node.id().equals(self) && (!reach.reaches(node, network) || (lacksNetwork && !here))) {
       return Rank.UNREACHABLE;
     }
     // Standalone containers are never doubted: nothing can replace them. For local tasks this
     // node's own view counts, not the leader's.
-    return member.service().isPresent() && (here ? blind : node.doubted())
+    return member.service().isPresent() && (here ? localDoubted : node.doubted())
         ? Rank.DOUBTED
-        : Rank.VOUCHED_FOR;
+        : Rank.HEALTHY;
   }
 }

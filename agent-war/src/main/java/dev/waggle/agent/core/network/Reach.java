@@ -19,12 +19,12 @@ public record Reach(Map<String, Boolean> overlay, Map<String, Boolean> tunnel) {
     tunnel = Map.copyOf(tunnel);
   }
 
-  boolean leadsEverywhereTo(NodeRow node) {
+  boolean reachesOnAllNetworks(NodeRow node) {
     return overlay.getOrDefault(node.address(), node.reachable())
         && tunnel.getOrDefault(node.address(), node.reachable());
   }
 
-  boolean leadsTo(NodeRow node, NetworkRow network) {
+  boolean reaches(NodeRow node, NetworkRow network) {
     return (network.encrypted() ? tunnel : overlay).getOrDefault(node.address(), node.reachable());
   }
 }

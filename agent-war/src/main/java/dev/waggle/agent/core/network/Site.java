@@ -29,7 +29,7 @@ public record Site(ClusterId swarm, NodeId self, NetworkTable table, List<Networ
   }
 
   /** The networks that must have a bridge. */
-  public List<NetworkRow> busy() {
+  public List<NetworkRow> activeNetworks() {
     return table.networks().stream().filter(row -> !idle.contains(row.id())).toList();
   }
 

@@ -18,7 +18,7 @@ public final class TableCorrections {
   private TableCorrections() {}
 
   /** Drops ingress while no network is in use, so that such a swarm leaves its hosts untouched. */
-  public static NetworkTable needed(NetworkTable table) {
+  public static NetworkTable withoutIdleIngress(NetworkTable table) {
     boolean idle =
         table.members().isEmpty()
             && table.networks().stream().allMatch(NetworkRow::ingress)
@@ -35,7 +35,8 @@ public final class TableCorrections {
    * The ids of this node's tasks that get no more connections. A service's last task stays until
    * the leader drains it: the order to stop can overtake the table in which its successor serves.
    */
-  public static Set<String> gone(NetworkTable table, Set<String> ended, Set<String> stopping) {
+  public static Set<String> excludedTasks(
+      NetworkTable table, Set<String> ended, Set<String> stopping) {
     if (stopping.isEmpty()) {
       return ended;
     }
@@ -45,11 +46,11 @@ public final class TableCorrections {
             .filter(member -> !ended.contains(member.id()) && !stopping.contains(member.id()))
             .map(MemberRow::service)
             .collect(Collectors.toSet());
-    Set<String> gone = new HashSet<>(ended);
+    Set<String> excluded = new HashSet<>(ended);
     table.members().stream()
         .filter(member -> stopping.contains(member.id()) && served.contains(member.service()))
-        .forEach(member -> gone.add(member.id()));
-    return gone;
+        .forEach(member -> excluded.add(member.id()));
+    return excluded;
   }
 
   /**
@@ -58,12 +59,12 @@ public final class TableCorrections {
    * fault. A member that serves on only some of its networks gets a second row for the others.
    *
    * @param ended ids of this node's ended tasks, which never serve
-   * @param blind whether this node's engine does not answer
+   * @param engineDown whether this node's engine does not answer
    */
   public static NetworkTable withBestMembers(
-      Site site, Set<String> ended, boolean blind, Reach reach) {
+      Site site, Set<String> ended, boolean engineDown, Reach reach) {
     NetworkTable table = site.table();
-    MemberRanks ranks = new MemberRanks(site, blind, reach);
+    MemberRanks ranks = new MemberRanks(site, engineDown, reach);
     List<MemberRow> fromLeader = table.members();
     List<Integer> suspects = ranks.suspects(fromLeader, ended);
     if (suspects.isEmpty()) {
@@ -86,19 +87,19 @@ public final class TableCorrections {
   }
 
   private static void split(MemberRow member, MemberRanks ranks, List<MemberRow> rows) {
-    List<MemberRow.Address> cut =
+    List<MemberRow.Address> outranked =
         member.addresses().stream().filter(at -> ranks.isOutranked(member, at.network())).toList();
     List<MemberRow.Address> rest =
-        member.addresses().stream().filter(at -> !cut.contains(at)).toList();
-    if (cut.isEmpty()) {
+        member.addresses().stream().filter(at -> !outranked.contains(at)).toList();
+    if (outranked.isEmpty()) {
       rows.add(member);
-    } else if (rest.stream().noneMatch(at -> ranks.knows(at.network()))) {
+    } else if (rest.stream().noneMatch(at -> ranks.hasNetwork(at.network()))) {
       rows.add(member.withDuty(Duty.LEAVING));
     } else if (ranks.isHere(member)) {
       rows.add(member); // the rules for local containers need a single row
     } else {
       rows.add(member.withAddresses(rest));
-      rows.add(member.withId(member.id() + "/cut").withAddresses(cut).withDuty(Duty.LEAVING));
+      rows.add(member.withId(member.id() + "/cut").withAddresses(outranked).withDuty(Duty.LEAVING));
     }
   }
 }

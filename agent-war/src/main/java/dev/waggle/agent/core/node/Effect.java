@@ -12,7 +12,7 @@ import java.util.Optional;
  * any later effect starts. {@link PendingEffects} decides what may proceed while the disk fails.
  */
 public sealed interface Effect {
-  default boolean isKept() {
+  default boolean writesToDisk() {
     return this instanceof Store || this instanceof Forget || this instanceof StoreFence;
   }
 
@@ -25,7 +25,7 @@ public sealed interface Effect {
   /** Save the highest fence, by which deposed leaders are detected; none after leaving a swarm. */
   record StoreFence(Optional<Fence> fence) implements Effect {}
 
-  /** Run an action on the engine, and report its outcome to {@link NodeTasks#finished}. */
+  /** Run an action on the engine, and report its outcome to {@link NodeTasks#onOutcome}. */
   record Begin(LocalTask task, TaskAction action) implements Effect {}
 
   /** Stop and delete a container that carries this node's label and belongs to no task of it. */

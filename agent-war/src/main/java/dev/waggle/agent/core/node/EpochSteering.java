@@ -22,23 +22,24 @@ import java.util.stream.Collectors;
  */
 public final class EpochSteering {
   private static final long READ_MILLIS = 1_000;
-  private static final long NOTE_MILLIS = 10_000;
+  private static final long SAVE_MILLIS = 10_000;
 
   private final NodeTasks tasks;
-  private Optional<RefusedRestores> refused = Optional.empty();
-  private Optional<RestoredManager> called = Optional.empty();
-  private final Map<String, Long> offers = new HashMap<>();
-  private OptionalLong offered = OptionalLong.empty();
+  private Optional<RefusedRestores> refusedRestores = Optional.empty();
+  private Optional<RestoredManager> pendingRestore = Optional.empty();
+  private final Map<String, Long> epochByManager = new HashMap<>();
+  private OptionalLong laterEpoch = OptionalLong.empty();
   private long readAtMillis = Long.MIN_VALUE;
-  private long noteAtMillis = Long.MIN_VALUE;
+  private long saveAtMillis = Long.MIN_VALUE;
 
   /**
    * The managers that the session may use from now on.
    *
-   * @param turnTo set if the node goes back to an earlier epoch: it then knows only this manager
+   * @param switchTo set if the node goes back to an earlier epoch: it then knows only this manager
    * @param effects the changes to store in that case
    */
-  public record Choice(Follows follows, Optional<ManagerAddress> turnTo, List<Effect> effects) {}
+  public record Choice(
+      EpochFilter follows, Optional<ManagerAddress> switchTo, List<Effect> effects) {}
 
   /**
    * The epoch that the node names when it asks for a session; empty if any will do. A manager of a
@@ -46,11 +47,11 @@ public final class EpochSteering {
    *
    * @param byAddress overrides for single managers, by address
    */
-  public record Follows(OptionalLong usual, Map<String, OptionalLong> byAddress) {
-    public static final Follows ANY = new Follows(OptionalLong.empty(), Map.of());
+  public record EpochFilter(OptionalLong defaultEpoch, Map<String, OptionalLong> byAddress) {
+    public static final EpochFilter ANY = new EpochFilter(OptionalLong.empty(), Map.of());
 
     public OptionalLong at(ManagerAddress manager) {
-      return byAddress.getOrDefault(manager.addr(), usual);
+      return byAddress.getOrDefault(manager.addr(), defaultEpoch);
     }
   }
 
@@ -58,37 +59,37 @@ public final class EpochSteering {
     this.tasks = tasks;
   }
 
-  public void offered(long epoch, ManagerAddress by, Tick now) {
-    offers.put(by.addr(), epoch);
+  public void onLaterEpoch(long epoch, ManagerAddress by, Tick now) {
+    epochByManager.put(by.addr(), epoch);
     if (refusal(epoch).isEmpty()) {
-      offered = OptionalLong.of(epoch);
+      laterEpoch = OptionalLong.of(epoch);
       tasks.refusedByLaterEpoch(now);
     }
   }
 
   /** Records a message from the leader. Returns its epoch if it is time to save that to disk. */
   public OptionalLong onLeaderMessage(Tick now) {
-    Optional<Fence> held = tasks.work().highest().filter(any -> tasks.sequence() > 0);
-    if (held.isEmpty() || now.millis() < noteAtMillis) {
+    Optional<Fence> current = tasks.work().highest().filter(any -> tasks.sequence() > 0);
+    if (current.isEmpty() || now.millis() < saveAtMillis) {
       return OptionalLong.empty();
     }
-    noteAtMillis = now.millis() + NOTE_MILLIS;
-    return OptionalLong.of(held.get().epoch());
+    saveAtMillis = now.millis() + SAVE_MILLIS;
+    return OptionalLong.of(current.get().epoch());
   }
 
-  /** Whether {@link #read} must precede the next {@link #steer}. */
+  /** Whether {@link #setRestores} must precede the next {@link #chooseManagers}. */
   public boolean isReadDue(boolean inSwarm, Tick now) {
-    return now.millis() >= readAtMillis || inSwarm != refused.isPresent();
+    return now.millis() >= readAtMillis || inSwarm != refusedRestores.isPresent();
   }
 
   /** Sets the refused and the pending restores from the disk. Both are empty outside a swarm. */
-  public void read(
+  public void setRestores(
       Optional<RefusedRestores> refusals, Optional<RestoredManager> pending, Tick now) {
     readAtMillis = now.millis() + READ_MILLIS;
-    refused = refusals;
-    called = pending;
+    refusedRestores = refusals;
+    pendingRestore = pending;
     if (refusals.isEmpty()) {
-      offers.clear();
+      epochByManager.clear();
     }
   }
 
@@ -97,31 +98,35 @@ public final class EpochSteering {
    *
    * @param ownEpoch of the node's identity; empty outside a swarm
    */
-  public Choice steer(Optional<Long> ownEpoch, Tick now) {
-    if (offered.isPresent() && refusal(offered.getAsLong()).isPresent()) {
-      offered = OptionalLong.empty();
+  public Choice chooseManagers(Optional<Long> ownEpoch, Tick now) {
+    if (laterEpoch.isPresent() && refusal(laterEpoch.getAsLong()).isPresent()) {
+      laterEpoch = OptionalLong.empty();
       tasks.stayInEpoch();
     }
     Optional<WayBack> back =
-        tasks.work().highest().flatMap(held -> refusal(held.epoch())).flatMap(Refusal::back);
-    List<Effect> effects = back.map(way -> tasks.goBack(way.epoch())).orElse(List.of());
-    OptionalLong only = followed(ownEpoch, now);
-    Follows follows =
-        only.isPresent() ? new Follows(only, Map.of()) : unlimited(ownEpoch.orElse(0L));
+        tasks.work().highest().flatMap(current -> refusal(current.epoch())).flatMap(Refusal::back);
+    List<Effect> effects = back.map(way -> tasks.revertToEpoch(way.epoch())).orElse(List.of());
+    OptionalLong required = requiredEpoch(ownEpoch, now);
+    EpochFilter follows =
+        required.isPresent()
+            ? new EpochFilter(required, Map.of())
+            : anyUnrefusedEpoch(ownEpoch.orElse(0L));
     return new Choice(follows, back.map(WayBack::manager), effects);
   }
 
   /** If a later epoch was refused, accepts a later one only from managers known to have another. */
-  private Follows unlimited(long ownEpoch) {
-    long held = tasks.work().highest().map(Fence::epoch).orElse(ownEpoch);
-    if (refused.stream().flatMap(all -> all.epochs().stream()).noneMatch(epoch -> epoch > held)) {
-      return new Follows(named(), Map.of());
+  private EpochFilter anyUnrefusedEpoch(long ownEpoch) {
+    long current = tasks.work().highest().map(Fence::epoch).orElse(ownEpoch);
+    if (refusedRestores.stream()
+        .flatMap(all -> all.epochs().stream())
+        .noneMatch(epoch -> epoch > current)) {
+      return new EpochFilter(restoredEpoch(), Map.of());
     }
-    return new Follows(
-        OptionalLong.of(held),
-        offers.entrySet().stream()
+    return new EpochFilter(
+        OptionalLong.of(current),
+        epochByManager.entrySet().stream()
             .filter(offer -> refusal(offer.getValue()).isEmpty())
-            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, offer -> named())));
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, offer -> restoredEpoch())));
   }
 
   /**
@@ -135,7 +140,7 @@ public final class EpochSteering {
     if (epoch.isEmpty() || epoch.equals(tasks.work().highest().map(Fence::epoch))) {
       return false;
     }
-    refused = Optional.of(stored.get());
+    refusedRestores = Optional.of(stored.get());
     return refusal(epoch.get()).isPresent();
   }
 
@@ -149,28 +154,28 @@ public final class EpochSteering {
   }
 
   /** A swarm recreated on this node is followed at once, unless that restore was refused. */
-  private OptionalLong followed(Optional<Long> ownEpoch, Tick now) {
-    OptionalLong only = tasks.follows(now);
-    boolean madeHere =
+  private OptionalLong requiredEpoch(Optional<Long> ownEpoch, Tick now) {
+    OptionalLong required = tasks.requiredEpoch(now);
+    boolean recreatedHere =
         ownEpoch
-            .filter(own -> own > only.orElse(Long.MAX_VALUE) && refusal(own).isEmpty())
+            .filter(own -> own > required.orElse(Long.MAX_VALUE) && refusal(own).isEmpty())
             .isPresent();
-    return madeHere ? OptionalLong.empty() : only;
+    return recreatedHere ? OptionalLong.empty() : required;
   }
 
   /** The pending restore's epoch, if its manager saw the original swarm and so requires it. */
-  private OptionalLong named() {
-    return called.filter(RestoredManager::asked).stream()
+  private OptionalLong restoredEpoch() {
+    return pendingRestore.filter(RestoredManager::asked).stream()
         .mapToLong(RestoredManager::epoch)
         .findFirst();
   }
 
   private Optional<Refusal> refusal(long epoch) {
-    return refused.flatMap(all -> all.of(epoch));
+    return refusedRestores.flatMap(all -> all.of(epoch));
   }
 
   /** Returns the status note that tells the leader of a refused restore. */
   public Optional<String> remark(Instant now) {
-    return refused.flatMap(all -> all.remark(now));
+    return refusedRestores.flatMap(all -> all.remark(now));
   }
 }

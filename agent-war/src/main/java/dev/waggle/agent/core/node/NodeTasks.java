@@ -50,14 +50,14 @@ public final class NodeTasks {
 
   private final Orphans orphans = new Orphans();
   private final StatusOutbox outbox = new StatusOutbox();
-  private final FollowedEpoch followed = new FollowedEpoch();
+  private final FollowedEpoch followedEpoch = new FollowedEpoch();
   private AssignedWork work;
-  private Optional<Fence> refused = Optional.empty();
+  private Optional<Fence> refusingFence = Optional.empty();
 
   /** Starts from the saved tasks and the highest fence, by which deposed leaders are detected. */
-  public NodeTasks(Optional<Fence> highest, Collection<LocalTask> kept) {
+  public NodeTasks(Optional<Fence> highest, Collection<LocalTask> stored) {
     Map<TaskId, AssignedTask> assigned = new TreeMap<>();
-    for (LocalTask task : kept) {
+    for (LocalTask task : stored) {
       runners.put(task.id(), new TaskRunner(task));
       if (!task.withdrawn()) {
         assigned.put(task.id(), task.assigned());
@@ -74,14 +74,14 @@ public final class NodeTasks {
   }
 
   /** Takes the tasks that have containers with this node's label, and removes unknown ones. */
-  public List<Effect> found(Collection<TaskId> containers) {
+  public List<Effect> onListed(Collection<TaskId> containers) {
     strays.addAll(containers);
     return removeStrays();
   }
 
   /** Replaces the list of other nodes' containers on this engine. */
-  public List<Effect> foundOfOtherNodes(Map<NodeId, Set<TaskId>> containers) {
-    return orphans.found(containers, runners.keySet());
+  public List<Effect> onOtherNodesListed(Map<NodeId, Set<TaskId>> containers) {
+    return orphans.onListed(containers, runners.keySet());
   }
 
   /** Other nodes of which the engine has containers, in the order of their ids. */
@@ -90,9 +90,9 @@ public final class NodeTasks {
   }
 
   /** Removes the containers of nodes that the leader reports as gone from the swarm. */
-  public List<Effect> gone(NodesGone message) {
+  public List<Effect> onNodesGone(NodesGone message) {
     return AssignmentReducer.isAdmitted(work, message.fence())
-        ? orphans.gone(message.nodes(), runners.keySet())
+        ? orphans.onNodesGone(message.nodes(), runners.keySet())
         : List.of();
   }
 
@@ -107,13 +107,13 @@ public final class NodeTasks {
   /** Handles a message from the session's assignment stream. */
   public List<Effect> onMessage(ManagerMessage message, Tick now) {
     if (message instanceof ManagerMessage.Complete complete) {
-      return assigned(complete.set(), now);
+      return assign(complete.set(), now);
     }
     if (message instanceof ManagerMessage.Incremental incremental) {
-      return assigned(incremental.change(), now);
+      return assign(incremental.change(), now);
     }
     if (message instanceof NodesGone gone) {
-      return gone(gone);
+      return onNodesGone(gone);
     }
     if (message instanceof ManagerMessage.KeepAlive) {
       onLeaderMessage();
@@ -122,25 +122,25 @@ public final class NodeTasks {
   }
 
   /** Applies the complete set with which a session starts. */
-  public List<Effect> assigned(AssignmentSet set, Tick now) {
-    List<Effect> effects = new ArrayList<>(reduced(AssignmentReducer.apply(work, set), now));
+  public List<Effect> assign(AssignmentSet set, Tick now) {
+    List<Effect> effects = new ArrayList<>(handleResult(AssignmentReducer.apply(work, set), now));
     effects.addAll(removeStrays());
     return effects;
   }
 
-  public List<Effect> assigned(AssignmentChange change, Tick now) {
-    return reduced(AssignmentReducer.apply(work, change), now);
+  public List<Effect> assign(AssignmentChange change, Tick now) {
+    return handleResult(AssignmentReducer.apply(work, change), now);
   }
 
   /** Withdraws all tasks and forgets the swarm, after the node has left it. */
-  public List<Effect> left(Tick now) {
+  public List<Effect> onSwarmLeft(Tick now) {
     List<Effect> effects = new ArrayList<>();
     for (TaskRunner runner : List.copyOf(runners.values())) {
       runner.withdraw(now, effects, outbox);
     }
     work = AssignedWork.resumed(Optional.empty(), Map.of());
     effects.add(new Effect.StoreFence(Optional.empty()));
-    refused = Optional.empty();
+    refusingFence = Optional.empty();
     orphans.forgetSwarm();
     return effects;
   }
@@ -149,7 +149,7 @@ public final class NodeTasks {
    * Drops saved tasks and fences of another node or swarm. They come from corrupt files of versions
    * without checksums. Nothing is stopped: the managers resend what should run here.
    */
-  public List<Effect> disown(NodeId self, ClusterId swarm) {
+  public List<Effect> dropForeign(NodeId self, ClusterId swarm) {
     List<Effect> effects = new ArrayList<>();
     for (LocalTask task : tasks().values()) {
       if (!task.withdrawn() && !task.assigned().task().nodeId().equals(Optional.of(self))) {
@@ -177,28 +177,28 @@ public final class NodeTasks {
   }
 
   /** Handles the outcome or progress of an action. */
-  public List<Effect> finished(TaskId task, TaskAction action, StepOutcome outcome, Tick now) {
+  public List<Effect> onOutcome(TaskId task, TaskAction action, StepOutcome outcome, Tick now) {
     List<Effect> effects = new ArrayList<>();
     TaskRunner runner = runners.get(task);
-    if (runner != null && runner.finished(action, outcome, now, effects, outbox)) {
+    if (runner != null && runner.onOutcome(action, outcome, now, effects, outbox)) {
       runners.remove(task);
       ofEarlierEpoch.remove(task);
       outbox.forget(task);
       effects.add(new Effect.Forget(task));
-      AssignedTask again = work.tasks().get(task);
-      if (again != null) {
-        begin(again, now, effects);
+      AssignedTask reassigned = work.tasks().get(task);
+      if (reassigned != null) {
+        begin(reassigned, now, effects);
       }
     }
     return effects;
   }
 
   /** Handles an inspection result that no action requested. Empty means no container. */
-  public List<Effect> seen(TaskId task, Optional<ContainerView> container, Tick now) {
+  public List<Effect> onInspected(TaskId task, Optional<ContainerView> container, Tick now) {
     List<Effect> effects = new ArrayList<>();
     TaskRunner runner = runners.get(task);
     if (runner != null) {
-      runner.seen(container, now, effects, outbox);
+      runner.onInspected(container, now, effects, outbox);
     }
     return effects;
   }
@@ -238,30 +238,30 @@ public final class NodeTasks {
 
   public void onLeaderMessage() {
     if (work.sequence().isPresent()) {
-      followed.onLeaderMessage();
+      followedEpoch.onLeaderMessage();
     }
   }
 
   public void refusedByLaterEpoch(Tick now) {
-    followed.refused(now.millis());
+    followedEpoch.onRefused(now.millis());
   }
 
   /** Cancels the pending switch to a later epoch. */
   public void stayInEpoch() {
-    followed.onLeaderMessage();
+    followedEpoch.onLeaderMessage();
   }
 
   /** Lowers the fence to that epoch's start. No task stops until its leader sends assignments. */
-  public List<Effect> goBack(long epoch) {
+  public List<Effect> revertToEpoch(long epoch) {
     Optional<Fence> start = work.highest().map(held -> new Fence(held.swarm(), epoch, 0, 0));
     work = AssignedWork.resumed(start, work.tasks());
-    followed.onLeaderMessage();
+    followedEpoch.onLeaderMessage();
     return List.of(new Effect.StoreFence(start));
   }
 
   /** The only epoch of the swarm whose managers this node follows now; empty if any is. */
-  public OptionalLong follows(Tick now) {
-    return followed.only(work.highest(), now.millis());
+  public OptionalLong requiredEpoch(Tick now) {
+    return followedEpoch.requiredEpoch(work.highest(), now.millis());
   }
 
   /** Refuses new tasks while an earlier epoch's still run, as addresses and ports may clash. */
@@ -281,8 +281,8 @@ public final class NodeTasks {
   }
 
   /** Returns the held fence if the leader's last assignment was refused as stale. */
-  public Optional<Fence> refused() {
-    return refused;
+  public Optional<Fence> refusingFence() {
+    return refusingFence;
   }
 
   public Optional<LocalTask> task(TaskId id) {
@@ -299,35 +299,35 @@ public final class NodeTasks {
     return work;
   }
 
-  private List<Effect> reduced(Reduction reduction, Tick now) {
+  private List<Effect> handleResult(Reduction reduction, Tick now) {
     if (reduction instanceof Reduction.Refused lower) {
-      refused = Optional.of(lower.held());
+      refusingFence = Optional.of(lower.held());
       return List.of();
     }
     if (reduction instanceof Reduction.Gap) {
       return List.of(new Effect.Resync());
     }
-    if (reduction instanceof Reduction.Taken taken) {
-      return taken(taken, now);
+    if (reduction instanceof Reduction.Applied applied) {
+      return applyWork(applied, now);
     }
     throw new AssertionError("no such reduction: " + reduction);
   }
 
-  private List<Effect> taken(Reduction.Taken taken, Tick now) {
+  private List<Effect> applyWork(Reduction.Applied applied, Tick now) {
     List<Effect> effects = new ArrayList<>();
-    if (!taken.work().highest().equals(work.highest())) {
-      effects.add(new Effect.StoreFence(taken.work().highest()));
+    if (!applied.work().highest().equals(work.highest())) {
+      effects.add(new Effect.StoreFence(applied.work().highest()));
     }
-    if (!taken.work().highest().map(Fence::epoch).equals(work.highest().map(Fence::epoch))) {
-      ofEarlierEpoch.addAll(taken.withdrawn());
+    if (!applied.work().highest().map(Fence::epoch).equals(work.highest().map(Fence::epoch))) {
+      ofEarlierEpoch.addAll(applied.withdrawn());
     }
-    work = taken.work();
-    followed.onLeaderMessage();
-    refused = Optional.empty();
-    for (TaskId id : taken.withdrawn()) {
+    work = applied.work();
+    followedEpoch.onLeaderMessage();
+    refusingFence = Optional.empty();
+    for (TaskId id : applied.withdrawn()) {
       Optional.ofNullable(runners.get(id)).ifPresent(r -> r.withdraw(now, effects, outbox));
     }
-    for (TaskId id : taken.changed()) {
+    for (TaskId id : applied.changed()) {
       AssignedTask assigned = work.tasks().get(id);
       TaskRunner runner = runners.get(id);
       if (runner == null && assigned != null) {

@@ -20,22 +20,22 @@ import java.util.TreeSet;
  */
 final class Orphans {
   private final SortedMap<NodeId, Set<TaskId>> byNode = new TreeMap<>();
-  private final SortedSet<NodeId> gone = new TreeSet<>();
+  private final SortedSet<NodeId> goneNodes = new TreeSet<>();
 
   /**
    * Replaces the known containers, and repeats the removals that are still needed.
    *
-   * @param own the tasks that this node manages
+   * @param ownTasks the tasks that this node manages
    */
-  List<Effect> found(Map<NodeId, Set<TaskId>> containers, Set<TaskId> own) {
+  List<Effect> onListed(Map<NodeId, Set<TaskId>> containers, Set<TaskId> ownTasks) {
     byNode.clear();
     byNode.putAll(containers);
-    return removals(own);
+    return removals(ownTasks);
   }
 
-  List<Effect> gone(Collection<NodeId> nodes, Set<TaskId> own) {
-    gone.addAll(nodes);
-    return removals(own);
+  List<Effect> onNodesGone(Collection<NodeId> nodes, Set<TaskId> ownTasks) {
+    goneNodes.addAll(nodes);
+    return removals(ownTasks);
   }
 
   List<NodeId> nodes() {
@@ -44,16 +44,16 @@ final class Orphans {
 
   /** Forgets which nodes are gone, because they may be members of the next swarm. */
   void forgetSwarm() {
-    gone.clear();
+    goneNodes.clear();
   }
 
-  private List<Effect> removals(Set<TaskId> own) {
+  private List<Effect> removals(Set<TaskId> ownTasks) {
     List<Effect> effects = new ArrayList<>();
     byNode.forEach(
         (node, tasks) -> {
-          if (gone.contains(node)) {
+          if (goneNodes.contains(node)) {
             tasks.stream()
-                .filter(task -> !own.contains(task))
+                .filter(task -> !ownTasks.contains(task))
                 .forEach(task -> effects.add(new Effect.RemoveOrphan(node, task)));
           }
         });

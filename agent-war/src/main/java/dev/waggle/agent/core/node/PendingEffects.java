@@ -25,21 +25,21 @@ public final class PendingEffects {
   static final long TIMEOUT_MILLIS = 60_000;
 
   private final SortedMap<TaskId, Optional<LocalTask>> tasks = new TreeMap<>();
-  private final Set<TaskId> known = new HashSet<>();
-  private final List<Effect> fresh = new ArrayList<>();
-  private final List<Held> held = new ArrayList<>();
+  private final Set<TaskId> savedTasks = new HashSet<>();
+  private final List<Effect> newEffects = new ArrayList<>();
+  private final List<Held> delayed = new ArrayList<>();
   private Optional<Effect.StoreFence> fence = Optional.empty();
 
   private record Held(Effect.Begin begin, long sinceMillis) {}
 
-  /** Creates an empty buffer. {@code kept} has the tasks that are already on disk. */
-  public PendingEffects(Collection<LocalTask> kept) {
-    kept.forEach(this::know);
+  /** Creates an empty buffer. {@code stored} has the tasks that are already on disk. */
+  public PendingEffects(Collection<LocalTask> stored) {
+    stored.forEach(this::markSaved);
   }
 
-  private void know(LocalTask task) {
+  private void markSaved(LocalTask task) {
     if (!task.withdrawn()) {
-      known.add(task.id());
+      savedTasks.add(task.id());
     }
   }
 
@@ -49,20 +49,20 @@ public final class PendingEffects {
         tasks.put(put.task().id(), Optional.of(put.task()));
       } else if (effect instanceof Effect.Forget forget) {
         tasks.put(forget.task(), Optional.empty());
-        known.remove(forget.task());
+        savedTasks.remove(forget.task());
       } else if (effect instanceof Effect.StoreFence highest) {
         fence = Optional.of(highest);
       }
-      fresh.add(effect);
+      newEffects.add(effect);
     }
   }
 
   /** Whether there is nothing to write and nothing to begin. */
   public boolean isEmpty() {
-    return fresh.isEmpty() && held.isEmpty() && !wantsDisk();
+    return newEffects.isEmpty() && delayed.isEmpty() && !hasWrites();
   }
 
-  public boolean wantsDisk() {
+  public boolean hasWrites() {
     return fence.isPresent() || !tasks.isEmpty();
   }
 
@@ -77,57 +77,60 @@ public final class PendingEffects {
   }
 
   /** Records that all writes have succeeded. Returns the effects to start now, in order. */
-  public List<Effect> written() {
-    List<Effect> now = new ArrayList<>(heldOnes(one -> true));
-    now.addAll(fresh);
-    held.clear();
-    fresh.clear();
-    tasks.values().forEach(task -> task.ifPresent(this::know));
+  public List<Effect> onWritten() {
+    List<Effect> toStart = new ArrayList<>(delayedActions(one -> true));
+    toStart.addAll(newEffects);
+    delayed.clear();
+    newEffects.clear();
+    tasks.values().forEach(task -> task.ifPresent(this::markSaved));
     tasks.clear();
     fence = Optional.empty();
-    return now;
+    return toStart;
   }
 
   /**
    * The fate of the buffered effects after a failed write.
    *
-   * @param now the effects to start anyway, in order
-   * @param heldUp the actions that start to wait now
-   * @param brokenOff waiting actions that were cancelled, and end without running
-   * @param givenUp actions that have waited too long, and fail without running
+   * @param toStart the effects to start anyway, in order
+   * @param newlyDelayed the actions that start to wait now
+   * @param cancelled waiting actions that were cancelled, and end without running
+   * @param timedOut actions that have waited too long, and fail without running
    */
   public record Refused(
-      List<Effect> now,
-      List<Effect.Begin> heldUp,
-      List<Effect.Begin> brokenOff,
-      List<Effect.Begin> givenUp) {}
+      List<Effect> toStart,
+      List<Effect.Begin> newlyDelayed,
+      List<Effect.Begin> cancelled,
+      List<Effect.Begin> timedOut) {}
 
   /** Records that the write has failed. The pending writes stay for the next attempt. */
-  public Refused refused(long nowMillis) {
-    List<Effect> now = new ArrayList<>();
-    List<Effect.Begin> brokenOff = new ArrayList<>();
-    for (Effect effect : fresh) {
+  public Refused onWriteFailed(long nowMillis) {
+    List<Effect> toStart = new ArrayList<>();
+    List<Effect.Begin> cancelled = new ArrayList<>();
+    for (Effect effect : newEffects) {
       if (effect instanceof Effect.Begin begin && createsUnsavedTask(begin)) {
-        held.add(new Held(begin, nowMillis));
-      } else if (effect instanceof Effect.Cancel cancel && isHeld(cancel.task())) {
-        brokenOff.addAll(release(one -> isOf(one, cancel.task())));
+        delayed.add(new Held(begin, nowMillis));
+      } else if (effect instanceof Effect.Cancel cancel && isDelayed(cancel.task())) {
+        cancelled.addAll(release(one -> isOf(one, cancel.task())));
       } else {
-        now.add(effect);
+        toStart.add(effect);
       }
     }
-    List<Effect.Begin> heldUp = heldOnes(one -> fresh.contains(one.begin()));
-    fresh.clear();
+    List<Effect.Begin> newlyDelayed = delayedActions(one -> newEffects.contains(one.begin()));
+    newEffects.clear();
     return new Refused(
-        now, heldUp, brokenOff, release(one -> nowMillis - one.sinceMillis() >= TIMEOUT_MILLIS));
+        toStart,
+        newlyDelayed,
+        cancelled,
+        release(one -> nowMillis - one.sinceMillis() >= TIMEOUT_MILLIS));
   }
 
   /** Whether the action creates a container that the agent would not know after a crash. */
   private boolean createsUnsavedTask(Effect.Begin begin) {
-    return begin.action() instanceof TaskAction.Prepare && !known.contains(begin.task().id());
+    return begin.action() instanceof TaskAction.Prepare && !savedTasks.contains(begin.task().id());
   }
 
-  private boolean isHeld(TaskId task) {
-    return held.stream().anyMatch(one -> isOf(one, task));
+  private boolean isDelayed(TaskId task) {
+    return delayed.stream().anyMatch(one -> isOf(one, task));
   }
 
   private static boolean isOf(Held one, TaskId task) {
@@ -135,12 +138,12 @@ public final class PendingEffects {
   }
 
   private List<Effect.Begin> release(Predicate<Held> which) {
-    List<Effect.Begin> released = heldOnes(which);
-    held.removeIf(which);
+    List<Effect.Begin> released = delayedActions(which);
+    delayed.removeIf(which);
     return released;
   }
 
-  private List<Effect.Begin> heldOnes(Predicate<Held> which) {
-    return held.stream().filter(which).map(Held::begin).toList();
+  private List<Effect.Begin> delayedActions(Predicate<Held> which) {
+    return delayed.stream().filter(which).map(Held::begin).toList();
   }
 }

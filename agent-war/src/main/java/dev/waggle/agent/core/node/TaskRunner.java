@@ -28,29 +28,30 @@ final class TaskRunner {
 
   private LocalTask task;
   private EngineView engine;
-  private Optional<TaskAction> underWay = Optional.empty();
+  private Optional<TaskAction> runningAction = Optional.empty();
   private boolean cancelled;
-  private boolean awaited;
+  private boolean inspected;
 
   /** The pull under way has older credentials than the task, so its failure does not count. */
-  private boolean outdated;
+  private boolean pullOutdated;
 
   private OptionalLong notBefore = OptionalLong.empty();
 
   TaskRunner(LocalTask task) {
     this.task = task;
-    this.engine = EngineView.before(task.state());
+    this.engine = EngineView.initial(task.state());
   }
 
   /** Creates the runner of a newly assigned task, starting from the managers' status. */
   static TaskRunner begin(AssignedTask assigned) {
-    TaskStatus known = assigned.task().status();
+    TaskStatus lastStatus = assigned.task().status();
     // The managers mark an evicted task REJECTED, but it may run until this node stops it.
     boolean mayRun =
-        known.state() == TaskState.REJECTED
+        lastStatus.state() == TaskState.REJECTED
             && !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
     return new TaskRunner(
-        new LocalTask(assigned, mayRun ? known.withState(TaskState.RUNNING) : known, false));
+        new LocalTask(
+            assigned, mayRun ? lastStatus.withState(TaskState.RUNNING) : lastStatus, false));
   }
 
   LocalTask task() {
@@ -58,7 +59,7 @@ final class TaskRunner {
   }
 
   OptionalLong wakeUpAt() {
-    return underWay.isPresent() ? OptionalLong.empty() : notBefore;
+    return runningAction.isPresent() ? OptionalLong.empty() : notBefore;
   }
 
   /** Takes a new desired state, and cancels what is under way for the old one. */
@@ -66,8 +67,8 @@ final class TaskRunner {
     if (task.withdrawn()) {
       return;
     }
-    boolean preparing = underWay.filter(TaskAction.Prepare.class::isInstance).isPresent();
-    outdated |= preparing && !assigned.registryAuth().equals(task.assigned().registryAuth());
+    boolean preparing = runningAction.filter(TaskAction.Prepare.class::isInstance).isPresent();
+    pullOutdated |= preparing && !assigned.registryAuth().equals(task.assigned().registryAuth());
     boolean mustStop = !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
     // Cancel the prepare, or it would check the task's local data against outdated settings.
     boolean newGuard = preparing && !assigned.data().equals(task.assigned().data());
@@ -89,44 +90,44 @@ final class TaskRunner {
   }
 
   /** Handles an inspection by the watch. A missing container is rechecked before it counts. */
-  void seen(
+  void onInspected(
       Optional<ContainerView> container, Tick now, List<Effect> effects, StatusOutbox outbox) {
     if (container.isPresent()) {
-      engine = engine.showing(container);
-    } else if (engine.container().isPresent() && underWay.isEmpty()) {
+      engine = engine.updated(container);
+    } else if (engine.container().isPresent() && runningAction.isEmpty()) {
       engine = engine.unchecked();
-      awaited = false;
+      inspected = false;
     }
     step(now, effects, outbox);
   }
 
   /** Handles an action's outcome. Returns true if the task was removed and can be forgotten. */
-  boolean finished(
+  boolean onOutcome(
       TaskAction action, StepOutcome outcome, Tick now, List<Effect> effects, StatusOutbox outbox) {
-    if (!underWay.equals(Optional.of(action))) {
+    if (!runningAction.equals(Optional.of(action))) {
       return false;
     }
     if (outcome instanceof StepOutcome.Progress progress) {
-      report(TaskProgress.underWay(task.status(), progress), now, effects, outbox);
+      report(TaskProgress.withProgress(task.status(), progress), now, effects, outbox);
       return false;
     }
-    underWay = Optional.empty();
-    boolean brokenOff = (cancelled || outdated) && outcome instanceof StepOutcome.Failed;
+    runningAction = Optional.empty();
+    boolean ignoreFailure = (cancelled || pullOutdated) && outcome instanceof StepOutcome.Failed;
     cancelled = false;
-    outdated = false;
+    pullOutdated = false;
     if (outcome instanceof StepOutcome.Done done) {
       if (action instanceof TaskAction.Remove && task.withdrawn()) {
         return true;
       }
       if (!(action instanceof TaskAction.Accept)) {
-        engine = engine.showing(done.container());
+        engine = engine.updated(done.container());
       }
       // A start's result counts as an inspection. The watch reports later changes.
-      awaited |= action instanceof TaskAction.Await || action instanceof TaskAction.Start;
-    } else if (!brokenOff) {
+      inspected |= action instanceof TaskAction.Await || action instanceof TaskAction.Start;
+    } else if (!ignoreFailure) {
       notBefore = OptionalLong.of(now.millis() + RETRY_MILLIS);
     }
-    if (!brokenOff) {
+    if (!ignoreFailure) {
       report(statusAfter(action, outcome, now), now, effects, outbox);
     }
     step(now, effects, outbox);
@@ -135,7 +136,7 @@ final class TaskRunner {
 
   /** Advances the state as far as possible without the engine, then starts the next action. */
   void step(Tick now, List<Effect> effects, StatusOutbox outbox) {
-    if (underWay.isPresent()) {
+    if (runningAction.isPresent()) {
       return;
     }
     if (notBefore.isPresent() && now.millis() < notBefore.getAsLong()) {
@@ -149,11 +150,12 @@ final class TaskRunner {
       action = TaskStepper.next(task.withStatus(status), engine);
     }
     report(status, now, effects, outbox);
-    if (action.byEngine() && !(action instanceof TaskAction.Await && awaited)) {
-      underWay = Optional.of(action);
+    if (action.byEngine() && !(action instanceof TaskAction.Await && inspected)) {
+      runningAction = Optional.of(action);
       effects.add(new Effect.Begin(task, action));
     } else {
-      outbox.hurry(task.id(), now.millis()); // a stable state, which the managers may wait for
+      outbox.advanceDeadline(
+          task.id(), now.millis()); // a stable state, which the managers may wait for
     }
   }
 
@@ -176,19 +178,19 @@ final class TaskRunner {
     effects.add(new Effect.Store(task));
     notBefore = OptionalLong.empty();
     boolean stopping =
-        underWay
+        runningAction
             .filter(a -> a instanceof TaskAction.Stop || a instanceof TaskAction.Remove)
             .isPresent();
-    if (underWay.isPresent() && cancels && !stopping && !cancelled) {
+    if (runningAction.isPresent() && cancels && !stopping && !cancelled) {
       cancelled = true;
       effects.add(new Effect.Cancel(task.id()));
     }
     step(now, effects, outbox);
   }
 
-  private void report(TaskStatus reached, Tick now, List<Effect> effects, StatusOutbox outbox) {
+  private void report(TaskStatus newStatus, Tick now, List<Effect> effects, StatusOutbox outbox) {
     TaskStatus status =
-        task.state().isTerminal() ? reached : TaskProgress.withVolumes(reached, engine);
+        task.state().isTerminal() ? newStatus : TaskProgress.withVolumes(newStatus, engine);
     if (status.equals(task.status())) {
       return;
     }

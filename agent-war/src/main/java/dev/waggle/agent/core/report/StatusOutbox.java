@@ -25,19 +25,19 @@ public final class StatusOutbox {
    * @return false if a later state is already queued
    */
   public boolean put(TaskId task, TaskStatus status, long dueMillis) {
-    Waiting held = newest.get(task);
-    if (held != null && status.state().isBefore(held.status().state())) {
+    Waiting old = newest.get(task);
+    if (old != null && status.state().isBefore(old.status().state())) {
       return false;
     }
-    long due = held == null ? dueMillis : Math.min(held.dueMillis(), dueMillis);
+    long due = old == null ? dueMillis : Math.min(old.dueMillis(), dueMillis);
     newest.put(task, new Waiting(status, due));
     return true;
   }
 
   /** Moves the deadline of the task's queued status forward to {@code dueMillis}. */
-  public void hurry(TaskId task, long dueMillis) {
+  public void advanceDeadline(TaskId task, long dueMillis) {
     newest.computeIfPresent(
-        task, (id, held) -> new Waiting(held.status(), Math.min(held.dueMillis(), dueMillis)));
+        task, (id, old) -> new Waiting(old.status(), Math.min(old.dueMillis(), dueMillis)));
   }
 
   /** Returns the earliest deadline; empty if nothing is queued. */
@@ -54,10 +54,10 @@ public final class StatusOutbox {
   }
 
   /** Removes the acknowledged statuses, unless they have changed since they were sent. */
-  public void acknowledged(List<TaskStatusUpdate> sent) {
+  public void acknowledge(List<TaskStatusUpdate> sent) {
     for (TaskStatusUpdate update : sent) {
-      Waiting held = newest.get(update.taskId());
-      if (held != null && held.status().equals(update.status())) {
+      Waiting old = newest.get(update.taskId());
+      if (old != null && old.status().equals(update.status())) {
         newest.remove(update.taskId());
       }
     }

@@ -23,14 +23,14 @@ public final class Handover {
   /** Time for the leader's orders to arrive, and for all load balancers to follow. */
   private static final long SETTLE_MILLIS = 3_000;
 
-  private static final long FOR_A_LEADER_MILLIS = 10_000;
+  private static final long LEADER_WAIT_MILLIS = 10_000;
 
   /** Time for replacements to start. They need a leader, and quorum may end with this node. */
-  private static final long FOR_SUCCESSORS_MILLIS = 20_000;
+  private static final long REPLACEMENT_WAIT_MILLIS = 20_000;
 
   private final long begunMillis;
-  private final Set<ServiceId> moved = new HashSet<>();
-  private long busyMillis;
+  private final Set<ServiceId> movedServices = new HashSet<>();
+  private long lastBusyMillis;
   private boolean announced;
 
   /** The outcome of the handover. */
@@ -42,7 +42,7 @@ public final class Handover {
 
   public Handover(long nowMillis) {
     begunMillis = nowMillis;
-    busyMillis = nowMillis;
+    lastBusyMillis = nowMillis;
   }
 
   /** Returns the outcome, or empty while the node must wait. Call on each change and second. */
@@ -58,29 +58,29 @@ public final class Handover {
         tasks.tasks().values().stream()
             .filter(task -> task.mustStop() && !task.state().isTerminal())
             .toList();
-    stopping.forEach(task -> task.assigned().task().serviceId().ifPresent(moved::add));
-    boolean stops = !stopping.isEmpty() || volumes.hasPendingUnmount();
-    if ((stops && engineAnswers) || (reporter.hasAnnounced() && !announced)) {
-      busyMillis = nowMillis;
+    stopping.forEach(task -> task.assigned().task().serviceId().ifPresent(movedServices::add));
+    boolean stillStopping = !stopping.isEmpty() || volumes.hasPendingUnmount();
+    if ((stillStopping && engineAnswers) || (reporter.hasAnnounced() && !announced)) {
+      lastBusyMillis = nowMillis;
     }
     announced = reporter.hasAnnounced();
     boolean reported = announced && tasks.outbox().dueMillis().isEmpty();
     long wait =
         Math.max(
-            reported ? SETTLE_MILLIS : FOR_A_LEADER_MILLIS,
-            successorStarts(table) ? FOR_SUCCESSORS_MILLIS : 0);
-    if (nowMillis - busyMillis < wait && nowMillis - begunMillis < LIMIT_MILLIS) {
+            reported ? SETTLE_MILLIS : LEADER_WAIT_MILLIS,
+            isReplacementStarting(table) ? REPLACEMENT_WAIT_MILLIS : 0);
+    if (nowMillis - lastBusyMillis < wait && nowMillis - begunMillis < LIMIT_MILLIS) {
       return Optional.empty();
     }
-    if (stops) {
+    if (stillStopping) {
       return Optional.of(End.TASKS_STILL_STOP);
     }
     return Optional.of(reported ? End.DONE : End.NO_LEADER);
   }
 
-  private boolean successorStarts(NetworkTable table) {
+  private boolean isReplacementStarting(NetworkTable table) {
     return table.members().stream()
         .filter(member -> member.duty() == MemberRow.Duty.COMING)
-        .anyMatch(member -> member.service().filter(moved::contains).isPresent());
+        .anyMatch(member -> member.service().filter(movedServices::contains).isPresent());
   }
 }

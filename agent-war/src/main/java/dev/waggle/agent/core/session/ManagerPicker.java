@@ -24,9 +24,9 @@ import java.util.function.LongBinaryOperator;
  */
 final class ManagerPicker {
   private final LongBinaryOperator random;
-  private final List<LeaderRoute> waiting = new ArrayList<>();
-  private Optional<ManagerAddress> last = Optional.empty();
-  private Optional<ManagerAddress> suspect = Optional.empty();
+  private final List<LeaderRoute> queue = new ArrayList<>();
+  private Optional<ManagerAddress> lastGood = Optional.empty();
+  private Optional<ManagerAddress> lastBroken = Optional.empty();
 
   /**
    * @param random returns a number from its first argument to its second, exclusive
@@ -36,16 +36,16 @@ final class ManagerPicker {
   }
 
   /** Returns the next route for node {@code self} to try; empty if no manager is known. */
-  Optional<LeaderRoute> next(List<ManagerAddress> known, NodeId self) {
-    if (waiting.isEmpty()) {
-      List<ManagerAddress> order = new ArrayList<>(known);
-      last.filter(manager -> !known.contains(manager)).ifPresent(order::add);
+  Optional<LeaderRoute> next(List<ManagerAddress> managers, NodeId self) {
+    if (queue.isEmpty()) {
+      List<ManagerAddress> order = new ArrayList<>(managers);
+      lastGood.filter(manager -> !managers.contains(manager)).ifPresent(order::add);
       shuffle(order);
       order.sort(Comparator.comparingInt(manager -> rank(manager, self)));
-      order.forEach(manager -> waiting.add(new LeaderRoute(manager, false)));
-      last = Optional.empty();
+      order.forEach(manager -> queue.add(new LeaderRoute(manager, false)));
+      lastGood = Optional.empty();
     }
-    return waiting.isEmpty() ? Optional.empty() : Optional.of(waiting.remove(0));
+    return queue.isEmpty() ? Optional.empty() : Optional.of(queue.remove(0));
   }
 
   private void shuffle(List<ManagerAddress> order) {
@@ -55,37 +55,37 @@ final class ManagerPicker {
   }
 
   private int rank(ManagerAddress manager, NodeId self) {
-    if (suspect.filter(manager::equals).isPresent()) {
+    if (lastBroken.filter(manager::equals).isPresent()) {
       return 3;
     }
-    if (last.filter(manager::equals).isPresent()) {
+    if (lastGood.filter(manager::equals).isPresent()) {
       return 0;
     }
     return manager.nodeId().equals(self) ? 1 : 2;
   }
 
-  /** Records that {@code asked} has redirected the node to {@code leader}. */
-  void redirected(LeaderRoute asked, ManagerAddress leader) {
-    waiting.clear();
-    waiting.add(new LeaderRoute(leader, false));
-    if (!asked.manager().equals(leader)) {
-      waiting.add(new LeaderRoute(asked.manager(), true));
+  /** Records that {@code tried} has redirected the node to {@code leader}. */
+  void onRedirect(LeaderRoute tried, ManagerAddress leader) {
+    queue.clear();
+    queue.add(new LeaderRoute(leader, false));
+    if (!tried.manager().equals(leader)) {
+      queue.add(new LeaderRoute(tried.manager(), true));
     }
   }
 
-  void succeeded(LeaderRoute route) {
-    waiting.clear();
-    last = route.relay() ? Optional.empty() : Optional.of(route.manager());
-    suspect = suspect.filter(manager -> !manager.equals(route.manager()));
+  void onSuccess(LeaderRoute route) {
+    queue.clear();
+    lastGood = route.relay() ? Optional.empty() : Optional.of(route.manager());
+    lastBroken = lastBroken.filter(manager -> !manager.equals(route.manager()));
   }
 
   /** Records that the session through {@code route} has timed out or broken. */
-  void broken(LeaderRoute route) {
-    last = Optional.empty();
-    suspect = route.relay() ? suspect : Optional.of(route.manager());
+  void onBroken(LeaderRoute route) {
+    lastGood = Optional.empty();
+    lastBroken = route.relay() ? lastBroken : Optional.of(route.manager());
   }
 
-  void again(LeaderRoute route) {
-    waiting.add(0, route);
+  void retry(LeaderRoute route) {
+    queue.add(0, route);
   }
 }

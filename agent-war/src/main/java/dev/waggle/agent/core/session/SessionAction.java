@@ -4,7 +4,7 @@ package dev.waggle.agent.core.session;
 public sealed interface SessionAction {
   /**
    * Ask a manager for a session, and read its stream to the end. {@link SessionStepper#pick} says
-   * which one; {@link SessionStepper#redirected} or {@link SessionStepper#ended} is to follow.
+   * which one; {@link SessionStepper#onRedirect} or {@link SessionStepper#onEnded} is to follow.
    */
   record Connect() implements SessionAction {}
 

@@ -32,12 +32,12 @@ import java.util.function.LongBinaryOperator;
  */
 public final class SessionStepper {
   /** The read timeout of a session's stream, which carries a message every second. */
-  public static final Duration SILENCE = Duration.ofSeconds(3);
+  public static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
 
-  public static final Duration BEAT_LIMIT = Duration.ofSeconds(2);
+  public static final Duration BEAT_TIMEOUT = Duration.ofSeconds(2);
 
   /** The retry interval of the farewell, the last report that says the node stops or leaves. */
-  public static final long FAREWELL_AGAIN_MILLIS = 50;
+  public static final long FAREWELL_RETRY_MILLIS = 50;
 
   /** The longest pause between connection attempts in a small swarm. */
   public static final long LONGEST_PAUSE_MILLIS = 1_000;
@@ -46,7 +46,7 @@ public final class SessionStepper {
   public static final long LONGEST_LEEWAY_MILLIS = 8_000;
 
   /** Allows for one SYN retransmission, which comes after one second. */
-  private static final Duration CONNECT = Duration.ofMillis(1_500);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(1_500);
 
   /** The connect timeout in a large swarm: as long as a busy manager may queue a handshake. */
   private static final Duration LARGE_SWARM_CONNECT = Duration.ofSeconds(5);
@@ -59,38 +59,38 @@ public final class SessionStepper {
   /** After an election all agents reconnect within this multiple of the {@link #leeway}. */
   private static final int RECONNECT_LEEWAYS = 8;
 
-  private static final long HURRIED_MILLIS = 50;
-  private static final long ALIGNING_MILLIS = 100;
+  private static final long URGENT_BEAT_MILLIS = 50;
+  private static final long ALIGN_STEP_MILLIS = 100;
 
   /**
    * The longest delay of a heartbeat that confirms a network table. The leader waits a fixed time
    * for that confirmation, so it cannot be left to the heartbeat period, which may be long.
    */
-  private static final long UNHURRIED_MILLIS = 1_000;
+  private static final long CONFIRM_MILLIS = 1_000;
 
-  private static final int GONE = 6;
+  private static final int MAX_FAILURES = 6;
 
   private final LongBinaryOperator random;
   private final ManagerPicker picker;
   private Phase phase = Phase.DISCONNECTED;
-  private Optional<LeaderRoute> asked = Optional.empty();
+  private Optional<LeaderRoute> currentRoute = Optional.empty();
   private long connectAtMillis = Long.MIN_VALUE;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private long spreadMillis;
   private int failures;
-  private boolean beating;
+  private boolean beatInFlight;
   private long beatAtMillis;
   private long periodMillis;
   private long streamAtMillis;
-  private long askedMillis;
-  private long insistUntilMillis = Long.MIN_VALUE;
-  private long newsWaitMillis = Long.MAX_VALUE;
+  private long attemptMillis;
+  private long retryLeaderUntilMillis = Long.MIN_VALUE;
+  private long earlyBeatDelayMillis = Long.MAX_VALUE;
 
   private enum Phase {
     DISCONNECTED,
-    ASKING,
+    CONNECTING,
     OPEN,
-    OVER
+    CLOSED
   }
 
   /** How an attempt to have a session ended, other than by a redirect. */
@@ -120,36 +120,36 @@ public final class SessionStepper {
    * begun when it is returned.
    */
   public SessionAction next(long nowMillis) {
-    if (phase == Phase.OVER) {
+    if (phase == Phase.CLOSED) {
       return new SessionAction.Nothing();
     }
     if (phase == Phase.DISCONNECTED && nowMillis >= connectAtMillis) {
-      phase = Phase.ASKING;
-      askedMillis = nowMillis;
+      phase = Phase.CONNECTING;
+      attemptMillis = nowMillis;
       return new SessionAction.Connect();
     }
-    if (phase == Phase.OPEN && !beating && nowMillis >= beatDueMillis()) {
-      newsWaitMillis = Long.MAX_VALUE;
-      beating = true;
+    if (phase == Phase.OPEN && !beatInFlight && nowMillis >= beatDueMillis()) {
+      earlyBeatDelayMillis = Long.MAX_VALUE;
+      beatInFlight = true;
       return new SessionAction.Beat();
     }
-    return new SessionAction.Await(pause(nowMillis));
+    return new SessionAction.Await(waitMillis(nowMillis));
   }
 
-  private long pause(long nowMillis) {
+  private long waitMillis(long nowMillis) {
     if (phase == Phase.DISCONNECTED) {
       return connectAtMillis - nowMillis;
     }
-    return phase == Phase.OPEN && !beating ? beatDueMillis() - nowMillis : Long.MAX_VALUE;
+    return phase == Phase.OPEN && !beatInFlight ? beatDueMillis() - nowMillis : Long.MAX_VALUE;
   }
 
   private long beatDueMillis() {
-    return beatAtMillis - Math.max(0, periodMillis - newsWaitMillis);
+    return beatAtMillis - Math.max(0, periodMillis - earlyBeatDelayMillis);
   }
 
   /** Sends the next heartbeat early, because its content has changed since the last one. */
-  public void hurry() {
-    newsWaitMillis = HURRIED_MILLIS;
+  public void requestUrgentBeat() {
+    earlyBeatDelayMillis = URGENT_BEAT_MILLIS;
   }
 
   /**
@@ -157,22 +157,24 @@ public final class SessionStepper {
    * heartbeats move towards that instant, each a little earlier than due. So they wake the leader
    * once, instead of one by one.
    */
-  public void keptAlive(int nodes, long nowMillis) {
-    long early = beatAtMillis - nowMillis;
-    if (!leeway(nodes).isZero() && early > 0 && early < UNHURRIED_MILLIS - ALIGNING_MILLIS) {
-      beatAtMillis -= Math.min(early, ALIGNING_MILLIS);
+  public void onKeepAlive(int nodes, long nowMillis) {
+    long untilBeat = beatAtMillis - nowMillis;
+    if (!leeway(nodes).isZero()
+        && untilBeat > 0
+        && untilBeat < CONFIRM_MILLIS - ALIGN_STEP_MILLIS) {
+      beatAtMillis -= Math.min(untilBeat, ALIGN_STEP_MILLIS);
     }
   }
 
   /** Sends the next heartbeat within a second, to confirm a network table or report usage. */
-  public void confirm() {
-    newsWaitMillis = Math.min(newsWaitMillis, UNHURRIED_MILLIS);
+  public void requestEarlyBeat() {
+    earlyBeatDelayMillis = Math.min(earlyBeatDelayMillis, CONFIRM_MILLIS);
   }
 
   /** Picks the manager that node {@code self} tries now; empty if no manager is known. */
-  public Optional<LeaderRoute> pick(List<ManagerAddress> known, NodeId self) {
-    asked = picker.next(known, self);
-    return asked;
+  public Optional<LeaderRoute> pick(List<ManagerAddress> managers, NodeId self) {
+    currentRoute = picker.next(managers, self);
+    return currentRoute;
   }
 
   /**
@@ -180,11 +182,11 @@ public final class SessionStepper {
    *
    * @param period between the end of a heartbeat and the next one
    */
-  public void opened(Duration period, long nowMillis) {
-    phase = phase == Phase.OVER ? Phase.OVER : Phase.OPEN;
+  public void onOpened(Duration period, long nowMillis) {
+    phase = phase == Phase.CLOSED ? Phase.CLOSED : Phase.OPEN;
     failures = 0;
-    insistUntilMillis = Long.MIN_VALUE;
-    asked.ifPresent(picker::succeeded);
+    retryLeaderUntilMillis = Long.MIN_VALUE;
+    currentRoute.ifPresent(picker::onSuccess);
     periodMillis = period.toMillis();
     beatAtMillis = nowMillis;
     long reconnectMillis = RECONNECT_LEEWAYS * spreadMillis;
@@ -202,18 +204,18 @@ public final class SessionStepper {
   }
 
   /** Records a redirect to the leader, which is tried at once. */
-  public void redirected(ManagerAddress leader) {
-    asked.ifPresent(route -> picker.redirected(route, leader));
-    disconnected(false, 0);
-    insistUntilMillis =
-        spreadMillis == 0 ? Long.MIN_VALUE : askedMillis + LARGE_SWARM_CONNECT.toMillis();
+  public void onRedirect(ManagerAddress leader) {
+    currentRoute.ifPresent(route -> picker.onRedirect(route, leader));
+    markDisconnected(false, 0);
+    retryLeaderUntilMillis =
+        spreadMillis == 0 ? Long.MIN_VALUE : attemptMillis + LARGE_SWARM_CONNECT.toMillis();
     connectAtMillis = Long.MIN_VALUE;
   }
 
   /**
-   * Returns the extra time that a large swarm adds to {@link #SILENCE} and the response timeouts.
-   * It is also the longest pause between attempts. Without it, one stall of the leader would make
-   * all agents reconnect, and their handshakes would make it late again.
+   * Returns the extra time that a large swarm adds to {@link #READ_TIMEOUT} and the response
+   * timeouts. It is also the longest pause between attempts. Without it, one stall of the leader
+   * would make all agents reconnect, and their handshakes would make it late again.
    */
   public static Duration leeway(int nodes) {
     long millis = Math.min(nodes * MILLIS_PER_NODE, LONGEST_LEEWAY_MILLIS);
@@ -222,53 +224,53 @@ public final class SessionStepper {
 
   /** Returns the stream timeout that a heartbeat announces; empty for the default. */
   public static Optional<Duration> timeout(int nodes) {
-    return Optional.of(leeway(nodes)).filter(more -> !more.isZero()).map(SILENCE::plus);
+    return Optional.of(leeway(nodes)).filter(more -> !more.isZero()).map(READ_TIMEOUT::plus);
   }
 
   /** Longer in a large swarm, because a handshake that times out still costs the manager CPU. */
-  public static Duration connectLimit(Duration leeway) {
-    return leeway.isZero() ? CONNECT : LARGE_SWARM_CONNECT;
+  public static Duration connectTimeout(Duration leeway) {
+    return leeway.isZero() ? CONNECT_TIMEOUT : LARGE_SWARM_CONNECT;
   }
 
   /** Sets the swarm's size, which determines how widely reconnects are spread. */
-  public void swarmHas(int nodes) {
+  public void setSwarmSize(int nodes) {
     spreadMillis = leeway(nodes).toMillis();
   }
 
   /** Records that the session has ended, or could not be opened. */
-  public void ended(Ending how, long nowMillis) {
-    if (how == Ending.BROKEN) {
-      asked.ifPresent(picker::broken);
-    } else if (how == Ending.NO_SESSION && nowMillis < insistUntilMillis) {
+  public void onEnded(Ending ending, long nowMillis) {
+    if (ending == Ending.BROKEN) {
+      currentRoute.ifPresent(picker::onBroken);
+    } else if (ending == Ending.NO_SESSION && nowMillis < retryLeaderUntilMillis) {
       // An early failure means an overloaded leader. Retry it, since a relay would not spare it.
-      asked.ifPresent(picker::again);
+      currentRoute.ifPresent(picker::retry);
     }
-    disconnected(how != Ending.NO_SESSION, how == Ending.NO_SESSION ? failures + 1 : 0);
+    markDisconnected(ending != Ending.NO_SESSION, ending == Ending.NO_SESSION ? failures + 1 : 0);
     long longest = Math.max(spreadMillis, pauseMillis);
     connectAtMillis = nowMillis + random.applyAsLong(pauseMillis / 2, longest + 1);
-    if (how == Ending.REMOVED) {
+    if (ending == Ending.REMOVED) {
       close();
     }
   }
 
-  private void disconnected(boolean hadSession, int failed) {
-    phase = phase == Phase.OVER ? Phase.OVER : Phase.DISCONNECTED;
-    failures = failed;
+  private void markDisconnected(boolean hadSession, int failureCount) {
+    phase = phase == Phase.CLOSED ? Phase.CLOSED : Phase.DISCONNECTED;
+    failures = failureCount;
     pauseMillis = hadSession ? FIRST_PAUSE_MILLIS : Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
   }
 
   /** Records the end of a heartbeat, even a failed one: only the stream can end the session. */
   public void heartbeatDone(long nowMillis) {
-    beating = false;
+    beatInFlight = false;
     beatAtMillis = nowMillis + periodMillis;
   }
 
   public void close() {
-    phase = Phase.OVER;
+    phase = Phase.CLOSED;
   }
 
-  public boolean isOver() {
-    return phase == Phase.OVER;
+  public boolean isClosed() {
+    return phase == Phase.CLOSED;
   }
 
   /**
@@ -276,6 +278,6 @@ public final class SessionStepper {
    * request for seconds, so this many attempts fail only if all managers are stopping too.
    */
   public boolean managersAreGone() {
-    return failures >= GONE;
+    return failures >= MAX_FAILURES;
   }
 }

@@ -24,25 +24,25 @@ public final class StatusReporter {
   private static final int BATCH = 1_000;
   private static final long RETRY_MILLIS = 200;
 
-  private boolean open;
-  private boolean allDue;
+  private boolean inSession;
+  private boolean fullReportDue;
   private boolean shutsDown;
   private boolean announced;
-  private Optional<Statuses> underWay = Optional.empty();
+  private Optional<Statuses> inFlight = Optional.empty();
   private long notBeforeMillis;
 
   /** Starts a session with a full report. A pending report of the last session is abandoned. */
-  public void opened(long nowMillis) {
-    open = true;
-    allDue = true;
+  public void onSessionOpened(long nowMillis) {
+    inSession = true;
+    fullReportDue = true;
     announced = false;
-    underWay = Optional.empty();
+    inFlight = Optional.empty();
     notBeforeMillis = nowMillis;
   }
 
   /** Flags the shutdown in every later report, because a new session makes the node Ready. */
   void announceShutdown() {
-    allDue |= !shutsDown;
+    fullReportDue |= !shutsDown;
     shutsDown = true;
   }
 
@@ -51,29 +51,30 @@ public final class StatusReporter {
     return announced;
   }
 
-  public void ended() {
-    open = false;
+  public void onSessionEnded() {
+    inSession = false;
   }
 
   /** When {@link #next} has something to send; empty while nothing is to be sent. */
   public OptionalLong dueMillis(StatusOutbox outbox) {
-    if (underWay.isPresent() || !open) {
+    if (inFlight.isPresent() || !inSession) {
       return OptionalLong.empty();
     }
-    OptionalLong due = allDue ? OptionalLong.of(notBeforeMillis) : outbox.dueMillis();
+    OptionalLong due = fullReportDue ? OptionalLong.of(notBeforeMillis) : outbox.dueMillis();
     return due.stream().map(at -> Math.max(at, notBeforeMillis)).findFirst();
   }
 
-  /** Returns the report to send now, if any. Pass its outcome to {@link #answered}. */
+  /** Returns the report to send now, if any. Pass its outcome to {@link #onResult}. */
   public Optional<Statuses> next(NodeTasks tasks, long nowMillis) {
     OptionalLong due = dueMillis(tasks.outbox());
     if (due.isEmpty() || nowMillis < due.getAsLong()) {
       return Optional.empty();
     }
-    Statuses statuses = new Statuses(allDue, allDue ? all(tasks) : tasks.outbox().batch(BATCH));
-    underWay = Optional.of(shutsDown ? statuses.announcingShutdown() : statuses);
-    allDue = false;
-    return underWay;
+    Statuses statuses =
+        new Statuses(fullReportDue, fullReportDue ? all(tasks) : tasks.outbox().batch(BATCH));
+    inFlight = Optional.of(shutsDown ? statuses.announcingShutdown() : statuses);
+    fullReportDue = false;
+    return inFlight;
   }
 
   private static List<TaskStatusUpdate> all(NodeTasks tasks) {
@@ -83,15 +84,15 @@ public final class StatusReporter {
         .toList();
   }
 
-  /** Records the outcome of a report. {@code taken} says whether it was committed. */
-  public void answered(Statuses sent, boolean taken, long nowMillis) {
-    if (underWay.filter(report -> report == sent).isEmpty()) {
+  /** Records the outcome of a report. {@code committed} says whether it was committed. */
+  public void onResult(Statuses sent, boolean committed, long nowMillis) {
+    if (inFlight.filter(report -> report == sent).isEmpty()) {
       return; // a report of an earlier session, even if its content is equal
     }
-    underWay = Optional.empty();
-    announced |= taken && sent.shutdown().isPresent();
-    if (!taken) {
-      allDue |= sent.full();
+    inFlight = Optional.empty();
+    announced |= committed && sent.shutdown().isPresent();
+    if (!committed) {
+      fullReportDue |= sent.full();
       notBeforeMillis = nowMillis + RETRY_MILLIS;
     }
   }

@@ -28,7 +28,7 @@ public record EngineView(
       new EngineView(false, Optional.empty(), false, false, false);
 
   /** Returns the initial view of a task. STARTING is stored before any start is requested. */
-  public static EngineView before(TaskState state) {
+  public static EngineView initial(TaskState state) {
     return new EngineView(
         false, Optional.empty(), false, false, state.isBefore(TaskState.STARTING));
   }
@@ -38,38 +38,42 @@ public record EngineView(
    * phase earlier than the known one is a late result or a restart, and does not replace it. An
    * unhealthy state is kept after the exit, because not all engines keep it.
    */
-  public EngineView showing(Optional<ContainerView> container) {
-    boolean again =
+  public EngineView updated(Optional<ContainerView> container) {
+    boolean restarted =
         container
-            .filter(shown -> shown.phase() == Phase.RUNNING && hasEnded(shown.id()))
+            .filter(latest -> latest.phase() == Phase.RUNNING && hasEnded(latest.id()))
             .isPresent();
-    Optional<ContainerView> now = container.map(this::following);
+    Optional<ContainerView> merged = container.map(this::merge);
     return new EngineView(
-        true, now, again, mayStart, now.map(c -> c.phase() == Phase.CREATED).orElse(unstarted));
+        true,
+        merged,
+        restarted,
+        mayStart,
+        merged.map(c -> c.phase() == Phase.CREATED).orElse(unstarted));
   }
 
   /** Whether the container runs, whatever the task's state. */
   public boolean runs() {
-    return revived || container.filter(held -> held.phase() == Phase.RUNNING).isPresent();
+    return revived || container.filter(old -> old.phase() == Phase.RUNNING).isPresent();
   }
 
   private boolean hasEnded(String id) {
     return container.filter(c -> c.id().equals(id) && c.phase() == Phase.EXITED).isPresent();
   }
 
-  private ContainerView following(ContainerView shown) {
+  private ContainerView merge(ContainerView latest) {
     return this.container
-        .filter(held -> held.id().equals(shown.id()))
-        .filter(held -> held.phase().compareTo(shown.phase()) > 0)
-        .orElseGet(() -> rememberingUnhealthy(shown));
+        .filter(old -> old.id().equals(latest.id()))
+        .filter(old -> old.phase().compareTo(latest.phase()) > 0)
+        .orElseGet(() -> rememberingUnhealthy(latest));
   }
 
-  private ContainerView rememberingUnhealthy(ContainerView shown) {
+  private ContainerView rememberingUnhealthy(ContainerView latest) {
     return container
-        .filter(c -> c.id().equals(shown.id()) && c.health() == Health.UNHEALTHY)
-        .filter(c -> shown.phase() == Phase.EXITED)
-        .map(c -> shown.withHealth(Health.UNHEALTHY).withFailedCheck(c.failedCheck()))
-        .orElse(shown);
+        .filter(c -> c.id().equals(latest.id()) && c.health() == Health.UNHEALTHY)
+        .filter(c -> latest.phase() == Phase.EXITED)
+        .map(c -> latest.withHealth(Health.UNHEALTHY).withFailedCheck(c.failedCheck()))
+        .orElse(latest);
   }
 
   /** Returns a view without the container, so that the engine is queried again. */

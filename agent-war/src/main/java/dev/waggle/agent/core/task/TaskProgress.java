@@ -16,7 +16,7 @@ public final class TaskProgress {
   /** The status after an action that the engine has no part in. */
   public static TaskStatus advanced(
       TaskStatus status, TaskAction.Advance step, EngineView engine, Instant now) {
-    TaskStatus moved =
+    TaskStatus next =
         status
             .with()
             .timestamp(now)
@@ -24,7 +24,7 @@ public final class TaskProgress {
             .message(step.message().or(status::message))
             .err(step.err())
             .build();
-    return withContainer(moved, engine);
+    return withContainer(next, engine);
   }
 
   /**
@@ -69,7 +69,7 @@ public final class TaskProgress {
   }
 
   /** Keeps the timestamp: {@code service ps} shows how long the task has been in its state. */
-  public static TaskStatus underWay(TaskStatus status, StepOutcome.Progress progress) {
+  public static TaskStatus withProgress(TaskStatus status, StepOutcome.Progress progress) {
     return status.withMessage(progress.message()).withErr(progress.trouble());
   }
 
@@ -113,12 +113,12 @@ public final class TaskProgress {
     if (status.state().isBefore(TaskState.STARTING)) {
       return status;
     }
-    Optional<ContainerStatus.Bookkeeping> known =
+    Optional<ContainerStatus.Bookkeeping> bookkeeping =
         status.containerStatus().flatMap(ContainerStatus::bookkeeping);
     ContainerStatus container =
         engine
             .container()
-            .map(c -> new ContainerStatus(c.id(), c.pid(), c.exitCode(), known))
+            .map(c -> new ContainerStatus(c.id(), c.pid(), c.exitCode(), bookkeeping))
             .or(status::containerStatus)
             .orElse(new ContainerStatus("", 0, 0));
     List<PortConfig> ports = engine.container().map(ContainerView::ports).orElse(List.of());

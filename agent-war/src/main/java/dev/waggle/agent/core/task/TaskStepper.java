@@ -59,8 +59,8 @@ public final class TaskStepper {
     }
     return switch (state) {
       case PREPARING -> engine.mayStart() ? new TaskAction.Prepare() : NOTHING;
-      case STARTING -> starting(task, engine);
-      case RUNNING -> running(engine);
+      case STARTING -> nextWhileStarting(task, engine);
+      case RUNNING -> nextWhileRunning(engine);
       default -> state == desired ? NOTHING : advance(state, engine);
     };
   }
@@ -75,7 +75,7 @@ public final class TaskStepper {
     };
   }
 
-  private static TaskAction starting(LocalTask task, EngineView engine) {
+  private static TaskAction nextWhileStarting(LocalTask task, EngineView engine) {
     if (!engine.checked()) {
       return new TaskAction.Await();
     }
@@ -89,12 +89,12 @@ public final class TaskStepper {
     ContainerView container = engine.container().get();
     return switch (container.phase()) {
       case CREATED -> engine.mayStart() ? new TaskAction.Start() : NOTHING;
-      case RUNNING -> startedOrNot(container);
+      case RUNNING -> nextByHealth(container);
       case EXITED -> neverHealthy(container) ? exited(container) : started(container);
     };
   }
 
-  private static TaskAction startedOrNot(ContainerView container) {
+  private static TaskAction nextByHealth(ContainerView container) {
     if (container.defect().isPresent()) {
       return new TaskAction.Stop();
     }
@@ -110,7 +110,7 @@ public final class TaskStepper {
         || container.health() == Health.STARTING && container.exitCode() != 0;
   }
 
-  private static TaskAction running(EngineView engine) {
+  private static TaskAction nextWhileRunning(EngineView engine) {
     if (!engine.checked()) {
       return new TaskAction.Await();
     }

@@ -11,7 +11,7 @@ public final class FamilyTime {
   private long total;
 
   /** Time already counted for exited processes, which their parents have yet to show as reaped. */
-  private long expected;
+  private long countedUnreaped;
 
   /**
    * The time of one process.
@@ -24,24 +24,24 @@ public final class FamilyTime {
   /**
    * Updates and returns the counter.
    *
-   * @param living the running processes, by a key that is never reused
+   * @param processes the running processes, by a key that is never reused
    */
-  public long next(Map<String, Spent> living) {
+  public long next(Map<String, Spent> processes) {
     long reaped = 0;
-    for (Map.Entry<String, Spent> now : living.entrySet()) {
+    for (Map.Entry<String, Spent> now : processes.entrySet()) {
       Spent before = last.getOrDefault(now.getKey(), new Spent(0, 0, false));
       total += Math.max(0, now.getValue().own() - before.own());
       reaped += now.getValue().reaped() - before.reaped();
     }
     long counted =
         last.entrySet().stream()
-            .filter(was -> !living.containsKey(was.getKey()) && !was.getValue().orphan())
-            .mapToLong(was -> was.getValue().own() + was.getValue().reaped())
+            .filter(old -> !processes.containsKey(old.getKey()) && !old.getValue().orphan())
+            .mapToLong(old -> old.getValue().own() + old.getValue().reaped())
             .sum();
-    long fresh = Math.max(0, reaped - expected) - counted;
-    total += Math.max(0, fresh);
-    expected = Math.max(0, -fresh);
-    last = Map.copyOf(living);
+    long uncounted = Math.max(0, reaped - countedUnreaped) - counted;
+    total += Math.max(0, uncounted);
+    countedUnreaped = Math.max(0, -uncounted);
+    last = Map.copyOf(processes);
     return total;
   }
 }

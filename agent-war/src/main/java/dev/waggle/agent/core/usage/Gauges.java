@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a runtime's usage counters. Any call may hang or throw. Only {@link #ask} is called
+ * Reads a runtime's usage counters. Any call may hang or throw. Only {@link #queryEngine} is called
  * concurrently.
  */
 public interface Gauges {
@@ -15,7 +15,7 @@ public interface Gauges {
   Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running);
 
   /** Queries the engine, which is slow, for a task that {@link #read} has omitted. */
-  Optional<Counters> ask(ContainerStatus container);
+  Optional<Counters> queryEngine(ContainerStatus container);
 
   /** Empty if tasks run on another machine than this process. */
   Optional<Counters> machine();

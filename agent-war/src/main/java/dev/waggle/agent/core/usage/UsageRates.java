@@ -43,21 +43,21 @@ public final class UsageRates {
 
   /**
    * @param running the running tasks; the readings of all others are dropped
-   * @param read the counters that could be read this time
+   * @param readings the counters that could be read this time
    */
   public UsageReport next(
       Optional<Counters> machine,
       Optional<DiskUse> disk,
       Set<TaskId> running,
-      Map<TaskId, Counters> read) {
+      Map<TaskId, Counters> readings) {
     lastOfTask.keySet().retainAll(running);
     Map<TaskId, Use> tasks = new TreeMap<>();
-    read.forEach(
+    readings.forEach(
         (task, now) -> tasks.put(task, use(Optional.ofNullable(lastOfTask.put(task, now)), now)));
     tasks.values().removeIf(Use.UNKNOWN::equals);
-    Use whole = machine.map(now -> use(lastOfMachine, now)).orElse(Use.UNKNOWN);
+    Use machineUse = machine.map(now -> use(lastOfMachine, now)).orElse(Use.UNKNOWN);
     lastOfMachine = machine.or(() -> lastOfMachine);
-    return new UsageReport(whole, disk, tasks);
+    return new UsageReport(machineUse, disk, tasks);
   }
 
   private static Use use(Optional<Counters> before, Counters now) {
@@ -70,9 +70,9 @@ public final class UsageRates {
       return OptionalLong.empty();
     }
     long used = now.cpuNanos().getAsLong() - then.cpuNanos().getAsLong();
-    long passed = now.atNanos() - then.atNanos();
-    return used < 0 || passed < SHORTEST_NANOS || passed > LONGEST_NANOS
+    long elapsed = now.atNanos() - then.atNanos();
+    return used < 0 || elapsed < SHORTEST_NANOS || elapsed > LONGEST_NANOS
         ? OptionalLong.empty()
-        : OptionalLong.of(Math.round(1e9 * used / passed));
+        : OptionalLong.of(Math.round(1e9 * used / elapsed));
   }
 }

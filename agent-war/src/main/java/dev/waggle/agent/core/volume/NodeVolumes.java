@@ -37,14 +37,14 @@ import java.util.stream.Stream;
  */
 public final class NodeVolumes {
   /** The limit on running calls younger than a second. Older ones may hang, so do not count. */
-  private static final int AT_ONCE = 16;
+  private static final int MAX_CALLS = 16;
 
   /** A task that waits longer is mounted again for its start: the plugin may have restarted. */
-  private static final long FRESH_MILLIS = 10_000;
+  private static final long MOUNT_TTL_MILLIS = 10_000;
 
   private static final long LONGEST_PAUSE_MILLIS = 30_000;
   private static final long LEASE_MILLIS = VolumeOrder.LEASE.toMillis();
-  private final SortedMap<VolumeId, Subject> notes = new TreeMap<>();
+  private final SortedMap<VolumeId, Subject> mountRecords = new TreeMap<>();
   private final Map<String, Attempt> attempts = new HashMap<>();
   private final Map<VolumeId, Long> busySince = new HashMap<>();
   private final Map<Use, String> paths = new HashMap<>();
@@ -54,23 +54,23 @@ public final class NodeVolumes {
   private List<VolumeOrder> orders = List.of();
   private Map<String, Payload> secrets = Map.of();
   private List<VolumeOrder> strays = List.of();
-  private boolean ofThisSession;
+  private boolean ordersAreCurrent;
   private long lastMessageMillis;
-  private long trustsFromMillis;
+  private long leaseValidFromMillis;
 
-  private record Attempt(VolumeOutcome outcome, long pauseMillis, long againMillis) {}
+  private record Attempt(VolumeOutcome outcome, long pauseMillis, long retryAtMillis) {}
 
   /**
-   * @param kept the volumes that an earlier process may have mounted
+   * @param stored the volumes that an earlier process may have mounted
    */
-  public NodeVolumes(List<Subject> kept) {
-    kept.forEach(note -> notes.put(note.id(), note));
-    saved = Set.copyOf(notes.keySet());
+  public NodeVolumes(List<Subject> stored) {
+    stored.forEach(note -> mountRecords.put(note.id(), note));
+    saved = Set.copyOf(mountRecords.keySet());
   }
 
   /** Whether there is nothing to do, to save or to report. */
   public boolean isIdle() {
-    return orders.isEmpty() && notes.isEmpty() && saved.isEmpty();
+    return orders.isEmpty() && mountRecords.isEmpty() && saved.isEmpty();
   }
 
   /** Whether the leader awaits an unmount here, before which no other node may get that volume. */
@@ -80,36 +80,36 @@ public final class NodeVolumes {
   }
 
   public void sessionStarted(long now) {
-    ofThisSession = false;
+    ordersAreCurrent = false;
     lastMessageMillis = now;
-    trustsFromMillis = now;
+    leaseValidFromMillis = now;
   }
 
   /** Handles any message. Each renews the lease within which CSI controller orders may run. */
   public void onMessage(ManagerMessage message, AssignedWork work, long now) {
     if (now - lastMessageMillis > LEASE_MILLIS) {
-      trustsFromMillis = now + 2 * LEASE_MILLIS; // after a stall, messages may be stale
+      leaseValidFromMillis = now + 2 * LEASE_MILLIS; // after a stall, messages may be stale
     }
     lastMessageMillis = now;
     if (message instanceof ManagerMessage.Volumes all
         && work.sequence().isPresent()
         && AssignmentReducer.isAdmitted(work, all.fence())) {
-      take(all.orders(), all.secrets());
-      ofThisSession = true;
+      setOrders(all.orders(), all.secrets());
+      ordersAreCurrent = true;
     }
   }
 
   /** Drops all orders when the node leaves its swarm. Volumes are unmounted as their tasks end. */
-  public void left() {
-    take(List.of(), Map.of());
+  public void onSwarmLeft() {
+    setOrders(List.of(), Map.of());
   }
 
-  private void take(List<VolumeOrder> all, Map<String, Payload> theirSecrets) {
+  private void setOrders(List<VolumeOrder> all, Map<String, Payload> theirSecrets) {
     orders = all;
     secrets = theirSecrets;
     all.stream()
         .filter(order -> order.action() == Action.MOUNT)
-        .forEach(order -> notes.put(order.volume().id(), order.volume().bare()));
+        .forEach(order -> mountRecords.put(order.volume().id(), order.volume().forUnmount()));
     strays = findStrays().toList();
     attempts
         .keySet()
@@ -120,24 +120,24 @@ public final class NodeVolumes {
   }
 
   /** Forgets the mount paths, because plugins may restart with the engine and lose them. */
-  public void engineAway() {
+  public void onEngineDown() {
     paths.clear();
   }
 
   /** Returns the volumes that may be mounted here. A mount waits until this list is saved. */
-  public List<Subject> notes() {
-    return List.copyOf(notes.values());
+  public List<Subject> mountRecords() {
+    return List.copyOf(mountRecords.values());
   }
 
-  public boolean hasUnsavedNotes() {
-    return !saved.equals(notes.keySet());
+  public boolean hasUnsavedRecords() {
+    return !saved.equals(mountRecords.keySet());
   }
 
-  public void saved() {
-    saved = Set.copyOf(notes.keySet());
+  public void markSaved() {
+    saved = Set.copyOf(mountRecords.keySet());
   }
 
-  /** Returns the calls to start, each to be followed by {@link #finished}. Call every second. */
+  /** Returns the calls to start, each to be followed by {@link #onResult}. Call every second. */
   public List<VolumeCall> next(Map<TaskId, LocalTask> tasks, boolean hasSession, long now) {
     expirePaths(tasks, now);
     Map<VolumeId, List<LocalTask>> users = new HashMap<>();
@@ -149,26 +149,27 @@ public final class NodeVolumes {
                     .task()
                     .volumeIds()
                     .forEach(id -> users.computeIfAbsent(id, any -> new ArrayList<>()).add(task)));
-    long room = AT_ONCE - busySince.values().stream().filter(since -> now - since < 1_000).count();
+    long freeSlots =
+        MAX_CALLS - busySince.values().stream().filter(since -> now - since < 1_000).count();
     List<VolumeCall> calls = new ArrayList<>();
     for (VolumeOrder order :
         Stream.concat(
-                hasSession && ofThisSession ? orders.stream() : Stream.empty(), strays.stream())
+                hasSession && ordersAreCurrent ? orders.stream() : Stream.empty(), strays.stream())
             .sorted(Comparator.comparingLong(this::dueMillis))
             .toList()) {
       VolumeId id = order.volume().id();
-      List<LocalTask> own = users.getOrDefault(id, List.of());
-      if (calls.size() < room
+      List<LocalTask> volumeUsers = users.getOrDefault(id, List.of());
+      if (calls.size() < freeSlots
           && dueMillis(order) <= now
           && !busySince.containsKey(id)
-          && mayBegin(order, own, now)) {
+          && mayBegin(order, volumeUsers, now)) {
         busySince.put(id, now);
         calls.add(
             new VolumeCall(
                 order,
                 secretsOf(order),
-                order.action() == Action.MOUNT ? waiting(order, own) : List.of(),
-                notes.containsKey(id)));
+                order.action() == Action.MOUNT ? tasksToMount(order, volumeUsers) : List.of(),
+                mountRecords.containsKey(id)));
       }
     }
     return calls;
@@ -179,10 +180,10 @@ public final class NodeVolumes {
         (use, since) -> {
           LocalTask task = tasks.get(use.task());
           if (task == null
-              || !isComing(task)
+              || !isStarting(task)
               || task.state() == TaskState.STARTING && stale.contains(use)) {
             paths.remove(use);
-          } else if (task.state().isBefore(TaskState.STARTING) && now - since > FRESH_MILLIS) {
+          } else if (task.state().isBefore(TaskState.STARTING) && now - since > MOUNT_TTL_MILLIS) {
             stale.add(use);
           }
         });
@@ -193,22 +194,22 @@ public final class NodeVolumes {
   private boolean mayBegin(VolumeOrder order, List<LocalTask> users, long now) {
     return switch (order.action()) {
       case CREATE, ATTACH, DETACH, DELETE ->
-          now >= trustsFromMillis && now - lastMessageMillis <= LEASE_MILLIS;
+          now >= leaseValidFromMillis && now - lastMessageMillis <= LEASE_MILLIS;
       case AWAIT -> false;
       case MOUNT ->
           saved.contains(order.volume().id())
-              && !waiting(order, users).isEmpty()
+              && !tasksToMount(order, users).isEmpty()
               && predecessor(order.volume()).isEmpty();
       case CONFIRM -> users.stream().noneMatch(task -> task.withdrawn() || isHolder(order, task));
       case UNMOUNT -> users.isEmpty();
     };
   }
 
-  private List<TaskId> waiting(VolumeOrder order, List<LocalTask> users) {
+  private List<TaskId> tasksToMount(VolumeOrder order, List<LocalTask> users) {
     return users.stream()
         .filter(
             task ->
-                isComing(task)
+                isStarting(task)
                     && (isHolder(order, task)
                         || !isExclusive(order.volume(), task.assigned().task())))
         .map(LocalTask::id)
@@ -232,19 +233,19 @@ public final class NodeVolumes {
         .isExclusive(mounts.get(task.volumeIds().indexOf(volume.id())));
   }
 
-  private static boolean isComing(LocalTask task) {
+  private static boolean isStarting(LocalTask task) {
     return !task.mustStop() && task.state().isBefore(TaskState.RUNNING);
   }
 
   /** Returns unmount orders for the recorded volumes that the swarm has forgotten. */
   private Stream<VolumeOrder> findStrays() {
-    Set<VolumeId> named =
+    Set<VolumeId> orderedIds =
         orders.stream()
             .filter(order -> !order.action().isOfController())
             .map(order -> order.volume().id())
             .collect(Collectors.toSet());
-    return notes.values().stream()
-        .filter(note -> !named.contains(note.id()))
+    return mountRecords.values().stream()
+        .filter(note -> !orderedIds.contains(note.id()))
         .map(
             note ->
                 new VolumeOrder(
@@ -268,7 +269,7 @@ public final class NodeVolumes {
   }
 
   private Optional<String> failure(VolumeOrder order) {
-    return last(order).flatMap(attempt -> attempt.outcome().failure());
+    return lastAttempt(order).flatMap(attempt -> attempt.outcome().failure());
   }
 
   private Map<String, Payload> secretsOf(VolumeOrder order) {
@@ -282,21 +283,22 @@ public final class NodeVolumes {
     return found;
   }
 
-  private Optional<Attempt> last(VolumeOrder order) {
+  private Optional<Attempt> lastAttempt(VolumeOrder order) {
     return Optional.ofNullable(attempts.get(order.ticket()));
   }
 
   private long dueMillis(VolumeOrder order) {
-    return last(order).map(Attempt::againMillis).orElse(Long.MIN_VALUE);
+    return lastAttempt(order).map(Attempt::retryAtMillis).orElse(Long.MIN_VALUE);
   }
 
-  public void finished(VolumeCall call, VolumeCall.Result result, long now) {
+  public void onResult(VolumeCall call, VolumeCall.Result result, long now) {
     VolumeOrder order = call.order();
     VolumeId id = order.volume().id();
     busySince.remove(id);
     if (result.outcome().failure().isPresent()) {
       long pause =
-          Math.min(LONGEST_PAUSE_MILLIS, 2 * last(order).map(Attempt::pauseMillis).orElse(500L));
+          Math.min(
+              LONGEST_PAUSE_MILLIS, 2 * lastAttempt(order).map(Attempt::pauseMillis).orElse(500L));
       attempts.put(order.ticket(), new Attempt(result.outcome(), pause, now + pause));
     } else if (order.action() == Action.MOUNT) {
       attempts.remove(order.ticket());
@@ -305,8 +307,8 @@ public final class NodeVolumes {
     } else {
       attempts.put(order.ticket(), new Attempt(result.outcome(), 0, Long.MAX_VALUE));
       if (order.action() == Action.UNMOUNT) {
-        notes.remove(id);
-        take(orders, secrets); // a stray may have been ordered again meanwhile
+        mountRecords.remove(id);
+        setOrders(orders, secrets); // a stray may have been ordered again meanwhile
       }
     }
   }
@@ -316,9 +318,9 @@ public final class NodeVolumes {
     return orders.stream()
         .flatMap(
             order ->
-                last(order)
+                lastAttempt(order)
                     .map(Attempt::outcome)
-                    .filter(outcome -> outcome.isNewsFor(order))
+                    .filter(outcome -> outcome.isUpdateFor(order))
                     .stream())
         .sorted(Comparator.comparing(outcome -> outcome.failure().isPresent()))
         .limit(VolumeOutcome.MAX_PER_HEARTBEAT)

@@ -20,5 +20,5 @@ public interface Storage {
   Optional<CsiInfo> describe(Plugin plugin);
 
   /** Runs the call. Never throws: a failure is part of the result. */
-  VolumeCall.Result carryOut(VolumeCall call);
+  VolumeCall.Result execute(VolumeCall call);
 }

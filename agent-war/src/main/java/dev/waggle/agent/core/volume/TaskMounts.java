@@ -27,7 +27,7 @@ public record TaskMounts(Map<Use, String> paths, Set<Use> stale, Map<VolumeId, S
   /** A volume of a task. */
   public record Use(TaskId task, VolumeId volume) {}
 
-  public Optional<String> obstacle(AssignedTask task, TaskAction action) {
+  public Optional<String> waitReason(AssignedTask task, TaskAction action) {
     if (task.task().volumes().isEmpty()
         || !(action instanceof TaskAction.Prepare || action instanceof TaskAction.Start)) {
       return Optional.empty();
@@ -42,7 +42,7 @@ public record TaskMounts(Map<Use, String> paths, Set<Use> stale, Map<VolumeId, S
   }
 
   /** The task with a bind in place of each cluster volume that is mounted. */
-  public AssignedTask bound(AssignedTask task) {
+  public AssignedTask withBindMounts(AssignedTask task) {
     Iterator<VolumeId> ids = task.task().volumeIds().iterator();
     if (!ids.hasNext()) {
       return task;

@@ -245,7 +245,7 @@ class EngineStorageTest {
             Map.of("key", "token"),
             "id-data",
             Map.of("pool", "p"));
-    return storage.carryOut(
+    return storage.execute(
         new VolumeCall(
             new VolumeOrder(
                 "t",

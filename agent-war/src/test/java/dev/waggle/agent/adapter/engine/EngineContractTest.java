@@ -203,7 +203,7 @@ public abstract class EngineContractTest {
     AssignedTask ended = running("exit 0");
     ended(ended);
     assertThat(engine().tasksOf(TestTasks.NODE)).contains(running.id(), ended.id());
-    assertThat(engine().runningOf(TestTasks.NODE))
+    assertThat(engine().runningTasks(TestTasks.NODE))
         .containsEntry(running.id(), true)
         .doesNotContainKey(ended.id());
   }
@@ -214,7 +214,7 @@ public abstract class EngineContractTest {
     TaskRef foreign = new TaskRef(new NodeId("f".repeat(25)), task.id());
     assertThat(engine().tasksOf(TestTasks.NODE)).contains(task.id());
     assertThat(engine().tasksOf(foreign.node())).isEmpty();
-    assertThat(engine().runningOf(foreign.node())).isEmpty();
+    assertThat(engine().runningTasks(foreign.node())).isEmpty();
     assertThat(engine().inspect(foreign)).isEmpty();
     engine().stop(foreign, new StopRule(Optional.of(Duration.ZERO)));
     engine().remove(foreign, new StopRule(Optional.of(Duration.ZERO)));

@@ -31,7 +31,7 @@ public final class ReadLines implements TaskOutput.Sink {
   }
 
   @Override
-  public void part(boolean stderr, long nanos, String details, ByteBuffer text) {
+  public void write(boolean stderr, long nanos, String details, ByteBuffer text) {
     StringBuilder line = (stderr ? err : out).append(StandardCharsets.ISO_8859_1.decode(text));
     if (line.indexOf("\n") >= 0) {
       lines.add((stderr ? "!" : "") + line.toString().stripTrailing());

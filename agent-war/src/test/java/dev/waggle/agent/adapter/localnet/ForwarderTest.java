@@ -183,7 +183,8 @@ class ForwarderTest {
 
   @Test
   void a_claim_without_a_listener_does_not_keep_the_port_closed() throws IOException {
-    try (DatagramChannel claim = PortClaim.take(to(TCP).keySet().iterator().next()).orElseThrow()) {
+    try (DatagramChannel claim =
+        PortClaim.tryClaim(to(TCP).keySet().iterator().next()).orElseThrow()) {
       ServerSocket task = served();
 
       await().ignoreExceptions().untilAsserted(() -> net.assertForwards(port, task));

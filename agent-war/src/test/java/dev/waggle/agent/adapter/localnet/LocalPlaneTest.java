@@ -141,7 +141,7 @@ class LocalPlaneTest {
     }
 
     @Override
-    public Kept keep(Site site) {
+    public Kept reconcile(Site site) {
       if (silent) {
         throw new NetworkFailure("the engine does not answer");
       }

@@ -113,8 +113,8 @@ class ManagerSessionTest {
                 i -> NetworkFixtures.standalone(i, new NetworkId("n".repeat(25)), "10.0.0." + i))
             .toList();
     NetworkTable offered =
-        NetworkTable.EMPTY.changed(NetworkTable.EMPTY.withMembers(rows), List.of());
-    NetworkTable wanted = offered.changed(NetworkTable.EMPTY, List.of(rows.get(7).id()));
+        NetworkTable.EMPTY.apply(NetworkTable.EMPTY.withMembers(rows), List.of());
+    NetworkTable wanted = offered.apply(NetworkTable.EMPTY, List.of(rows.get(7).id()));
     List<Integer> kept = TableDigest.of(wanted).sameBuckets(TableDigest.of(offered));
     NetworkTable rest = TableDigest.rowsIn(wanted, List.of(TableDigest.bucket(rows.get(7).id())));
     ManagerMessage partial =
@@ -353,7 +353,7 @@ class ManagerSessionTest {
     AtomicInteger answered = new AtomicInteger();
     events.table = tableOf(2_000);
     TestManager manager = manager('a');
-    manager.answerHeartbeatsAfter(SessionStepper.BEAT_LIMIT.plusMillis(500));
+    manager.answerHeartbeatsAfter(SessionStepper.BEAT_TIMEOUT.plusMillis(500));
     sessionOver(
         new Forwarding() {
           @Override
@@ -465,7 +465,7 @@ class ManagerSessionTest {
     next.redirectTo(first.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
     CompletableFuture<Boolean> known =
-        CompletableFuture.supplyAsync(() -> session.farewell(Farewell.STOPPING, BUDGET));
+        CompletableFuture.supplyAsync(() -> session.sendFarewell(Farewell.STOPPING, BUDGET));
     Thread.sleep(200);
     assertThat(known).isNotDone();
 
@@ -487,7 +487,7 @@ class ManagerSessionTest {
     next.redirectTo(first.address());
     eventually(() -> assertThat(events.opened).hasSize(1));
     CompletableFuture<Boolean> known =
-        CompletableFuture.supplyAsync(() -> session.farewell(Farewell.STOPPING, BUDGET));
+        CompletableFuture.supplyAsync(() -> session.sendFarewell(Farewell.STOPPING, BUDGET));
     await().atMost(BUDGET).until(() -> managers.asked);
 
     next.redirectTo(next.address());
@@ -524,7 +524,7 @@ class ManagerSessionTest {
   @Test
   void a_farewell_that_nobody_hears_is_not_waited_for_longer_than_said() throws IOException {
     ManagerSession session = sessionWith(nobody());
-    assertThat(session.farewell(Farewell.STOPPING, Duration.ofMillis(100))).isFalse();
+    assertThat(session.sendFarewell(Farewell.STOPPING, Duration.ofMillis(100))).isFalse();
   }
 
   @Test
@@ -561,7 +561,7 @@ class ManagerSessionTest {
     private volatile NetworkTable table = NetworkTable.EMPTY;
 
     @Override
-    public NetworkTable heldTable() {
+    public NetworkTable networkTable() {
       return table;
     }
 
@@ -592,7 +592,7 @@ class ManagerSessionTest {
     }
 
     @Override
-    public void opened(Session session, ManagerMessage.SessionStarted started) {
+    public void onOpened(Session session, ManagerMessage.SessionStarted started) {
       opened.add(session);
     }
 
@@ -602,7 +602,7 @@ class ManagerSessionTest {
     }
 
     @Override
-    public void ended(Session session, String why) {
+    public void onEnded(Session session, String why) {
       ended.add(why);
     }
 
@@ -612,10 +612,10 @@ class ManagerSessionTest {
     }
 
     @Override
-    public void unlisted() {}
+    public void onKeyUnlisted() {}
 
     @Override
-    public OptionalLong follows(ManagerAddress asked) {
+    public OptionalLong maxEpoch(ManagerAddress asked) {
       return OptionalLong.empty();
     }
 
@@ -625,7 +625,7 @@ class ManagerSessionTest {
     }
 
     @Override
-    public void removed() {
+    public void onRemoved() {
       removed.set(true);
     }
   }

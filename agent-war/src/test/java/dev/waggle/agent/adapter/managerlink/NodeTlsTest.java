@@ -105,7 +105,7 @@ class NodeTlsTest {
   }
 
   private ManagerMessage.SessionStarted opened(LeaderRoute route) {
-    return HttpManagers.over(NodeTls.of(ours.node(WORKER), SWARM))
+    return HttpManagers.withTls(NodeTls.of(ours.node(WORKER), SWARM))
         .open(
             route,
             new AgentMessage.Hello(

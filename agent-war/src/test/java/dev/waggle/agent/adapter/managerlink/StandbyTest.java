@@ -27,7 +27,7 @@ class StandbyTest {
     standby.dialAs(NODE, plain -> plain);
     try (ServerSocket manager = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       manager.setSoTimeout(BUDGET_MILLIS);
-      standby.keep(List.of(new ManagerAddress(NODE, "127.0.0.1:" + manager.getLocalPort())));
+      standby.setManagers(List.of(new ManagerAddress(NODE, "127.0.0.1:" + manager.getLocalPort())));
       try (Socket older = answered(manager, 404, "");
           Socket unknown = answered(manager, 101, "?");
           Socket call = answered(manager, 101, "e!")) {
@@ -41,11 +41,11 @@ class StandbyTest {
         call.getOutputStream().write('+');
         assertThat(call.getInputStream().read()).isEqualTo('+');
         answered(manager, 101, "").close();
-        standby.keep(List.of());
+        standby.setManagers(List.of());
         assertThat(call.getInputStream().read()).isNegative();
       }
     } finally {
-      standby.keep(List.of());
+      standby.setManagers(List.of());
     }
   }
 

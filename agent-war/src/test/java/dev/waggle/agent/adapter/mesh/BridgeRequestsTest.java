@@ -79,9 +79,9 @@ class BridgeRequestsTest {
     engine.audit = Optional.empty();
 
     BridgeOutcome delivery =
-        delivered(SITE, one -> one.fault().isPresent() || !one.asked().isEmpty());
+        delivered(SITE, one -> one.fault().isPresent() || !one.covered().isEmpty());
 
-    assertThat(delivery.asked()).hasSameSizeAs(Shop.TABLE.networks());
+    assertThat(delivery.covered()).hasSameSizeAs(Shop.TABLE.networks());
     assertThat(delivery.audit()).isEqualTo(FACTS);
   }
 
@@ -100,7 +100,7 @@ class BridgeRequestsTest {
       await().atMost(BUDGET).until(() -> woken.get() > before);
     }
     engine.start();
-    delivered(SITE, one -> !one.asked().isEmpty());
+    delivered(SITE, one -> !one.covered().isEmpty());
     await().atMost(BUDGET).until(() -> !orders.mayBeRestarting());
   }
 }

@@ -36,8 +36,10 @@ class DnsmasqTest {
     Programs.Ended taken = new Programs.Ended("dnsmasq", 2, "", "Address already in use");
     Confinement enforced = new Confinement(file -> "dnsmasq (enforce)\n");
 
-    assertThat(Dnsmasq.whyNot(denied, enforced)).contains("AppArmor", "local/usr.sbin.dnsmasq");
-    assertThat(Dnsmasq.whyNot(taken, enforced)).isEqualTo(taken.errorLine());
-    assertThat(Dnsmasq.whyNot(denied, new Confinement(file -> ""))).isEqualTo(denied.errorLine());
+    assertThat(Dnsmasq.failureReason(denied, enforced))
+        .contains("AppArmor", "local/usr.sbin.dnsmasq");
+    assertThat(Dnsmasq.failureReason(taken, enforced)).isEqualTo(taken.errorLine());
+    assertThat(Dnsmasq.failureReason(denied, new Confinement(file -> "")))
+        .isEqualTo(denied.errorLine());
   }
 }

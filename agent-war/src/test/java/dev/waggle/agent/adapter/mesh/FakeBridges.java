@@ -42,7 +42,7 @@ final class FakeBridges implements Bridges {
   }
 
   @Override
-  public Kept keep(Site site) {
+  public Kept reconcile(Site site) {
     if (stopped) {
       throw new NetworkFailure("the engine does not answer");
     }

@@ -20,9 +20,10 @@ class HeldPortsTest {
   private final int number = FreePorts.inARow(1);
   private final Set<HostPort> published = Set.of(new HostPort(PortProtocol.TCP, number));
 
-  private HeldPorts.Taken keptBesideAProgram() throws IOException {
+  private HeldPorts.Conflicts keptBesideAProgram() throws IOException {
     try (ServerSocket program = new ServerSocket(number, 1, InetAddress.getLoopbackAddress())) {
-      HeldPorts.Taken taken = new HeldPorts(directory).keep(TestTasks.SWARM, published, Set.of());
+      HeldPorts.Conflicts taken =
+          new HeldPorts(directory).reserve(TestTasks.SWARM, published, Set.of());
       assertThat(taken.troubles()).singleElement().asString().contains("" + program.getLocalPort());
       return taken;
     }
@@ -32,12 +33,12 @@ class HeldPortsTest {
   void a_program_that_binds_a_port_during_a_restart_does_not_get_its_clients() throws IOException {
     assertThat(keptBesideAProgram().yielded()).as("it was there first").isEqualTo(published);
     HeldPorts before = new HeldPorts(directory);
-    before.keep(TestTasks.SWARM, published, Set.of());
+    before.reserve(TestTasks.SWARM, published, Set.of());
     before.release();
 
     assertThat(keptBesideAProgram().yielded()).isEmpty();
 
-    before.giveUp();
+    before.unpublishAll();
     assertThat(keptBesideAProgram().yielded()).isEqualTo(published);
   }
 }

@@ -12,15 +12,15 @@ class HostNeedsTest {
   @Test
   void missing_programs_are_named_with_their_packages() {
     assertThat(
-            HostNeeds.lack(
+            HostNeeds.missingSupport(
                 true, Set.of("ip", "bridge", "conntrack")::contains, Distribution.DEBIAN))
         .contains("overlay networks need nft, dnsmasq: apt-get install nftables dnsmasq-base");
-    assertThat(HostNeeds.lack(true, program -> true, Distribution.DEBIAN)).isEmpty();
+    assertThat(HostNeeds.missingSupport(true, program -> true, Distribution.DEBIAN)).isEmpty();
   }
 
   @Test
   void an_ordinary_user_is_not_sent_to_install_anything() {
-    assertThat(HostNeeds.lack(false, program -> false, Distribution.DEBIAN).orElseThrow())
+    assertThat(HostNeeds.missingSupport(false, program -> false, Distribution.DEBIAN).orElseThrow())
         .contains("root", "--networks local", "mode=host")
         .doesNotContain("apt-get");
   }
@@ -28,7 +28,7 @@ class HostNeedsTest {
   @Test
   void what_an_ordinary_user_can_do_fits_the_line_that_service_create_shows() {
     assertThat(
-            HostNeeds.lack(false, program -> false, Distribution.DEBIAN)
+            HostNeeds.missingSupport(false, program -> false, Distribution.DEBIAN)
                 .orElseThrow()
                 .substring(0, 74))
         .contains("--publish mode=host,published=N,target=N");
@@ -40,11 +40,12 @@ class HostNeedsTest {
     Confinement container = new Confinement(file -> "         0     100000      65536\n");
     Confinement machine = new Confinement(file -> "         0          0 4294967295\n");
 
-    assertThat(HostNeeds.failed(KernelTrial.RULES, denied, container))
+    assertThat(HostNeeds.failureMessage(KernelTrial.RULES, denied, container))
         .contains("LXC", "VM", "--networks local")
         .doesNotContain("modprobe");
-    assertThat(HostNeeds.failed(KernelTrial.RULES, "Error: No such file", container))
+    assertThat(HostNeeds.failureMessage(KernelTrial.RULES, "Error: No such file", container))
         .contains("modprobe nf_tables");
-    assertThat(HostNeeds.failed(KernelTrial.RULES, denied, machine)).contains("modprobe nf_tables");
+    assertThat(HostNeeds.failureMessage(KernelTrial.RULES, denied, machine))
+        .contains("modprobe nf_tables");
   }
 }

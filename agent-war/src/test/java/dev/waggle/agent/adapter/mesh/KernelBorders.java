@@ -113,7 +113,7 @@ interface KernelBorders {
   @Test
   default void a_virtual_address_that_is_gone_leads_to_no_desk() {
     assertThat(peer("web1", "ask 10.200.1.6 80")).isEqualTo("refused");
-    applyEverywhere(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("sshop_idle"))));
+    applyEverywhere(Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("sshop_idle"))));
 
     assertThat(peer("web1", "ask 10.200.1.6 80")).isEqualTo("silence");
   }

@@ -294,7 +294,7 @@ class KernelHostsIT {
     assertThat(machines.apply(1, large, true)).isEmpty();
 
     world.sh("host1", "nft flush table ip waggle");
-    NetworkTable less = large.changed(NetworkTable.EMPTY, List.of(Shop.id("many7x")));
+    NetworkTable less = large.apply(NetworkTable.EMPTY, List.of(Shop.id("many7x")));
     assertThat(machines.apply(1, less, false)).isEmpty();
 
     assertThat(machines.apply(1, less, true)).contains("restoring them");
@@ -306,7 +306,7 @@ class KernelHostsIT {
   void many_neighbours_are_restored_after_a_flush_and_a_single_one_by_a_listing_on_the_side() {
     NetworkRow wide = Shop.BACK.withSlices(Map.of(Shop.node(3).value(), "10.201.0.0/21"));
     NetworkTable large =
-        Shop.TABLE.changed(NetworkTable.EMPTY.withNetworks(List.of(wide)), List.of());
+        Shop.TABLE.apply(NetworkTable.EMPTY.withNetworks(List.of(wide)), List.of());
     String device = " dev " + Devices.vxlan(wide.id());
     String count = "(ip neigh show nud permanent; bridge fdb show) | grep -c wx-";
     assertThat(machines.apply(1, large, true)).isEmpty();

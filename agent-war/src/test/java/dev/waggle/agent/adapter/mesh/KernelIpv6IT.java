@@ -162,7 +162,7 @@ class KernelIpv6IT {
   }
 
   private static NetworkTable opened(NetworkTable table) {
-    return table.changed(
+    return table.apply(
         NetworkTable.EMPTY.withNetworks(List.of(Shop.INGRESS.withIpv6Ports(true))), List.of());
   }
 

@@ -113,7 +113,7 @@ class KernelIpv6OnlyIT {
   @Test
   void a_machine_of_the_other_family_disturbs_no_other() {
     NetworkTable mixed =
-        TABLE.changed(NetworkTable.EMPTY.withNodes(List.of(Shop.machine(2))), List.of());
+        TABLE.apply(NetworkTable.EMPTY.withNodes(List.of(Shop.machine(2))), List.of());
     assertThat(machines.apply(3, mixed, true)).isEmpty();
     List<String> answers =
         Stream.generate(() -> world.peer("blogdb", "ask 10.200.1.2 80")).limit(2).toList();
@@ -124,7 +124,7 @@ class KernelIpv6OnlyIT {
   @Test
   void a_machine_behind_nat_gets_its_devices_too() {
     NetworkTable hidden =
-        TABLE.changed(
+        TABLE.apply(
             NetworkTable.EMPTY.withNodes(List.of(Shop.machine(2).withAddress("fd72::2"))),
             List.of());
     assertThat(machines.apply(2, hidden, true)).isEmpty();

@@ -187,7 +187,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
         .isEqualTo("web2 sees 10.71.0.9");
     assertThat(world.peer("blogdb", "open flow udp 10.200.1.2 80")).startsWith("web2");
 
-    applyTable(one.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
+    applyTable(one.apply(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
     assertThat(world.peer("host9", "again flow")).isEqualTo(REFUSED);
     applyTable(Shop.with("web2", Duty.LEAVING));
 
@@ -222,7 +222,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
     whileSilent(
         "web2",
         () -> {
-          applyTable(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
+          applyTable(Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
 
           assertThat(world.peer("host9", "again left")).isEqualTo("ECONNRESET");
           assertThat(world.peer("blogdb", "again left")).isEqualTo("ECONNRESET");
@@ -249,7 +249,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
     assertThat(
             machines.apply(
                 1,
-                Shop.TABLE.changed(NetworkTable.EMPTY.withServices(List.of(greedy)), List.of()),
+                Shop.TABLE.apply(NetworkTable.EMPTY.withServices(List.of(greedy)), List.of()),
                 false))
         .startsWith("port 80/tcp is used by another program");
     assertThat(ask("host9", "10.71.0.1", 80)).containsOnly("host1 sees 10.71.0.9");

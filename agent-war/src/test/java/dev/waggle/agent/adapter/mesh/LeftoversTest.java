@@ -16,7 +16,7 @@ class LeftoversTest {
   @Test
   void a_node_names_the_ports_that_nobody_keeps_unless_they_are_its_swarms(@TempDir Path mesh) {
     HeldPorts earlier = new HeldPorts(mesh);
-    earlier.keep(TestTasks.SWARM, Set.of(new HostPort(PortProtocol.SCTP, 8080)), Set.of());
+    earlier.reserve(TestTasks.SWARM, Set.of(new HostPort(PortProtocol.SCTP, 8080)), Set.of());
     earlier.release();
 
     Optional<ClusterId> another = Optional.of(new ClusterId("o".repeat(25)));
@@ -26,7 +26,7 @@ class LeftoversTest {
     assertThat(LeftoverPorts.advice(mesh, another, () -> false)).as("a node keeps them").isEmpty();
     assertThat(LeftoverPorts.advice(mesh, Optional.of(TestTasks.SWARM), () -> true)).isEmpty();
 
-    earlier.giveUp();
+    earlier.unpublishAll();
     assertThat(LeftoverPorts.advice(mesh, another, () -> true)).isEmpty();
   }
 }

@@ -177,7 +177,7 @@ final class MeshHost implements AutoCloseable {
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path directory = Path.of(arguments[0]);
-    FakeBridges engine = new FakeBridges(new ProcessEngine(directory, "boot").bridges()::keep);
+    FakeBridges engine = new FakeBridges(new ProcessEngine(directory, "boot").bridges()::reconcile);
     engine.clients = Optional.of(directory.resolve(CLIENTS));
     engine.audit = Optional.of(Audit.CLEAN.with(List.of(PROXIED), List.of(PROJECT)));
     MeshPlane plane = new MeshPlane(engine, directory.resolve("key"));
@@ -193,7 +193,7 @@ final class MeshHost implements AutoCloseable {
                     }
                   }
                 }));
-    System.out.println(plane.lack().or(plane::tunnelKey).orElseThrow() + "\n.");
+    System.out.println(plane.missingSupport().or(plane::tunnelKey).orElseThrow() + "\n.");
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -211,7 +211,7 @@ final class MeshHost implements AutoCloseable {
           }
           case CHECK_PEERS -> {
             List<Check> due = new PeerChecks().due(asked.site(), true);
-            due.removeAll(Connects.answered(due));
+            due.removeAll(Connects.probe(due));
             due.forEach(check -> System.out.println(check.to()));
           }
           case IPV6_MTUS -> HostSurvey.scan().ipv6().forEach(own -> System.out.println(own.mtu()));

@@ -82,7 +82,7 @@ final class NameScenes {
           NetworkTable moved = withWeb2At(withAliases(Shop.TABLE, "other"), "10.200.1.112");
           awaitAnswer(moved, "web2 A", "NOERROR 10.200.1.112");
           awaitAnswer(
-              moved.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))), "web2 A", "REFUSED");
+              moved.apply(NetworkTable.EMPTY, List.of(Shop.id("web2"))), "web2 A", "REFUSED");
         });
   }
 
@@ -104,7 +104,7 @@ final class NameScenes {
           NetworkTable one = withWeb2At(large, "10.200.1.112");
           NetworkTable other =
               withWeb2At(large, "10.200.1.200")
-                  .changed(NetworkTable.EMPTY.withServices(List.of(rival)), List.of());
+                  .apply(NetworkTable.EMPTY.withServices(List.of(rival)), List.of());
           awaitAnswer(one, "web2 A", "NOERROR 10.200.1.112");
           world.peer("web1", "watch 10.200.1.1 web A");
           world.peer("shopdb", "watch 10.200.1.1 web2 A");

@@ -21,7 +21,7 @@ class NeighbourTableTest {
   void the_defaults_of_linux_are_raised_to_dockers_values() throws IOException {
     given("128", "512", "1024");
 
-    NeighbourTable.raise(settings);
+    NeighbourTable.raiseLimits(settings);
 
     assertThat(settings.resolve("gc_thresh1")).hasContent("8192");
     assertThat(settings.resolve("gc_thresh2")).hasContent("49152");
@@ -32,14 +32,14 @@ class NeighbourTableTest {
   void a_higher_limit_is_not_lowered() throws IOException {
     given("128", "512", "100000");
 
-    NeighbourTable.raise(settings);
+    NeighbourTable.raiseLimits(settings);
 
     assertThat(settings.resolve("gc_thresh3")).hasContent("100000");
   }
 
   @Test
   void a_namespace_without_the_limits_is_left_alone() {
-    NeighbourTable.raise(settings);
+    NeighbourTable.raiseLimits(settings);
 
     assertThat(settings).isEmptyDirectory();
   }

@@ -28,7 +28,7 @@ class ResolverUpgradesTest {
       Resolver shared = upgrades.resolver("shared", start);
       Resolver view = upgrades.resolver("view", start);
       Files.copy(Path.of("/bin/sh"), program, StandardCopyOption.REPLACE_EXISTING);
-      upgrades.check();
+      upgrades.findOutdated();
 
       assertThat(
               upgrades.resolver(

@@ -22,7 +22,7 @@ class NetworkFileTest {
   private static final Site SECOND =
       FIRST.with(Shop.with(LARGE, "web1", row -> row.withDuty(MemberRow.Duty.LEAVING)));
   private static final Site THIRD =
-      FIRST.with(SECOND.table().changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
+      FIRST.with(SECOND.table().apply(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
 
   private final Path data;
   private final Path table;
@@ -58,7 +58,7 @@ class NetworkFileTest {
 
   @Test
   void the_first_file_always_has_the_networks_which_the_doctor_reads_there() {
-    file.write(FIRST.with(LARGE.changed(NetworkTable.EMPTY, List.of(Shop.BACK.id().value()))));
+    file.write(FIRST.with(LARGE.apply(NetworkTable.EMPTY, List.of(Shop.BACK.id().value()))));
 
     assertThat(changes).doesNotExist();
   }

@@ -27,7 +27,7 @@ class LineJoinerTest {
     List<Integer> announced = new ArrayList<>();
     Consumer<LogPiece> manager =
         sent -> {
-          LogPiece piece = LogPiece.take(ByteBuffer.wrap(sent.encoded())).orElseThrow();
+          LogPiece piece = LogPiece.decode(ByteBuffer.wrap(sent.encoded())).orElseThrow();
           if (piece.kind() == LogPiece.Kind.STDOUT) {
             announced.add(piece.text().remaining() + piece.rest());
           }

@@ -47,7 +47,7 @@ class LogSenderTest {
             if (++loudPolls == POLLS) {
               manager.shutdownOutput();
             }
-            return loudPolls % 10 == 0 ? Flow.IDLE : Flow.MOVED;
+            return loudPolls % 10 == 0 ? Flow.IDLE : Flow.DATA;
           };
       TaskOutput quiet =
           sink -> {
@@ -97,7 +97,7 @@ class LogSenderTest {
       }
       ByteBuffer heard = ByteBuffer.allocate(1 << 20).limit(0);
       for (int ends = 0; ends < tasks; ) {
-        Optional<LogPiece> piece = LogPiece.take(heard);
+        Optional<LogPiece> piece = LogPiece.decode(heard);
         if (piece.isEmpty()) {
           int at = heard.limit();
           heard.limit(at + manager.getInputStream().read(heard.array(), at, 1 << 10));
@@ -123,9 +123,9 @@ class LogSenderTest {
       if (read % 2 == 0) {
         return read == 6 ? Flow.ENDED : Flow.IDLE;
       }
-      sink.part(
+      sink.write(
           true, read / 2 * 1_000L + n, "", UTF_8.encode("x".repeat(n == 7 ? 40_000 : 0) + "\n"));
-      return Flow.MOVED;
+      return Flow.DATA;
     };
   }
 }

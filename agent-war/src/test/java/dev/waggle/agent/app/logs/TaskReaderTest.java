@@ -24,7 +24,7 @@ class TaskReaderTest {
     output = Optional.of(sink -> Flow.IDLE);
     TaskReader reader = reader(false);
     now = Duration.ofMinutes(3);
-    assertThat(reader.step()).isEqualTo(Flow.MOVED);
+    assertThat(reader.step()).isEqualTo(Flow.DATA);
     assertThat(reader.step()).isEqualTo(Flow.IDLE);
     now = Duration.ofMinutes(6);
     assertThat(reader.step()).isEqualTo(Flow.ENDED);
@@ -37,7 +37,7 @@ class TaskReaderTest {
     assertThat(reader.step()).isEqualTo(Flow.IDLE);
     output = Optional.of(TaskOutput.none());
     now = now.plusSeconds(10);
-    assertThat(reader.step()).isEqualTo(Flow.MOVED);
+    assertThat(reader.step()).isEqualTo(Flow.DATA);
     assertThat(reader.step()).isEqualTo(Flow.ENDED);
   }
 

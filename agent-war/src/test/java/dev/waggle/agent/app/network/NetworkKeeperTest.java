@@ -72,7 +72,7 @@ class NetworkKeeperTest {
     coordinator = new NetworkCoordinator();
     keeper = new NetworkKeeper(coordinator, new Obedient(), new NetworkFile(data), () -> HOST);
     keeper.start();
-    coordinator.node(SELF, true, List.of(web()), Set.of());
+    coordinator.updateNode(SELF, true, List.of(web()), Set.of());
   }
 
   @AfterEach
@@ -115,12 +115,12 @@ class NetworkKeeperTest {
             () ->
                 assertThat(coordinator.awaitNetworks(WEB, FRONT, Duration.ZERO))
                     .contains("network front: nft: no"));
-    assertThat(coordinator.broken()).containsExactly(Shop.FRONT.id());
+    assertThat(coordinator.brokenNetworks()).containsExactly(Shop.FRONT.id());
     assertThat(coordinator.report().orElseThrow().applied()).isZero();
 
     failing = false;
     assertThat(coordinator.awaitNetworks(WEB, FRONT, BUDGET)).isEmpty();
-    assertThat(coordinator.broken()).isEmpty();
+    assertThat(coordinator.brokenNetworks()).isEmpty();
     assertThat(coordinator.report().orElseThrow().applied()).isEqualTo(7);
   }
 
@@ -167,7 +167,7 @@ class NetworkKeeperTest {
     inEffect();
     coordinator.blind(true);
 
-    coordinator.node(SELF, true, List.of(web()), Set.of(WEB));
+    coordinator.updateNode(SELF, true, List.of(web()), Set.of(WEB));
     await()
         .atMost(BUDGET)
         .until(
@@ -178,7 +178,7 @@ class NetworkKeeperTest {
                     .isPresent());
 
     coordinator.blind(false);
-    coordinator.node(SELF, true, List.of(web()), Set.of());
+    coordinator.updateNode(SELF, true, List.of(web()), Set.of());
     await().atMost(BUDGET).until(() -> inKernel.equals(Optional.of(Shop.TABLE)));
   }
 
@@ -209,12 +209,12 @@ class NetworkKeeperTest {
   void after_a_leave_the_networks_go_when_the_last_task_is_gone() {
     inEffect();
 
-    coordinator.node(Optional.empty(), false, List.of(web().asWithdrawn(true)), Set.of());
+    coordinator.updateNode(Optional.empty(), false, List.of(web().asWithdrawn(true)), Set.of());
     await()
         .atMost(BUDGET)
         .until(() -> inKernel.equals(Optional.of(Shop.with("web1", Duty.LEAVING))));
 
-    coordinator.node(Optional.empty(), false, List.of(), Set.of());
+    coordinator.updateNode(Optional.empty(), false, List.of(), Set.of());
     await()
         .atMost(BUDGET)
         .until(
@@ -227,11 +227,11 @@ class NetworkKeeperTest {
   void the_key_of_the_tunnel_goes_with_the_networks_and_no_other_is_made() {
     inEffect();
 
-    coordinator.node(Optional.empty(), false, List.of(), Set.of());
+    coordinator.updateNode(Optional.empty(), false, List.of(), Set.of());
 
     await()
         .atMost(BUDGET)
-        .until(() -> coordinator.report().isEmpty() && coordinator.inEffect().isEmpty());
+        .until(() -> coordinator.report().isEmpty() && coordinator.appliedSite().isEmpty());
     assertThat(new NetworkFile(data).tunnelKey()).doesNotExist();
   }
 
@@ -239,7 +239,7 @@ class NetworkKeeperTest {
   void the_key_goes_with_a_membership_that_never_got_a_table() {
     keyOf(SELF);
 
-    coordinator.node(Optional.empty(), false, List.of(), Set.of());
+    coordinator.updateNode(Optional.empty(), false, List.of(), Set.of());
 
     await().atMost(BUDGET).until(() -> coordinator.report().isEmpty());
     assertThat(new NetworkFile(data).tunnelKey()).doesNotExist();
@@ -283,7 +283,7 @@ class NetworkKeeperTest {
   @Test
   void a_new_session_cannot_begin_with_a_change() {
     inEffect();
-    coordinator.expectWhole();
+    coordinator.expectFullTable();
 
     assertThat(
             coordinator.onTable(
@@ -295,7 +295,7 @@ class NetworkKeeperTest {
 
   /** The first report after a join must contain the tunnel key, since the scheduler uses it. */
   private String keyOf(Optional<NetworkCoordinator.Self> self) {
-    coordinator.node(self, true, List.of(), Set.of());
+    coordinator.updateNode(self, true, List.of(), Set.of());
     return await()
         .atMost(BUDGET)
         .until(
@@ -311,7 +311,7 @@ class NetworkKeeperTest {
 
   private void inEffect() {
     tell(7, Shop.TABLE);
-    await().atMost(BUDGET).until(() -> coordinator.inEffect().isPresent());
+    await().atMost(BUDGET).until(() -> coordinator.appliedSite().isPresent());
   }
 
   private void tell(long index, NetworkTable table) {
@@ -338,7 +338,7 @@ class NetworkKeeperTest {
     }
 
     @Override
-    public Optional<String> lack() {
+    public Optional<String> missingSupport() {
       return Optional.empty();
     }
 

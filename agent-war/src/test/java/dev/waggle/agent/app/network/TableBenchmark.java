@@ -72,7 +72,7 @@ public final class TableBenchmark {
     Files.createDirectories(data.resolve("agent"));
     NetworkFile file = new NetworkFile(data);
     Bridges bridges = new EngineLike(new ProcessEngine(data, "boot").bridges());
-    coordinator.node(
+    coordinator.updateNode(
         Optional.of(new NetworkCoordinator.Self(node(0).id(), node(0).address())),
         true,
         List.of(),
@@ -122,9 +122,9 @@ public final class TableBenchmark {
     Fence fence = new Fence(SWARM, 1, 1, ++index);
     coordinator.onTable(new ManagerMessage.Networks(fence, whole, put, removed), node(0).id());
     while (coordinator.report().filter(report -> report.applied() == index).isEmpty()
-        || !coordinator.broken().isEmpty()
-        || coordinator.inEffect().filter(site -> site.table().networks().size() == 2).isEmpty()
-        || !coordinator.kept().equals(coordinator.fromLeader())) {
+        || !coordinator.brokenNetworks().isEmpty()
+        || coordinator.appliedSite().filter(site -> site.table().networks().size() == 2).isEmpty()
+        || !coordinator.savedSite().equals(coordinator.fromLeader())) {
       Thread.sleep(100);
     }
     for (long before = -1; before != Cost.resolverNanos(); Thread.sleep(100)) {
@@ -209,8 +209,8 @@ public final class TableBenchmark {
   /** The process runtime's bridges, with DNS served as it is for a Docker Engine. */
   private record EngineLike(Bridges real) implements Bridges {
     @Override
-    public Kept keep(Site site) {
-      return real.keep(site);
+    public Kept reconcile(Site site) {
+      return real.reconcile(site);
     }
 
     @Override

@@ -26,9 +26,9 @@ class AssignmentReducerTest {
     return new AssignmentSet(fence, 1, List.of(tasks), List.of(), List.of());
   }
 
-  private static Reduction.Taken taken(Reduction reduction) {
-    assertThat(reduction).isInstanceOf(Reduction.Taken.class);
-    return (Reduction.Taken) reduction;
+  private static Reduction.Applied taken(Reduction reduction) {
+    assertThat(reduction).isInstanceOf(Reduction.Applied.class);
+    return (Reduction.Applied) reduction;
   }
 
   private static AssignedWork after(AssignmentSet set) {
@@ -38,7 +38,7 @@ class AssignmentReducerTest {
   @Test
   void a_complete_set_withdraws_what_it_does_not_name() {
     AssignedWork kept = AssignedWork.resumed(Optional.empty(), Map.of(id(1), ONE, id(2), TWO));
-    Reduction.Taken taken = taken(AssignmentReducer.apply(kept, set(fence(1, 5), TWO)));
+    Reduction.Applied taken = taken(AssignmentReducer.apply(kept, set(fence(1, 5), TWO)));
     assertThat(taken.withdrawn()).containsExactly(id(1));
     assertThat(taken.changed()).as("known and unchanged").isEmpty();
     assertThat(taken.work().tasks()).containsOnlyKeys(id(2));
@@ -50,7 +50,7 @@ class AssignmentReducerTest {
     AssignedWork work = after(set(fence(1, 5), ONE));
     AssignmentChange change =
         AssignmentChange.ofTasks(fence(1, 6), 2, List.of(TWO), List.of(id(1)));
-    Reduction.Taken taken = taken(AssignmentReducer.apply(work, change));
+    Reduction.Applied taken = taken(AssignmentReducer.apply(work, change));
     assertThat(taken.withdrawn()).containsExactly(id(1));
     assertThat(taken.changed()).containsExactly(id(2));
     assertThat(taken.work().tasks()).containsOnlyKeys(id(2));
@@ -79,7 +79,7 @@ class AssignmentReducerTest {
           .isEqualTo(new Reduction.Refused(lower, fence(3, 50)));
     }
     Fence forced = new Fence(SWARM, 1, 1, 1);
-    assertThat(AssignmentReducer.apply(work, set(forced))).isInstanceOf(Reduction.Taken.class);
+    assertThat(AssignmentReducer.apply(work, set(forced))).isInstanceOf(Reduction.Applied.class);
   }
 
   @Test
@@ -92,7 +92,7 @@ class AssignmentReducerTest {
   @Test
   void a_desired_state_is_never_lowered() {
     AssignedWork work = after(set(fence(1, 5), assigned(1, TaskState.SHUTDOWN)));
-    Reduction.Taken taken = taken(AssignmentReducer.apply(work, set(fence(1, 6), ONE)));
+    Reduction.Applied taken = taken(AssignmentReducer.apply(work, set(fence(1, 6), ONE)));
     assertThat(taken.work().tasks().get(id(1)).desiredState()).isEqualTo(TaskState.SHUTDOWN);
     assertThat(taken.changed()).isEmpty();
   }

@@ -33,7 +33,7 @@ class ImageSweeperTest {
 
   private void pull(String id, String name, boolean fresh) {
     String key = ImageReference.key(name);
-    sweeper.pulled(new ImageStore.Pulled(id, key, List.of(key), 100, fresh), now++);
+    sweeper.onPulled(new ImageStore.Pulled(id, key, List.of(key), 100, fresh), now++);
   }
 
   private void pull(String... ids) {
@@ -56,16 +56,16 @@ class ImageSweeperTest {
   }
 
   private void answer(Fence fence, long number, Optional<Duration> after, String... ids) {
-    sweeper.answered(new UnusedImages(fence, number, after, List.of(ids)), Answers.WORK);
+    sweeper.onAnswer(new UnusedImages(fence, number, after, List.of(ids)), Answers.WORK);
   }
 
   private void release() {
-    sweeper.answered(Answers.all(sweeper.question().orElseThrow(), HOUR), Answers.WORK);
+    sweeper.onAnswer(Answers.all(sweeper.question().orElseThrow(), HOUR), Answers.WORK);
   }
 
   private Optional<String> next(Result result) {
     Optional<ImageStore.Removal> next = sweeper.next(tasks, now);
-    next.ifPresent(removal -> sweeper.finished(removal, result, now));
+    next.ifPresent(removal -> sweeper.onRemovalResult(removal, result, now));
     return next.map(ImageStore.Removal::id);
   }
 
@@ -98,7 +98,7 @@ class ImageSweeperTest {
     pull("a");
     pass(60);
     release();
-    now += ImageSweeper.ASK_MILLIS;
+    now += ImageSweeper.QUERY_MILLIS;
     assertThat(next(Result.REMOVED)).isEmpty();
   }
 
@@ -107,7 +107,7 @@ class ImageSweeperTest {
     pull("a");
     pass(60);
     release();
-    sweeper.left();
+    sweeper.onSwarmLeft();
     assertThat(next(Result.REMOVED)).isEmpty();
   }
 
@@ -115,7 +115,7 @@ class ImageSweeperTest {
   void an_older_leader_that_never_answers_is_sent_no_names() {
     pull("a");
     pass(60);
-    now += ImageSweeper.ASK_MILLIS;
+    now += ImageSweeper.QUERY_MILLIS;
     assertThat(next(Result.REMOVED)).isEmpty();
     assertThat(pass(0)).isEmpty();
   }
@@ -152,7 +152,7 @@ class ImageSweeperTest {
     pass(60);
     release();
     next(Result.FAILED);
-    next(Result.HELD);
+    next(Result.IN_USE);
     next(Result.ABSENT);
     assertThat(pass(1)).containsExactly("failed");
     assertThat(pass(59)).containsExactlyInAnyOrder("failed", "held");
@@ -161,24 +161,24 @@ class ImageSweeperTest {
   @Test
   void a_full_disk_shortens_the_time_from_85_until_80_percent() {
     pull("c", "b", "a");
-    sweeper.diskIsAt(84);
+    sweeper.setDiskUsage(84);
     assertThat(sweeper.warning()).isEmpty();
-    sweeper.diskIsAt(85);
+    sweeper.setDiskUsage(85);
     assertThat(sweeper.warning()).isPresent();
     assertThat(pass(9)).isEmpty();
     pass(1);
     release();
     assertThat(next(Result.REMOVED)).contains("c");
-    sweeper.diskIsAt(81);
+    sweeper.setDiskUsage(81);
     assertThat(next(Result.REMOVED)).contains("b");
-    sweeper.diskIsAt(80);
+    sweeper.setDiskUsage(80);
     assertThat(next(Result.REMOVED)).isEmpty();
     assertThat(sweeper.warning()).isEmpty();
   }
 
   @Test
   void a_node_that_has_pulled_nothing_neither_asks_nor_warns() {
-    sweeper.diskIsAt(90);
+    sweeper.setDiskUsage(90);
     pass(60);
     assertThat(sweeper.question()).isEmpty();
     assertThat(sweeper.warning()).isEmpty();

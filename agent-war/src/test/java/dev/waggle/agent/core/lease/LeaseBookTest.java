@@ -58,12 +58,13 @@ class LeaseBookTest {
   }
 
   private void engine(List<StandaloneEndpoint> standaloneEndpoints) {
-    book.listed(Map.of(FRONT, new AddressUse(range, standaloneEndpoints)), book.ending(0));
+    book.onListed(
+        Map.of(FRONT, new AddressUse(range, standaloneEndpoints)), book.finishedTickets(0));
   }
 
   private Site site() {
     NetworkTable put = NetworkTable.EMPTY.withNetworks(List.of(row)).withMembers(leases);
-    return IdleNetworks.marked(Shop.site(3, base.changed(put, List.of())), book.awaited());
+    return IdleNetworks.marked(Shop.site(3, base.apply(put, List.of())), book.awaitedNetworks());
   }
 
   private void lease(int node, String ip, String request) {
@@ -116,9 +117,9 @@ class LeaseBookTest {
     assertThat(decide("t", 1)).isEqualTo(new Granted(Optional.of(IP)));
     assertThat(claims().requests()).isEmpty();
 
-    Set<String> beforeTheCreate = book.ending(2);
-    book.done("t");
-    book.listed(Map.of(FRONT, AddressUse.NONE), beforeTheCreate);
+    Set<String> beforeTheCreate = book.finishedTickets(2);
+    book.complete("t");
+    book.onListed(Map.of(FRONT, AddressUse.NONE), beforeTheCreate);
     assertThat(kept()).containsExactly(IP);
     engine(List.of(at(IP, State.EXITED)));
     assertThat(kept()).containsExactly(IP);
@@ -129,8 +130,8 @@ class LeaseBookTest {
   @Test
   void a_ticket_that_is_never_done_expires_and_a_new_process_releases_nothing_unasked() {
     open("t", "", Step.CREATE);
-    assertThat(book.ending(LeaseBook.TICKET_MILLIS - 1)).isEmpty();
-    assertThat(book.ending(LeaseBook.TICKET_MILLIS)).containsExactly("t");
+    assertThat(book.finishedTickets(LeaseBook.TICKET_MILLIS - 1)).isEmpty();
+    assertThat(book.finishedTickets(LeaseBook.TICKET_MILLIS)).containsExactly("t");
     assertThat(new LeaseBook().claims(site(), Optional.empty())).isEmpty();
   }
 
@@ -165,14 +166,14 @@ class LeaseBookTest {
 
   @Test
   void containers_that_nobody_removes_do_not_use_up_the_network() {
-    engine(Collections.nCopies(Ticket.MAX_ABANDONED, at(IP, State.EXITED)));
+    engine(Collections.nCopies(Ticket.MAX_STOPPED, at(IP, State.EXITED)));
     assertThat(open("t", "", Step.CREATE)).isEqualTo(ENGINES_CHOICE);
   }
 
   @Test
   void containers_that_never_start_do_not_use_it_up_even_without_a_slice() {
     row = row.withSlices(Map.of());
-    engine(Collections.nCopies(Ticket.MAX_ABANDONED, at(IP, State.CREATED)));
+    engine(Collections.nCopies(Ticket.MAX_STOPPED, at(IP, State.CREATED)));
     assertThat(open("t", "", Step.CREATE)).isEqualTo(ENGINES_CHOICE);
   }
 
@@ -199,7 +200,7 @@ class LeaseBookTest {
             "nonsense",
             "(?s)400 .*")
         .forEach((ip, why) -> assertThat(why(open("t", ip, Step.CREATE))).matches(why));
-    assertThat(book.awaited()).isEmpty();
+    assertThat(book.awaitedNetworks()).isEmpty();
   }
 
   @Test
@@ -268,12 +269,12 @@ class LeaseBookTest {
   void a_network_is_idle_without_a_task_a_lease_or_a_ticket_here() {
     assertThat(site().idle()).isEmpty();
     base = NetworkTable.EMPTY.withNodes(Shop.TABLE.nodes()).withNetworks(List.of(Shop.INGRESS));
-    assertThat(site().busy()).as("not even ingress").isEmpty();
+    assertThat(site().activeNetworks()).as("not even ingress").isEmpty();
     lease(1, IP, "");
     assertThat(site().idle()).containsExactly(FRONT);
     open("t", "", Step.CREATE);
     assertThat(site().idle()).isEmpty();
-    book.done("t");
+    book.complete("t");
     engine(List.of());
     lease(3, "10.200.1.51", "t");
     assertThat(site().idle()).isEmpty();

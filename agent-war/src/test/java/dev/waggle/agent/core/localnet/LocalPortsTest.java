@@ -59,9 +59,9 @@ class LocalPortsTest {
   @Test
   void what_the_small_form_cannot_do_is_said() {
     assertThat(LocalLimits.of(LocalSites.web(List.of(WEB)), false)).isEmpty();
-    assertThat(LocalLimits.closed(OPEN, "web", true, "Die Adresse wird bereits verwendet"))
+    assertThat(LocalLimits.bindWarning(OPEN, "web", true, "Die Adresse wird bereits verwendet"))
         .contains("is used by another program");
-    assertThat(LocalLimits.closed(OPEN, "web", false, "Keine Berechtigung"))
+    assertThat(LocalLimits.bindWarning(OPEN, "web", false, "Keine Berechtigung"))
         .isEqualTo("port 80/tcp of service web needs root: publish 8080 instead, or use mode=host");
     Site site =
         LocalSites.site(

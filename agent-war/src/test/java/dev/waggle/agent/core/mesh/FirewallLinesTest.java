@@ -17,7 +17,7 @@ class FirewallLinesTest {
       keep().stream().filter(line -> line.startsWith("-A INPUT")).toList();
 
   private static List<String> keep(String... found) {
-    return new FirewallLines(List.of(found)).keep(List.of("docker0"));
+    return new FirewallLines(List.of(found)).commands(List.of("docker0"));
   }
 
   @Test

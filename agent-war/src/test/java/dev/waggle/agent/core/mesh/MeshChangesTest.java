@@ -47,16 +47,16 @@ class MeshChangesTest {
             List.of("guest"),
             List.of("192.0.2.53"),
             List.of());
-    return Shop.TABLE.changed(NetworkTable.EMPTY.withMembers(List.of(standalone)), List.of());
+    return Shop.TABLE.apply(NetworkTable.EMPTY.withMembers(List.of(standalone)), List.of());
   }
 
   @Test
   void a_task_that_goes_touches_its_own_entries_and_its_services_chains_only() {
-    NetworkTable after = Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web2")));
+    NetworkTable after = Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web2")));
 
     assertThat(
             rules(after)
-                .after(rules(Shop.TABLE))
+                .updateScript(rules(Shop.TABLE))
                 .lines()
                 .filter(line -> line.startsWith("flush"))
                 .map(line -> line.replaceFirst(".* ", "")))
@@ -82,13 +82,13 @@ class MeshChangesTest {
                     new MeshRules.Host(
                         true, true, audit, host, Optional.empty(), false, false, Set.of()))
                 .get(0)
-                .over(RuleTable.Found.NOTHING))
+                .rewriteScript(RuleTable.Found.NOTHING))
         .contains("engine { \"docker0\", \"shop0\" }");
   }
 
   @Test
   void no_service_has_a_map_of_its_own() {
-    String rules = rules(Shop.TABLE).over(RuleTable.Found.NOTHING);
+    String rules = rules(Shop.TABLE).rewriteScript(RuleTable.Found.NOTHING);
     assertThat(rules.lines().filter(line -> line.matches("add rule ip waggle [vp]-.*")))
         .hasSizeGreaterThan(4)
         .noneMatch(rule -> rule.contains("{"));
@@ -101,25 +101,25 @@ class MeshChangesTest {
     String rules =
         MeshRules.of(plan(Shop.TABLE), NameRules.NONE, new MeshRules.Host(true, true, audit))
             .get(MeshRules.FAMILIES.indexOf("bridge"))
-            .over(RuleTable.Found.NOTHING);
+            .rewriteScript(RuleTable.Found.NOTHING);
     assertThat(rules)
         .contains("02:42:0a:c8:00:0b : 02:42:0a:c8:00:0b", "02:42:0a:c8:01:0b : 6a:01:02:03:04:05");
   }
 
   @Test
   void an_older_table_of_the_same_size_is_told_from_the_present_one() {
-    assertThat(rules(Shop.with("web1", Duty.LEAVING)).intact())
-        .isNotEqualTo(rules(Shop.with("web2", Duty.LEAVING)).intact());
+    assertThat(rules(Shop.with("web1", Duty.LEAVING)).expectedCounts())
+        .isNotEqualTo(rules(Shop.with("web2", Duty.LEAVING)).expectedCounts());
   }
 
   @Test
   void a_node_with_a_smaller_mtu_shortens_new_connections_and_cuts_no_open_one() {
     NetworkTable after =
-        Shop.TABLE.changed(
+        Shop.TABLE.apply(
             NetworkTable.EMPTY.withNetworks(List.of(Shop.FRONT.withMtu(1370))), List.of());
 
     assertThat(rewiring(after).ip()).isEmpty();
-    assertThat(rules(after).after(rules(Shop.TABLE)))
+    assertThat(rules(after).updateScript(rules(Shop.TABLE)))
         .containsPattern("wb-front.*maxseg size set 1330");
   }
 
@@ -159,30 +159,30 @@ class MeshChangesTest {
   void connections_to_a_task_are_kept_while_it_stops() {
     MeshPlan before = plan(Shop.TABLE);
 
-    assertThat(new TcpFlows(before, plan(Shop.with("web1", Duty.LEAVING))).mayBeStranded())
+    assertThat(new TcpFlows(before, plan(Shop.with("web1", Duty.LEAVING))).mayHaveStale())
         .isFalse();
-    assertThat(new TcpFlows(before, plan(Shop.with("web2", Duty.LEAVING))).mayBeStranded())
+    assertThat(new TcpFlows(before, plan(Shop.with("web2", Duty.LEAVING))).mayHaveStale())
         .isFalse();
   }
 
   @Test
   void balanced_connections_to_an_ended_task_of_another_machine_are_stranded() {
     NetworkTable ended =
-        Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web1"), Shop.id("web2")));
+        Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web1"), Shop.id("web2")));
     TcpFlows flows = new TcpFlows(plan(Shop.TABLE), plan(ended));
 
     assertThat(
             List.of(
                 new Flow("10.71.0.1", 8080, "10.200.0.12"),
                 new Flow("10.200.1.2", 80, "10.200.1.12")))
-        .allMatch(flow -> flows.isStranded(flow, "10.71.0.1"::equals));
+        .allMatch(flow -> flows.isStale(flow, "10.71.0.1"::equals));
     assertThat(
             List.of(
                 new Flow("10.71.0.1", 8080, "10.200.0.11"), // local, and may still be stopping
                 new Flow("10.71.0.1", 8080, "10.200.0.13"),
                 new Flow("10.71.0.1", 2222, "10.200.0.12"),
                 new Flow("192.0.2.1", 8080, "10.200.0.12")))
-        .noneMatch(flow -> flows.isStranded(flow, "10.71.0.1"::equals));
+        .noneMatch(flow -> flows.isStale(flow, "10.71.0.1"::equals));
   }
 
   @Test
@@ -196,7 +196,7 @@ class MeshChangesTest {
                 stranded,
                 new Flow("10.71.0.1", 8080, "10.200.0.11"),
                 new Flow("192.0.2.1", 8080, "192.0.2.1")))
-        .filteredOn(flow -> now.isStranded(flow, before, "10.71.0.1"::equals))
+        .filteredOn(flow -> now.isStale(flow, before, "10.71.0.1"::equals))
         .containsOnly(stranded);
   }
 }

@@ -18,7 +18,7 @@ class PeerChecksTest {
   private void rounds(int count, NetworkTable table, boolean led, String silent) {
     for (int i = 0; i < count; i++) {
       List<Check> due = checks.due(Shop.site(1, table), led);
-      checks.answered(
+      checks.recordResults(
           due,
           due.stream()
               .filter(check -> !check.to().equals(silent + ":9"))

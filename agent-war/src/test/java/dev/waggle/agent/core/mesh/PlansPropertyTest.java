@@ -52,26 +52,28 @@ class PlansPropertyTest {
       Site site = told.with(TableCorrections.withBestMembers(told, Set.of(), false, Reach.UNKNOWN));
       MeshPlan next = plan.next(site);
       RuleTable nextRules = rules(next, Optional.of(rules));
-      kernel.load(nextRules.after(rules));
+      kernel.load(nextRules.updateScript(rules));
       PlannedWiring before = wiring(plan);
       kernel.run(
           wiring(next)
-              .after(before, before.devices())
-              .orElseGet(() -> new Rewiring(before.whole(), wiring(next).whole())));
+              .stepsFrom(before, before.devices())
+              .orElseGet(() -> new Rewiring(before.full(), wiring(next).full())));
 
       MeshPlan anew = MeshPlan.of(site);
       RuleTable rulesAnew = rules(anew, Optional.empty());
       Kernel fresh = new Kernel(anew, rulesAnew);
       assertThat(kernel.withoutTurns()).as("step %s", step).isEqualTo(fresh.withoutTurns());
       assertThat(kernel.entries).isEqualTo(fresh.entries);
-      assertThat(next.own()).isEqualTo(anew.own());
+      assertThat(next.localMembers()).isEqualTo(anew.localMembers());
       assertThat(next.troubles()).isEqualTo(anew.troubles());
       assertThat(next.endpoints().senders()).isEqualTo(anew.endpoints().senders());
-      assertThat(nextRules.intact().elements()).isEqualTo(rulesAnew.intact().elements());
-      assertThat(nextRules.intact()).isEqualTo(rules(next, Optional.empty()).intact());
+      assertThat(nextRules.expectedCounts().elements())
+          .isEqualTo(rulesAnew.expectedCounts().elements());
+      assertThat(nextRules.expectedCounts())
+          .isEqualTo(rules(next, Optional.empty()).expectedCounts());
       assertThat(kernel.elements).isEqualTo(new Kernel(next, nextRules).elements);
       if (loses(plan, next)) {
-        assertThat(new UdpFlows(next).mayStrand(new UdpFlows(plan))).isTrue();
+        assertThat(new UdpFlows(next).mayHaveStale(new UdpFlows(plan))).isTrue();
       }
       plan = next;
       rules = nextRules;
@@ -90,14 +92,14 @@ class PlansPropertyTest {
                         .withAddresses(
                             List.of(MemberRow.Address.of(Shop.FRONT.id(), "10.200.1." + i))))
             .toList();
-    NetworkTable large = Shop.TABLE.changed(NetworkTable.EMPTY.withMembers(tasks), List.of());
+    NetworkTable large = Shop.TABLE.apply(NetworkTable.EMPTY.withMembers(tasks), List.of());
     MeshPlan plan = MeshPlan.of(Shop.site(1, large));
     RuleTable rules = rules(plan, Optional.empty());
 
     MeshPlan next =
-        plan.next(Shop.site(1, large.changed(NetworkTable.EMPTY, List.of(tasks.get(90).id()))));
+        plan.next(Shop.site(1, large.apply(NetworkTable.EMPTY, List.of(tasks.get(90).id()))));
 
-    assertThat(rules(next, Optional.of(rules)).after(rules).lines())
+    assertThat(rules(next, Optional.of(rules)).updateScript(rules).lines())
         .filteredOn(line -> line.contains(" element "))
         .map(line -> line.split(", ").length)
         .containsExactly(2, 1);
@@ -106,15 +108,15 @@ class PlansPropertyTest {
   @Test
   void entries_that_a_listing_doubts_are_set_as_they_should_be_by_now() {
     PlannedWiring listed = wiring(MeshPlan.of(Shop.site(1, Shop.TABLE)));
-    Map<At, String> arp = new HashMap<>(listed.whole().arp());
+    Map<At, String> arp = new HashMap<>(listed.full().arp());
     arp.remove(new At("wx-front0000000", "10.200.1.12"));
     arp.remove(new At("wx-front0000000", "10.200.1.14"));
     arp.put(new At("eth0", "192.0.2.1"), "02:00:00:00:00:01");
-    NetworkTable later = Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web2")));
+    NetworkTable later = Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web2")));
 
     Rewiring steps =
         wiring(MeshPlan.of(Shop.site(1, later)))
-            .mending(listed.differences(arp, listed.whole().fdb()));
+            .repairSteps(listed.differences(arp, listed.full().fdb()));
 
     assertThat(steps.ip())
         .containsOnly(
@@ -145,8 +147,8 @@ class PlansPropertyTest {
     private final Map<At, String> entries = new HashMap<>();
 
     Kernel(MeshPlan plan, RuleTable rules) {
-      load(rules.over(RuleTable.Found.NOTHING));
-      run(new Rewiring(Wiring.NOTHING, wiring(plan).whole()));
+      load(rules.rewriteScript(RuleTable.Found.NOTHING));
+      run(new Rewiring(Wiring.NOTHING, wiring(plan).full()));
     }
 
     void load(String script) {

@@ -111,7 +111,7 @@ class PlayedMeshTest extends MeshContract {
             .map(mac -> wiring.fdb().get(new Wiring.At(device, mac)))
             .flatMap(via -> planAt(via.split(" ")[0]))
             .orElse(from);
-    return there.own().stream()
+    return there.localMembers().stream()
         .filter(member -> member.addressOn(networkOf(ip).id()).equals(Optional.of(ip)))
         .map(member -> member.names().get(0) + " sees " + source)
         .findFirst()
@@ -131,7 +131,7 @@ class PlayedMeshTest extends MeshContract {
 
   private MeshPlan planOf(String task) {
     return plans.stream()
-        .filter(plan -> plan.own().contains(Shop.member(table, task)))
+        .filter(plan -> plan.localMembers().contains(Shop.member(table, task)))
         .findFirst()
         .orElseThrow();
   }

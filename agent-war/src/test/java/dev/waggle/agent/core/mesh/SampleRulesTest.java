@@ -76,7 +76,7 @@ class SampleRulesTest {
                     new MeshPlan.HostPort(PortProtocol.TCP, 80), true, List.of(task, task))),
             List.of());
     return MeshRules.of(plan, NameRules.NONE, new MeshRules.Host(true, false, Audit.CLEAN)).stream()
-        .map(table -> table.over(RuleTable.Found.NOTHING))
+        .map(table -> table.rewriteScript(RuleTable.Found.NOTHING))
         .collect(Collectors.joining());
   }
 }

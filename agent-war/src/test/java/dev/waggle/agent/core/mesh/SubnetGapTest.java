@@ -43,7 +43,7 @@ class SubnetGapTest {
                 new HostAddresses.Routed("eth0", Subnet.of("10.200.15.0/24"))),
             List.of());
 
-    assertThat(String.join("\n", new RoutingRules(List.of()).keep(List.of(INGRESS), host)))
+    assertThat(String.join("\n", new RoutingRules(List.of()).commands(List.of(INGRESS), host)))
         .contains("to 10.200.0.0/24", "to 10.200.20.0/24")
         .doesNotContain("/19");
   }
@@ -55,7 +55,7 @@ class SubnetGapTest {
         MeshRules.of(plan, NameRules.NONE, new MeshRules.Host(true, true, Audit.CLEAN)).get(0);
 
     assertThat(
-            ip.over(RuleTable.Found.NOTHING)
+            ip.rewriteScript(RuleTable.Found.NOTHING)
                 .lines()
                 .filter(line -> line.contains("forged iifname")))
         .singleElement()

@@ -102,7 +102,7 @@ class ViewsTest {
   @Test
   void unknown_senders_on_an_internal_network_never_get_a_way_out() {
     NetworkRow shut = BACK.withAttachable(true);
-    NetworkTable table = TABLE.changed(NetworkTable.EMPTY.withNetworks(List.of(shut)), List.of());
+    NetworkTable table = TABLE.apply(NetworkTable.EMPTY.withNetworks(List.of(shut)), List.of());
     Client created = standalone(0, List.of(BACK.gateway()), at(BACK, null));
 
     assertThat(views(table, created).unknownSenders().get(shut).outside()).isEmpty();
@@ -142,8 +142,8 @@ class ViewsTest {
 
     assertThat(views.troubles()).singleElement().asString().contains("vpn1", "\"db\"");
     assertThat(views.detours()).containsOnlyKeys(new Detour(5, FRONT.id(), WEB.from(), WEB.to()));
-    assertThat(views.missesTask()).isFalse();
-    assertThat(views(hiding).missesTask()).isTrue();
+    assertThat(views.needsRefresh()).isFalse();
+    assertThat(views(hiding).needsRefresh()).isTrue();
   }
 
   @Test

@@ -48,7 +48,7 @@ class ZoneTest {
     NameView blog = view("blog", FRONT);
     NameView shared = view(null, FRONT);
     Zone.Overrides before = SHOP.zone(blog).overrides(SHOP.zone(shared), Optional.empty());
-    Catalog next = SHOP.next(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("sshop_db"))));
+    Catalog next = SHOP.next(Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("sshop_db"))));
 
     assertThat(next.zone(blog).overrides(next.zone(shared), Optional.of(before)).files().hosts())
         .contains("10.200.1.4 db\n");
@@ -71,13 +71,16 @@ class ZoneTest {
 
   @Test
   void only_large_networks_are_shared_and_only_by_views_that_refuse() {
-    String[] many = IntStream.range(0, Catalog.LARGE).mapToObj(i -> "n" + i).toArray(String[]::new);
+    String[] many =
+        IntStream.range(0, Catalog.LARGE_NETWORK_NAMES)
+            .mapToObj(i -> "n" + i)
+            .toArray(String[]::new);
     Catalog large = Catalog.EMPTY.next(named("web1", many));
     NameView view = view("shop", BACK, FRONT);
 
-    assertThat(SHOP.shared(view)).isEmpty();
-    assertThat(large.shared(view)).contains(view(null, FRONT));
-    assertThat(large.shared(view.forwarding(List.of("192.0.2.1"), List.of()))).isEmpty();
+    assertThat(SHOP.sharedView(view)).isEmpty();
+    assertThat(large.sharedView(view)).contains(view(null, FRONT));
+    assertThat(large.sharedView(view.forwarding(List.of("192.0.2.1"), List.of()))).isEmpty();
   }
 
   @Test
@@ -94,8 +97,10 @@ class ZoneTest {
   void an_old_dnsmasq_keeps_all_single_words_back_since_a_line_would_hide_a_domain() {
     ZoneFiles files = SHOP.zone(view(null, FRONT)).files();
 
-    assertThat(files.known(false, false)).contains("server=//\n").doesNotContain("server=/web/");
-    assertThat(files.known(true, false))
+    assertThat(files.localOnlyLines(false, false))
+        .contains("server=//\n")
+        .doesNotContain("server=/web/");
+    assertThat(files.localOnlyLines(true, false))
         .contains("server=/web/\nserver=/*.web/#\n")
         .doesNotContain("=//");
   }
@@ -104,8 +109,10 @@ class ZoneTest {
   void a_detour_passes_on_the_other_records_of_an_aliased_domain() {
     ZoneFiles files = SHOP.zone(view(null, BACK)).files();
 
-    assertThat(files.known(true, false)).contains("server=/bank.example/");
-    assertThat(files.known(true, true)).contains("=/vault/").doesNotContain("=/bank.example/");
+    assertThat(files.localOnlyLines(true, false)).contains("server=/bank.example/");
+    assertThat(files.localOnlyLines(true, true))
+        .contains("=/vault/")
+        .doesNotContain("=/bank.example/");
   }
 
   @Test
@@ -115,7 +122,7 @@ class ZoneTest {
 
     ZoneFiles files = zone(odd, view(null, FRONT)).files();
 
-    assertThat(files.hosts() + files.known(true, false))
+    assertThat(files.hosts() + files.localOnlyLines(true, false))
         .contains("10.200.1.11 fine\n")
         .doesNotContain("6.6.6.6", "xxx", "a..b");
   }

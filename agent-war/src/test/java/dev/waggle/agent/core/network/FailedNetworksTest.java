@@ -9,10 +9,11 @@ class FailedNetworksTest {
   @Test
   void one_that_has_left_the_table_is_remembered_for_a_while() {
     FailedNetworks networks = new FailedNetworks();
-    networks.failed(Shop.FRONT.id(), 0);
-    networks.inEffect(Shop.site(1, NetworkTable.EMPTY));
+    networks.recordFailure(Shop.FRONT.id(), 0);
+    networks.clearWorking(Shop.site(1, NetworkTable.EMPTY));
 
-    assertThat(networks.at(FailedNetworks.REMEMBERED.toNanos())).containsExactly(Shop.FRONT.id());
-    assertThat(networks.at(FailedNetworks.REMEMBERED.toNanos() + 1)).isEmpty();
+    assertThat(networks.recentFailures(FailedNetworks.RETENTION.toNanos()))
+        .containsExactly(Shop.FRONT.id());
+    assertThat(networks.recentFailures(FailedNetworks.RETENTION.toNanos() + 1)).isEmpty();
   }
 }

@@ -68,7 +68,7 @@ class HostAddressesTest {
 
   @Test
   void other_machines_are_told_only_addresses_that_they_may_see() {
-    assertThat(host.addressesBeside("10.71.0.1")).containsOnly("192.0.2.5");
+    assertThat(host.otherAddresses("10.71.0.1")).containsOnly("192.0.2.5");
   }
 
   @Test

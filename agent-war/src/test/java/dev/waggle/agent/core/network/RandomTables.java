@@ -72,11 +72,11 @@ public final class RandomTables {
   }
 
   private void put(NetworkTable rows) {
-    table = table.changed(rows, List.of());
+    table = table.apply(rows, List.of());
   }
 
   private void remove(String id) {
-    table = table.changed(NetworkTable.EMPTY, List.of(id));
+    table = table.apply(NetworkTable.EMPTY, List.of(id));
   }
 
   private NodeRow node(int number) {

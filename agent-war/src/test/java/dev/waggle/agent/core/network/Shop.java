@@ -53,7 +53,7 @@ public final class Shop {
                       BACK.id(), Optional.empty(), List.of("vault", "Bank.example"))));
 
   public static final NetworkTable TABLE =
-      NetworkTable.EMPTY.changed(
+      NetworkTable.EMPTY.apply(
           new NetworkTable(
               List.of(machine(1), machine(2), machine(3)),
               List.of(INGRESS, FRONT, BACK, SECRET),
@@ -92,7 +92,7 @@ public final class Shop {
   /** The table with one member changed. */
   public static NetworkTable with(
       NetworkTable table, String name, UnaryOperator<MemberRow> change) {
-    return table.changed(
+    return table.apply(
         NetworkTable.EMPTY.withMembers(List.of(change.apply(member(table, name)))), List.of());
   }
 
@@ -101,7 +101,7 @@ public final class Shop {
   }
 
   public static NetworkTable with(NodeRow... nodes) {
-    return TABLE.changed(NetworkTable.EMPTY.withNodes(List.of(nodes)), List.of());
+    return TABLE.apply(NetworkTable.EMPTY.withNodes(List.of(nodes)), List.of());
   }
 
   /** The table with {@code count} more services, each with a port from 20000 on, served by web1. */
@@ -113,7 +113,7 @@ public final class Shop {
       services.add(service("many_" + i + "x", 2, port, INGRESS));
       tasks.add(task("many" + i + "x", services.get(i), 1, 11));
     }
-    return TABLE.changed(NetworkTable.EMPTY.withServices(services).withMembers(tasks), List.of());
+    return TABLE.apply(NetworkTable.EMPTY.withServices(services).withMembers(tasks), List.of());
   }
 
   /**
@@ -133,7 +133,7 @@ public final class Shop {
                         Map.of(OverlayLabels.EXTENSION, "true"))));
     MemberRow.Address front = MemberRow.Address.of(FRONT.id(), "10.200.1.17");
     return with("web2", Duty.LEAVING)
-        .changed(
+        .apply(
             new NetworkTable(
                 List.of(machine(3).withIngressAddress(Optional.of("10.200.4.253"))),
                 List.of(more),

@@ -27,8 +27,10 @@ class TableCorrectionsTest {
   void ingress_is_not_made_before_a_port_is_published() {
     NetworkTable published = Shop.TABLE.withMembers(List.of()).withNetworks(List.of(Shop.INGRESS));
 
-    assertThat(TableCorrections.needed(published).networks()).containsOnly(Shop.INGRESS);
-    assertThat(TableCorrections.needed(published.withServices(List.of())).networks()).isEmpty();
+    assertThat(TableCorrections.withoutIdleIngress(published).networks())
+        .containsOnly(Shop.INGRESS);
+    assertThat(TableCorrections.withoutIdleIngress(published.withServices(List.of())).networks())
+        .isEmpty();
   }
 
   @Test

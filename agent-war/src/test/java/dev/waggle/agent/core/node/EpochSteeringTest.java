@@ -39,28 +39,29 @@ class EpochSteeringTest {
   }
 
   private void readRefusal(long epoch, Optional<WayBack> back, Optional<RestoredManager> called) {
-    steering.read(Optional.of(NONE.with(new Refusal(epoch, OLD.addr(), NOW, back))), called, at(0));
+    steering.setRestores(
+        Optional.of(NONE.with(new Refusal(epoch, OLD.addr(), NOW, back))), called, at(0));
   }
 
   private EpochSteering.Choice steer(long millis) {
-    return steering.steer(Optional.of(2L), at(millis));
+    return steering.chooseManagers(Optional.of(2L), at(millis));
   }
 
   @Test
   void a_later_epoch_is_followed_after_a_minute_unless_it_is_refused() {
-    steering.offered(9, NEW, at(0));
+    steering.onLaterEpoch(9, NEW, at(0));
     assertThat(steer(TIMEOUT_MILLIS - 1).follows().at(NEW)).hasValue(2);
     assertThat(steer(TIMEOUT_MILLIS).follows().at(NEW)).isEmpty();
     readRefusal(9, Optional.empty(), Optional.empty());
     assertThat(steer(TIMEOUT_MILLIS).follows().at(NEW)).hasValue(2);
-    steering.offered(9, NEW, at(TIMEOUT_MILLIS));
+    steering.onLaterEpoch(9, NEW, at(TIMEOUT_MILLIS));
     assertThat(steer(2 * TIMEOUT_MILLIS).follows().at(NEW)).hasValue(2);
   }
 
   @Test
   void the_operators_choice_is_named() {
     readRefusal(9, Optional.empty(), Optional.of(call(10, true)));
-    steering.offered(10, NEW, at(0));
+    steering.onLaterEpoch(10, NEW, at(0));
     assertThat(steer(TIMEOUT_MILLIS).follows().at(NEW)).hasValue(10);
     assertThat(steer(TIMEOUT_MILLIS).follows().at(OLD)).hasValue(2);
   }
@@ -68,8 +69,8 @@ class EpochSteeringTest {
   @Test
   void another_later_epoch_does_not_let_the_refused_one_in() {
     readRefusal(9, Optional.empty(), Optional.empty());
-    steering.offered(9, OLD, at(0));
-    steering.offered(3, NEW, at(0));
+    steering.onLaterEpoch(9, OLD, at(0));
+    steering.onLaterEpoch(3, NEW, at(0));
     assertThat(steer(TIMEOUT_MILLIS).follows().at(NEW)).isEmpty();
     assertThat(steer(TIMEOUT_MILLIS).follows().at(OLD)).hasValue(2);
   }
@@ -91,9 +92,9 @@ class EpochSteeringTest {
     readRefusal(2, Optional.of(new WayBack(1, NEW)), Optional.empty());
     EpochSteering.Choice choice = steer(0);
     assertThat(choice.follows().at(NEW)).hasValue(1);
-    assertThat(choice.turnTo()).contains(NEW);
+    assertThat(choice.switchTo()).contains(NEW);
     assertThat(choice.effects())
         .containsExactly(new Effect.StoreFence(Optional.of(new Fence(SWARM, 1, 0, 0))));
-    assertThat(steer(1).turnTo()).isEmpty();
+    assertThat(steer(1).switchTo()).isEmpty();
   }
 }

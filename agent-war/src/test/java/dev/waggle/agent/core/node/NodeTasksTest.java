@@ -51,12 +51,12 @@ class NodeTasksTest {
   }
 
   private List<Effect> set(AssignedTask... tasks) {
-    return node.assigned(
+    return node.assign(
         new AssignmentSet(fence(1, 5), 1, List.of(tasks), List.of(), List.of()), now());
   }
 
   private List<Effect> finish(TaskAction action, StepOutcome outcome) {
-    return node.finished(id(1), action, outcome, now());
+    return node.onOutcome(id(1), action, outcome, now());
   }
 
   private static List<TaskAction> begun(List<Effect> effects) {
@@ -153,7 +153,7 @@ class NodeTasksTest {
     assertThat(status().err()).isEmpty();
     assertThat(reportedVolumes()).containsExactly("v");
 
-    node.seen(id(1), Optional.of(ContainerView.exited("c1", 1)), now());
+    node.onInspected(id(1), Optional.of(ContainerView.exited("c1", 1)), now());
     assertThat(reportedVolumes()).containsExactly("v");
   }
 
@@ -167,9 +167,9 @@ class NodeTasksTest {
     assertThat(reportedVolumes()).containsExactly("v");
     assertThat(EngineJson.api().toJson(status())).doesNotContain("plain");
 
-    node.outbox().acknowledged(node.outbox().batch(1));
+    node.outbox().acknowledge(node.outbox().batch(1));
     set(assigned(1, TaskState.RUNNING));
-    node.seen(id(1), Optional.of(shown), now());
+    node.onInspected(id(1), Optional.of(shown), now());
     assertThat(node.outbox().batch(1)).isEmpty();
   }
 
@@ -257,7 +257,7 @@ class NodeTasksTest {
     finish(
         new TaskAction.Start(),
         StepOutcome.done(RUNNING.withHealth(ContainerView.Health.STARTING)));
-    node.seen(id(1), Optional.empty(), now());
+    node.onInspected(id(1), Optional.empty(), now());
     finish(new TaskAction.Await(), StepOutcome.done());
     assertThat(status().state()).isEqualTo(TaskState.FAILED);
   }
@@ -300,7 +300,7 @@ class NodeTasksTest {
   @Test
   void the_end_of_a_container_ends_its_task() {
     run();
-    node.seen(id(1), Optional.of(ContainerView.exited("c1", 3)), now());
+    node.onInspected(id(1), Optional.of(ContainerView.exited("c1", 3)), now());
     assertThat(status().state()).isEqualTo(TaskState.FAILED);
     assertThat(status().err()).contains("task: non-zero exit (3)");
     assertThat(status().containerStatus()).contains(new ContainerStatus("c1", 0, 3));
@@ -309,9 +309,9 @@ class NodeTasksTest {
   @Test
   void what_runs_again_after_its_task_was_replaced_is_stopped_and_changes_no_status() {
     run();
-    node.seen(id(1), Optional.of(ContainerView.exited("c1", 137)), now());
+    node.onInspected(id(1), Optional.of(ContainerView.exited("c1", 137)), now());
     TaskStatus failed = status();
-    assertThat(begun(node.seen(id(1), Optional.of(RUNNING), now())))
+    assertThat(begun(node.onInspected(id(1), Optional.of(RUNNING), now())))
         .as("nobody has replaced it yet")
         .isEmpty();
     assertThat(begun(set(assigned(1, TaskState.SHUTDOWN)))).containsExactly(new TaskAction.Stop());
@@ -324,7 +324,7 @@ class NodeTasksTest {
         .extracting(TaskStatus::state)
         .isEqualTo(TaskState.FAILED);
     assertThat(begun(node.tick(now()))).isEmpty();
-    assertThat(begun(node.seen(id(1), Optional.of(RUNNING), now())))
+    assertThat(begun(node.onInspected(id(1), Optional.of(RUNNING), now())))
         .as("and once more")
         .containsExactly(new TaskAction.Stop());
   }
@@ -368,7 +368,7 @@ class NodeTasksTest {
   void a_node_is_not_ready_while_it_stops_what_a_new_epoch_does_not_know() {
     run();
     Fence restored = new Fence(fence(1, 5).swarm(), 7, 1, 1);
-    node.assigned(new AssignmentSet(restored, 1, List.of(), List.of(), List.of()), now());
+    node.assign(new AssignmentSet(restored, 1, List.of(), List.of(), List.of()), now());
     assertThat(node.whyNotReady()).isPresent();
 
     finish(new TaskAction.Remove(), StepOutcome.done());
@@ -388,12 +388,12 @@ class NodeTasksTest {
     node.sessionStarted();
     effects.addAll(finish(new TaskAction.Await(), StepOutcome.done(RUNNING)));
     effects.addAll(
-        node.assigned(AssignmentChange.ofTasks(fence(1, 6), 1, List.of(), List.of(id(1))), now()));
+        node.assign(AssignmentChange.ofTasks(fence(1, 6), 1, List.of(), List.of(id(1))), now()));
     assertThat(begun(effects)).containsExactly(new TaskAction.Await());
     List<Effect> complete = set(running.assigned(), ready.assigned());
     assertThat(begun(complete)).containsExactly(new TaskAction.Await());
     List<Effect> checked =
-        node.finished(id(2), new TaskAction.Await(), StepOutcome.done(CREATED), now());
+        node.onOutcome(id(2), new TaskAction.Await(), StepOutcome.done(CREATED), now());
     assertThat(begun(checked)).containsExactly(new TaskAction.Start());
   }
 
@@ -415,7 +415,7 @@ class NodeTasksTest {
   @Test
   void a_container_that_seems_gone_is_looked_for_before_that_is_believed() {
     run();
-    assertThat(begun(node.seen(id(1), Optional.empty(), now())))
+    assertThat(begun(node.onInspected(id(1), Optional.empty(), now())))
         .containsExactly(new TaskAction.Await());
     assertThat(status().state()).isEqualTo(TaskState.RUNNING);
     finish(new TaskAction.Await(), StepOutcome.done());
@@ -426,23 +426,23 @@ class NodeTasksTest {
   void a_message_from_an_old_leader_changes_nothing_and_is_told_in_the_heartbeat() {
     run();
     AssignmentSet old = new AssignmentSet(fence(0, 9), 1, List.of(), List.of(), List.of());
-    assertThat(node.assigned(old, now())).isEmpty();
-    assertThat(node.refused()).contains(fence(1, 5));
+    assertThat(node.assign(old, now())).isEmpty();
+    assertThat(node.refusingFence()).contains(fence(1, 5));
     set(assigned(1, TaskState.RUNNING));
-    assertThat(node.refused()).isEmpty();
+    assertThat(node.refusingFence()).isEmpty();
   }
 
   @Test
   void a_new_session_reports_every_task_again() {
     run();
-    node.outbox().acknowledged(node.outbox().batch(10));
+    node.outbox().acknowledge(node.outbox().batch(10));
     node.sessionStarted();
     assertThat(node.outbox().batch(10)).containsExactly(new TaskStatusUpdate(id(1), status()));
   }
 
   @Test
   void strays_are_removed_only_after_a_complete_set() {
-    assertThat(node.found(Set.of(id(1), id(9)))).isEmpty();
+    assertThat(node.onListed(Set.of(id(1), id(9)))).isEmpty();
     assertThat(set(assigned(1, TaskState.RUNNING))).contains(new Effect.RemoveStray(id(9)));
     assertThat(set(assigned(1, TaskState.RUNNING))).noneMatch(Effect.RemoveStray.class::isInstance);
   }
@@ -450,7 +450,7 @@ class NodeTasksTest {
   @Test
   void a_node_that_left_removes_everything_and_forgets_the_swarm() {
     run();
-    List<Effect> effects = node.left(now());
+    List<Effect> effects = node.onSwarmLeft(now());
     assertThat(begun(effects)).containsExactly(new TaskAction.Remove());
     assertThat(effects).contains(new Effect.StoreFence(Optional.empty()));
     assertThat(node.work().highest()).isEmpty();
@@ -459,8 +459,8 @@ class NodeTasksTest {
   @Test
   void what_the_managers_no_longer_name_is_told_to_none_of_them() {
     run();
-    node.left(now());
-    node.outbox().acknowledged(node.outbox().batch(10));
+    node.onSwarmLeft(now());
+    node.outbox().acknowledge(node.outbox().batch(10));
     node.sessionStarted();
     finish(new TaskAction.Remove(), StepOutcome.temporary("it is slow to stop"));
     assertThat(node.tasks()).containsKey(id(1));
@@ -470,25 +470,25 @@ class NodeTasksTest {
   @Test
   void a_task_of_a_former_self_that_is_still_being_stopped_is_no_orphan() {
     run();
-    node.left(now());
+    node.onSwarmLeft(now());
     Map<NodeId, Set<TaskId>> former = Map.of(OTHER, Set.of(id(1), id(2)));
-    node.foundOfOtherNodes(former);
-    assertThat(node.gone(new NodesGone(fence(1, 6), List.of(OTHER))))
+    node.onOtherNodesListed(former);
+    assertThat(node.onNodesGone(new NodesGone(fence(1, 6), List.of(OTHER))))
         .as("it has its own time to stop")
         .containsExactly(new Effect.RemoveOrphan(OTHER, id(2)));
-    assertThat(node.foundOfOtherNodes(former))
+    assertThat(node.onOtherNodesListed(former))
         .containsExactly(new Effect.RemoveOrphan(OTHER, id(2)));
   }
 
   @Test
   void what_other_nodes_have_on_the_engine_is_left_alone_until_their_node_is_gone() {
     set(assigned(1, TaskState.RUNNING));
-    assertThat(node.foundOfOtherNodes(Map.of(OTHER, Set.of(id(7)), THIRD, Set.of(id(8)))))
+    assertThat(node.onOtherNodesListed(Map.of(OTHER, Set.of(id(7)), THIRD, Set.of(id(8)))))
         .isEmpty();
     assertThat(node.otherNodes()).containsExactly(THIRD, OTHER);
-    assertThat(node.gone(new NodesGone(fence(1, 6), List.of(OTHER))))
+    assertThat(node.onNodesGone(new NodesGone(fence(1, 6), List.of(OTHER))))
         .containsExactly(new Effect.RemoveOrphan(OTHER, id(7)));
-    assertThat(node.foundOfOtherNodes(Map.of(OTHER, Set.of(id(7)), THIRD, Set.of(id(8)))))
+    assertThat(node.onOtherNodesListed(Map.of(OTHER, Set.of(id(7)), THIRD, Set.of(id(8)))))
         .as("it was not removed then")
         .containsExactly(new Effect.RemoveOrphan(OTHER, id(7)));
   }
@@ -496,38 +496,38 @@ class NodeTasksTest {
   @Test
   void that_a_node_is_gone_is_not_believed_of_an_older_or_another_swarm() {
     set(assigned(1, TaskState.RUNNING));
-    node.foundOfOtherNodes(Map.of(OTHER, Set.of(id(7))));
-    assertThat(node.gone(new NodesGone(fence(1, 4), List.of(OTHER)))).isEmpty();
+    node.onOtherNodesListed(Map.of(OTHER, Set.of(id(7))));
+    assertThat(node.onNodesGone(new NodesGone(fence(1, 4), List.of(OTHER)))).isEmpty();
     Fence elsewhere = new Fence(new ClusterId("e".repeat(25)), 9, 9, 9);
-    assertThat(node.gone(new NodesGone(elsewhere, List.of(OTHER)))).isEmpty();
+    assertThat(node.onNodesGone(new NodesGone(elsewhere, List.of(OTHER)))).isEmpty();
   }
 
   @Test
   void who_is_gone_from_one_swarm_may_be_part_of_the_next() {
     set(assigned(1, TaskState.RUNNING));
-    node.gone(new NodesGone(fence(1, 6), List.of(OTHER)));
-    node.left(now());
-    assertThat(node.foundOfOtherNodes(Map.of(OTHER, Set.of(id(7))))).isEmpty();
+    node.onNodesGone(new NodesGone(fence(1, 6), List.of(OTHER)));
+    node.onSwarmLeft(now());
+    assertThat(node.onOtherNodesListed(Map.of(OTHER, Set.of(id(7))))).isEmpty();
   }
 
   /** The managers of the node's own epoch may only be partitioned, and still have a leader. */
   @Test
   void another_life_is_followed_after_a_minute_in_which_it_alone_had_a_leader() {
-    assertThat(node.follows(now())).as("a new node").isEmpty();
+    assertThat(node.requiredEpoch(now())).as("a new node").isEmpty();
     set(assigned(1, TaskState.RUNNING));
     node.refusedByLaterEpoch(now());
     millis += 59_000;
     node.refusedByLaterEpoch(now());
-    assertThat(node.follows(now())).hasValue(fence(1, 5).epoch());
+    assertThat(node.requiredEpoch(now())).hasValue(fence(1, 5).epoch());
     node.onLeaderMessage();
     node.refusedByLaterEpoch(now());
     millis += 59_000;
-    assertThat(node.follows(now())).hasValue(fence(1, 5).epoch());
+    assertThat(node.requiredEpoch(now())).hasValue(fence(1, 5).epoch());
 
     node.sessionStarted();
     node.onLeaderMessage(); // a leader that has sent nothing yet may be of any epoch
     millis += 1_000;
-    assertThat(node.follows(now())).isEmpty();
+    assertThat(node.requiredEpoch(now())).isEmpty();
   }
 
   /** With its network or its engine down, the node has not yet contacted any manager. */
@@ -536,12 +536,12 @@ class NodeTasksTest {
     node = new NodeTasks(Optional.of(fence(1, 5)), List.of());
     node.resume(now());
     millis += 600_000;
-    assertThat(node.follows(now())).hasValue(fence(1, 5).epoch());
+    assertThat(node.requiredEpoch(now())).hasValue(fence(1, 5).epoch());
 
     node.refusedByLaterEpoch(now());
-    assertThat(node.follows(now())).isPresent();
+    assertThat(node.requiredEpoch(now())).isPresent();
     millis += 60_000;
-    assertThat(node.follows(now())).isEmpty();
+    assertThat(node.requiredEpoch(now())).isEmpty();
   }
 
   @Test

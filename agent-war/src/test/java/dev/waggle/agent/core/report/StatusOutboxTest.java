@@ -35,7 +35,7 @@ class StatusOutboxTest {
     outbox.put(id(1), READY, 5);
     List<TaskStatusUpdate> sent = outbox.batch(10);
     assertThat(outbox.batch(10)).isEqualTo(sent);
-    outbox.acknowledged(sent);
+    outbox.acknowledge(sent);
     assertThat(outbox.dueMillis()).isEmpty();
   }
 
@@ -44,7 +44,7 @@ class StatusOutboxTest {
     outbox.put(id(1), READY, 5);
     List<TaskStatusUpdate> sent = outbox.batch(10);
     outbox.put(id(1), RUNNING, 5);
-    outbox.acknowledged(sent);
+    outbox.acknowledge(sent);
     assertThat(outbox.batch(10)).containsExactly(new TaskStatusUpdate(id(1), RUNNING));
   }
 
@@ -64,7 +64,7 @@ class StatusOutboxTest {
     assertThat(outbox.dueMillis()).hasValue(20);
     outbox.put(id(1), RUNNING, 40);
     assertThat(outbox.dueMillis()).hasValue(20);
-    outbox.acknowledged(List.of(new TaskStatusUpdate(id(1), RUNNING)));
+    outbox.acknowledge(List.of(new TaskStatusUpdate(id(1), RUNNING)));
     assertThat(outbox.dueMillis()).hasValue(30);
     outbox.put(id(2), RUNNING, 10);
     assertThat(outbox.dueMillis()).hasValue(10);
@@ -73,10 +73,10 @@ class StatusOutboxTest {
   @Test
   void what_waits_can_be_hurried_and_not_delayed() {
     outbox.put(id(1), READY, 20);
-    outbox.hurry(id(1), 30);
-    outbox.hurry(id(2), 1);
+    outbox.advanceDeadline(id(1), 30);
+    outbox.advanceDeadline(id(2), 1);
     assertThat(outbox.dueMillis()).hasValue(20);
-    outbox.hurry(id(1), 10);
+    outbox.advanceDeadline(id(1), 10);
     assertThat(outbox.dueMillis()).hasValue(10);
   }
 }

@@ -60,16 +60,16 @@ class ManagerPickerTest {
     assertThat(pickers())
         .allSatisfy(
             picker -> {
-              picker.succeeded(new LeaderRoute(LEADER, false));
-              picker.broken(new LeaderRoute(LEADER, false));
+              picker.onSuccess(new LeaderRoute(LEADER, false));
+              picker.onBroken(new LeaderRoute(LEADER, false));
               assertThat(round(picker, KNOWN)).containsExactly(OWN, OTHER, LEADER);
               assertThat(round(picker, KNOWN)).containsExactly(OWN, OTHER, LEADER);
             });
     List<ManagerAddress> far = List.of(LEADER, OTHER);
     Stream<List<ManagerAddress>> later =
         pickers()
-            .peek(picker -> picker.broken(new LeaderRoute(LEADER, false)))
-            .peek(picker -> picker.succeeded(new LeaderRoute(LEADER, false)))
+            .peek(picker -> picker.onBroken(new LeaderRoute(LEADER, false)))
+            .peek(picker -> picker.onSuccess(new LeaderRoute(LEADER, false)))
             .peek(picker -> round(picker, far))
             .map(picker -> round(picker, far));
     assertThat(later.distinct()).hasSize(2);
@@ -80,7 +80,7 @@ class ManagerPickerTest {
     assertThat(pickers())
         .allSatisfy(
             picker -> {
-              picker.succeeded(new LeaderRoute(LEADER, false));
+              picker.onSuccess(new LeaderRoute(LEADER, false));
               assertThat(round(picker, KNOWN)).containsExactly(LEADER, OWN, OTHER);
             });
   }
@@ -89,7 +89,7 @@ class ManagerPickerTest {
   void whoever_a_redirect_names_is_next_then_that_one_by_way_of_who_named_it() {
     ManagerPicker picker = new ManagerPicker(new SplittableRandom(1)::nextLong);
     LeaderRoute asked = picker.next(KNOWN, SELF).orElseThrow();
-    picker.redirected(asked, LEADER);
+    picker.onRedirect(asked, LEADER);
     assertThat(picker.next(KNOWN, SELF)).isEqualTo(Optional.of(new LeaderRoute(LEADER, false)));
     assertThat(picker.next(KNOWN, SELF)).isEqualTo(Optional.of(new LeaderRoute(OWN, true)));
   }

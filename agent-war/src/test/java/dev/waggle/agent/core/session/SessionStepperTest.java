@@ -37,7 +37,7 @@ class SessionStepperTest {
 
   private void open() {
     connect();
-    stepper.opened(PERIOD, now);
+    stepper.onOpened(PERIOD, now);
   }
 
   /** Returns the delay before the next attempt, and advances the clock by it. */
@@ -53,8 +53,8 @@ class SessionStepperTest {
   @CsvSource({"200, 100", "1000, 5000", "5000, 8000"})
   void the_agents_of_a_large_swarm_spread_their_attempts(int nodes, long longest) {
     open();
-    stepper.swarmHas(nodes);
-    stepper.ended(Ending.BROKEN, now);
+    stepper.setSwarmSize(nodes);
+    stepper.onEnded(Ending.BROKEN, now);
 
     assertThat(pause()).isEqualTo(longest);
   }
@@ -70,19 +70,19 @@ class SessionStepperTest {
     List<Long> pauses = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
       connect();
-      stepper.ended(Ending.NO_SESSION, now);
+      stepper.onEnded(Ending.NO_SESSION, now);
       pauses.add(pause());
     }
     assertThat(pauses).containsExactly(200L, 400L, 800L, 1_000L, 1_000L);
     open();
-    stepper.ended(Ending.ENDED, now);
+    stepper.onEnded(Ending.ENDED, now);
     assertThat(pause()).isEqualTo(100);
   }
 
   @Test
   void the_leader_that_a_redirect_names_is_asked_at_once() {
     connect();
-    stepper.redirected(LEADER);
+    stepper.onRedirect(LEADER);
     assertThat(stepper.next(now)).isEqualTo(new Connect());
     assertThat(stepper.pick(List.of(MANAGER), SELF)).contains(new LeaderRoute(LEADER, false));
   }
@@ -101,7 +101,7 @@ class SessionStepperTest {
   void news_are_told_soon_after_the_heartbeat_that_is_under_way_and_only_once() {
     open();
     assertThat(stepper.next(now)).isEqualTo(new Beat());
-    stepper.hurry();
+    stepper.requestUrgentBeat();
     stepper.heartbeatDone(now);
 
     assertThat(pause()).isEqualTo(50);
@@ -114,7 +114,7 @@ class SessionStepperTest {
   void a_heartbeat_without_an_answer_does_not_delay_the_next_session() {
     open();
     assertThat(stepper.next(now)).isEqualTo(new Beat());
-    stepper.ended(Ending.BROKEN, now);
+    stepper.onEnded(Ending.BROKEN, now);
     pause();
     connect();
   }
@@ -122,11 +122,11 @@ class SessionStepperTest {
   @Test
   void a_manager_whose_session_broke_is_asked_last_and_one_that_ended_it_first() {
     open();
-    stepper.ended(Ending.ENDED, now);
+    stepper.onEnded(Ending.ENDED, now);
     assertThat(stepper.pick(List.of(LEADER, MANAGER), SELF))
         .contains(new LeaderRoute(MANAGER, false));
-    stepper.opened(PERIOD, now);
-    stepper.ended(Ending.BROKEN, now);
+    stepper.onOpened(PERIOD, now);
+    stepper.onEnded(Ending.BROKEN, now);
     assertThat(stepper.pick(List.of(MANAGER, LEADER), SELF))
         .contains(new LeaderRoute(LEADER, false));
   }
@@ -136,12 +136,12 @@ class SessionStepperTest {
     for (int i = 0; i < 6; i++) {
       assertThat(stepper.managersAreGone()).isFalse();
       connect();
-      stepper.ended(Ending.NO_SESSION, now);
+      stepper.onEnded(Ending.NO_SESSION, now);
       pause();
     }
     assertThat(stepper.managersAreGone()).isTrue();
     connect();
-    stepper.redirected(LEADER);
+    stepper.onRedirect(LEADER);
     assertThat(stepper.managersAreGone()).isFalse();
   }
 
@@ -150,7 +150,7 @@ class SessionStepperTest {
   void with_a_session_the_managers_are_not_gone() {
     for (int i = 0; i < 6; i++) {
       connect();
-      stepper.ended(Ending.NO_SESSION, now);
+      stepper.onEnded(Ending.NO_SESSION, now);
       pause();
     }
     open();
@@ -160,7 +160,7 @@ class SessionStepperTest {
   @Test
   void a_node_that_was_removed_asks_for_no_session_any_more() {
     open();
-    stepper.ended(Ending.REMOVED, now);
+    stepper.onEnded(Ending.REMOVED, now);
     assertThat(stepper.next(now + 10_000)).isEqualTo(new Nothing());
   }
 
@@ -168,9 +168,9 @@ class SessionStepperTest {
   void what_is_told_after_the_close_opens_nothing() {
     connect();
     stepper.close();
-    stepper.opened(PERIOD, now);
+    stepper.onOpened(PERIOD, now);
     assertThat(stepper.next(now)).isEqualTo(new Nothing());
-    stepper.ended(Ending.ENDED, now);
+    stepper.onEnded(Ending.ENDED, now);
     assertThat(stepper.next(now + 10_000)).isEqualTo(new Nothing());
   }
 
@@ -190,10 +190,10 @@ class SessionStepperTest {
   void a_keep_alive_draws_the_heartbeats_of_a_large_swarm_towards_it(
       int nodes, long due, long then) {
     connect();
-    stepper.opened(Duration.ofMillis(due), now);
+    stepper.onOpened(Duration.ofMillis(due), now);
     stepper.heartbeatDone(now);
 
-    stepper.keptAlive(nodes, now);
+    stepper.onKeepAlive(nodes, now);
 
     assertThat(stepper.next(now)).isEqualTo(then == 0 ? new Beat() : new Await(then));
   }
@@ -201,7 +201,7 @@ class SessionStepperTest {
   @ParameterizedTest
   @CsvSource({"200, 0", "1000, 79999"})
   void in_a_large_swarm_the_heartbeat_stream_waits_until_all_are_back(int nodes, long millis) {
-    stepper.swarmHas(nodes);
+    stepper.setSwarmSize(nodes);
     open();
     assertThat(stepper.mayStream(now + millis - 1)).isFalse();
     assertThat(stepper.mayStream(now + millis)).isTrue();
@@ -209,14 +209,14 @@ class SessionStepperTest {
 
   @Test
   void a_crowded_leader_is_asked_again_before_a_relay() {
-    stepper.swarmHas(1_000);
+    stepper.setSwarmSize(1_000);
     connect();
-    stepper.redirected(LEADER);
+    stepper.onRedirect(LEADER);
     List<Boolean> relays = new ArrayList<>();
     for (int attempt = 0; attempt < 3; attempt++) {
       assertThat(stepper.next(now)).isEqualTo(new Connect());
       relays.add(stepper.pick(List.of(MANAGER, LEADER), SELF).orElseThrow().relay());
-      stepper.ended(Ending.NO_SESSION, now);
+      stepper.onEnded(Ending.NO_SESSION, now);
       pause();
     }
 

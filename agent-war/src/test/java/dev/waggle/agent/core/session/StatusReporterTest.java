@@ -22,8 +22,8 @@ class StatusReporterTest {
   private final StatusReporter reporter = new StatusReporter();
 
   private void toldAll() {
-    reporter.opened(0);
-    reporter.next(tasks, 0).ifPresent(sent -> reporter.answered(sent, true, 0));
+    reporter.onSessionOpened(0);
+    reporter.next(tasks, 0).ifPresent(sent -> reporter.onResult(sent, true, 0));
   }
 
   @Test
@@ -31,33 +31,33 @@ class StatusReporterTest {
     tasks.outbox().put(id(1), STATUS, 0);
     assertThat(reporter.next(tasks, 100)).isEmpty();
     toldAll();
-    reporter.ended();
+    reporter.onSessionEnded();
     assertThat(reporter.next(tasks, 100)).isEmpty();
   }
 
   @Test
   void a_session_begins_with_all_tasks_told_again_until_that_is_taken() {
-    reporter.opened(100);
+    reporter.onSessionOpened(100);
     Statuses first = reporter.next(tasks, 100).orElseThrow();
     assertThat(first).isEqualTo(ALL);
     assertThat(reporter.next(tasks, 100)).as("one at a time").isEmpty();
-    reporter.answered(first, false, 100);
+    reporter.onResult(first, false, 100);
     assertThat(reporter.dueMillis(tasks.outbox())).hasValue(300);
     assertThat(reporter.next(tasks, 299)).isEmpty();
     Statuses again = reporter.next(tasks, 300).orElseThrow();
     assertThat(again).isEqualTo(ALL);
-    reporter.answered(again, true, 300);
+    reporter.onResult(again, true, 300);
     assertThat(reporter.dueMillis(tasks.outbox())).isEmpty();
   }
 
   @Test
   void the_answer_to_a_report_of_an_earlier_session_is_not_taken_for_the_present_ones() {
-    reporter.opened(0);
+    reporter.onSessionOpened(0);
     Statuses earlier = reporter.next(tasks, 0).orElseThrow();
-    reporter.ended();
-    reporter.opened(100);
+    reporter.onSessionEnded();
+    reporter.onSessionOpened(100);
     assertThat(reporter.next(tasks, 100)).contains(earlier);
-    reporter.answered(earlier, false, 100);
+    reporter.onResult(earlier, false, 100);
     assertThat(reporter.next(tasks, 1_000)).as("one is under way").isEmpty();
   }
 

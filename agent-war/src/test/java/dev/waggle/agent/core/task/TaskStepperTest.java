@@ -22,7 +22,7 @@ class TaskStepperTest {
   }
 
   private static EngineView showing(ContainerView container) {
-    return FREE.showing(Optional.of(container));
+    return FREE.updated(Optional.of(container));
   }
 
   @ParameterizedTest
@@ -44,13 +44,13 @@ class TaskStepperTest {
   @ParameterizedTest
   @EnumSource(names = {"COMPLETE", "SHUTDOWN", "FAILED", "REJECTED"})
   void a_container_that_somebody_started_again_is_stopped_once_its_task_is_given_up(TaskState own) {
-    EngineView again = showing(ContainerView.exited("c1", 137)).showing(Optional.of(RUNNING));
+    EngineView again = showing(ContainerView.exited("c1", 137)).updated(Optional.of(RUNNING));
     assertThat(next(TaskState.RUNNING, own, again)).isEqualTo(new TaskAction.Nothing());
     assertThat(next(TaskState.SHUTDOWN, own, again)).isEqualTo(new TaskAction.Stop());
     assertThat(next(TaskState.SHUTDOWN, own, showing(RUNNING)))
         .as("after a restart of the node")
         .isEqualTo(new TaskAction.Stop());
-    EngineView stopped = again.showing(Optional.of(ContainerView.exited("c1", 137)));
+    EngineView stopped = again.updated(Optional.of(ContainerView.exited("c1", 137)));
     assertThat(next(TaskState.SHUTDOWN, own, stopped)).isEqualTo(new TaskAction.Nothing());
   }
 
@@ -116,7 +116,7 @@ class TaskStepperTest {
     EngineView sick = showing(RUNNING.withHealth(Health.UNHEALTHY));
     assertThat(next(TaskState.RUNNING, TaskState.STARTING, sick)).isEqualTo(new TaskAction.Stop());
     assertThat(next(TaskState.RUNNING, TaskState.RUNNING, sick)).isEqualTo(new TaskAction.Stop());
-    EngineView dead = sick.showing(Optional.of(ContainerView.exited("c1", 137)));
+    EngineView dead = sick.updated(Optional.of(ContainerView.exited("c1", 137)));
     assertThat(next(TaskState.RUNNING, TaskState.RUNNING, dead))
         .isEqualTo(
             TaskAction.Advance.failed(
@@ -151,7 +151,7 @@ class TaskStepperTest {
 
   @Test
   void a_container_that_is_gone_fails_its_task() {
-    EngineView gone = FREE.showing(Optional.empty());
+    EngineView gone = FREE.updated(Optional.empty());
     for (TaskState own : List.of(TaskState.STARTING, TaskState.RUNNING)) {
       TaskAction action = next(TaskState.RUNNING, own, gone);
       assertThat(action).isInstanceOf(TaskAction.Advance.class);
@@ -170,7 +170,7 @@ class TaskStepperTest {
 
   @Test
   void what_was_seen_late_does_not_bring_an_earlier_phase_back() {
-    EngineView view = showing(RUNNING).showing(Optional.of(CREATED));
+    EngineView view = showing(RUNNING).updated(Optional.of(CREATED));
     assertThat(view.container()).contains(RUNNING);
   }
 }

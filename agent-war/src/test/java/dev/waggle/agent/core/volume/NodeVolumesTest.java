@@ -59,13 +59,13 @@ class NodeVolumesTest {
     AssignedTask other = task(2, TaskState.PREPARING);
     order(2, Action.MOUNT);
     assertThat(calls(0)).isEmpty();
-    volumes.saved();
+    volumes.markSaved();
     assertThat(calls(0)).containsExactly(Action.MOUNT);
-    assertThat(volumes.mounts().obstacle(holder, new TaskAction.Start())).isEmpty();
-    assertThat(volumes.mounts().obstacle(other, new TaskAction.Start()))
+    assertThat(volumes.mounts().waitReason(holder, new TaskAction.Start())).isEmpty();
+    assertThat(volumes.mounts().waitReason(other, new TaskAction.Start()))
         .contains("waiting for volume data");
     assertThat(calls(0)).isEmpty();
-    volumes.engineAway();
+    volumes.onEngineDown();
     assertThat(calls(0)).containsExactly(Action.MOUNT);
   }
 
@@ -89,7 +89,7 @@ class NodeVolumesTest {
     assertThat(calls(0)).isEmpty();
     order(2);
     assertThat(calls(0)).containsExactly(Action.UNMOUNT);
-    assertThat(volumes.notes()).isEmpty();
+    assertThat(volumes.mountRecords()).isEmpty();
   }
 
   @Test
@@ -108,14 +108,14 @@ class NodeVolumesTest {
   void a_task_that_has_waited_gets_a_fresh_mount_before_it_starts() {
     task(1, TaskState.PREPARING);
     order(2, Action.MOUNT);
-    volumes.saved();
+    volumes.markSaved();
     assertThat(calls(0)).containsExactly(Action.MOUNT);
     assertThat(calls(60_000)).isEmpty();
     AssignedTask task = task(1, TaskState.STARTING);
-    assertThat(volumes.mounts().obstacle(task, new TaskAction.Start())).isPresent();
+    assertThat(volumes.mounts().waitReason(task, new TaskAction.Start())).isPresent();
     assertThat(calls(60_000)).containsExactly(Action.MOUNT);
     assertThat(calls(120_000)).isEmpty();
-    assertThat(volumes.mounts().obstacle(task, new TaskAction.Start())).isEmpty();
+    assertThat(volumes.mounts().waitReason(task, new TaskAction.Start())).isEmpty();
   }
 
   @Test
@@ -134,12 +134,12 @@ class NodeVolumesTest {
                     Map.of())));
     AssignedTask task = task(1, TaskState.PREPARING);
     order(2, Action.MOUNT);
-    volumes.saved();
+    volumes.markSaved();
     List<VolumeCall> first = volumes.next(tasks, true, 0);
     assertThat(first).map(call -> call.order().action()).containsExactly(Action.UNMOUNT);
-    volumes.finished(
+    volumes.onResult(
         first.get(0), new VolumeCall.Result(VolumeOutcome.failed(first.get(0).order(), "busy")), 0);
-    assertThat(volumes.mounts().obstacle(task, new TaskAction.Start()).orElseThrow())
+    assertThat(volumes.mounts().waitReason(task, new TaskAction.Start()).orElseThrow())
         .endsWith("must be unmounted first: busy");
     assertThat(calls(1_000)).containsExactly(Action.UNMOUNT);
     assertThat(calls(1_000)).containsExactly(Action.MOUNT);
@@ -183,7 +183,7 @@ class NodeVolumesTest {
     List<VolumeCall> all = volumes.next(tasks, true, now);
     all.forEach(
         call ->
-            volumes.finished(
+            volumes.onResult(
                 call,
                 new VolumeCall.Result(VolumeOutcome.done(call.order()), Optional.of("/host")),
                 now));

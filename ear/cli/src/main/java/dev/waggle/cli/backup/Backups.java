@@ -48,7 +48,7 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
 
   private static boolean isIntact(Path file) {
     try {
-      BackupFile.of(mapped(file));
+      BackupFile.of(mmap(file));
       return true;
     } catch (Failure | BadBackup e) {
       return false;
@@ -59,7 +59,7 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
   void backup(Path file, boolean byUnlockKey) {
     requireReplaceable(file);
     BackupRequest request =
-        new BackupRequest(byUnlockKey ? Optional.empty() : Optional.of(passphrase.choose()), true);
+        new BackupRequest(byUnlockKey ? Optional.empty() : Optional.of(passphrase.readNew()), true);
     Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
     try {
       Path part = PrivateFile.partOf(file);
@@ -94,7 +94,7 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
       throw new Failure(file + " is a directory: name a file, or add --keep N");
     }
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-        || !BackupHeader.hasMagic(mapped(file))) {
+        || !BackupHeader.hasMagic(mmap(file))) {
       throw new Failure(file + " exists and is not a backup: name another file");
     }
   }
@@ -105,21 +105,21 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
       channel.force(true);
     }
     try {
-      return BackupFile.of(mapped(part)).header();
+      return BackupFile.of(mmap(part)).header();
     } catch (BadBackup e) {
-      throw node.brokenOff();
+      throw node.incomplete();
     }
   }
 
   void check(Path file) throws BadBackup {
-    BackupFile backup = BackupFile.of(mapped(file));
+    BackupFile backup = BackupFile.of(mmap(file));
     backup.check(secret(backup));
     out.printf("%s is an intact backup of %s.%n", file, backup.header().takenAt());
   }
 
   void restore(Path file, boolean rehearse, Function<String, RestoreRequest> request)
       throws BadBackup {
-    ByteBuffer bytes = mapped(file);
+    ByteBuffer bytes = mmap(file);
     BackupFile backup = BackupFile.of(bytes);
     String secret = secret(backup);
     while (bytes.hasRemaining()) {
@@ -142,7 +142,7 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
   }
 
   /** Maps the file, because a backup may be larger than the heap. */
-  private static ByteBuffer mapped(Path file) {
+  private static ByteBuffer mmap(Path file) {
     if (Files.exists(file) && !Files.isRegularFile(file)) {
       throw new Failure(file + " is not a regular file: name the backup");
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** The requests of backup, restore and rejoin, on a node's API socket. */
 final class NodeSocket {
   /** Longer than the node's own restore timeout, but finite so that a cron job never hangs. */
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private static final int SHORT_ID = 12;
   private static final int OK = 200;
@@ -27,7 +27,7 @@ final class NodeSocket {
 
   NodeSocket(Path socket) {
     this.socket = socket;
-    this.node = new DockerClient(socket, LIMIT);
+    this.node = new DockerClient(socket, TIMEOUT);
   }
 
   String shortSwarmId() {
@@ -70,17 +70,17 @@ final class NodeSocket {
       }
       return response.read();
     } catch (IOException e) {
-      throw brokenOff();
+      throw incomplete();
     }
   }
 
-  Failure brokenOff() {
+  Failure incomplete() {
     return new Failure("the response on " + socket + " was incomplete or took too long: try again");
   }
 
   private <T> T call(String path, DockerClient.Call<T> call) {
     try {
-      return call.at(path);
+      return call.send(path);
     } catch (DockerClient.ErrorResponse e) {
       throw refusal(e);
     } catch (IOException e) {

@@ -20,7 +20,7 @@ record Passphrase(Optional<String> file) {
   private static final char UNDECODED = 0xFFFD;
 
   /** Prompts twice, because a typing error would make the new backup useless. */
-  String choose() {
+  String readNew() {
     String chosen = read("Passphrase");
     if (file.isEmpty() && !chosen.equals(read("Passphrase again"))) {
       throw new Failure("the passphrases differ: try again");
@@ -29,7 +29,7 @@ record Passphrase(Optional<String> file) {
   }
 
   String read(String prompt) {
-    String text = file.isPresent() ? firstLine(file.get()) : typed(prompt);
+    String text = file.isPresent() ? firstLine(file.get()) : readTerminal(prompt);
     if (text.isEmpty()) {
       throw new Failure("the passphrase is empty");
     }
@@ -49,7 +49,7 @@ record Passphrase(Optional<String> file) {
   }
 
   @SuppressWarnings("SystemConsoleNull") // it is null without a terminal, except in Java 22 to 24
-  private static String typed(String prompt) {
+  private static String readTerminal(String prompt) {
     Console terminal = System.console();
     char[] typed = terminal == null ? null : terminal.readPassword("%s: ", prompt);
     if (typed == null) {

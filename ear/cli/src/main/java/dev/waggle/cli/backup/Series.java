@@ -47,9 +47,10 @@ record Series(Path directory, String swarm, int keep) {
    * than {@code written} stay, so that concurrent runs do not delete each other's backup.
    */
   List<Path> surplus(Path written, Predicate<Path> intact) {
-    Pattern own = Pattern.compile("swarm-" + Pattern.quote(swarm) + "-\\d{8}T\\d{6}Z\\.bak");
+    Pattern namePattern =
+        Pattern.compile("swarm-" + Pattern.quote(swarm) + "-\\d{8}T\\d{6}Z\\.bak");
     try (Stream<Path> all = Files.list(directory)) {
-      return all.filter(file -> own.matcher(String.valueOf(file.getFileName())).matches())
+      return all.filter(file -> namePattern.matcher(String.valueOf(file.getFileName())).matches())
           .filter(file -> file.compareTo(written) < 0)
           .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
           .filter(intact)

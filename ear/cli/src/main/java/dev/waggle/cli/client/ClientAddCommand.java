@@ -56,7 +56,7 @@ public final class ClientAddCommand extends SwarmCommand {
     List<String> hosts =
         Stream.of(String.join(" ", hostLists).split(" ")).filter(host -> !host.isEmpty()).toList();
     String self = node.get("/info", Info.class).swarm().nodeID();
-    String ifAdded =
+    String advice =
         "if \"waggle client ls\" shows " + name + " as valid, revoke it and add it again";
     // Write the key first, so that no certificate is issued if the directory is not writable.
     try (ClientFiles files = ClientFiles.create(directory)) {
@@ -68,30 +68,30 @@ public final class ClientAddCommand extends SwarmCommand {
               lifetime.map(Lifetime::parse),
               hosts.stream().map(ClientAddCommand::host).toList(),
               Optional.of(CertificateRequest.of(key)));
-      ClientGrant grant = node.post(Paths.CLIENTS, request, ClientGrant.class, ifAdded);
+      ClientGrant grant = node.post(Paths.CLIENTS, request, ClientGrant.class, advice);
       files.complete(grant);
-      String own = grant.managers().getOrDefault(self, "MANAGER:2377");
-      String address = hosts.isEmpty() ? own : address(hosts.get(0), own);
+      String ownAddress = grant.managers().getOrDefault(self, "MANAGER:2377");
+      String address = hosts.isEmpty() ? ownAddress : address(hosts.get(0), ownAddress);
       printSteps(call.terminal().out(), directory, grant, address);
       return 0;
     } catch (IOException e) {
-      throw new Failure("cannot write to " + directory + ": " + e.getMessage() + "; " + ifAdded);
+      throw new Failure("cannot write to " + directory + ": " + e.getMessage() + "; " + advice);
     }
   }
 
-  private static String host(String given) {
-    Matcher parts = WITH_PORT.matcher(given);
-    return parts.matches() ? Objects.requireNonNullElse(parts.group(1), parts.group(2)) : given;
+  private static String host(String input) {
+    Matcher parts = WITH_PORT.matcher(input);
+    return parts.matches() ? Objects.requireNonNullElse(parts.group(1), parts.group(2)) : input;
   }
 
   /** Adds this manager's port to a host that has none. */
-  static String address(String given, String own) {
-    String port = own.substring(own.lastIndexOf(':'));
-    Matcher parts = WITH_PORT.matcher(given);
+  static String address(String input, String ownAddress) {
+    String port = ownAddress.substring(ownAddress.lastIndexOf(':'));
+    Matcher parts = WITH_PORT.matcher(input);
     if (!parts.matches()) {
-      return "[" + given + "]" + port;
+      return "[" + input + "]" + port;
     }
-    return parts.group(3) == null ? given + port : given;
+    return parts.group(3) == null ? input + port : input;
   }
 
   private void printSteps(PrintStream out, Path directory, ClientGrant grant, String address) {

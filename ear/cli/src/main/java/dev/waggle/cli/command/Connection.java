@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** A connection to a node. {@link Target} chooses it. */
 public interface Connection extends AutoCloseable {
-  String CHOOSE =
+  String HOST_ADVICE =
       "set DOCKER_HOST or a context to a Waggle manager, like unix:///var/lib/waggle/waggle.sock";
 
   /** Returns the address or Docker context, for error messages. */
@@ -37,10 +37,10 @@ public interface Connection extends AutoCloseable {
   }
 
   /** Whether the error comes from another product, such as Docker's engine. */
-  default boolean isForeign(DockerClient.ErrorResponse error, Duration limit) {
+  default boolean isOtherProduct(DockerClient.ErrorResponse error, Duration limit) {
     record Platform(String name) {}
     record Product(Platform platform) {}
-    return (error.isUnknownRoute() || !error.isExplained())
+    return (error.isUnknownRoute() || !error.hasMessage())
         && tryGet("/version", limit)
             .map(json -> EngineJson.api().fromJson(json, Product.class).platform().name())
             .filter(product -> !product.equals("Waggle"))
@@ -78,7 +78,7 @@ public interface Connection extends AutoCloseable {
         return new String(answer.body(), UTF_8);
       }
       DockerClient.ErrorResponse error = DockerClient.error(answer);
-      String reason = isForeign(error, limit) ? notWaggle() : Failure.of(error).line();
+      String reason = isOtherProduct(error, limit) ? notWaggle() : Failure.of(error).line();
       throw new Failure(error.isTemporary() ? reason + advice : reason);
     } catch (IOException e) {
       throw new Failure(unreachable(e).line() + advice);
@@ -86,12 +86,12 @@ public interface Connection extends AutoCloseable {
   }
 
   default String notWaggle() {
-    return name() + " is not Waggle: " + CHOOSE;
+    return name() + " is not Waggle: " + HOST_ADVICE;
   }
 
   default Failure unreachable(IOException cause) {
     String advice =
-        name().startsWith("tcp:") ? "check DOCKER_TLS_VERIFY and DOCKER_CERT_PATH" : CHOOSE;
+        name().startsWith("tcp:") ? "check DOCKER_TLS_VERIFY and DOCKER_CERT_PATH" : HOST_ADVICE;
     return new Failure(
         "no answer from %s (%s): start the node, or %s"
             .formatted(name(), cause.getMessage(), advice));

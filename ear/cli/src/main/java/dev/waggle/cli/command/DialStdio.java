@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  * connection is reused, because each new one is a login, and firewalls rate-limit logins.
  */
 final class DialStdio implements Connection {
-  private static final int MAX_COMPLAINT = 1_000;
+  private static final int MAX_STDERR = 1_000;
 
   private final Caller caller;
   private final String name;
-  private Optional<Process> kept = Optional.empty();
+  private Optional<Process> idle = Optional.empty();
 
   DialStdio(Caller caller, String name) {
     this.caller = caller;
@@ -37,28 +37,28 @@ final class DialStdio implements Connection {
   @Override
   public HttpAnswer send(String method, String path, String json, Duration limit)
       throws IOException {
-    Process docker = kept.isPresent() && kept.get().isAlive() ? kept.get() : start();
-    kept = Optional.empty();
+    Process docker = idle.isPresent() && idle.get().isAlive() ? idle.get() : start();
+    idle = Optional.empty();
     try (LocalHttpExchange exchange =
         new LocalHttpExchange(
             docker.getInputStream(),
             limit,
             timedOut -> {
               if (timedOut) {
-                end(docker);
+                kill(docker);
               }
             })) {
       docker.getOutputStream().write(LocalHttp.request(method, path, json, Stream.of()));
       docker.getOutputStream().flush();
       HttpAnswer answer = exchange.answer();
-      kept = Optional.of(docker);
+      idle = Optional.of(docker);
       return answer;
     } catch (IOException e) {
-      String complaint = complaint(docker);
-      throw complaint.isEmpty() ? e : new IOException(complaint, e);
+      String stderr = readStderr(docker);
+      throw stderr.isEmpty() ? e : new IOException(stderr, e);
     } finally {
-      if (kept.isEmpty()) {
-        end(docker);
+      if (idle.isEmpty()) {
+        kill(docker);
       }
     }
   }
@@ -75,15 +75,14 @@ final class DialStdio implements Connection {
   }
 
   /** Waits briefly for the error text, which {@code docker} prints after closing its output. */
-  private static String complaint(Process docker) throws IOException {
+  private static String readStderr(Process docker) throws IOException {
     docker.onExit().completeOnTimeout(docker, 1, TimeUnit.SECONDS).join();
     InputStream errors = docker.getErrorStream();
-    return new String(errors.readNBytes(Math.min(errors.available(), MAX_COMPLAINT)), UTF_8)
-        .strip();
+    return new String(errors.readNBytes(Math.min(errors.available(), MAX_STDERR)), UTF_8).strip();
   }
 
   /** Kills through handles, because {@link Process#destroy} waits for a blocked write. */
-  private static void end(Process docker) {
+  private static void kill(Process docker) {
     List<ProcessHandle> children = docker.descendants().toList();
     docker.toHandle().destroyForcibly();
     children.forEach(ProcessHandle::destroy);
@@ -91,6 +90,6 @@ final class DialStdio implements Connection {
 
   @Override
   public void close() {
-    kept.ifPresent(DialStdio::end);
+    idle.ifPresent(DialStdio::kill);
   }
 }

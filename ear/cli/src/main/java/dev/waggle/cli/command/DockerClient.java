@@ -24,12 +24,12 @@ public final class DockerClient {
   public static final class ErrorResponse extends IOException {
     private final int status;
     private final String message;
-    private final boolean explained;
+    private final boolean hasMessage;
 
     private ErrorResponse(int status, Optional<String> message) {
       this.message = message.orElse("status " + status);
       this.status = status;
-      this.explained = message.isPresent();
+      this.hasMessage = message.isPresent();
     }
 
     @Override
@@ -41,8 +41,8 @@ public final class DockerClient {
       return status;
     }
 
-    public boolean isExplained() {
-      return explained;
+    public boolean hasMessage() {
+      return hasMessage;
     }
 
     /** Compares the message, because a missing object also has status 404. */
@@ -64,7 +64,7 @@ public final class DockerClient {
 
   /** A request, passed to a helper that translates its failures into the command's messages. */
   public interface Call<T> {
-    T at(String path) throws IOException;
+    T send(String path) throws IOException;
   }
 
   private record ErrorBody(String message) {}

@@ -39,9 +39,9 @@ public final class Failure extends RuntimeException {
   }
 
   /** Throws a usage error unless the condition is true. */
-  public static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw usage(otherwise);
+  public static void require(boolean condition, String message) {
+    if (!condition) {
+      throw usage(message);
     }
   }
 
@@ -64,7 +64,7 @@ public final class Failure extends RuntimeException {
           "this node or its leader runs an older version of Waggle: upgrade all managers");
     }
     return new Failure(
-        error.isExplained()
+        error.hasMessage()
             ? error.getMessage()
             : "the node responded with status " + error.status() + ": see its log");
   }

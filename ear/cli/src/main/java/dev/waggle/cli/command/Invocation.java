@@ -40,13 +40,13 @@ public record Invocation(
             "docker");
     boolean toTerminal = settings.containsKey("stdout");
     // Some CI systems give a job a terminal, at which nobody answers.
-    boolean attended =
+    boolean interactive =
         toTerminal && settings.containsKey("stdin") && caller.setting("CI").isEmpty();
     boolean coloured =
         toTerminal && caller.hasAnsiTerminal() && caller.setting("NO_COLOR").isEmpty();
     PrintStream out = new PrintStream(System.out, true, UTF_8);
     PrintStream err = new PrintStream(System.err, true, UTF_8);
-    Terminal terminal = new Terminal(System.in, out, err, attended, coloured);
+    Terminal terminal = new Terminal(System.in, out, err, interactive, coloured);
     return new Invocation(settings, words.subList(end + 1, words.size()), caller, terminal);
   }
 

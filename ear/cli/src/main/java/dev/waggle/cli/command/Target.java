@@ -19,7 +19,7 @@ public final class Target {
   private record DockerConfig(String currentContext) {}
 
   /** The swarm that {@code docker} would reach, else this machine's node. */
-  public Connection likeDocker(Caller caller) {
+  public Connection dockerTarget(Caller caller) {
     if (dataDirectory.isPresent()) {
       return new Connection.Local(directory(caller).resolve(SOCKET));
     }
@@ -44,11 +44,11 @@ public final class Target {
   public Connection localFirst(Invocation call) {
     Caller caller = call.caller();
     boolean remote =
-        named(caller).isEmpty()
+        explicitDir(caller).isEmpty()
             && !Files.exists(caller.nodeDirectory())
             && !Files.exists(caller.systemData())
             && (caller.setting("DOCKER_HOST").isPresent() || !context(caller).equals("default"));
-    return remote ? likeDocker(caller) : local(call);
+    return remote ? dockerTarget(caller) : local(call);
   }
 
   /** This machine's node, which must run. */
@@ -68,10 +68,10 @@ public final class Target {
     Path socket = directory(caller).resolve(SOCKET);
     boolean differs =
         caller.setting("DOCKER_HOST").isPresent()
-            && !hostSocket(caller).map(Target::real).equals(Optional.of(real(socket)));
+            && !hostSocket(caller).map(Target::realPath).equals(Optional.of(realPath(socket)));
     if (differs && dataDirectory.isEmpty() && Files.exists(socket)) {
       call.terminal()
-          .say("using this machine's node in " + socket.getParent() + ", not DOCKER_HOST");
+          .printErr("using this machine's node in " + socket.getParent() + ", not DOCKER_HOST");
     }
     return socket;
   }
@@ -80,21 +80,21 @@ public final class Target {
   public Path localDirectory(Invocation call) {
     Caller caller = call.caller();
     boolean system =
-        named(caller).isEmpty()
+        explicitDir(caller).isEmpty()
             && !Files.exists(caller.nodeDirectory())
             && Files.isDirectory(caller.systemData());
-    return real(system ? caller.systemData() : localSocket(call).resolveSibling(""));
+    return realPath(system ? caller.systemData() : localSocket(call).resolveSibling(""));
   }
 
   private boolean hasLocalNode(Caller caller) {
-    return named(caller).isPresent() || Files.exists(caller.nodeDirectory().resolve(SOCKET));
+    return explicitDir(caller).isPresent() || Files.exists(caller.nodeDirectory().resolve(SOCKET));
   }
 
   private Path directory(Caller caller) {
-    return named(caller).orElseGet(caller::nodeDirectory);
+    return explicitDir(caller).orElseGet(caller::nodeDirectory);
   }
 
-  private Optional<Path> named(Caller caller) {
+  private Optional<Path> explicitDir(Caller caller) {
     return dataDirectory
         .or(() -> caller.setting("WAGGLE_DATA_DIR"))
         .map(Path::of)
@@ -109,7 +109,7 @@ public final class Target {
   }
 
   /** Resolves symbolic links, if the file exists. */
-  public static Path real(Path path) {
+  public static Path realPath(Path path) {
     try {
       return path.toRealPath();
     } catch (IOException e) {

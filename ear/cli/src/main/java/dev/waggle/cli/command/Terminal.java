@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 /**
  * A command's streams. Printing escapes control characters, because it quotes untrusted text.
  *
- * @param attended whether a user can answer a prompt
+ * @param interactive whether a user can answer a prompt
  */
 public record Terminal(
-    InputStream in, PrintStream out, PrintStream err, boolean attended, boolean coloured) {
+    InputStream in, PrintStream out, PrintStream err, boolean interactive, boolean coloured) {
   /** The part of a plan's row to colour: its diff marker, and the object's kind and name. */
   private static final Pattern SIGN = Pattern.compile("^ {2}[-+~>] \\S+ \\S+|^ {6}[-+~]");
 
@@ -53,16 +53,16 @@ public record Terminal(
     }
   }
 
-  public void say(String line) {
+  public void printErr(String line) {
     err.println("waggle: " + Printable.line(line));
   }
 
-  public void say(List<Note> notes) {
+  public void printErr(List<Note> notes) {
     notes.forEach(
-        note -> err.println(note.level().apiName() + ": " + Printable.line(note.located())));
+        note -> err.println(note.level().apiName() + ": " + Printable.line(note.format())));
   }
 
-  public boolean confirms(String question) {
+  public boolean confirm(String question) {
     out.print(Printable.line(question) + " [y/N] ");
     out.flush();
     try {

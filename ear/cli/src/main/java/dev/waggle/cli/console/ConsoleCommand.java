@@ -66,7 +66,7 @@ public final class ConsoleCommand extends SwarmCommand {
   /** Returns the notes to print with a link: expiry, role and how to connect. */
   static List<String> notes(LinkGrant grant) {
     List<String> lines = new ArrayList<>();
-    lines.add(terms(grant));
+    lines.add(validityText(grant));
     grant.warning().ifPresent(warning -> lines.add(warning + "."));
     lines.add(
         grant.role() == ConsoleRole.ADMINISTRATOR
@@ -83,7 +83,7 @@ public final class ConsoleCommand extends SwarmCommand {
     return lines;
   }
 
-  static String terms(LinkGrant grant) {
+  static String validityText(LinkGrant grant) {
     return "%s is %s until %s. The link opens once, until %s."
         .formatted(
             grant.name(),

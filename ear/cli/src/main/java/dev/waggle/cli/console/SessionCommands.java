@@ -61,9 +61,9 @@ public final class SessionCommands {
       Connection node = target.local(call);
       List<Session> before = sessions(node);
       node.delete(Paths.CONSOLE_SESSIONS + (all ? "" : "/" + id + "?keep-made=" + keepMade));
-      List<ConsoleSessionId> left = sessions(node).stream().map(Session::id).toList();
+      List<ConsoleSessionId> remaining = sessions(node).stream().map(Session::id).toList();
       before.stream()
-          .filter(one -> !left.contains(one.id()))
+          .filter(one -> !remaining.contains(one.id()))
           .forEach(one -> call.terminal().print("Ended " + one.name() + ", " + role(one) + "."));
       return 0;
     }
@@ -75,8 +75,8 @@ public final class SessionCommands {
 
   private static List<String> table(List<Session> all) {
     int name = all.stream().mapToInt(one -> one.name().length()).reduce(4, Math::max);
-    int by = all.stream().mapToInt(one -> one.createdBy().length()).reduce(10, Math::max);
-    String row = "%-25s   %-" + name + "s   %-20s   %-20s   %-" + by + "s   %s";
+    int inviterWidth = all.stream().mapToInt(one -> one.createdBy().length()).reduce(10, Math::max);
+    String row = "%-25s   %-" + name + "s   %-20s   %-20s   %-" + inviterWidth + "s   %s";
     List<String> lines = new ArrayList<>();
     lines.add(row.formatted("ID", "NAME", "ROLE", "EXPIRES", "INVITED BY", "ENDS WITH IT"));
     for (Session one : all) {

@@ -35,16 +35,16 @@ final class Clocks {
   private static final int LIMIT_MILLIS = 5_000;
 
   /** A slow response cannot explain a difference of this size. */
-  private static final Duration NOTICEABLE = Duration.ofSeconds(30);
+  private static final Duration WARN_SKEW = Duration.ofSeconds(30);
 
   /** Certificates are backdated by this much, so a smaller difference is only a warning. */
-  private static final Duration TOLERATED = Duration.ofHours(24);
+  private static final Duration FAIL_SKEW = Duration.ofHours(24);
 
   private static final Set<String> DAEMONS = Set.of("systemd-timesyn", "chronyd", "ntpd", "ptp4l");
 
   private Clocks() {}
 
-  static Finding against(Endpoint manager) {
+  static Finding compareWith(Endpoint manager) {
     try {
       return evaluate(manager, Duration.between(timeOf(manager), Instant.now()));
     } catch (IOException | GeneralSecurityException | DateTimeParseException e) {
@@ -53,7 +53,7 @@ final class Clocks {
   }
 
   static Finding evaluate(Endpoint manager, Duration ahead) {
-    if (ahead.abs().compareTo(NOTICEABLE) < 0) {
+    if (ahead.abs().compareTo(WARN_SKEW) < 0) {
       return ok(CLOCK, "agrees with " + manager);
     }
     String text =
@@ -61,7 +61,7 @@ final class Clocks {
             .formatted(
                 ahead.abs().toSeconds(), ahead.isNegative() ? "behind" : "ahead of", manager);
     String remedy = SYNCHRONIZE + "   # on both machines";
-    return ahead.abs().compareTo(TOLERATED) < 0
+    return ahead.abs().compareTo(FAIL_SKEW) < 0
         ? warn(CLOCK, text, remedy)
         : fail(CLOCK, text + ", so new certificates are refused", remedy);
   }
@@ -82,17 +82,18 @@ final class Clocks {
   /** Checks the certificate's validity period. Empty outside a swarm, or under autolock. */
   static Optional<Finding> certificate(Path data) {
     try {
-      Optional<NodeCredentials> held = new NodeDirectory(data).credentials();
-      if (held.isEmpty()) {
+      Optional<NodeCredentials> credentials = new NodeDirectory(data).credentials();
+      if (credentials.isEmpty()) {
         return Optional.empty();
       }
-      X509Certificate own =
+      X509Certificate cert =
           (X509Certificate)
               CertificateFactory.getInstance("X.509")
                   .generateCertificate(
-                      new ByteArrayInputStream(held.get().certificate().getBytes(ISO_8859_1)));
+                      new ByteArrayInputStream(
+                          credentials.get().certificate().getBytes(ISO_8859_1)));
       return Optional.of(
-          evaluate(own.getNotBefore().toInstant(), own.getNotAfter().toInstant(), Instant.now()));
+          evaluate(cert.getNotBefore().toInstant(), cert.getNotAfter().toInstant(), Instant.now()));
     } catch (UncheckedIOException | GeneralSecurityException e) {
       return Optional.of(unknown(CLOCK, "cannot read the node's certificate: " + e.getMessage()));
     }

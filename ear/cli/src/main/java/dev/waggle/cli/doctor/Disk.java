@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 /** Checks the free space and fsync latency of the data directory's file system. */
 final class Disk {
   private static final String DISK = "disk";
-  private static final long TOO_LITTLE_MB = 200;
-  private static final long LITTLE_MB = 1_000;
+  private static final long FAIL_BELOW_MB = 200;
+  private static final long WARN_BELOW_MB = 1_000;
 
   /** Each write to the swarm waits for an fsync. */
   private static final long SLOW_MILLIS = 100;
@@ -69,7 +69,7 @@ final class Disk {
   static Finding evaluate(Path directory, String type, long freeMb, long fsyncMillis) {
     String free = directory + " has " + freeMb + " MB free";
     String[] makeRoom = {"df -h " + quoted(directory), "docker image prune"};
-    if (freeMb < TOO_LITTLE_MB) {
+    if (freeMb < FAIL_BELOW_MB) {
       return fail(DISK, free + "; on a full disk the swarm accepts only small changes", makeRoom);
     }
     if (Set.of("tmpfs", "ramfs").contains(type)) {
@@ -78,7 +78,7 @@ final class Disk {
           directory + " is in memory, so a reboot loses the node's identity and log",
           "waggle node --data-dir /var/lib/waggle");
     }
-    if (freeMb < LITTLE_MB) {
+    if (freeMb < WARN_BELOW_MB) {
       return warn(DISK, free, makeRoom);
     }
     String fsync = "an fsync takes " + fsyncMillis + " ms";

@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  * name=value}.
  */
 final class Doctor {
-  private static final int AT_ONCE = 64;
+  private static final int THREADS = 64;
 
   private Doctor() {}
 
-  static Report examine(Machine machine, Map<String, String> given) {
-    Path data = Path.of(given.getOrDefault("data", "."));
-    NodeOptions options = NodeOptions.of(machine, data, given);
+  static Report examine(Machine machine, Map<String, String> settings) {
+    Path data = Path.of(settings.getOrDefault("data", "."));
+    NodeOptions options = NodeOptions.of(machine, data, settings);
     KnownSwarm swarm = KnownSwarm.read(data);
     RunningNode node = new RunningNode(options);
     List<Finding> findings = new ArrayList<>();
@@ -36,27 +36,27 @@ final class Doctor {
     findings.add(
         Software.server(
             machine,
-            Integer.parseInt(given.getOrDefault("payara", "6")),
+            Integer.parseInt(settings.getOrDefault("payara", "6")),
             java,
-            given.getOrDefault("typed", "").equals("bin/waggle")));
+            settings.getOrDefault("typed", "").equals("bin/waggle")));
     findings.addAll(Software.engine(machine, options));
     if (options.usesMesh()) {
       findings.addAll(new MeshNeeds(machine).check());
       UserChain.check(machine).ifPresent(findings::add);
       findings.addAll(new TaskPaths(machine, swarm).check());
     }
-    findings.addAll(new OwnPorts(machine, options, swarm).check(node.runs()));
+    findings.addAll(new OwnPorts(machine, options, swarm).check(node.isRunning()));
     findings.add(Disk.check(data));
     if (options.usesEngine()) {
       findings.addAll(EngineContents.check(machine, options.engine()));
     }
-    swarm.damage().map(why -> unreadable(data, why)).ifPresent(findings::add);
+    swarm.identityError().map(why -> unreadable(data, why)).ifPresent(findings::add);
     findings.addAll(node.check(swarm));
     Reachability others =
         new Reachability(
             machine,
             swarm,
-            peers(given, swarm),
+            peers(settings, swarm),
             options.usesMesh(),
             swarm.isManager()
                 && swarm.table().members().isEmpty()
@@ -66,10 +66,10 @@ final class Doctor {
       findings.add(Clocks.checkTimeService(machine));
     }
     List<Supplier<Finding>> remote = new ArrayList<>();
-    others.managers().forEach(manager -> remote.add(() -> Clocks.against(manager)));
+    others.managers().forEach(manager -> remote.add(() -> Clocks.compareWith(manager)));
     remote.addAll(others.checks());
 
-    findings.addAll(SilentMachines.merged(together(remote), swarm));
+    findings.addAll(SilentMachines.merged(runAll(remote), swarm));
     return new Report(findings);
   }
 
@@ -81,9 +81,9 @@ final class Doctor {
   }
 
   /** A swarm member ignores {@code --join}, because that manager may no longer exist. */
-  private static List<Endpoint> peers(Map<String, String> given, KnownSwarm swarm) {
-    String join = swarm.isMember() ? "" : given.getOrDefault("join", "");
-    return Stream.of((given.getOrDefault("peers", "") + " " + join).split(" "))
+  private static List<Endpoint> peers(Map<String, String> settings, KnownSwarm swarm) {
+    String join = swarm.isMember() ? "" : settings.getOrDefault("join", "");
+    return Stream.of((settings.getOrDefault("peers", "") + " " + join).split(" "))
         .filter(text -> !text.isEmpty())
         .map(Endpoint::of)
         .distinct()
@@ -91,8 +91,8 @@ final class Doctor {
   }
 
   /** Runs the checks in parallel. Returns the clock findings first, then each node's. */
-  private static List<Finding> together(List<Supplier<Finding>> checks) {
-    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+  private static List<Finding> runAll(List<Supplier<Finding>> checks) {
+    ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     try {
       List<CompletableFuture<Finding>> running =
           checks.stream().map(check -> CompletableFuture.supplyAsync(check, threads)).toList();

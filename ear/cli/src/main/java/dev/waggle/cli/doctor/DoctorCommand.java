@@ -27,10 +27,10 @@ public final class DoctorCommand extends SwarmCommand {
     }
     call.requireServer();
     // bin/waggle has checked the node's options, and passes them as settings.
-    Map<String, String> given = new HashMap<>(call.settings());
-    given.put("data", target.localDirectory(call).toAbsolutePath().toString());
-    given.put("peers", String.join(" ", peers));
-    Report report = Doctor.examine(Machine.local(), given);
+    Map<String, String> settings = new HashMap<>(call.settings());
+    settings.put("data", target.localDirectory(call).toAbsolutePath().toString());
+    settings.put("peers", String.join(" ", peers));
+    Report report = Doctor.examine(Machine.local(), settings);
     report.lines().forEach(call.terminal()::print);
     return report.hasFailures() ? 1 : 0;
   }

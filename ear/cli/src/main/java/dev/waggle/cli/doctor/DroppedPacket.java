@@ -32,7 +32,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
   /** Port 0, where the host refuses other machines' probes, and the DNS resolvers' ports. */
   private static final String HOST_PORTS = "0,61053-65535";
 
-  static List<DroppedPacket> in(List<String> trace) {
+  static List<DroppedPacket> parse(List<String> trace) {
     Map<String, String> packets = new HashMap<>();
     List<DroppedPacket> dropped = new ArrayList<>();
     for (String text : trace) {
@@ -58,22 +58,22 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
   Finding finding() {
     Matcher frame = FRAME.matcher(packet);
     if (!packet.startsWith("iif \"wb-") && frame.find()) {
-      return ofFrame(frame.group(1), frame.group(2), frame.group(3));
+      return tunnelFinding(frame.group(1), frame.group(2), frame.group(3));
     }
-    return packet.contains(" daddr " + BRIDGE + " ") ? ofQuery() : ofConnect();
+    return packet.contains(" daddr " + BRIDGE + " ") ? dnsFinding() : forwardingFinding();
   }
 
-  private Finding ofFrame(String family, String from, String port) {
+  private Finding tunnelFinding(String family, String from, String port) {
     return finding(
         Level.FAIL,
         "overlay traffic from " + from,
         List.of(nft(family + " saddr " + from + " udp dport " + port)),
         List.of("-s " + from + " -p udp --dport " + port),
         "--add-rich-rule='rule family=%s source address=%s port port=%s protocol=udp accept'"
-            .formatted(Ipv6.is(from) ? "ipv6" : "ipv4", from, port));
+            .formatted(Ipv6.isIpv6(from) ? "ipv6" : "ipv4", from, port));
   }
 
-  private Finding ofQuery() {
+  private Finding dnsFinding() {
     String match =
         "-i wb-+ -d " + BRIDGE + " -m multiport --dports " + HOST_PORTS.replace('-', ':');
     return finding(
@@ -88,7 +88,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
   }
 
   /** A drop rule may be deliberate, so the remedy exempts only traffic between overlays. */
-  private Finding ofConnect() {
+  private Finding forwardingFinding() {
     List<String> forNft =
         rule.isPresent()
             ? List.of(nft(FROM_BRIDGES + " " + TO_BRIDGES))

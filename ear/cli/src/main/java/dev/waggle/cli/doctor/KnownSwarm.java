@@ -28,23 +28,24 @@ import java.util.Optional;
  *
  * @param managers the managers other than this node
  * @param table the running agent's network table, or else the last one that it applied
- * @param inEffect the networks that this machine has set up
- * @param damage why the node's identity cannot be read
+ * @param appliedNetworks the networks that this machine has set up
+ * @param identityError why the node's identity cannot be read
  */
 record KnownSwarm(
     Optional<NodeIdentity> self,
     List<ManagerAddress> managers,
     NetworkTable table,
-    List<NetworkRow> inEffect,
-    Optional<String> damage) {
+    List<NetworkRow> appliedNetworks,
+    Optional<String> identityError) {
   private static final int DATA_PATH_PORT = 4789;
 
   private record KeptSite(int format, Site site) {}
 
   private record Site(NetworkTable table) {}
 
-  static KnownSwarm none(Optional<String> damage) {
-    return new KnownSwarm(Optional.empty(), List.of(), NetworkTable.EMPTY, List.of(), damage);
+  static KnownSwarm none(Optional<String> identityError) {
+    return new KnownSwarm(
+        Optional.empty(), List.of(), NetworkTable.EMPTY, List.of(), identityError);
   }
 
   static KnownSwarm read(Path data) {
@@ -68,7 +69,7 @@ record KnownSwarm(
     return new KnownSwarm(
         self,
         fromAgent.isEmpty() ? identity.otherManagers() : fromAgent,
-        current(data).filter(table -> !table.nodes().isEmpty()).orElse(savedTable),
+        liveTable(data).filter(table -> !table.nodes().isEmpty()).orElse(savedTable),
         savedTable.networks(),
         Optional.empty());
   }
@@ -82,7 +83,7 @@ record KnownSwarm(
     }
   }
 
-  private static Optional<NetworkTable> current(Path data) {
+  private static Optional<NetworkTable> liveTable(Path data) {
     try {
       return Optional.of(
               new LocalHttp(AgentSocket.in(data))
@@ -96,7 +97,7 @@ record KnownSwarm(
 
   /** Returns whether the node is in a swarm. An unreadable identity counts as membership. */
   boolean isMember() {
-    return self.isPresent() || damage.isPresent();
+    return self.isPresent() || identityError.isPresent();
   }
 
   boolean isManager() {

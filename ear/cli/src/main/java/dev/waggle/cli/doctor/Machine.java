@@ -73,7 +73,7 @@ record Machine(Path root, List<Path> path) {
   }
 
   /** Returns the command that installs these programs on this Linux distribution. */
-  String install(List<String> programs) {
+  String installCommand(List<String> programs) {
     return Distribution.of(this::read).install(programs);
   }
 
@@ -124,7 +124,7 @@ record Machine(Path root, List<Path> path) {
       // Read concurrently, because a long listing would fill the pipe.
       FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
       Threads.daemon("waggle-doctor-pipe", output).start();
-      feed(process, input);
+      writeStdin(process, input);
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
         throw new TimeoutException();
       }
@@ -138,7 +138,7 @@ record Machine(Path root, List<Path> path) {
     }
   }
 
-  private static void feed(Process process, String input) {
+  private static void writeStdin(Process process, String input) {
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(UTF_8));
     } catch (IOException e) {

@@ -30,7 +30,7 @@ final class MeshNeeds {
   List<Finding> check() {
     List<Finding> findings = new ArrayList<>(List.of(programs()));
     confinement
-        .ofDnsmasq()
+        .dnsmasqProblem()
         .map(cause -> fail("programs", cause + ", so no name resolves", Confinement.ALLOW_DNSMASQ))
         .ifPresent(findings::add);
     findings.addAll(kernel());
@@ -45,7 +45,7 @@ final class MeshNeeds {
                 fail(
                     "programs",
                     "overlay networks and published ports need " + missing.names(),
-                    machine.install(missing.programs())))
+                    machine.installCommand(missing.programs())))
         .orElse(ok("programs", MeshPrograms.ALL.names()));
   }
 
@@ -57,18 +57,18 @@ final class MeshNeeds {
               "only root can try the kernel, and only a node of root has networks across machines",
               "sudo waggle doctor"));
     }
-    Optional<String> noTrial =
+    Optional<String> obstacle =
         machine.program("ip").isEmpty() || machine.program("nft").isEmpty()
             ? Optional.of("install ip and nft first")
             : errorOf(KernelTrial.NAMESPACE);
-    if (noTrial.isPresent()) {
-      return List.of(unknown(KERNEL, "the modules cannot be tried: " + noTrial.get()));
+    if (obstacle.isPresent()) {
+      return List.of(unknown(KERNEL, "the modules cannot be tried: " + obstacle.get()));
     }
     List<Finding> findings = new ArrayList<>();
     for (KernelTrial trial : KernelTrial.REQUIRED) {
       Optional<String> refusal = errorOf(trial);
       refusal
-          .flatMap(why -> confinement.of(trial, why))
+          .flatMap(why -> confinement.explain(trial, why))
           .map(cause -> fail(KERNEL, cause))
           .or(() -> missingModule(trial.module(), refusal))
           .ifPresent(findings::add);
@@ -94,10 +94,10 @@ final class MeshNeeds {
   private Optional<Finding> missingModule(String module, Optional<String> refusal) {
     String release = machine.read("proc/sys/kernel/osrelease");
     List<String> installed = machine.list("lib/modules");
-    boolean replaced = !installed.isEmpty() && !installed.contains(release);
+    boolean kernelUpgraded = !installed.isEmpty() && !installed.contains(release);
     return refusal.map(
         why ->
-            replaced
+            kernelUpgraded
                 ? fail(
                     KERNEL,
                     "no " + module + ": an upgrade has removed the modules of the running kernel",
@@ -116,7 +116,7 @@ final class MeshNeeds {
     }
     return missing.isEmpty()
         ? ok(KERNEL, inKernel ? "wireguard" : "no wireguard, but wireguard-go replaces it")
-        : warn("programs", "encrypted networks need WireGuard", machine.install(missing));
+        : warn("programs", "encrypted networks need WireGuard", machine.installCommand(missing));
   }
 
   /** Reports only the sysctl settings that the node cannot set or does not manage. */

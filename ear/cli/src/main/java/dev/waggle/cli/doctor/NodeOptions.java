@@ -16,23 +16,23 @@ record NodeOptions(Path data, Map<String, String> values, boolean hasProcess) {
   private static final String SETTING = "-Dwaggle.";
 
   /** Merges the given options over those of the running node, if there is one. */
-  static NodeOptions of(Machine machine, Path data, Map<String, String> given) {
-    Optional<List<String>> running =
+  static NodeOptions of(Machine machine, Path data, Map<String, String> overrides) {
+    Optional<List<String>> commandLine =
         machine
             .processes()
             .map(process -> List.of(machine.read(process + "/cmdline").split("\0")))
             .filter(words -> words.contains(SETTING + "data.dir=" + data))
             .findFirst();
     Map<String, String> values = new HashMap<>();
-    for (String word : running.orElse(List.of())) {
+    for (String word : commandLine.orElse(List.of())) {
       int equals = word.indexOf('=');
       if (word.startsWith(SETTING) && equals > 0) {
         values.put(
             word.substring(SETTING.length(), equals).replace('.', '-'), word.substring(equals + 1));
       }
     }
-    values.putAll(given);
-    return new NodeOptions(data, Map.copyOf(values), running.isPresent());
+    values.putAll(overrides);
+    return new NodeOptions(data, Map.copyOf(values), commandLine.isPresent());
   }
 
   Optional<String> get(String name) {

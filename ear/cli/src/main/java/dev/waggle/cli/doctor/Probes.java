@@ -24,7 +24,7 @@ final class Probes {
 
   private static final int DATAGRAMS = 3;
 
-  enum Echo {
+  enum PortReply {
     ACCEPTED,
     /** Nothing listens on the port, or a plain REJECT rule matched. */
     REFUSED,
@@ -42,58 +42,58 @@ final class Probes {
 
   private Probes() {}
 
-  static Echo tcp(Optional<String> from, Endpoint to) {
+  static PortReply tcp(Optional<String> from, Endpoint to) {
     try (Socket socket = new Socket()) {
       if (from.isPresent()) {
         socket.bind(new InetSocketAddress(from.get(), 0));
       }
       socket.connect(to.address(), CONNECT_MILLIS);
-      return Echo.ACCEPTED;
+      return PortReply.ACCEPTED;
     } catch (IOException e) {
       return of(e);
     }
   }
 
-  static Echo udp(Endpoint to) {
+  static PortReply udp(Endpoint to) {
     return udp(new InetSocketAddress(0), to);
   }
 
-  static Echo udp(InetSocketAddress from, Endpoint to) {
-    Echo echo = Echo.SILENCE;
+  static PortReply udp(InetSocketAddress from, Endpoint to) {
+    PortReply reply = PortReply.SILENCE;
     try (DatagramSocket socket = new DatagramSocket(from)) {
       socket.connect(to.address());
       socket.setSoTimeout(DATAGRAM_MILLIS);
-      for (int sent = 0; sent < DATAGRAMS && echo == Echo.SILENCE; sent++) {
-        echo = datagram(socket);
+      for (int sent = 0; sent < DATAGRAMS && reply == PortReply.SILENCE; sent++) {
+        reply = datagram(socket);
       }
-      return echo;
+      return reply;
     } catch (IOException e) {
       return of(e);
     }
   }
 
-  private static Echo datagram(DatagramSocket socket) throws IOException {
+  private static PortReply datagram(DatagramSocket socket) throws IOException {
     socket.send(new DatagramPacket(new byte[1], 1)); // an empty datagram would not be sent
     try {
       socket.receive(new DatagramPacket(new byte[1], 1));
-      return Echo.ACCEPTED;
+      return PortReply.ACCEPTED;
     } catch (IOException e) {
-      return of(e) == Echo.NOT_SENT ? Echo.UNREACHABLE : of(e);
+      return of(e) == PortReply.NOT_SENT ? PortReply.UNREACHABLE : of(e);
     }
   }
 
   /** Classifies by exception type, because the system's error messages are localized. */
-  private static Echo of(IOException failure) {
+  private static PortReply of(IOException failure) {
     if (failure instanceof ConnectException || failure instanceof PortUnreachableException) {
-      return Echo.REFUSED;
+      return PortReply.REFUSED;
     }
     if (failure instanceof SocketTimeoutException) {
-      return Echo.SILENCE;
+      return PortReply.SILENCE;
     }
     if (failure instanceof UnknownHostException) {
-      return Echo.NO_SUCH_HOST;
+      return PortReply.NO_SUCH_HOST;
     }
-    return failure instanceof NoRouteToHostException ? Echo.UNREACHABLE : Echo.NOT_SENT;
+    return failure instanceof NoRouteToHostException ? PortReply.UNREACHABLE : PortReply.NOT_SENT;
   }
 
   /** Returns the source address of the route to {@code to}, before any NAT. Sends nothing. */

@@ -22,10 +22,10 @@ import java.util.function.Supplier;
  * connects through it, as the agent does. Even a refused connect proves that packets arrive.
  *
  * @param peers managers that the operator names
- * @param idle whether it is known that no machine of the swarm has an overlay set up
+ * @param noOverlays whether it is known that no machine of the swarm has an overlay set up
  */
 record Reachability(
-    Machine machine, KnownSwarm swarm, List<Endpoint> peers, boolean mesh, boolean idle) {
+    Machine machine, KnownSwarm swarm, List<Endpoint> peers, boolean mesh, boolean noOverlays) {
   static final int TUNNEL_PORT = 51871;
 
   /** The address of every overlay's bridge. */
@@ -42,30 +42,30 @@ record Reachability(
     for (ManagerAddress manager : swarm.managers()) {
       Endpoint at = Endpoint.of(manager.addr());
       String name = swarm.row(manager.nodeId()).map(NodeRow::hostname).orElse(at.host());
-      checks.add(listener(name, at, "cluster port"));
-      swarm.raftOf(manager.nodeId()).ifPresent(raft -> checks.add(listener(name, raft, "Raft")));
+      checks.add(tcpCheck(name, at, "cluster port"));
+      swarm.raftOf(manager.nodeId()).ifPresent(raft -> checks.add(tcpCheck(name, raft, "Raft")));
     }
     for (Endpoint peer : peers) {
-      checks.add(listener(peer.host(), peer, "cluster port"));
+      checks.add(tcpCheck(peer.host(), peer, "cluster port"));
       checks.add(() -> guessedRaftPort(peer));
     }
     Set<String> machines = new HashSet<>();
     for (NodeRow row : swarm.table().nodes()) {
-      if (isAnother(row.address(), machines)) {
-        checks.addAll(ofMachine(row));
+      if (isNewRemote(row.address(), machines)) {
+        checks.addAll(machineChecks(row));
       }
     }
     for (Endpoint manager : managers()) {
-      boolean listed =
+      boolean inTable =
           swarm.managers().stream()
               .anyMatch(
                   one ->
                       Endpoint.of(one.addr()).equals(manager)
                           && swarm.row(one.nodeId()).isPresent());
-      if (mesh && !listed && isAnother(manager.host(), machines)) {
+      if (mesh && !inTable && isNewRemote(manager.host(), machines)) {
         String host = manager.host();
-        checks.add(() -> datagram(udp(host, host, false), false, Listens.PERHAPS));
-        checks.add(() -> datagram(udp(host, host, true), true, Listens.PERHAPS));
+        checks.add(() -> probeUdp(udp(host, host, false), false, Listens.PERHAPS));
+        checks.add(() -> probeUdp(udp(host, host, true), true, Listens.PERHAPS));
       }
     }
     return checks;
@@ -78,24 +78,24 @@ record Reachability(
     return all.stream().distinct().toList();
   }
 
-  private static boolean isAnother(String host, Set<String> seen) {
+  private static boolean isNewRemote(String host, Set<String> seen) {
     return !host.isEmpty() && seen.add(host) && !new Endpoint(host, 0).isOfThisMachine();
   }
 
-  private Supplier<Finding> listener(String name, Endpoint at, String purpose) {
+  private Supplier<Finding> tcpCheck(String name, Endpoint at, String purpose) {
     return () -> verdicts(name, at).listener(purpose, Probes.tcp(Optional.empty(), at));
   }
 
   /** Only warns, because the Raft port is a guess and this machine may join as a worker. */
   private Finding guessedRaftPort(Endpoint peer) {
     Endpoint raft = peer.withPort(Math.min(peer.port() + 1, 65_535));
-    Finding found = listener(peer.host(), raft, "Raft by default, only for managers").get();
+    Finding found = tcpCheck(peer.host(), raft, "Raft by default, only for managers").get();
     return found.level() == Level.OK
         ? found
         : new Finding(Level.WARN, found.subject(), found.text(), found.remedy());
   }
 
-  private List<Supplier<Finding>> ofMachine(NodeRow other) {
+  private List<Supplier<Finding>> machineChecks(NodeRow other) {
     List<Supplier<Finding>> checks = new ArrayList<>();
     if (swarm.isManager()) {
       other
@@ -117,28 +117,30 @@ record Reachability(
   private Finding dataPath(NodeRow other, boolean encrypted) {
     Verdicts verdicts = udp(other.hostname(), other.address(), encrypted);
     String purpose = encrypted ? ENCRYPTED : OVERLAYS;
-    boolean hasIt = swarm.hasContainer(other.id(), encrypted);
-    Optional<Probes.Echo> through = probeThroughNetwork(other, encrypted);
-    if (through.filter(Probes.Echo::isAnswer).isPresent()) {
-      return verdicts.carries(purpose);
+    boolean hasContainer = swarm.hasContainer(other.id(), encrypted);
+    Optional<Probes.PortReply> innerReply = probeThroughNetwork(other, encrypted);
+    if (innerReply.filter(Probes.PortReply::isAnswer).isPresent()) {
+      return verdicts.trafficPasses(purpose);
     }
-    if (hasIt && through.filter(echo -> echo != Probes.Echo.NOT_SENT).isPresent()) {
+    if (hasContainer
+        && innerReply.filter(reply -> reply != Probes.PortReply.NOT_SENT).isPresent()) {
       return !encrypted && refusesDatagrams(other)
-          ? verdicts.blockedBehind(purpose)
-          : verdicts.carriesNothing(purpose);
+          ? verdicts.bridgeInputDropped(purpose)
+          : verdicts.trafficLost(purpose);
     }
-    Listens perhaps = idle ? Listens.NO : Listens.PERHAPS;
-    return datagram(verdicts, encrypted, hasIt ? Listens.YES : perhaps);
+    Listens fallback = noOverlays ? Listens.NO : Listens.PERHAPS;
+    return probeUdp(verdicts, encrypted, hasContainer ? Listens.YES : fallback);
   }
 
   /** Connects through an overlay or the tunnel. Empty without such a network, or without root. */
-  private Optional<Probes.Echo> probeThroughNetwork(NodeRow other, boolean encrypted) {
+  private Optional<Probes.PortReply> probeThroughNetwork(NodeRow other, boolean encrypted) {
     Optional<NodeRow> self = swarm.self().flatMap(identity -> swarm.row(identity.nodeId()));
     if (self.isEmpty() || !machine.isRoot()) {
       return Optional.empty();
     }
     if (encrypted) {
-      return swarm.inEffect().stream().anyMatch(NetworkRow::encrypted) && machine.hasDevice("wt-")
+      return swarm.appliedNetworks().stream().anyMatch(NetworkRow::encrypted)
+              && machine.hasDevice("wt-")
           ? Optional.of(connect(tunnelAddress(self.get()), tunnelAddress(other)))
           : Optional.empty();
     }
@@ -147,7 +149,7 @@ record Reachability(
         .filter(
             ip ->
                 machine.hasDevice("wx-")
-                    && swarm.inEffect().stream()
+                    && swarm.appliedNetworks().stream()
                         .anyMatch(row -> row.ingress() && !row.encrypted() && row.has(ip)))
         .map(ip -> connect(BRIDGE, ip));
   }
@@ -162,7 +164,7 @@ record Reachability(
         .isPresent();
   }
 
-  private static Probes.Echo connect(String from, String to) {
+  private static Probes.PortReply connect(String from, String to) {
     return Probes.tcp(Optional.of(from), new Endpoint(to, ANY_PORT));
   }
 
@@ -171,7 +173,7 @@ record Reachability(
   }
 
   /** Probes a UDP port. A blocked WireGuard port only warns until a network uses it. */
-  private static Finding datagram(Verdicts verdicts, boolean encrypted, Listens listens) {
+  private static Finding probeUdp(Verdicts verdicts, boolean encrypted, Listens listens) {
     return verdicts.datagram(
         encrypted ? ENCRYPTED : OVERLAYS,
         Probes.udp(verdicts.at()),

@@ -39,7 +39,7 @@ final class RunningNode {
   private record Swarm(
       String localNodeState, boolean controlAvailable, Optional<List<String>> warnings) {}
 
-  private record Listed(
+  private record NodeSummary(
       String id, Description description, Status status, Optional<Manager> managerStatus) {}
 
   private record Description(Optional<String> hostname) {}
@@ -50,32 +50,32 @@ final class RunningNode {
 
   private record Service(Optional<Ports> endpoint, Spec spec) {}
 
-  private record Ports(Optional<List<Any>> virtualIps) {}
+  private record Ports(Optional<List<NetworkRef>> virtualIps) {}
 
-  private record Spec(Optional<Template> taskTemplate, Optional<List<Any>> networks) {}
+  private record Spec(Optional<Template> taskTemplate, Optional<List<NetworkRef>> networks) {}
 
-  private record Template(Optional<List<Any>> networks) {}
+  private record Template(Optional<List<NetworkRef>> networks) {}
 
-  private record Any(Optional<String> target, Optional<String> addr) {}
+  private record NetworkRef(Optional<String> target, Optional<String> addr) {}
 
   private final NodeOptions options;
   private final Path socket;
   private final DockerClient api;
-  private final boolean answers;
+  private final boolean answersPing;
 
   RunningNode(NodeOptions options) {
     this.options = options;
     this.socket = options.data().resolve("waggle.sock");
     this.api = new DockerClient(socket, LIMIT);
-    this.answers = api.answersPing();
+    this.answersPing = api.answersPing();
   }
 
-  boolean runs() {
-    return answers || options.hasProcess();
+  boolean isRunning() {
+    return answersPing || options.hasProcess();
   }
 
   List<Finding> check(KnownSwarm swarm) {
-    if (!answers) {
+    if (!answersPing) {
       return List.of(notAnswering(swarm));
     }
     try {
@@ -96,7 +96,7 @@ final class RunningNode {
         findings.add(fail(NODE, "its state in the swarm is " + state, docker("info")));
       }
       if (!info.swarm().controlAvailable()) {
-        troubles().forEach(trouble -> findings.add(warn(NODE, trouble, log())));
+        networkErrors().forEach(trouble -> findings.add(warn(NODE, trouble, logCommand())));
       }
       if (findings.isEmpty()) {
         findings.add(ok(NODE, "ready, " + roleText(info.swarm())));
@@ -106,7 +106,8 @@ final class RunningNode {
       }
       return findings;
     } catch (IOException | MalformedJsonException e) {
-      return List.of(fail(NODE, "the node does not answer properly: " + e.getMessage(), log()));
+      return List.of(
+          fail(NODE, "the node does not answer properly: " + e.getMessage(), logCommand()));
     }
   }
 
@@ -118,7 +119,9 @@ final class RunningNode {
     }
     if (options.hasProcess()) {
       return fail(
-          NODE, "the node does not answer at " + socket + ": it is starting, or hangs", log());
+          NODE,
+          "the node does not answer at " + socket + ": it is starting, or hangs",
+          logCommand());
     }
     return swarm.isMember()
         ? fail(
@@ -154,7 +157,7 @@ final class RunningNode {
   }
 
   /** Returns the network problems that a worker's agent reports. Needs the node's user. */
-  private List<String> troubles() {
+  private List<String> networkErrors() {
     try {
       HttpAnswer answer =
           new LocalHttp(AgentSocket.in(options.data())).post(AgentSocket.CONDITION, "{}", LIMIT);
@@ -168,14 +171,14 @@ final class RunningNode {
 
   /** Checks each node's status, which includes its agent's errors, such as unreachable peers. */
   private List<Finding> nodes() {
-    List<Listed> nodes;
+    List<NodeSummary> nodes;
     try {
-      nodes = api.list("/nodes", Listed.class);
+      nodes = api.list("/nodes", NodeSummary.class);
     } catch (IOException e) {
       return List.of(fail("swarm", String.valueOf(e.getMessage()), docker("info")));
     }
     List<Finding> findings = new ArrayList<>();
-    for (Listed node : nodes) {
+    for (NodeSummary node : nodes) {
       String name = node.description().hostname().orElse(node.id());
       String inspect = docker("node inspect --pretty " + quoted(node.id()));
       Optional<String> message =
@@ -199,7 +202,7 @@ final class RunningNode {
   /** Whether it is known that no service uses an overlay. Only a manager can know that. */
   boolean hasNoServiceOnOverlays() {
     try {
-      return answers
+      return answersPing
           && api.list("/services", Service.class).stream()
               .allMatch(
                   service ->
@@ -211,15 +214,15 @@ final class RunningNode {
     }
   }
 
-  private static boolean isNone(Optional<List<Any>> some) {
-    return some.orElse(List.of()).isEmpty();
+  private static boolean isNone(Optional<List<NetworkRef>> refs) {
+    return refs.orElse(List.of()).isEmpty();
   }
 
   private String docker(String command) {
     return "docker -H " + quoted("unix://" + socket) + " " + command;
   }
 
-  private String log() {
+  private String logCommand() {
     return "tail " + quoted(options.data().resolve("log/server.0.log"));
   }
 }

@@ -22,21 +22,22 @@ final class SilentMachines {
         .values()
         .forEach(
             ofOneNode ->
-                off(ofOneNode, swarm).ifPresentOrElse(merged::add, () -> merged.addAll(ofOneNode)));
+                offlineFinding(ofOneNode, swarm)
+                    .ifPresentOrElse(merged::add, () -> merged.addAll(ofOneNode)));
     return merged;
   }
 
   /** Timeouts alone do not show that a machine is off: a firewall may drop everything. */
-  private static Optional<Finding> off(List<Finding> ofOneNode, KnownSwarm swarm) {
+  private static Optional<Finding> offlineFinding(List<Finding> ofOneNode, KnownSwarm swarm) {
     List<Unanswered> ports = ofOneNode.stream().flatMap(one -> one.unanswered().stream()).toList();
-    List<NodeRow> named =
+    List<NodeRow> matches =
         swarm.table().nodes().stream()
             .filter(row -> row.hostname().equals(ofOneNode.get(0).subject()))
             .toList();
-    if (ports.size() < ofOneNode.size() || named.size() != 1) {
+    if (ports.size() < ofOneNode.size() || matches.size() != 1) {
       return Optional.empty();
     }
-    NodeRow node = named.get(0);
+    NodeRow node = matches.get(0);
     if (node.reachable() && ports.stream().noneMatch(Unanswered::noRoute)) {
       return Optional.empty();
     }

@@ -52,7 +52,7 @@ final class Software {
     String server = "Payara Micro " + payara;
     List<String> remedy = new ArrayList<>();
     if (java < JAVA_FOR_MAINTAINED_PAYARA && (rebuilds || payara >= MAINTAINED_PAYARA)) {
-      remedy.add(machine.install(List.of("javac")));
+      remedy.add(machine.installCommand(List.of("javac")));
     }
     if (payara >= MAINTAINED_PAYARA) {
       return remedy.isEmpty()
@@ -81,7 +81,7 @@ final class Software {
           warn(
               "programs",
               "the docker command is not installed",
-              machine.install(List.of("docker"))));
+              machine.installCommand(List.of("docker"))));
     }
     return findings;
   }
@@ -93,7 +93,7 @@ final class Software {
       String text = "no Docker Engine at " + url + " (others: --engine, --runtime process)";
       return machine.program("dockerd").isPresent()
           ? fail(ENGINE, text, start)
-          : fail(ENGINE, text, machine.install(List.of("dockerd")), start);
+          : fail(ENGINE, text, machine.installCommand(List.of("dockerd")), start);
     }
     if (!Files.isWritable(socket)) {
       String user = System.getProperty("user.name");
@@ -120,7 +120,8 @@ final class Software {
     String engine = "Docker Engine " + info.serverVersion();
     String major = info.serverVersion().replaceFirst("\\D.*", "");
     if (major.matches("\\d{1,4}") && Integer.parseInt(major) < OLDEST_ENGINE) {
-      return fail(ENGINE, engine + " is older than 20.10", machine.install(List.of("dockerd")));
+      return fail(
+          ENGINE, engine + " is older than 20.10", machine.installCommand(List.of("dockerd")));
     }
     if (info.swarm().filter(own -> !own.localNodeState().matches("|inactive")).isPresent()) {
       return warn(

@@ -54,7 +54,7 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
               SUBJECT, "the containers' paths could not be tried in time", "waggle doctor"));
     }
     List<Finding> drops =
-        DroppedPacket.in(output).stream().map(DroppedPacket::finding).distinct().toList();
+        DroppedPacket.parse(output).stream().map(DroppedPacket::finding).distinct().toList();
     if (!drops.isEmpty()) {
       return drops;
     }
@@ -74,11 +74,11 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
 
   /** Only warns, because the container may have exited, or have a firewall of its own. */
   private Finding unanswered(Probe probe) {
-    String next =
+    String remedy =
         swarm.table().members().stream()
             .filter(
                 member ->
-                    !isHere(member)
+                    !isLocal(member)
                         && member
                             .addressOn(probe.network().id())
                             .filter(probe.address()::equals)
@@ -88,7 +88,7 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
             .findFirst()
             .orElse("iptables-legacy -S   # its rules are not traced");
     return Finding.warn(
-        SUBJECT, probe.failureText() + ", though no rule here was seen to drop the probe", next);
+        SUBJECT, probe.failureText() + ", though no rule here was seen to drop the probe", remedy);
   }
 
   private List<Probe> probes() {
@@ -106,11 +106,11 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
                     .limit(1)
                     .map(pid -> new Probe(pid, network, network.gateway(), DNS)))
         .limit(MAX_NETWORKS)
-        .flatMap(query -> Stream.concat(Stream.of(query), connects(query.pid(), query.network())))
+        .flatMap(query -> Stream.concat(Stream.of(query), tcpProbes(query.pid(), query.network())))
         .toList();
   }
 
-  private Stream<Probe> connects(String pid, NetworkRow network) {
+  private Stream<Probe> tcpProbes(String pid, NetworkRow network) {
     Stream<MemberRow> serving =
         swarm.table().members().stream()
             .filter(member -> member.duty() == MemberRow.Duty.SERVING && !member.isLease());
@@ -124,7 +124,7 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
     // Probe two tasks, because one may be the probing container itself.
     List<Probe> probes =
         serving
-            .sorted(Comparator.comparing(this::isHere))
+            .sorted(Comparator.comparing(this::isLocal))
             .flatMap(member -> member.addressOn(network.id()).stream())
             .limit(2)
             .map(address -> new Probe(pid, network, address, Reachability.ANY_PORT))
@@ -132,7 +132,7 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
     return probes.size() < 2 ? Stream.empty() : probes.stream();
   }
 
-  private boolean isHere(MemberRow member) {
+  private boolean isLocal(MemberRow member) {
     return swarm.self().filter(self -> self.nodeId().equals(member.node())).isPresent();
   }
 

@@ -1,7 +1,7 @@
 package dev.waggle.cli.doctor;
 
 import dev.waggle.cli.doctor.Finding.Level;
-import dev.waggle.cli.doctor.Probes.Echo;
+import dev.waggle.cli.doctor.Probes.PortReply;
 import dev.waggle.model.net.Ipv6;
 import java.util.List;
 
@@ -34,40 +34,41 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
   }
 
   /** Reports on a TCP port on which a manager must listen. */
-  Finding listener(String purpose, Echo echo) {
+  Finding listener(String purpose, PortReply reply) {
     String port = at + "/tcp (" + purpose + ")";
-    if (echo == Echo.ACCEPTED) {
+    if (reply == PortReply.ACCEPTED) {
       return Finding.ok(name, port + " is open");
     }
-    if (echo == Echo.REFUSED) {
+    if (reply == PortReply.REFUSED) {
       return Finding.fail(
           name,
           port + " refuses: its node is stopped, locked or no manager, or a firewall rejects it",
           onOtherNode("waggle doctor"),
-          open("tcp", Integer.toString(at.port())));
+          allowRule("tcp", Integer.toString(at.port())));
     }
-    return closed(Level.FAIL, "tcp", port, echo, open("tcp", Integer.toString(at.port())));
+    return unreachable(
+        Level.FAIL, "tcp", port, reply, allowRule("tcp", Integer.toString(at.port())));
   }
 
   /** Reports on the port that managers probe to tell a stopped node from a dead machine. */
-  Finding probe(Echo echo) {
-    return echo.isAnswer()
+  Finding probe(PortReply reply) {
+    return reply.isAnswer()
         ? Finding.ok(name, at.host() + " answers the managers' probes")
-        : closed(
+        : unreachable(
             Level.WARN,
             "tcp",
             at + "/tcp (probes; without them a restart of the node moves its tasks)",
-            echo,
-            onOtherNode(reset()));
+            reply,
+            onOtherNode(resetRule()));
   }
 
   /** Reports that a TCP connect through an overlay or the tunnel got a response. */
-  Finding carries(String purpose) {
+  Finding trafficPasses(String purpose) {
     return Finding.ok(name, at + "/udp (" + purpose + ") carries traffic");
   }
 
   /** Reports that a datagram through the overlay got a response, but a TCP connect did not. */
-  Finding blockedBehind(String purpose) {
+  Finding bridgeInputDropped(String purpose) {
     return Finding.fail(
         name,
         at
@@ -78,14 +79,14 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
   }
 
   /** Reports that no probe got a response, although both machines have the network. */
-  Finding carriesNothing(String purpose) {
+  Finding trafficLost(String purpose) {
     return Finding.fail(
             name,
             at
                 + "/udp ("
                 + purpose
                 + ") carries nothing: the machine is off, or a firewall on either side blocks it",
-            open("udp", Integer.toString(at.port())),
+            allowRule("udp", Integer.toString(at.port())),
             rule("udp", at.host(), Integer.toString(at.port())) + "   # here")
         .unansweredAt(at.port() + "/udp", false);
   }
@@ -95,33 +96,34 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
    *
    * @param ifBlocked the severity of a blocked port
    */
-  Finding datagram(String purpose, Echo echo, Listens listens, Level ifBlocked) {
+  Finding datagram(String purpose, PortReply reply, Listens listens, Level ifBlocked) {
     String port = at + "/udp (" + purpose + ")";
-    String open = open("udp", Integer.toString(at.port()));
-    if (echo == Echo.REFUSED && listens == Listens.YES) {
-      return new Finding(ifBlocked, name, port + " is rejected by a firewall", List.of(open));
+    String remedy = allowRule("udp", Integer.toString(at.port()));
+    if (reply == PortReply.REFUSED && listens == Listens.YES) {
+      return new Finding(ifBlocked, name, port + " is rejected by a firewall", List.of(remedy));
     }
-    if (echo.isAnswer()) {
+    if (reply.isAnswer()) {
       return Finding.ok(name, port + " is not dropped; traffic can be tried once both have a task");
     }
-    if (echo == Echo.NOT_SENT) {
+    if (reply == PortReply.NOT_SENT) {
       return Finding.unknown(
           name, port + ": this machine does not send the probe", "sudo waggle doctor");
     }
-    if (echo == Echo.SILENCE && listens != Listens.NO) {
+    if (reply == PortReply.SILENCE && listens != Listens.NO) {
       return Finding.unknown(
               name,
               port
                   + " is silent: it is in use or blocked. Run this again when both have a task on such a network",
-              open)
+              remedy)
           .unansweredAt(at.port() + "/udp", false);
     }
-    return closed(ifBlocked, "udp", port, echo, open);
+    return unreachable(ifBlocked, "udp", port, reply, remedy);
   }
 
-  private Finding closed(Level level, String protocol, String port, Echo echo, String open) {
+  private Finding unreachable(
+      Level level, String protocol, String port, PortReply reply, String remedy) {
     String host = Finding.quoted(at.host());
-    return switch (echo) {
+    return switch (reply) {
       case NO_SUCH_HOST ->
           new Finding(level, name, port + ": unknown host", List.of("getent hosts " + host));
       case NOT_SENT ->
@@ -135,42 +137,42 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
                   level,
                   name,
                   port + " is not reachable: the machine is off, or a firewall blocks it",
-                  List.of(open))
-              .unansweredAt(at.port() + "/" + protocol, echo == Echo.UNREACHABLE);
+                  List.of(remedy))
+              .unansweredAt(at.port() + "/" + protocol, reply == PortReply.UNREACHABLE);
     };
   }
 
-  private String open(String protocol, String ports) {
+  private String allowRule(String protocol, String ports) {
     return onOtherNode(rule(protocol, source, ports));
   }
 
   private String rule(String protocol, String from, String ports) {
     String sender = Finding.quoted(from);
-    boolean six = Ipv6.is(sender);
+    boolean ipv6 = Ipv6.isIpv6(sender);
     return switch (firewall) {
       case UFW -> "ufw allow proto %s from %s to any port %s".formatted(protocol, sender, ports);
       case FIREWALLD ->
           ("firewall-cmd --permanent --add-rich-rule='rule family=%s source address=%s port port=%s"
                   + " protocol=%s accept' && firewall-cmd --reload")
-              .formatted(six ? "ipv6" : "ipv4", sender, ports.replace(':', '-'), protocol);
+              .formatted(ipv6 ? "ipv6" : "ipv4", sender, ports.replace(':', '-'), protocol);
       case IPTABLES ->
           "%s -I INPUT -p %s -s %s --dport %s -j ACCEPT"
-              .formatted(six ? "ip6tables" : "iptables", protocol, sender, ports);
+              .formatted(ipv6 ? "ip6tables" : "iptables", protocol, sender, ports);
     };
   }
 
   /** Returns a rule that rejects probes with a TCP reset, which proves the machine alive. */
-  private String reset() {
-    boolean six = Ipv6.is(source);
+  private String resetRule() {
+    boolean ipv6 = Ipv6.isIpv6(source);
     return switch (firewall) {
       case UFW -> "ufw reject proto tcp from %s to any port 32768:60999".formatted(source);
       case FIREWALLD ->
           ("firewall-cmd --permanent --add-rich-rule='rule priority=32767 family=%s source address=%s"
                   + " protocol value=tcp reject type=tcp-reset' && firewall-cmd --reload")
-              .formatted(six ? "ipv6" : "ipv4", source);
+              .formatted(ipv6 ? "ipv6" : "ipv4", source);
       case IPTABLES ->
           "%s -I INPUT -p tcp --syn -s %s --dport 32768:60999 -j REJECT --reject-with tcp-reset"
-              .formatted(six ? "ip6tables" : "iptables", source);
+              .formatted(ipv6 ? "ip6tables" : "iptables", source);
     };
   }
 

@@ -25,21 +25,21 @@ import java.util.stream.Stream;
 final class ClusterVolumeSteps {
   private ClusterVolumeSteps() {}
 
-  /** Returns a step per volume. {@code earlier} must include the steps for secrets. */
-  static List<Step> of(Inventory docker, Inventory here, List<Step> earlier) {
+  /** Returns a step per volume. {@code priorSteps} must include the steps for secrets. */
+  static List<Step> of(Inventory docker, Inventory waggle, List<Step> priorSteps) {
     return docker.volumes().stream()
         .map(
-            old ->
-                here.volumes().stream()
-                    .filter(own -> own.name().equalsIgnoreCase(old.name()))
+            source ->
+                waggle.volumes().stream()
+                    .filter(target -> target.name().equalsIgnoreCase(source.name()))
                     .findFirst()
-                    .map(own -> compared(old, docker, own, here))
-                    .orElseGet(() -> created(request(old, docker), here, earlier)))
+                    .map(target -> compare(source, docker, target, waggle))
+                    .orElseGet(() -> createStep(request(source, docker), waggle, priorSteps)))
         .toList();
   }
 
   /** Returns the cluster volumes in Docker's swarm that the service may mount. */
-  static List<Step.Subject> needs(ServiceSpec spec, Inventory docker) {
+  static List<Step.Subject> dependencies(ServiceSpec spec, Inventory docker) {
     List<String> sources =
         References.container(spec).mountsOrEmpty().stream()
             .filter(Mount::isCluster)
@@ -54,31 +54,32 @@ final class ClusterVolumeSteps {
         .toList();
   }
 
-  private static Step created(VolumeCreateRequest request, Inventory here, List<Step> earlier) {
-    String lacking =
+  private static Step createStep(
+      VolumeCreateRequest request, Inventory waggle, List<Step> priorSteps) {
+    String missing =
         request.clusterVolumeSpec().secrets().orElse(List.of()).stream()
-            .map(used -> new Step.Subject(Kind.SECRET, used.secret().orElse("")))
+            .map(ref -> new Step.Subject(Kind.SECRET, ref.secret().orElse("")))
             .filter(
                 secret ->
-                    here.secret(secret.name()).isEmpty()
-                        && earlier.stream()
-                            .noneMatch(step -> step.subject().equals(secret) && step.changes()))
+                    waggle.secret(secret.name()).isEmpty()
+                        && priorSteps.stream()
+                            .noneMatch(step -> step.subject().equals(secret) && step.hasChanges()))
             .map(Step.Subject::toString)
             .collect(Collectors.joining(", "));
-    return lacking.isEmpty()
+    return missing.isEmpty()
         ? Step.of(Kind.VOLUME, request.name(), Action.CREATE, request.driver())
-            .noting(
+            .withNotes(
                 List.of(
                     "Both swarms have the same storage: docker volume rm in either deletes the data."))
-            .writing(Step.Write.post("/volumes/create", request))
-        : Step.of(Kind.VOLUME, request.name(), Action.WAITS, "for " + lacking);
+            .withWrites(Step.Write.post("/volumes/create", request))
+        : Step.of(Kind.VOLUME, request.name(), Action.WAITS, "for " + missing);
   }
 
-  private static Step compared(
-      VolumeInspect old, Inventory docker, VolumeInspect own, Inventory here) {
+  private static Step compare(
+      VolumeInspect source, Inventory docker, VolumeInspect target, Inventory waggle) {
     List<String> differences =
-        new ArrayList<>(Differences.between(request(old, docker), request(own, here)));
-    if (Stream.of(old, own)
+        new ArrayList<>(Differences.between(request(source, docker), request(target, waggle)));
+    if (Stream.of(source, target)
             .flatMap(
                 one ->
                     one
@@ -92,7 +93,7 @@ final class ClusterVolumeSteps {
       differences.add(
           "Its plugin has given it other storage than in Docker: copy the data yourself.");
     }
-    return Step.compared(Kind.VOLUME, old.name(), differences);
+    return Step.ofDiff(Kind.VOLUME, source.name(), differences);
   }
 
   private static VolumeCreateRequest request(VolumeInspect volume, Inventory swarm) {
@@ -103,18 +104,18 @@ final class ClusterVolumeSteps {
         volume.options().orElse(Map.of()),
         volume.labels().orElse(Map.of()),
         spec.withSecrets(
-            spec.secrets().map(all -> all.stream().map(used -> byName(used, swarm)).toList())));
+            spec.secrets().map(all -> all.stream().map(ref -> byName(ref, swarm)).toList())));
   }
 
-  private static VolumeSecret byName(VolumeSecret used, Inventory swarm) {
+  private static VolumeSecret byName(VolumeSecret ref, Inventory swarm) {
     return new VolumeSecret(
-        used.key(),
+        ref.key(),
         swarm.secrets().stream()
-            .filter(secret -> used.secret().equals(Optional.of(secret.key())))
+            .filter(secret -> ref.secret().equals(Optional.of(secret.key())))
             .map(Secret::name)
             .findFirst()
-            .or(used::secret),
-        used.extra());
+            .or(ref::secret),
+        ref.extra());
   }
 
   private static VolumeSpec spec(VolumeInspect volume) {

@@ -17,7 +17,7 @@ final class Constraints {
     return spec.taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
   }
 
-  static ServiceSpec replaced(ServiceSpec spec, List<String> constraints) {
+  static ServiceSpec replace(ServiceSpec spec, List<String> constraints) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     return constraints.equals(of(spec))
         ? spec
@@ -26,7 +26,7 @@ final class Constraints {
   }
 
   /** Parses a constraint. Empty unless its key is {@code node.id}. */
-  static Optional<Constraint> onNodeId(String expression) {
+  static Optional<Constraint> parseNodeId(String expression) {
     return ConstraintParser.parseAll(List.of(expression))
         .map(all -> all.get(0))
         .filter(constraint -> constraint.key().equalsIgnoreCase("node.id"));
@@ -40,7 +40,7 @@ final class Constraints {
 
   /** Rewrites a node id constraint to use the hostname, because ids differ between swarms. */
   static String byHostname(String expression, Inventory swarm) {
-    return onNodeId(expression)
+    return parseNodeId(expression)
         .flatMap(
             onId ->
                 node(onId, swarm)
@@ -49,7 +49,7 @@ final class Constraints {
   }
 
   static ServiceSpec byHostname(ServiceSpec spec, Inventory swarm) {
-    return replaced(spec, of(spec).stream().map(one -> byHostname(one, swarm)).toList());
+    return replace(spec, of(spec).stream().map(one -> byHostname(one, swarm)).toList());
   }
 
   /** Returns whether the node meets all constraints. The API has its role only in the spec. */

@@ -16,13 +16,13 @@ final class Differences {
   private static final Set<String> UNORDERED =
       Set.of("Env", "Mounts", "Secrets", "Configs", "Ports", "Networks", "Constraints");
 
-  private static final Set<String> SHOWN = Set.of("Image", "Subnet", "Gateway", "Driver");
+  private static final Set<String> SAFE_TO_PRINT = Set.of("Image", "Subnet", "Gateway", "Driver");
 
   private Differences() {}
 
-  static List<String> between(Object docker, Object here) {
+  static List<String> between(Object docker, Object waggle) {
     List<String> found = new ArrayList<>();
-    compare("", "", tree(docker), tree(here), found);
+    compare("", "", tree(docker), tree(waggle), found);
     return found;
   }
 
@@ -31,21 +31,27 @@ final class Differences {
   }
 
   private static void compare(
-      String path, String key, @Nullable Object docker, @Nullable Object here, List<String> found) {
-    if (docker instanceof Map<?, ?> left && here instanceof Map<?, ?> right) {
+      String path,
+      String key,
+      @Nullable Object docker,
+      @Nullable Object waggle,
+      List<String> found) {
+    if (docker instanceof Map<?, ?> left && waggle instanceof Map<?, ?> right) {
       Set<String> keys = new TreeSet<>();
       left.keySet().forEach(name -> keys.add(name.toString()));
       right.keySet().forEach(name -> keys.add(name.toString()));
       for (String name : keys) {
-        String below = path.isEmpty() ? name : path + "." + name;
-        compare(below, name, left.get(name), right.get(name), found);
+        String childPath = path.isEmpty() ? name : path + "." + name;
+        compare(childPath, name, left.get(name), right.get(name), found);
       }
-    } else if (!Objects.equals(canonical(key, docker), canonical(key, here))) {
-      boolean shown = SHOWN.contains(key) || docker instanceof Number || docker instanceof Boolean;
-      if (docker == null || here == null) {
+    } else if (!Objects.equals(canonical(key, docker), canonical(key, waggle))) {
+      boolean printable =
+          SAFE_TO_PRINT.contains(key) || docker instanceof Number || docker instanceof Boolean;
+      if (docker == null || waggle == null) {
         found.add(path + (docker == null ? " is set only here" : " is set only in Docker"));
       } else {
-        found.add(path + (shown ? " is " + here + " here, " + docker + " in Docker" : " differs"));
+        found.add(
+            path + (printable ? " is " + waggle + " here, " + docker + " in Docker" : " differs"));
       }
     }
   }

@@ -48,7 +48,7 @@ public final class ImportCommand extends SwarmCommand {
       Failure.require(
           from.isEmpty() && save.isEmpty() && !withoutTasks && !newSubnets,
           "import --start takes only --apply and names");
-      carryOut(target.local(call).socket(), here -> StartPlan.of(here, names), report);
+      runPlan(target.local(call).socket(), waggle -> StartPlan.of(waggle, names), report);
       return 0;
     }
     Failure.require(
@@ -59,18 +59,18 @@ public final class ImportCommand extends SwarmCommand {
         !from.contains("://") || from.matches("unix:///\\S+"), "--from is not unix:///PATH");
     if (save.isEmpty()) {
       Path socket = target.local(call).socket();
-      carryOut(socket, new ImportPlan(docker(report), withoutTasks, newSubnets)::steps, report);
+      runPlan(socket, new ImportPlan(readDocker(report), withoutTasks, newSubnets)::steps, report);
     } else {
-      boolean alone = save.size() == 1 && !apply && !withoutTasks && !newSubnets;
-      Failure.require(alone, "import --save takes only --from");
+      boolean onlySave = save.size() == 1 && !apply && !withoutTasks && !newSubnets;
+      Failure.require(onlySave, "import --save takes only --from");
       save(Path.of(save.get(0)), report);
     }
     return 0;
   }
 
-  private Inventory docker(Report report) {
+  private Inventory readDocker(Report report) {
     if (from.startsWith(UNIX)) {
-      return new SwarmReader(Path.of(from.substring(UNIX.length()))).everything();
+      return new SwarmReader(Path.of(from.substring(UNIX.length()))).readWithTasks();
     }
     InventoryFile file = InventoryFile.load(Path.of(from));
     report.line("Docker's swarm as it was at " + file.savedAt() + ":");
@@ -78,9 +78,9 @@ public final class ImportCommand extends SwarmCommand {
   }
 
   private void save(Path file, Report report) {
-    Inventory docker = docker(report);
+    Inventory docker = readDocker(report);
     InventoryFile.save(docker, Instant.now().truncatedTo(ChronoUnit.SECONDS), file);
-    report.steps(PayloadSteps.toFetch(docker));
+    report.steps(PayloadSteps.secretCopySteps(docker));
     report.line(
         "Saved %s, %s, %s and %s in %s. Guard it: it has their environments and contents."
             .formatted(
@@ -91,21 +91,21 @@ public final class ImportCommand extends SwarmCommand {
                 file));
   }
 
-  private void carryOut(Path socket, Importer.Planner planner, Report report) {
+  private void runPlan(Path socket, Importer.Planner planner, Report report) {
     Importer importer = new Importer(socket);
-    List<Step> steps = planner.steps(importer.here());
+    List<Step> steps = planner.steps(importer.inventory());
     report.steps(steps);
     report.line("");
-    List<String> credentials = ServiceNotes.onCredentials(steps);
+    List<String> credentials = ServiceNotes.credentialsNote(steps);
     credentials.forEach(report::line);
-    ServiceNotes.onIpv6(steps).ifPresent(report::line);
+    ServiceNotes.ipv6Note(steps).ifPresent(report::line);
     if (!credentials.isEmpty()
         || steps.stream().flatMap(step -> step.notes().stream()).anyMatch(n -> n.startsWith(" "))) {
       report.line(
           "The docker lines are for this swarm: export DOCKER_HOST="
-              + Text.quoted(UNIX + Target.real(socket)));
+              + Text.quoted(UNIX + Target.realPath(socket)));
     }
-    long changes = steps.stream().filter(Step::changes).count();
+    long changes = steps.stream().filter(Step::hasChanges).count();
     if (!apply) {
       report.line(
           changes == 0
@@ -116,18 +116,19 @@ public final class ImportCommand extends SwarmCommand {
     Importer.Outcome outcome = importer.apply(steps, planner);
     report.steps(outcome.refused());
     report.line("Applied " + Words.count(outcome.done().size(), "change") + ".");
-    long stopped = importer.here().services().stream().filter(it -> Stopped.is(it.spec())).count();
+    long stopped =
+        importer.inventory().services().stream().filter(it -> Stopped.isStopped(it.spec())).count();
     if (stopped > 0) {
       report.line(
           "Still stopped: " + Words.count(stopped, "service") + ". See: waggle import --start");
     }
-    long left =
+    long skipped =
         outcome.refused().size()
-            + steps.stream().map(Step::action).filter(Action::leavesOut).count();
-    if (left > 0) {
+            + steps.stream().map(Step::action).filter(Action::isSkipped).count();
+    if (skipped > 0) {
       throw new Failure(
           "left out "
-              + Words.count(left, "object")
+              + Words.count(skipped, "object")
               + ": do what the rows above say, and run this again");
     }
   }

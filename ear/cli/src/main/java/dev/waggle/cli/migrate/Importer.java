@@ -21,7 +21,7 @@ final class Importer {
   private static final int ATTEMPTS = 3;
 
   interface Planner {
-    List<Step> steps(Inventory here);
+    List<Step> steps(Inventory waggle);
   }
 
   /**
@@ -49,8 +49,8 @@ final class Importer {
     this.reader = new SwarmReader(socket);
   }
 
-  Inventory here() {
-    return reader.objects();
+  Inventory inventory() {
+    return reader.readObjects();
   }
 
   /**
@@ -58,32 +58,34 @@ final class Importer {
    *
    * @throws Failure if the outcome of a write is unknown; no further request is sent
    */
-  Outcome apply(List<Step> shown, Planner planner) {
-    Outcome outcome = applyWithRetries(shown, planner);
-    List<String> claimed =
+  Outcome apply(List<Step> plan, Planner planner) {
+    Outcome outcome = applyWithRetries(plan, planner);
+    List<String> toStart =
         outcome.done().stream()
             .filter(step -> step.service().filter(Stopped::isStarting).isPresent())
             .map(step -> step.subject().name())
             .toList();
-    if (claimed.isEmpty()) {
+    if (toStart.isEmpty()) {
       return outcome;
     }
-    Planner starts = here -> StartPlan.of(here, claimed);
+    Planner starts = waggle -> StartPlan.of(waggle, toStart);
     List<Step> refused = new ArrayList<>(outcome.refused());
-    refused.addAll(applyWithRetries(starts.steps(here()), starts).refused());
+    refused.addAll(applyWithRetries(starts.steps(inventory()), starts).refused());
     return new Outcome(outcome.done(), refused);
   }
 
-  private Outcome applyWithRetries(List<Step> shown, Planner planner) {
+  private Outcome applyWithRetries(List<Step> plan, Planner planner) {
     List<Step> done = new ArrayList<>();
-    List<Step> refused = attempt(shown, done);
+    List<Step> refused = attempt(plan, done);
     for (int i = 1; i < ATTEMPTS && !refused.isEmpty(); i++) {
-      Set<Step.Subject> open = new HashSet<>();
-      refused.forEach(step -> open.add(step.subject()));
-      List<Step> again =
-          planner.steps(here()).stream().filter(step -> open.contains(step.subject())).toList();
-      refused = attempt(again, done);
-      again.stream().filter(step -> step.action().leavesOut()).forEach(refused::add);
+      Set<Step.Subject> pending = new HashSet<>();
+      refused.forEach(step -> pending.add(step.subject()));
+      List<Step> retries =
+          planner.steps(inventory()).stream()
+              .filter(step -> pending.contains(step.subject()))
+              .toList();
+      refused = attempt(retries, done);
+      retries.stream().filter(step -> step.action().isSkipped()).forEach(refused::add);
     }
     return new Outcome(done, refused);
   }
@@ -91,14 +93,14 @@ final class Importer {
   private List<Step> attempt(List<Step> steps, List<Step> done) {
     List<Step> refused = new ArrayList<>();
     Optional<Inventory> ids = Optional.empty();
-    for (Step step : steps.stream().filter(Step::changes).toList()) {
+    for (Step step : steps.stream().filter(Step::hasChanges).toList()) {
       try {
         for (Write write : step.writes()) {
           send(write);
         }
         if (step.service().isPresent()) {
           // Services come last, so their networks, secrets and configs have ids by now.
-          ids = ids.isPresent() ? ids : Optional.of(here());
+          ids = ids.isPresent() ? ids : Optional.of(inventory());
           create(step.service().get(), ids.get());
         }
         done.add(step);
@@ -111,13 +113,13 @@ final class Importer {
   }
 
   /** Checks the networks first, because the swarm would try an unknown name as an id prefix. */
-  private void create(ServiceSpec named, Inventory here) throws Refused {
-    for (String network : References.networks(named)) {
-      if (here.network(network).isEmpty()) {
+  private void create(ServiceSpec spec, Inventory waggle) throws Refused {
+    for (String network : References.networks(spec)) {
+      if (waggle.network(network).isEmpty()) {
         throw new Refused("network " + network + " not found");
       }
     }
-    send(Write.post("/services/create", References.byId(named, here)));
+    send(Write.post("/services/create", References.byId(spec, waggle)));
   }
 
   private void send(Write write) throws Refused {

@@ -31,7 +31,7 @@ record Inventory(
     List<Config> configs,
     List<Secret> secrets,
     List<Service> services,
-    List<Placed> tasks,
+    List<PlacedTask> tasks,
     List<VolumeInspect> volumes) {
 
   /** The swarm object, without the join tokens. */
@@ -51,7 +51,7 @@ record Inventory(
     }
   }
 
-  record Placed(String service, String hostname, String container, boolean running) {}
+  record PlacedTask(String service, String hostname, String container, boolean running) {}
 
   /** Names are unique without regard to case, in both swarms. */
   Optional<Service> service(String name) {
@@ -91,7 +91,7 @@ record Inventory(
         : alive;
   }
 
-  List<Placed> tasksOf(Service service) {
+  List<PlacedTask> tasksOf(Service service) {
     return tasks.stream().filter(task -> task.service().equals(service.name())).toList();
   }
 

@@ -35,84 +35,89 @@ final class NetworkSteps {
   private static final int LONGEST_PREFIX = 29;
 
   private final Inventory docker;
-  private final Inventory here;
+  private final Inventory waggle;
   private final boolean newSubnets;
 
   /** This swarm's networks that the import keeps, so their subnets stay in use. */
-  private final List<NetworkInspect> staying;
+  private final List<NetworkInspect> keptNetworks;
 
-  NetworkSteps(Inventory docker, Inventory here, boolean newSubnets) {
+  NetworkSteps(Inventory docker, Inventory waggle, boolean newSubnets) {
     this.docker = docker;
-    this.here = here;
+    this.waggle = waggle;
     this.newSubnets = newSubnets;
-    this.staying = new ArrayList<>(here.networks());
+    this.keptNetworks = new ArrayList<>(waggle.networks());
   }
 
   /** Ingress comes first, as it may free a subnet. Networks that get a new subnet come last. */
   List<Step> all() {
     List<Step> steps = new ArrayList<>();
-    docker.ingress().map(old -> fitted(old, this::ingress)).ifPresent(steps::add);
+    docker.ingress().map(old -> withFittingPools(old, this::ingress)).ifPresent(steps::add);
     docker.networks().stream()
         .filter(network -> !network.ingress())
         .sorted(Comparator.comparing(network -> !keepsSubnet(network)))
-        .map(old -> fitted(old, this::network))
+        .map(old -> withFittingPools(old, this::network))
         .forEach(steps::add);
     return steps;
   }
 
-  private Step fitted(NetworkInspect old, Function<NetworkInspect, Step> step) {
-    CarriedPools carried =
-        CarriedPools.of(
-            old, Stream.concat(docker.networks().stream(), here.networks().stream()).toList());
-    return step.apply(carried.network()).noting(carried.notes());
+  private Step withFittingPools(NetworkInspect old, Function<NetworkInspect, Step> step) {
+    ImportedPools imported =
+        ImportedPools.of(
+            old, Stream.concat(docker.networks().stream(), waggle.networks().stream()).toList());
+    return step.apply(imported.network()).withNotes(imported.notes());
   }
 
   private Step network(NetworkInspect old) {
-    return here.network(old.name()).map(own -> compared(old, own)).orElseGet(() -> created(old));
+    return waggle
+        .network(old.name())
+        .map(target -> compare(old, target))
+        .orElseGet(() -> createStep(old));
   }
 
   private Step ingress(NetworkInspect old) {
-    Optional<NetworkInspect> present = here.ingress();
+    Optional<NetworkInspect> present = waggle.ingress();
     if (present.isEmpty()) {
-      return created(old);
+      return createStep(old);
     }
-    NetworkInspect own = present.get();
-    Step compared = compared(old, own);
+    NetworkInspect target = present.get();
+    Step comparison = compare(old, target);
     boolean used =
-        here.services().stream()
+        waggle.services().stream()
             .anyMatch(
                 it -> it.spec().endpointSpec().filter(EndpointSpec::needsIngress).isPresent());
-    if (compared.action() == Action.SAME || used || !isDefaultIngress(own, here.swarm())) {
-      return compared;
+    if (comparison.action() == Action.SAME || used || !isDefaultIngress(target, waggle.swarm())) {
+      return comparison;
     }
-    staying.remove(own);
-    Step created = created(old);
-    if (!created.changes()) {
-      staying.add(own);
-      return compared.noting(List.of("Docker's cannot be copied: " + created.summary() + "."));
+    keptNetworks.remove(target);
+    Step creation = createStep(old);
+    if (!creation.hasChanges()) {
+      keptNetworks.add(target);
+      return comparison.withNotes(
+          List.of("Docker's cannot be copied: " + creation.summary() + "."));
     }
-    return created
-        .noting(List.of("It replaces this swarm's default ingress network."))
-        .writing(new Write("/networks/" + own.id(), Optional.empty()), created.writes().get(0));
+    return creation
+        .withNotes(List.of("It replaces this swarm's default ingress network."))
+        .withWrites(
+            new Write("/networks/" + target.id(), Optional.empty()), creation.writes().get(0));
   }
 
-  private Step compared(NetworkInspect old, NetworkInspect own) {
+  private Step compare(NetworkInspect old, NetworkInspect target) {
     // No manager shows the options and pools of a network with a local driver.
     boolean subnets = isOverlay(old) && keepsSubnet(old);
-    NetworkInspect shown =
-        isOverlay(old) ? old : old.withOptions(own.options()).withIpam(own.ipam());
-    return Step.compared(
+    NetworkInspect comparable =
+        isOverlay(old) ? old : old.withOptions(target.options()).withIpam(target.ipam());
+    return Step.ofDiff(
         Kind.NETWORK,
         old.name(),
         Differences.between(
-            request(shown, subnets), request(CarriedPools.comparable(own), subnets)));
+            request(comparable, subnets), request(ImportedPools.comparable(target), subnets)));
   }
 
-  private Step created(NetworkInspect old) {
+  private Step createStep(NetworkInspect old) {
     Optional<String> refusal = unsupported(old).or(() -> overlap(old));
     if (refusal.isPresent()) {
       return Step.of(Kind.NETWORK, old.name(), Action.REFUSED, refusal.get())
-          .noting(List.of("Create a network of this name yourself, and its services follow."));
+          .withNotes(List.of("Create a network of this name yourself, and its services follow."));
     }
     String summary =
         old.driver()
@@ -121,8 +126,8 @@ final class NetworkSteps {
                 .map(pool -> " " + pool.subnet().orElse(""))
                 .collect(Collectors.joining());
     return Step.of(Kind.NETWORK, old.name(), Action.CREATE, summary)
-        .noting(notes(old))
-        .writing(Write.post("/networks/create", request(old, keepsSubnet(old))));
+        .withNotes(notes(old))
+        .withWrites(Write.post("/networks/create", request(old, keepsSubnet(old))));
   }
 
   private static List<String> notes(NetworkInspect old) {
@@ -158,9 +163,9 @@ final class NetworkSteps {
     String advice = isFromPool(old, docker.swarm()) ? ": --new-subnets chooses another" : "";
     return wanted.flatMap(
         subnet ->
-            staying.stream()
-                .filter(own -> subnet(own).filter(subnet::overlaps).isPresent())
-                .map(own -> subnet + " overlaps the network " + own.name() + " here" + advice)
+            keptNetworks.stream()
+                .filter(target -> subnet(target).filter(subnet::overlaps).isPresent())
+                .map(target -> subnet + " overlaps the network " + target.name() + " here" + advice)
                 .findFirst());
   }
 
@@ -202,7 +207,7 @@ final class NetworkSteps {
             network.ipam().options(),
             Optional.of(withSubnets ? pools(network) : List.of()),
             Extra.NONE);
-    boolean configured = !network.configFrom().network().orElse("").isEmpty();
+    boolean hasConfigFrom = !network.configFrom().network().orElse("").isEmpty();
     return new NetworkCreateRequest(
         Optional.of(network.name()),
         Optional.empty(),
@@ -210,19 +215,19 @@ final class NetworkSteps {
         Optional.of("swarm"),
         Optional.empty(),
         Optional.of(network.enableIpv6()),
-        Optional.of(ipam).filter(any -> !configured),
+        Optional.of(ipam).filter(any -> !hasConfigFrom),
         Optional.of(network.internal()),
         Optional.of(network.attachable()),
         Optional.of(network.ingress()),
         Optional.empty(),
-        Optional.of(network.configFrom()).filter(any -> configured),
+        Optional.of(network.configFrom()).filter(any -> hasConfigFrom),
         Optional.of(options(network)),
         Optional.of(network.labels().orElse(Map.of())),
         Extra.NONE);
   }
 
   /** Fills in the options and pools of a local-driver network from a spec found in a task. */
-  static NetworkInspect completed(NetworkInspect network, Map<String, NetworkSpec> specs) {
+  static NetworkInspect withTaskDetails(NetworkInspect network, Map<String, NetworkSpec> specs) {
     NetworkSpec spec = specs.get(network.id());
     if (spec == null || isOverlay(network)) {
       return network;

@@ -13,69 +13,70 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Plans the import of node labels, matching nodes by {@link Machine}. Role and availability are
+ * Plans the import of node labels, matching nodes by {@link NodeMatch}. Role and availability are
  * only reported: operators drain and demote Docker's nodes in order to migrate them, and a later
  * import must not copy that state.
  */
 final class NodeSteps {
   private NodeSteps() {}
 
-  static List<Step> of(Inventory docker, Inventory here) {
+  static List<Step> of(Inventory docker, Inventory waggle) {
     return docker.nodes().stream()
         .map(Node::hostname)
         .distinct()
-        .map(name -> step(name, docker, here))
+        .map(name -> step(name, docker, waggle))
         .toList();
   }
 
-  private static Step step(String name, Inventory docker, Inventory here) {
+  private static Step step(String name, Inventory docker, Inventory waggle) {
     if (docker.nodesNamed(name).size() > 1) {
       return Step.of(Kind.NODE, name, Action.DIFFERS, "")
-          .noting(List.of("Several nodes have this host name: copy their labels yourself."));
+          .withNotes(List.of("Several nodes have this host name: copy their labels yourself."));
     }
     Node old = docker.nodesNamed(name).get(0);
-    Machine machine = Machine.of(old, docker, here);
-    if (machine.named().size() > 1) {
-      return Step.compared(Kind.NODE, name, List.of(machine.whyUnmatched()));
+    NodeMatch machine = NodeMatch.of(old, docker, waggle);
+    if (machine.sameName().size() > 1) {
+      return Step.ofDiff(Kind.NODE, name, List.of(machine.whyUnmatched()));
     }
-    if (machine.named().isEmpty()) {
-      String was = old.spec().wantedRole().apiName() + ", " + availability(old).apiName();
-      return Step.of(Kind.NODE, name, Action.LATER, "has not joined; in Docker: " + was);
+    if (machine.sameName().isEmpty()) {
+      String oldState = old.spec().wantedRole().apiName() + ", " + availability(old).apiName();
+      return Step.of(Kind.NODE, name, Action.LATER, "has not joined; in Docker: " + oldState);
     }
-    Node node = machine.named().get(0);
+    Node node = machine.sameName().get(0);
     Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
     List<String> added = new ArrayList<>();
     List<String> notes = new ArrayList<>();
     new TreeMap<>(old.spec().labelsOrEmpty())
         .forEach(
             (key, value) -> {
-              String own = labels.putIfAbsent(key, value);
-              if (own == null) {
+              String current = labels.putIfAbsent(key, value);
+              if (current == null) {
                 added.add(key);
-              } else if (!own.equals(value)) {
-                notes.add("The label " + key + " is " + own + " here, " + value + " in Docker.");
+              } else if (!current.equals(value)) {
+                notes.add(
+                    "The label " + key + " is " + current + " here, " + value + " in Docker.");
               }
             });
     notes.addAll(otherDifferences(old, node));
-    if (machine.known().isEmpty() && !(added.isEmpty() && notes.isEmpty())) {
-      return Step.compared(Kind.NODE, name, List.of(machine.whyUnmatched()))
-          .noting(added.isEmpty() ? List.of() : List.of(line(node, added, labels)))
-          .noting(notes);
+    if (machine.match().isEmpty() && !(added.isEmpty() && notes.isEmpty())) {
+      return Step.ofDiff(Kind.NODE, name, List.of(machine.whyUnmatched()))
+          .withNotes(added.isEmpty() ? List.of() : List.of(labelCommand(node, added, labels)))
+          .withNotes(notes);
     }
     if (added.isEmpty()) {
-      return Step.compared(Kind.NODE, name, notes);
+      return Step.ofDiff(Kind.NODE, name, notes);
     }
     String path = "/nodes/" + node.key() + "/update?version=" + node.version().index();
     return Step.of(
             Kind.NODE,
             name,
             Action.UPDATE,
-            "add labels " + String.join(", ", added) + " to " + Machine.describe(node))
-        .noting(notes)
-        .writing(Write.post(path, node.spec().withLabels(labels)));
+            "add labels " + String.join(", ", added) + " to " + NodeMatch.describe(node))
+        .withNotes(notes)
+        .withWrites(Write.post(path, node.spec().withLabels(labels)));
   }
 
-  private static String line(Node node, List<String> keys, Map<String, String> labels) {
+  private static String labelCommand(Node node, List<String> keys, Map<String, String> labels) {
     return keys.stream()
         .map(key -> "--label-add " + Text.quoted(key + "=" + labels.get(key)) + " ")
         .collect(Collectors.joining("", "  docker node update ", node.key()));

@@ -25,41 +25,41 @@ final class PayloadSteps {
 
   private PayloadSteps() {}
 
-  static List<Step> of(Inventory docker, Inventory here) {
+  static List<Step> of(Inventory docker, Inventory waggle) {
     return Stream.concat(
-            docker.configs().stream().map(config -> config(config.spec(), here)),
-            docker.secrets().stream().map(secret -> secret(secret.spec(), here)))
+            docker.configs().stream().map(config -> config(config.spec(), waggle)),
+            docker.secrets().stream().map(secret -> secret(secret.spec(), waggle)))
         .toList();
   }
 
-  private static Step config(ConfigSpec spec, Inventory here) {
+  private static Step config(ConfigSpec spec, Inventory waggle) {
     String name = spec.nameOrEmpty();
-    Optional<ConfigSpec> own = here.config(name).map(config -> config.spec());
-    if (own.isPresent()) {
-      return Step.compared(
-          Kind.CONFIG, name, Differences.between(SpecNormalizer.config(spec), own.get()));
+    Optional<ConfigSpec> existing = waggle.config(name).map(config -> config.spec());
+    if (existing.isPresent()) {
+      return Step.ofDiff(
+          Kind.CONFIG, name, Differences.between(SpecNormalizer.config(spec), existing.get()));
     }
     Optional<Violation> fault = SpecValidator.config(spec);
     return fault.isPresent()
         ? Step.of(Kind.CONFIG, name, Action.REFUSED, fault.get().text())
         : Step.of(Kind.CONFIG, name, Action.CREATE, "")
-            .writing(Write.post("/configs/create", spec));
+            .withWrites(Write.post("/configs/create", spec));
   }
 
-  private static Step secret(SecretSpec spec, Inventory here) {
+  private static Step secret(SecretSpec spec, Inventory waggle) {
     String name = spec.nameOrEmpty();
-    Optional<SecretSpec> own = here.secret(name).map(Secret::spec);
-    if (own.isPresent()) {
-      return Step.compared(
-          Kind.SECRET, name, Differences.between(SpecNormalizer.secret(spec), own.get()));
+    Optional<SecretSpec> existing = waggle.secret(name).map(Secret::spec);
+    if (existing.isPresent()) {
+      return Step.ofDiff(
+          Kind.SECRET, name, Differences.between(SpecNormalizer.secret(spec), existing.get()));
     }
     if (spec.driverName().isPresent()) {
       return Step.of(Kind.SECRET, name, Action.CREATE, "")
-          .noting(
+          .withNotes(
               List.of(
                   "Every manager needs the plugin " + Text.quoted(spec.driverName().get()) + ".",
                   "If it mounts docker.sock, " + SwarmlessPlugins.REMEDY + "."))
-          .writing(Write.post("/secrets/create", spec));
+          .withWrites(Write.post("/secrets/create", spec));
     }
     StringBuilder line = new StringBuilder("  docker secret create");
     new TreeMap<>(spec.labelsOrEmpty())
@@ -68,30 +68,30 @@ final class PayloadSteps {
         .flatMap(Driver::name)
         .ifPresent(driver -> line.append(" --template-driver ").append(Text.quoted(driver)));
     return Step.of(Kind.SECRET, name, Action.BRING, "")
-        .noting(List.of(line + " " + Text.quoted(name) + " " + file(name)));
+        .withNotes(List.of(line + " " + Text.quoted(name) + " " + file(name)));
   }
 
   /** Returns instructions for copying each stored secret out of a running Docker task. */
-  static List<Step> toFetch(Inventory docker) {
+  static List<Step> secretCopySteps(Inventory docker) {
     return docker.secrets().stream()
         .filter(secret -> secret.spec().driver().isEmpty())
         .map(
             secret ->
                 Step.of(Kind.SECRET, secret.spec().nameOrEmpty(), Action.BRING, "")
-                    .noting(fetch(secret, docker)))
+                    .withNotes(fetch(secret, docker)))
         .toList();
   }
 
   /** Offers the command for more than one machine, because the first may be unreachable. */
   private static List<String> fetch(Secret secret, Inventory docker) {
-    Map<String, Inventory.Placed> byHost = new LinkedHashMap<>();
+    Map<String, Inventory.PlacedTask> byHost = new LinkedHashMap<>();
     docker.services().stream()
         .filter(
             service ->
                 References.container(service.spec()).secretsOrEmpty().stream()
                     .anyMatch(used -> used.secretId().equals(Optional.of(secret.key()))))
         .flatMap(service -> docker.tasksOf(service).stream())
-        .filter(Inventory.Placed::running)
+        .filter(Inventory.PlacedTask::running)
         .forEach(task -> byHost.putIfAbsent(task.hostname(), task));
     if (byHost.isEmpty()) {
       return List.of("No running task has it. Use your own copy.");
@@ -100,11 +100,11 @@ final class PayloadSteps {
     if (secret.spec().templating().isPresent()) {
       notes.add("It is a template. A task has only the result.");
     }
-    String lead = "If you have no copy, run as root on ";
-    for (Inventory.Placed task : byHost.values().stream().limit(MACHINES_OFFERED).toList()) {
-      notes.add(lead + task.hostname() + ":");
+    String prefix = "If you have no copy, run as root on ";
+    for (Inventory.PlacedTask task : byHost.values().stream().limit(MACHINES_OFFERED).toList()) {
+      notes.add(prefix + task.hostname() + ":");
       notes.add(fetch(secret, task));
-      lead = "Or on ";
+      prefix = "Or on ";
     }
     return notes;
   }
@@ -115,7 +115,7 @@ final class PayloadSteps {
    * /proc/PID/root} a link such as {@code /var/run} leads to the host's files. If the source is
    * missing, {@code install} writes nothing.
    */
-  private static String fetch(Secret secret, Inventory.Placed task) {
+  private static String fetch(Secret secret, Inventory.PlacedTask task) {
     return "  install -m 600 \"$(dirname \"$(docker inspect -f '{{.HostnamePath}}' %s)\")\"/mounts/secrets/%s %s"
         .formatted(
             Text.quoted(task.container()),

@@ -16,37 +16,37 @@ import java.util.Optional;
  *
  * @param spec the spec for this swarm, with the ids that are known so far
  * @param notes descriptions of the changed and the unresolved constraints
- * @param open whether any constraint is unresolved
+ * @param unresolved whether any constraint is unresolved
  */
-record Pins(ServiceSpec spec, List<String> notes, boolean open) {
+record Pins(ServiceSpec spec, List<String> notes, boolean unresolved) {
 
   /** Translates the constraints of a service that does not exist in this swarm yet. */
-  static Pins created(ServiceSpec copy, Inventory docker, Inventory here) {
+  static Pins ofNewService(ServiceSpec copy, Inventory docker, Inventory waggle) {
     List<String> interim =
         Constraints.of(copy).stream()
             .map(one -> excludes(one) ? Constraints.byHostname(one, docker) : one)
             .toList();
-    return of(copy, Constraints.replaced(copy, interim), docker, here);
+    return of(copy, Constraints.replace(copy, interim), docker, waggle);
   }
 
   private static boolean excludes(String expression) {
-    return Constraints.onNodeId(expression)
+    return Constraints.parseNodeId(expression)
         .filter(onId -> onId.operator() == Operator.NOT_EQUAL)
         .isPresent();
   }
 
-  /** Translates the constraints that the spec {@code own} took from Docker's {@code old}. */
-  static Pins of(ServiceSpec old, ServiceSpec own, Inventory docker, Inventory here) {
-    List<String> constraints = new ArrayList<>(Constraints.of(own));
+  /** Translates the constraints that the spec {@code target} took from Docker's {@code source}. */
+  static Pins of(ServiceSpec source, ServiceSpec target, Inventory docker, Inventory waggle) {
+    List<String> constraints = new ArrayList<>(Constraints.of(target));
     List<String> notes = new ArrayList<>();
-    boolean open = false;
-    for (String expression : Constraints.of(old)) {
-      Optional<Constraint> onId = Constraints.onNodeId(expression);
+    boolean unresolved = false;
+    for (String expression : Constraints.of(source)) {
+      Optional<Constraint> onId = Constraints.parseNodeId(expression);
       Optional<Node> pinned = onId.flatMap(it -> Constraints.node(it, docker));
       // Released versions wrote the host name for both operators.
       String byName = Constraints.byHostname(expression, docker);
       int at = indexOf(expression, constraints);
-      if (at < 0 && indexOf(byName, Constraints.of(old)) < 0) {
+      if (at < 0 && indexOf(byName, Constraints.of(source)) < 0) {
         at = indexOf(byName, constraints);
       }
       if (at < 0 || onId.isEmpty()) {
@@ -54,22 +54,22 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
       }
       if (pinned.isEmpty()) {
         // The node was removed from Docker's swarm, so its hostname is unknown.
-        List<String> unknown = unknown(constraints.get(at), own, here);
+        List<String> unknown = unknownIdNotes(constraints.get(at), target, waggle);
         notes.addAll(unknown);
-        open |= !unknown.isEmpty();
+        unresolved |= !unknown.isEmpty();
         continue;
       }
-      Machine machine = Machine.of(pinned.get(), docker, here);
+      NodeMatch machine = NodeMatch.of(pinned.get(), docker, waggle);
       String key = "node.id" + onId.orElseThrow().operator().sign();
-      if (machine.known().isPresent()) {
-        Node node = machine.known().get();
+      if (machine.match().isPresent()) {
+        Node node = machine.match().get();
         constraints.set(at, key + node.id());
         notes.add(
             "Its constraint %s becomes %s%s. Change its stack file, too."
-                .formatted(expression, key, Machine.describe(node)));
+                .formatted(expression, key, NodeMatch.describe(node)));
         continue;
       }
-      open = true;
+      unresolved = true;
       String interim = constraints.get(at);
       notes.add(
           "Its constraint %s waits for the new id of %s. Change its stack file then, too."
@@ -77,18 +77,18 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
       notes.add(machine.whyUnmatched());
       machine
           .candidate()
-          .map(node -> replacing(interim, key + node.id(), own))
+          .map(node -> updateCommand(interim, key + node.id(), target))
           .ifPresent(notes::add);
     }
-    return new Pins(Constraints.replaced(own, constraints), notes, open);
+    return new Pins(Constraints.replace(target, constraints), notes, unresolved);
   }
 
   /** Returns notes on the {@code node.id==} constraints that match no node of this swarm. */
-  static List<String> unsatisfiable(ServiceSpec spec, Inventory here) {
+  static List<String> unsatisfiable(ServiceSpec spec, Inventory waggle) {
     List<String> notes = new ArrayList<>();
     Constraints.of(spec).stream()
         .filter(one -> !excludes(one))
-        .forEach(one -> notes.addAll(unknown(one, spec, here)));
+        .forEach(one -> notes.addAll(unknownIdNotes(one, spec, waggle)));
     if (!notes.isEmpty()) {
       notes.add(
           "Or import again, if the machine has joined and Docker or the file still lists it.");
@@ -97,9 +97,10 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
   }
 
   /** Returns notes if the constraint has a node id that this swarm does not know. */
-  private static List<String> unknown(String expression, ServiceSpec spec, Inventory here) {
-    return Constraints.onNodeId(expression)
-        .filter(onId -> Constraints.node(onId, here).isEmpty())
+  private static List<String> unknownIdNotes(
+      String expression, ServiceSpec spec, Inventory waggle) {
+    return Constraints.parseNodeId(expression)
+        .filter(onId -> Constraints.node(onId, waggle).isEmpty())
         .map(
             onId ->
                 List.of(
@@ -107,13 +108,13 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
                         .formatted(
                             expression, excludes(expression) ? "excludes none" : "runs nowhere"),
                     "Take the machine's NEW_ID from docker node ls, also for its stack file:",
-                    replacing(expression, "node.id" + onId.operator().sign() + "NEW_ID", spec)))
+                    updateCommand(expression, "node.id" + onId.operator().sign() + "NEW_ID", spec)))
         .orElse(List.of());
   }
 
-  private static String replacing(String old, String constraint, ServiceSpec spec) {
+  private static String updateCommand(String source, String constraint, ServiceSpec spec) {
     return "  docker service update --detach --constraint-rm %s --constraint-add %s %s"
-        .formatted(Text.quoted(old), Text.quoted(constraint), Text.quoted(spec.nameOrEmpty()));
+        .formatted(Text.quoted(source), Text.quoted(constraint), Text.quoted(spec.nameOrEmpty()));
   }
 
   /** Finds a constraint in the list, ignoring whitespace. */

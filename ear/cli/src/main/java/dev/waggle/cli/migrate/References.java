@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * so a spec is copied and compared with names in their place.
  */
 final class References {
-  private static final List<String> OF_EVERY_HOST = List.of("bridge", "host", "none");
+  private static final List<String> PREDEFINED = List.of("bridge", "host", "none");
 
   private References() {}
 
@@ -34,7 +34,7 @@ final class References {
 
   /** Replaces ids with names, and moves legacy top-level networks into the task template. */
   static ServiceSpec byName(ServiceSpec spec, Inventory swarm) {
-    return translated(
+    return translate(
         OlderApi.unversioned(spec),
         id ->
             swarm.networks().stream()
@@ -57,9 +57,9 @@ final class References {
   }
 
   /** Replaces names with ids. An unknown name is kept, so the swarm rejects the spec. */
-  static ServiceSpec byId(ServiceSpec named, Inventory swarm) {
-    return translated(
-        named,
+  static ServiceSpec byId(ServiceSpec spec, Inventory swarm) {
+    return translate(
+        spec,
         name ->
             swarm.predefined().entrySet().stream()
                 .filter(entry -> entry.getValue().equals(name))
@@ -72,18 +72,18 @@ final class References {
   }
 
   /** Returns the swarm-scoped networks of a spec from {@link #byName}. */
-  static List<String> networks(ServiceSpec named) {
-    return named.networksInForce().stream()
+  static List<String> networks(ServiceSpec spec) {
+    return spec.taskNetworks().stream()
         .flatMap(attachment -> attachment.target().stream())
-        .filter(name -> !OF_EVERY_HOST.contains(name))
+        .filter(name -> !PREDEFINED.contains(name))
         .toList();
   }
 
   /** Returns the networks, configs and secrets that a spec from {@link #byName} requires. */
-  static List<Subject> needs(ServiceSpec named) {
-    ContainerSpec container = container(named);
+  static List<Subject> dependencies(ServiceSpec spec) {
+    ContainerSpec container = container(spec);
     return Stream.of(
-            networks(named).stream().map(name -> new Subject(Kind.NETWORK, name)),
+            networks(spec).stream().map(name -> new Subject(Kind.NETWORK, name)),
             container.configsOrEmpty().stream()
                 .map(config -> new Subject(Kind.CONFIG, config.configId().orElse(""))),
             container.secretsOrEmpty().stream()
@@ -93,7 +93,7 @@ final class References {
         .toList();
   }
 
-  private static ServiceSpec translated(
+  private static ServiceSpec translate(
       ServiceSpec spec,
       UnaryOperator<String> network,
       UnaryOperator<String> secret,

@@ -39,7 +39,7 @@ final class ServiceNotes {
   }
 
   /** Returns one note on registry logins for all new services, to keep the output short. */
-  static List<String> onCredentials(List<Step> steps) {
+  static List<String> credentialsNote(List<Step> steps) {
     String names =
         steps.stream()
             .filter(step -> step.service().filter(ServiceNotes::mayBePrivate).isPresent())
@@ -80,7 +80,7 @@ final class ServiceNotes {
   }
 
   /** Docker's routing mesh has no IPv6, so the operator's firewall rules may have none either. */
-  static Optional<String> onIpv6(List<Step> steps) {
+  static Optional<String> ipv6Note(List<Step> steps) {
     return steps.stream()
         .flatMap(step -> step.service().flatMap(ServiceSpec::endpointSpec).stream())
         .filter(EndpointSpec::needsIngress)

@@ -25,45 +25,49 @@ import java.util.stream.Collectors;
 final class ServiceSteps {
   private final ImportPlan plan;
   private final Inventory docker;
-  private final Inventory here;
-  private final Map<Subject, Action> earlier = new HashMap<>();
+  private final Inventory waggle;
+  private final Map<Subject, Action> plannedActions = new HashMap<>();
 
   /** Takes the {@code steps} already planned for networks, configs, secrets and volumes. */
-  ServiceSteps(ImportPlan plan, Inventory here, List<Step> steps) {
+  ServiceSteps(ImportPlan plan, Inventory waggle, List<Step> steps) {
     this.plan = plan;
     this.docker = plan.docker();
-    this.here = here;
-    steps.forEach(step -> earlier.put(step.subject(), step.action()));
+    this.waggle = waggle;
+    steps.forEach(step -> plannedActions.put(step.subject(), step.action()));
   }
 
   List<Step> all() {
     return docker.services().stream()
         .map(
             old ->
-                here.service(old.name())
-                    .map(own -> compared(old, own))
-                    .orElseGet(() -> missing(old)))
+                waggle
+                    .service(old.name())
+                    .map(target -> compare(old, target))
+                    .orElseGet(() -> missingStep(old)))
         .toList();
   }
 
-  private Step compared(Service old, Service own) {
-    List<String> differences = Differences.between(comparable(old, docker), comparable(own, here));
-    Pins pins = Pins.of(old.spec(), own.spec(), docker, here);
-    return existing(own, pins, differences.isEmpty()).noting(pins.notes()).noting(differences);
+  private Step compare(Service old, Service target) {
+    List<String> differences =
+        Differences.between(comparable(old, docker), comparable(target, waggle));
+    Pins pins = Pins.of(old.spec(), target.spec(), docker, waggle);
+    return existingStep(target, pins, differences.isEmpty())
+        .withNotes(pins.notes())
+        .withNotes(differences);
   }
 
-  private Step existing(Service own, Pins pins, boolean same) {
-    if (Stopped.isStarting(own.spec()) && !plan.stopped()) {
-      return StartPlan.step(own.withSpec(pins.spec()), true, here);
+  private Step existingStep(Service target, Pins pins, boolean same) {
+    if (Stopped.isStarting(target.spec()) && !plan.stopped()) {
+      return StartPlan.step(target.withSpec(pins.spec()), true, waggle);
     }
-    if (!pins.spec().equals(own.spec())) {
-      return Step.of(Kind.SERVICE, own.name(), Action.UPDATE, "pin by the new id")
-          .writing(Step.Write.update(own, pins.spec()));
+    if (!pins.spec().equals(target.spec())) {
+      return Step.of(Kind.SERVICE, target.name(), Action.UPDATE, "pin by the new id")
+          .withWrites(Step.Write.update(target, pins.spec()));
     }
-    boolean stopped = Stopped.is(own.spec());
-    Action unchanged = stopped || pins.open() ? Action.LATER : Action.SAME;
+    boolean stopped = Stopped.isStopped(target.spec());
+    Action unchanged = stopped || pins.unresolved() ? Action.LATER : Action.SAME;
     return Step.of(
-        Kind.SERVICE, own.name(), same ? unchanged : Action.DIFFERS, stopped ? "stopped" : "");
+        Kind.SERVICE, target.name(), same ? unchanged : Action.DIFFERS, stopped ? "stopped" : "");
   }
 
   /** Normalizes a spec for comparison. Its constraints may have node ids of either swarm. */
@@ -78,8 +82,8 @@ final class ServiceSteps {
     return References.byName(Stopped.start(service.spec()), swarm);
   }
 
-  private Step missing(Service old) {
-    Pins pins = Pins.created(portable(old, docker), docker, here);
+  private Step missingStep(Service old) {
+    Pins pins = Pins.ofNewService(portable(old, docker), docker, waggle);
     ServiceSpec spec = pins.spec();
     Optional<String> refusal =
         SpecValidator.service(spec)
@@ -89,34 +93,34 @@ final class ServiceSteps {
     if (refusal.isPresent()) {
       return Step.of(Kind.SERVICE, old.name(), Action.REFUSED, refusal.get());
     }
-    List<Subject> needs = new ArrayList<>(References.needs(spec));
-    needs.addAll(ClusterVolumeSteps.needs(spec, docker));
+    List<Subject> needs = new ArrayList<>(References.dependencies(spec));
+    needs.addAll(ClusterVolumeSteps.dependencies(spec, docker));
     if (spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent()) {
       docker.ingress().ifPresent(ingress -> needs.add(new Subject(Kind.NETWORK, ingress.name())));
     }
-    String lacking =
+    String unmet =
         needs.stream()
-            .filter(need -> earlier.getOrDefault(need, Action.WAITS).leavesOut())
+            .filter(need -> plannedActions.getOrDefault(need, Action.WAITS).isSkipped())
             .map(Subject::toString)
             .collect(Collectors.joining(", "));
-    if (!lacking.isEmpty()) {
-      return Step.of(Kind.SERVICE, old.name(), Action.WAITS, "for " + lacking);
+    if (!unmet.isEmpty()) {
+      return Step.of(Kind.SERVICE, old.name(), Action.WAITS, "for " + unmet);
     }
-    return created(old, spec)
-        .noting(pins.notes())
-        .noting(ServiceNotes.of(old))
-        .noting(
+    return createStep(old, spec)
+        .withNotes(pins.notes())
+        .withNotes(ServiceNotes.of(old))
+        .withNotes(
             needs.stream()
-                .filter(need -> earlier.get(need) == Action.DIFFERS)
+                .filter(need -> plannedActions.get(need) == Action.DIFFERS)
                 .map(need -> "It gets this swarm's " + need + ", which differs from Docker's.")
                 .toList());
   }
 
-  private Step created(Service old, ServiceSpec spec) {
-    Map<String, String> conditions = conditions(old);
-    boolean stays = plan.stopped() || !conditions.isEmpty();
-    boolean stops = stays || !Stopped.chosenPorts(spec, old.endpoint()).isEmpty();
-    if (stops && !stays) {
+  private Step createStep(Service old, ServiceSpec spec) {
+    Map<String, String> conditions = startConditions(old);
+    boolean staysStopped = plan.stopped() || !conditions.isEmpty();
+    boolean createStopped = staysStopped || !Stopped.chosenPorts(spec, old.endpoint()).isEmpty();
+    if (createStopped && !staysStopped) {
       conditions.put(Stopped.STARTING, "true");
     }
     List<String> notes = new ArrayList<>();
@@ -128,23 +132,23 @@ final class ServiceSteps {
     if (conditions.containsKey(Stopped.BY_NAME)) {
       notes.add("It starts only if you name it: " + conditions.get(Stopped.BY_NAME) + ".");
     }
-    String summary = Stopped.size(spec) + (stays ? ", stopped" : "");
+    String summary = Stopped.size(spec) + (staysStopped ? ", stopped" : "");
     return Step.of(Kind.SERVICE, old.name(), Action.CREATE, summary)
-        .noting(notes)
-        .creating(stops ? Stopped.stop(spec, old.endpoint(), conditions) : spec);
+        .withNotes(notes)
+        .withService(createStopped ? Stopped.stop(spec, old.endpoint(), conditions) : spec);
   }
 
   /** Returns the reasons not to start the service yet, as labels of {@link Stopped}. */
-  private Map<String, String> conditions(Service old) {
+  private Map<String, String> startConditions(Service old) {
     ServiceSpec spec = old.spec();
     Map<String, String> conditions = new TreeMap<>();
-    if (Stopped.isCounted(spec) && spec.modeOrDefault().wantedTasks() == 0) {
+    if (Stopped.isScalable(spec) && spec.modeOrDefault().wantedTasks() == 0) {
       return conditions;
     }
     if (!Volumes.local(spec).isEmpty()) {
       String hosts =
           docker.tasksOf(old).stream()
-              .map(Inventory.Placed::hostname)
+              .map(Inventory.PlacedTask::hostname)
               .distinct()
               .sorted()
               .collect(Collectors.joining(","));
@@ -165,7 +169,7 @@ final class ServiceSteps {
     } else if (mayEnd && old.serviceStatus().filter(it -> it.runningTasks() == 0).isPresent()) {
       conditions.put(Stopped.BY_NAME, "Docker runs no task of it, so it may have finished");
     }
-    if (!ClusterVolumeSteps.needs(spec, docker).isEmpty()) {
+    if (!ClusterVolumeSteps.dependencies(spec, docker).isEmpty()) {
       conditions.merge(
           Stopped.BY_NAME,
           "Docker must have released its cluster volumes",
@@ -176,7 +180,7 @@ final class ServiceSteps {
 
   private Optional<String> ambiguousNode(ServiceSpec spec) {
     return Constraints.of(spec).stream()
-        .flatMap(expression -> Constraints.onNodeId(expression).stream())
+        .flatMap(expression -> Constraints.parseNodeId(expression).stream())
         .flatMap(onId -> Constraints.node(onId, docker).stream())
         .filter(node -> docker.nodesNamed(node.hostname()).size() > 1)
         .map(
@@ -189,10 +193,10 @@ final class ServiceSteps {
 
   private Optional<String> takenPort(ServiceSpec spec) {
     for (PortConfig port : Stopped.ports(spec)) {
-      for (Service own : here.services()) {
-        if (own.endpoint().portsOrEmpty().stream().anyMatch(taken -> collide(port, taken))) {
+      for (Service target : waggle.services()) {
+        if (target.endpoint().portsOrEmpty().stream().anyMatch(taken -> collide(port, taken))) {
           return Optional.of(
-              "the service " + own.name() + " has port " + Stopped.publishedPortKey(port));
+              "the service " + target.name() + " has port " + Stopped.publishedPortKey(port));
         }
       }
     }

@@ -19,19 +19,19 @@ final class StartPlan {
    *
    * @param names the services or stacks to start; empty selects all
    */
-  static List<Step> of(Inventory here, List<String> names) {
+  static List<Step> of(Inventory waggle, List<String> names) {
     for (String name : names) {
-      if (here.services().stream().noneMatch(service -> matches(service, name))) {
+      if (waggle.services().stream().noneMatch(service -> matches(service, name))) {
         throw new Failure("no service or stack " + name + " here: see docker service ls");
       }
     }
-    return here.services().stream()
-        .filter(service -> Stopped.is(service.spec()))
+    return waggle.services().stream()
+        .filter(service -> Stopped.isStopped(service.spec()))
         .filter(service -> names.isEmpty() || names.stream().anyMatch(n -> matches(service, n)))
         .map(
             service ->
-                step(service, names.contains(service.name()), here)
-                    .noting(Pins.unsatisfiable(Stopped.start(service.spec()), here)))
+                step(service, names.contains(service.name()), waggle)
+                    .withNotes(Pins.unsatisfiable(Stopped.start(service.spec()), waggle)))
         .toList();
   }
 
@@ -39,19 +39,19 @@ final class StartPlan {
     return service.name().equals(name) || name.equals(service.spec().labelsOrEmpty().get(STACK));
   }
 
-  static Step step(Service service, boolean named, Inventory here) {
+  static Step step(Service service, boolean isNamed, Inventory waggle) {
     ServiceSpec started = Stopped.start(service.spec());
     String size = Stopped.size(started);
     String reason = service.spec().labelsOrEmpty().getOrDefault(Stopped.BY_NAME, "");
-    if (!named && !reason.isEmpty()) {
+    if (!isNamed && !reason.isEmpty()) {
       return Step.of(Kind.SERVICE, service.name(), Action.LATER, size)
-          .noting(List.of("It starts only if you name it: " + reason + "."));
+          .withNotes(List.of("It starts only if you name it: " + reason + "."));
     }
-    List<String> risk = Volumes.risk(service.spec(), here);
+    List<String> risk = Volumes.risk(service.spec(), waggle);
     if (!risk.isEmpty()) {
-      return Step.of(Kind.SERVICE, service.name(), Action.WAITS, size).noting(risk);
+      return Step.of(Kind.SERVICE, service.name(), Action.WAITS, size).withNotes(risk);
     }
     return Step.of(Kind.SERVICE, service.name(), Action.START, size)
-        .writing(Write.update(service, started));
+        .withWrites(Write.update(service, started));
   }
 }

@@ -46,7 +46,7 @@ record Step(
     WAITS,
     REFUSED;
 
-    boolean leavesOut() {
+    boolean isSkipped() {
       return this == BRING || this == WAITS || this == REFUSED;
     }
   }
@@ -77,25 +77,25 @@ record Step(
   }
 
   /** Returns the step for an object that exists in both swarms. */
-  static Step compared(Kind kind, String name, List<String> differences) {
+  static Step ofDiff(Kind kind, String name, List<String> differences) {
     return of(kind, name, differences.isEmpty() ? Action.SAME : Action.DIFFERS, "")
-        .noting(differences);
+        .withNotes(differences);
   }
 
-  Step noting(List<String> more) {
+  Step withNotes(List<String> more) {
     List<String> all = Stream.concat(notes.stream(), more.stream()).toList();
     return new Step(subject, action, summary, all, writes, service);
   }
 
-  Step writing(Write... all) {
+  Step withWrites(Write... all) {
     return new Step(subject, action, summary, notes, List.of(all), service);
   }
 
-  Step creating(ServiceSpec created) {
+  Step withService(ServiceSpec created) {
     return new Step(subject, action, summary, notes, writes, Optional.of(created));
   }
 
-  boolean changes() {
+  boolean hasChanges() {
     return !writes.isEmpty() || service.isPresent();
   }
 }

@@ -37,11 +37,11 @@ final class Stopped {
   /** Label: ports that Docker assigned. The spec names them until the start, to claim them. */
   private static final String PORTS = PREFIX + "ports";
 
-  private static final String NOWHERE = "node.id==stopped-by-waggle-import";
+  private static final String NO_NODE = "node.id==stopped-by-waggle-import";
 
   private Stopped() {}
 
-  static boolean is(ServiceSpec spec) {
+  static boolean isStopped(ServiceSpec spec) {
     return spec.labelsOrEmpty().containsKey(COUNT);
   }
 
@@ -65,14 +65,14 @@ final class Stopped {
           PORTS, chosen.stream().map(Stopped::publishedPortKey).collect(Collectors.joining(",")));
     }
     ServiceSpec pinned = withChosenPorts(spec, endpoint);
-    if (isCounted(spec)) {
+    if (isScalable(spec)) {
       labels.put(COUNT, Long.toString(spec.modeOrDefault().wantedTasks()));
       return withCount(pinned, 0).withLabels(labels);
     }
     labels.put(COUNT, "global");
     List<String> constraints = new ArrayList<>(Constraints.of(spec));
-    constraints.add(NOWHERE);
-    return Constraints.replaced(pinned, constraints).withLabels(labels);
+    constraints.add(NO_NODE);
+    return Constraints.replace(pinned, constraints).withLabels(labels);
   }
 
   /** Undoes {@link #stop}, but keeps the operator's changes since then, including scaling. */
@@ -83,9 +83,9 @@ final class Stopped {
     labels.keySet().removeIf(key -> key.startsWith(PREFIX));
     ServiceSpec started =
         withPorts(
-            Constraints.replaced(
+            Constraints.replace(
                 spec.withLabels(labels),
-                Constraints.of(spec).stream().filter(one -> !one.equals(NOWHERE)).toList()),
+                Constraints.of(spec).stream().filter(one -> !one.equals(NO_NODE)).toList()),
             ports(spec).stream()
                 .map(
                     p ->
@@ -93,7 +93,7 @@ final class Stopped {
                             ? p.withPublishedPort(Optional.empty())
                             : p)
                 .toList());
-    return isCounted(spec) && spec.modeOrDefault().wantedTasks() == 0 && count.matches("\\d{1,9}")
+    return isScalable(spec) && spec.modeOrDefault().wantedTasks() == 0 && count.matches("\\d{1,9}")
         ? withCount(started, Long.parseLong(count))
         : started;
   }
@@ -110,7 +110,7 @@ final class Stopped {
   }
 
   static ServiceSpec withChosenPorts(ServiceSpec spec, Endpoint endpoint) {
-    return withPorts(spec, endpoint.changedTo(spec).portsOrEmpty());
+    return withPorts(spec, endpoint.forSpec(spec).portsOrEmpty());
   }
 
   static String publishedPortKey(PortConfig port) {
@@ -120,12 +120,12 @@ final class Stopped {
   /** Describes the service's size, such as {@code 3 replicas}. */
   static String size(ServiceSpec spec) {
     ServiceMode mode = spec.modeOrDefault();
-    return isCounted(spec)
+    return isScalable(spec)
         ? Words.count(mode.wantedTasks(), mode.isJob() ? "completion" : "replica")
         : mode.apiName();
   }
 
-  static boolean isCounted(ServiceSpec spec) {
+  static boolean isScalable(ServiceSpec spec) {
     return spec.isReplicated() || spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob;
   }
 

@@ -38,9 +38,9 @@ final class SwarmReader {
   private record Membership(
       String localNodeState, boolean controlAvailable, String error, Inventory.Swarm cluster) {}
 
-  private record Listed(List<VolumeInspect> volumes) {}
+  private record VolumesBody(List<VolumeInspect> volumes) {}
 
-  private record Identified(String id) {}
+  private record IdOnly(String id) {}
 
   private record Task(
       String id,
@@ -49,7 +49,7 @@ final class SwarmReader {
       String nodeId,
       Status status,
       List<Attachment> networksAttachments) {
-    String place() {
+    String slotOrNode() {
       return slot == 0 ? nodeId : Long.toString(slot);
     }
 
@@ -62,9 +62,9 @@ final class SwarmReader {
 
   private record Container(String containerId) {}
 
-  private record Attachment(Attached network) {}
+  private record Attachment(TaskNetwork network) {}
 
-  private record Attached(String id, NetworkSpec spec) {}
+  private record TaskNetwork(String id, NetworkSpec spec) {}
 
   private final Path socket;
   private final DockerClient docker;
@@ -75,7 +75,7 @@ final class SwarmReader {
   }
 
   /** Reads all objects except tasks. */
-  Inventory objects() {
+  Inventory readObjects() {
     Inventory.Swarm swarm = swarm();
     // Read services first: the objects that they use cannot be removed meanwhile.
     List<Service> services =
@@ -98,7 +98,7 @@ final class SwarmReader {
   }
 
   private List<VolumeInspect> volumes() {
-    return one("/volumes", Listed.class).volumes().stream()
+    return getOne("/volumes", VolumesBody.class).volumes().stream()
         .filter(volume -> volume.clusterVolume().isPresent())
         .sorted(comparing(VolumeInspect::name))
         .toList();
@@ -108,54 +108,57 @@ final class SwarmReader {
    * Reads all objects, plus facts found only in tasks: where volumes and secrets are, and the
    * options of networks with a local driver, which a manager omits from the network itself.
    */
-  Inventory everything() {
-    Inventory read = objects();
-    List<Inventory.Placed> placed = new ArrayList<>();
+  Inventory readWithTasks() {
+    Inventory base = readObjects();
+    List<Inventory.PlacedTask> placed = new ArrayList<>();
     Map<String, NetworkSpec> specs = new TreeMap<>();
-    for (Service service : read.services()) {
-      if (needsTasks(service, read)) {
+    for (Service service : base.services()) {
+      if (needsTasks(service, base)) {
         String filter = "{\"service\":{\"" + service.key() + "\":true}}";
         List<Task> tasks = list("/tasks?filters=" + URLEncoder.encode(filter, UTF_8), Task.class);
-        placed.addAll(placed(service, tasks, read));
+        placed.addAll(placedTasks(service, tasks, base));
         tasks.stream()
             .flatMap(task -> task.networksAttachments().stream())
             .forEach(attached -> specs.put(attached.network().id(), attached.network().spec()));
       }
     }
     return new Inventory(
-        read.swarm(),
-        read.nodes(),
-        read.networks().stream().map(network -> NetworkSteps.completed(network, specs)).toList(),
-        read.predefined(),
-        read.configs(),
-        read.secrets(),
-        read.services(),
+        base.swarm(),
+        base.nodes(),
+        base.networks().stream()
+            .map(network -> NetworkSteps.withTaskDetails(network, specs))
+            .toList(),
+        base.predefined(),
+        base.configs(),
+        base.secrets(),
+        base.services(),
         placed,
-        read.volumes());
+        base.volumes());
   }
 
-  private static boolean needsTasks(Service service, Inventory read) {
+  private static boolean needsTasks(Service service, Inventory base) {
     return !Volumes.local(service.spec()).isEmpty()
         || !References.container(service.spec()).secretsOrEmpty().isEmpty()
-        || References.networks(References.byName(service.spec(), read)).stream()
-            .flatMap(name -> read.network(name).stream())
+        || References.networks(References.byName(service.spec(), base)).stream()
+            .flatMap(name -> base.network(name).stream())
             .anyMatch(NetworkSteps::hasLocalDriver);
   }
 
-  private static List<Inventory.Placed> placed(Service service, List<Task> tasks, Inventory read) {
+  private static List<Inventory.PlacedTask> placedTasks(
+      Service service, List<Task> tasks, Inventory base) {
     Map<String, Task> last = new TreeMap<>();
     tasks.stream()
         .filter(task -> !task.status().containerStatus().containerId().isEmpty())
         .sorted(comparing(Task::isRunning).thenComparing(Task::createdAt))
-        .forEach(task -> last.put(task.place(), task));
-    List<Inventory.Placed> placed = new ArrayList<>();
+        .forEach(task -> last.put(task.slotOrNode(), task));
+    List<Inventory.PlacedTask> placed = new ArrayList<>();
     for (Task task : last.values()) {
-      String container = service.name() + "." + task.place() + "." + task.id();
-      read.nodes().stream()
+      String container = service.name() + "." + task.slotOrNode() + "." + task.id();
+      base.nodes().stream()
           .filter(node -> node.key().equals(task.nodeId()))
           .map(
               node ->
-                  new Inventory.Placed(
+                  new Inventory.PlacedTask(
                       service.name(), node.hostname(), container, task.isRunning()))
           .forEach(placed::add);
     }
@@ -163,7 +166,7 @@ final class SwarmReader {
   }
 
   private Inventory.Swarm swarm() {
-    Membership member = one("/info", Info.class).swarm();
+    Membership member = getOne("/info", Info.class).swarm();
     String node = "the node at " + socket;
     if (member.localNodeState().equals("locked")) {
       throw new Failure(node + " is locked: run docker swarm unlock there");
@@ -184,7 +187,7 @@ final class SwarmReader {
   private Map<String, String> predefined() {
     Map<String, String> names = new TreeMap<>();
     for (String name : List.of("bridge", "host")) {
-      names.put(one("/networks/" + name + "?scope=swarm", Identified.class).id(), name);
+      names.put(getOne("/networks/" + name + "?scope=swarm", IdOnly.class).id(), name);
     }
     return names;
   }
@@ -193,7 +196,7 @@ final class SwarmReader {
     return list(path, type).stream().sorted(Comparator.comparing(name)).toList();
   }
 
-  private <T> T one(String path, Class<T> type) {
+  private <T> T getOne(String path, Class<T> type) {
     return get(path, at -> docker.get(at, type));
   }
 
@@ -203,7 +206,7 @@ final class SwarmReader {
 
   private <T> T get(String path, DockerClient.Call<T> call) {
     try {
-      return call.at(path);
+      return call.send(path);
     } catch (IOException | MalformedJsonException e) {
       throw new Failure(
           "cannot read %s from %s: %s. Check that a manager runs there, and that you may use its socket"

@@ -19,29 +19,29 @@ final class SwarmStep {
   private final ClusterSpec docker;
   private final List<String> copied = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-  private ClusterSpec wanted;
+  private ClusterSpec merged;
 
-  private SwarmStep(ClusterSpec docker, ClusterSpec here) {
+  private SwarmStep(ClusterSpec docker, ClusterSpec waggle) {
     this.docker = docker;
-    this.wanted = here;
+    this.merged = waggle;
   }
 
-  static Step of(Inventory.Swarm docker, Inventory.Swarm here) {
-    SwarmStep step = new SwarmStep(docker.spec(), here.spec());
-    step.copyHarmless();
-    step.noteOthers();
-    if (!initOptions(docker).equals(initOptions(here))) {
+  static Step of(Inventory.Swarm docker, Inventory.Swarm waggle) {
+    SwarmStep step = new SwarmStep(docker.spec(), waggle.spec());
+    step.copySafeSettings();
+    step.addManualNotes();
+    if (!initOptions(docker).equals(initOptions(waggle))) {
       step.notes.add("Only swarm init sets these. Docker has: " + initOptions(docker));
     }
     if (step.copied.isEmpty()) {
-      return Step.compared(Kind.SWARM, "settings", step.notes);
+      return Step.ofDiff(Kind.SWARM, "settings", step.notes);
     }
     return Step.of(Kind.SWARM, "settings", Action.UPDATE, String.join(", ", step.copied))
-        .noting(step.notes)
-        .writing(Write.post("/swarm/update?version=" + here.version().index(), step.wanted));
+        .withNotes(step.notes)
+        .withWrites(Write.post("/swarm/update?version=" + waggle.version().index(), step.merged));
   }
 
-  private void copyHarmless() {
+  private void copySafeSettings() {
     copy(
         "task history limit",
         ClusterSpec::taskHistoryRetentionLimit,
@@ -62,23 +62,23 @@ final class SwarmStep {
   }
 
   private void copy(String name, Function<ClusterSpec, ?> value, UnaryOperator<ClusterSpec> set) {
-    if (value.apply(wanted).equals(value.apply(docker))) {
+    if (value.apply(merged).equals(value.apply(docker))) {
       return;
     }
-    if (value.apply(wanted).equals(value.apply(ClusterSpec.DEFAULT))) {
-      wanted = set.apply(wanted);
+    if (value.apply(merged).equals(value.apply(ClusterSpec.DEFAULT))) {
+      merged = set.apply(merged);
       copied.add(name);
     } else {
       notes.add("This swarm keeps its own " + name + ".");
     }
   }
 
-  private void noteOthers() {
-    if (docker.autoLockManagers() && !wanted.autoLockManagers()) {
+  private void addManualNotes() {
+    if (docker.autoLockManagers() && !merged.autoLockManagers()) {
       notes.add("Docker's managers have autolock. Turn it on here, and store the new key:");
       notes.add("  docker swarm update --autolock");
     }
-    if (!docker.heartbeatPeriod().equals(wanted.heartbeatPeriod())) {
+    if (!docker.heartbeatPeriod().equals(merged.heartbeatPeriod())) {
       notes.add(
           "Docker has another heartbeat. Here a longer one delays every failover. To copy it:");
       notes.add(
@@ -88,11 +88,11 @@ final class SwarmStep {
     }
     Optional<Long> interval = docker.raft().flatMap(RaftSettings::snapshotInterval);
     if (interval.isPresent()
-        && !interval.equals(wanted.raft().flatMap(RaftSettings::snapshotInterval))) {
+        && !interval.equals(merged.raft().flatMap(RaftSettings::snapshotInterval))) {
       notes.add("Docker has another snapshot interval. To copy it:");
       notes.add("  docker swarm update --snapshot-interval " + interval.get());
     }
-    if (!docker.externalCas().isEmpty() && wanted.externalCas().isEmpty()) {
+    if (!docker.externalCas().isEmpty() && merged.externalCas().isEmpty()) {
       notes.add(
           "Docker has an external CA. To use it here, with its root certificate in root.pem (this replaces the join tokens):");
       notes.add(

@@ -20,7 +20,7 @@ final class Text {
     if (PLAIN.matcher(text).matches()) {
       return text;
     }
-    return !Printable.is(text)
+    return !Printable.isSafe(text)
         ? "$'" + printable(text.replace("\\", "\\\\").replace("'", "\\'")) + "'"
         : "'" + text.replace("'", "'\\''") + "'";
   }

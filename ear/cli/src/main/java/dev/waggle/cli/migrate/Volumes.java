@@ -27,7 +27,7 @@ final class Volumes {
   /** Returns the local volumes' names. None for a global service, whose tasks never move. */
   static List<String> local(ServiceSpec spec) {
     return References.container(spec).mountsOrEmpty().stream()
-        .filter(mount -> Stopped.isCounted(spec) && isLocal(mount))
+        .filter(mount -> Stopped.isScalable(spec) && isLocal(mount))
         .flatMap(mount -> mount.source().filter(name -> !name.isEmpty()).stream())
         .distinct()
         .toList();
@@ -41,14 +41,14 @@ final class Volumes {
         && !REMOTE.contains(type);
   }
 
-  private static boolean takesTasks(String host, Inventory here) {
-    return here.nodesNamed(host).stream()
+  private static boolean takesTasks(String host, Inventory waggle) {
+    return waggle.nodesNamed(host).stream()
         .filter(node -> node.status().state() == NodeState.READY)
         .anyMatch(node -> node.spec().availabilityOrDefault() == Availability.ACTIVE);
   }
 
   /** Explains how a stopped service could start without its data; empty if it is safe. */
-  static List<String> risk(ServiceSpec stopped, Inventory here) {
+  static List<String> risk(ServiceSpec stopped, Inventory waggle) {
     String label = stopped.labelsOrEmpty().getOrDefault(Stopped.VOLUMES, "");
     if (label.isEmpty()) {
       return List.of();
@@ -56,53 +56,55 @@ final class Volumes {
     Set<String> hosts = new TreeSet<>(List.of(label.split(",", -1)));
     ServiceSpec started = Stopped.start(stopped);
     Set<String> allowed =
-        here.nodes().stream()
+        waggle.nodes().stream()
             .filter(node -> Constraints.allow(started, node))
             .map(Node::hostname)
             .collect(Collectors.toCollection(TreeSet::new));
     String update = "  docker service update --detach ";
-    String copied = update + "--label-rm " + Stopped.VOLUMES + " " + stopped.nameOrEmpty();
+    String overrideCommand = update + "--label-rm " + Stopped.VOLUMES + " " + stopped.nameOrEmpty();
     String data = "Its volumes are on " + String.join(", ", hosts);
-    List<String> twins =
+    List<String> duplicates =
         hosts.stream()
-            .map(here::allNamed)
+            .map(waggle::allNamed)
             .filter(nodes -> nodes.size() > 1)
             .flatMap(List::stream)
-            .map(Machine::describe)
+            .map(NodeMatch::describe)
             .toList();
-    if (!twins.isEmpty()) {
+    if (!duplicates.isEmpty()) {
       return List.of(
-          data + ", and several nodes have one host name: " + String.join(", ", twins) + ".",
+          data + ", and several nodes have one host name: " + String.join(", ", duplicates) + ".",
           "Remove or rename those that are not the machine with the data.");
     }
-    List<String> lacking =
-        hosts.stream().filter(host -> !allowed.contains(host) || !takesTasks(host, here)).toList();
-    if (!lacking.isEmpty()) {
+    List<String> unavailable =
+        hosts.stream()
+            .filter(host -> !allowed.contains(host) || !takesTasks(host, waggle))
+            .toList();
+    if (!unavailable.isEmpty()) {
       return List.of(
           data
               + ". It waits until "
-              + String.join(", ", lacking)
+              + String.join(", ", unavailable)
               + " has joined, is active and meets its constraints.",
           "If you have copied the data to other machines:",
-          copied);
+          overrideCommand);
     }
     allowed.removeAll(hosts);
     if (allowed.isEmpty()) {
       return List.of();
     }
-    List<Node> homes = hosts.stream().map(here::allNamed).flatMap(List::stream).toList();
+    List<Node> dataNodes = hosts.stream().map(waggle::allNamed).flatMap(List::stream).toList();
     List<String> pins =
-        homes.size() == 1
-            ? List.of("node.id==" + homes.get(0).id())
+        dataNodes.size() == 1
+            ? List.of("node.id==" + dataNodes.get(0).id())
             : allowed.stream()
-                .map(here::allNamed)
+                .map(waggle::allNamed)
                 .flatMap(List::stream)
                 .map(node -> "node.id!=" + node.id())
                 .toList();
     return List.of(
         data + ", but it could start with empty ones on " + String.join(", ", allowed) + ".",
         "Pin it to "
-            + homes.stream().map(Machine::describe).collect(Collectors.joining(", "))
+            + dataNodes.stream().map(NodeMatch::describe).collect(Collectors.joining(", "))
             + ", here and in its stack file:",
         update
             + pins.stream()
@@ -110,6 +112,6 @@ final class Volumes {
                 .collect(Collectors.joining())
             + stopped.nameOrEmpty(),
         "Or, if it may start there:",
-        copied);
+        overrideCommand);
   }
 }

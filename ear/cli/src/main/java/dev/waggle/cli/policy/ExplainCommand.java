@@ -32,7 +32,7 @@ public final class ExplainCommand extends SwarmCommand {
               ? leader.get(Paths.REBALANCE, RebalanceAnswer.class).lines()
               : leader.get(path, ServiceAnswer.class).lines();
       for (String line : lines) { // a server's terminal may show only ASCII
-        call.terminal().print(line.replace("→", "->").replace(Printable.MORE, "..."));
+        call.terminal().print(line.replace("→", "->").replace(Printable.ELLIPSIS, "..."));
       }
       return 0;
     }

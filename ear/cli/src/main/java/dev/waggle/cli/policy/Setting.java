@@ -21,7 +21,7 @@ enum Setting {
   private static final Pattern DAYS = Pattern.compile("^(\\d{1,6})d");
 
   /** The API counts nanoseconds in 64 bits. */
-  private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
+  private static final Duration MAX_DURATION = Duration.ofNanos(Long.MAX_VALUE);
 
   /** The leader's settings. An older leader omits those that it does not have. */
   record Values(
@@ -43,7 +43,7 @@ enum Setting {
     this.meaning = meaning;
   }
 
-  static Setting named(String name) {
+  static Setting byName(String name) {
     for (Setting setting : values()) {
       if (name.equalsIgnoreCase(setting.word) || name.equalsIgnoreCase(setting.field)) {
         return setting;
@@ -53,7 +53,7 @@ enum Setting {
     throw Failure.usage("unknown setting \"" + name + "\": there are " + all);
   }
 
-  Optional<?> in(Values values) {
+  Optional<?> valueIn(Values values) {
     return switch (this) {
       case REBALANCE -> values.rebalance();
       case CLEANUP -> values.cleanup();
@@ -86,11 +86,11 @@ enum Setting {
   private static Optional<Duration> duration(String text) {
     String inHours =
         DAYS.matcher(text).replaceFirst(days -> Long.parseLong(days.group(1)) * 24 + "h");
-    return GoDuration.parse(inHours).filter(time -> time.compareTo(LONGEST) <= 0);
+    return GoDuration.parse(inHours).filter(time -> time.compareTo(MAX_DURATION) <= 0);
   }
 
   /** Formats a value as the user would type it: {@code on}, {@code 7d}, {@code 90s}. */
-  static String show(Object value) {
+  static String format(Object value) {
     if (!(value instanceof Duration time)) {
       return value.equals(true) ? "on" : "off";
     }

@@ -50,7 +50,7 @@ public final class SettingsCommand extends SwarmCommand {
     Map<Setting, Object> wanted = new EnumMap<>(Setting.class);
     for (String word : words) {
       String[] parts = word.split("=", 2);
-      Setting setting = Setting.named(parts[0]);
+      Setting setting = Setting.byName(parts[0]);
       if (wanted.put(setting, setting.parse(parts.length == 2 ? parts[1] : "")) != null) {
         throw Failure.usage(setting.word + " is given twice");
       }
@@ -61,7 +61,7 @@ public final class SettingsCommand extends SwarmCommand {
   private static Setting.Values change(
       Connection leader, Setting.Values before, Map<Setting, Object> wanted) {
     // Check first, because an older leader would silently ignore unknown settings.
-    List<String> unknown = words(wanted, one -> one.in(before).isEmpty());
+    List<String> unknown = words(wanted, one -> one.valueIn(before).isEmpty());
     if (!unknown.isEmpty()) {
       throw new Failure(
           "the leader runs an older version of Waggle, without "
@@ -74,7 +74,7 @@ public final class SettingsCommand extends SwarmCommand {
     Setting.Values after = leader.post(Paths.SETTINGS, body, Setting.Values.class, advice);
     // Check again, because an older manager may have become the leader meanwhile.
     List<String> ignored =
-        words(wanted, one -> !one.in(after).equals(Optional.ofNullable(wanted.get(one))));
+        words(wanted, one -> !one.valueIn(after).equals(Optional.ofNullable(wanted.get(one))));
     if (!ignored.isEmpty()) {
       throw new Failure(
           "the leader has ignored "
@@ -84,16 +84,16 @@ public final class SettingsCommand extends SwarmCommand {
     return after;
   }
 
-  private static List<String> words(Map<Setting, Object> wanted, Predicate<Setting> which) {
-    return wanted.keySet().stream().filter(which).map(setting -> setting.word).toList();
+  private static List<String> words(Map<Setting, Object> wanted, Predicate<Setting> filter) {
+    return wanted.keySet().stream().filter(filter).map(setting -> setting.word).toList();
   }
 
   private static List<String> table(Setting.Values values) {
     List<String> lines = new ArrayList<>(List.of(row("SETTING", "VALUE", "MEANING")));
     for (Setting one : Setting.values()) {
       lines.add(
-          one.in(values)
-              .map(value -> row(one.word, Setting.show(value), one.meaning))
+          one.valueIn(values)
+              .map(value -> row(one.word, Setting.format(value), one.meaning))
               .orElseGet(
                   () -> row(one.word, "-", "not in the leader's version: upgrade all managers")));
     }

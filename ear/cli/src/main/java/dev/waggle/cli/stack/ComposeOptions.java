@@ -44,7 +44,7 @@ class ComposeOptions {
 
   /** Prints the loader's notes, and fails if one is an error. */
   void report(Loaded loaded, Terminal terminal) {
-    terminal.say(notes(loaded));
+    terminal.printErr(notes(loaded));
     StackApi.requireNoError(notes(loaded));
   }
 }

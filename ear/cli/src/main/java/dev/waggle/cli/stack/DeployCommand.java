@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "stack deploy")
-public final class DeployCommand extends StackCommand.Timed {
+public final class DeployCommand extends StackCommand.WithTimeout {
   @Mixin final PlanOptions options = new PlanOptions();
   @Mixin final RolloutOptions rollout = new RolloutOptions();
 

@@ -28,12 +28,12 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
 
   int deploy(DeployRequest request, boolean rollbackOnFailure) {
     StackDeployed deployed =
-        write(new Write("plan", "deploy", request::withCheck), options.check, asks());
+        write(new Write("plan", "deploy", request::withCheck), options.check, shouldPrompt());
     int exit = follow(deployed);
-    if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isUnproven())) {
-      new Deployment(stack, options, api.afresh(), terminal).undo(deployed.revision());
+    if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isDeployUnconverged())) {
+      new Deployment(stack, options, api.forRollback(), terminal).undo(deployed.revision());
     } else if (exit == Exit.FAILED) {
-      terminal.say(
+      terminal.printErr(
           "mend the cause and deploy again"
               + (deployed.revision() > 1 ? ", or run: waggle stack rollback " + stack : ""));
     }
@@ -41,7 +41,7 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
   }
 
   /** Detects a rerun CI job, which changes nothing but must still roll back the failed deploy. */
-  private boolean isUnproven() {
+  private boolean isDeployUnconverged() {
     return EngineJson.api()
         .listFromJson(api.get(stack, "revisions").getBytes(UTF_8), RevisionSummary.class)
         .stream()
@@ -53,19 +53,20 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
   }
 
   int rollBack(Optional<Long> to) {
-    return follow(write(rollback(to, Optional.empty(), options.message), options.check, asks()));
+    return follow(
+        write(rollback(to, Optional.empty(), options.message), options.check, shouldPrompt()));
   }
 
   private void undo(long failed) {
     try {
       terminal.print("");
-      Write back =
+      Write request =
           rollback(Optional.empty(), Optional.of(failed), "revision " + failed + " failed");
-      int exit = follow(write(back, Optional.empty(), false));
+      int exit = follow(write(request, Optional.empty(), false));
       String outcome = exit == Exit.DONE ? "was rolled back" : "so has its rollback";
-      terminal.say("revision " + failed + " has failed, and " + outcome);
+      terminal.printErr("revision " + failed + " has failed, and " + outcome);
     } catch (Failure e) {
-      terminal.say(
+      terminal.printErr(
           (api.mayHaveWritten() ? "the rollback's outcome is unknown: " : "not rolled back: ")
               + e.getMessage());
     }
@@ -76,46 +77,46 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
         "rollback/plan", "rollback", check -> new RollbackRequest(to, from, check, message));
   }
 
-  private boolean asks() {
-    return terminal.attended() && !options.yes && options.check.isEmpty();
+  private boolean shouldPrompt() {
+    return terminal.interactive() && !options.yes && options.check.isEmpty();
   }
 
-  private StackDeployed write(Write write, Optional<String> approved, boolean asks) {
-    StackPlan first = plan(write, asks);
+  private StackDeployed write(Write write, Optional<String> approved, boolean prompt) {
+    StackPlan first = plan(write, prompt);
     for (int plans = 1; ; plans++) {
-      StackPlan plan = plans == 1 ? first : plan(write, asks);
-      if (!asks && !plan.target().equals(first.target())) {
+      StackPlan plan = plans == 1 ? first : plan(write, prompt);
+      if (!prompt && !plan.target().equals(first.target())) {
         // Going on unconfirmed could undo a rollback that somebody else has just made.
         throw new Failure("the rollback now has another target, so nothing was done: run it again");
       }
       // Send the user's --check even if this plan's differs, because a rerun job repeats its own.
-      Optional<StackDeployed> done =
+      Optional<StackDeployed> result =
           api.write(
               stack,
               write.route(),
               write.request().apply(Optional.of(approved.orElse(plan.check()))),
               approved.isEmpty() && plans < MAX_PLANS);
-      if (done.isPresent()) {
-        terminal.say(
-            done.get().notes().stream().filter(note -> !plan.notes().contains(note)).toList());
-        return done.get();
+      if (result.isPresent()) {
+        terminal.printErr(
+            result.get().notes().stream().filter(note -> !plan.notes().contains(note)).toList());
+        return result.get();
       }
-      terminal.say(
+      terminal.printErr(
           "the stack or an image changed after the plan, or a registry did not answer: planning again");
     }
   }
 
-  private StackPlan plan(Write write, boolean asks) {
+  private StackPlan plan(Write write, boolean prompt) {
     PlanAnswer plan =
         PlanAnswer.of(api.plan(stack, write.planRoute(), write.request().apply(Optional.empty())));
-    terminal.say(plan.stack().notes());
-    if (asks || !options.quiet) {
+    terminal.printErr(plan.stack().notes());
+    if (prompt || !options.quiet) {
       terminal.printPlan(plan.lines());
       terminal.print("");
     }
-    if (asks
+    if (prompt
         && plan.hasChanges()
-        && !terminal.confirms("Apply this plan to " + api.swarm() + "?")) {
+        && !terminal.confirm("Apply this plan to " + api.swarm() + "?")) {
       throw new Failure("cancelled: nothing was changed");
     }
     return plan.stack();

@@ -22,64 +22,66 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
   private static final int FRAME_HEADER = 8;
 
   int follow(String stack, long revision) {
-    Map<String, String> said = new HashMap<>();
-    List<StackStatus.Part> open = List.of();
+    Map<String, String> lastLines = new HashMap<>();
+    List<StackStatus.Part> pending = List.of();
     do {
-      StackStatus now =
+      StackStatus current =
           api.status(stack)
               .orElseThrow(
                   () -> new Failure(Exit.UNKNOWN, "somebody has removed the stack " + stack));
-      if (now.revision() > revision) {
-        throw overtaken(stack, revision, "revision " + now.revision());
+      if (current.revision() > revision) {
+        throw superseded(stack, revision, "revision " + current.revision());
       }
-      if (now.revision() < revision) {
+      if (current.revision() < revision) {
         continue; // a former leader has answered
       }
-      for (StackStatus.Part part : now.services()) {
-        if (!line(part).equals(said.put(part.name(), line(part)))) {
+      for (StackStatus.Part part : current.services()) {
+        if (!line(part).equals(lastLines.put(part.name(), line(part)))) {
           progress.accept("  " + line(part));
         }
       }
-      if (now.state() != Rollout.PROGRESSING) {
-        return now.state() == Rollout.FAILED ? failed(now) : converged(now);
+      if (current.state() != Rollout.PROGRESSING) {
+        return current.state() == Rollout.FAILED ? reportFailure(current) : reportSuccess(current);
       }
-      open = parts(now, Rollout.PROGRESSING);
-      if (!open.isEmpty()
-          && open.stream().allMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN))) {
-        return converged(now);
+      pending = parts(current, Rollout.PROGRESSING);
+      if (!pending.isEmpty()
+          && pending.stream().allMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN))) {
+        return reportSuccess(current);
       }
-    } while (api.allowsAnother());
-    open.forEach(part -> terminal.say(line(part)));
+    } while (api.awaitNextPoll());
+    pending.forEach(part -> terminal.printErr(line(part)));
     throw new Failure(
         Exit.UNKNOWN,
         "timed out, and revision " + revision + " still rolls out: see docker stack ps " + stack);
   }
 
-  private int converged(StackStatus now) {
-    progress.accept("Revision " + now.revision() + " of " + now.stack() + " has converged.");
+  private int reportSuccess(StackStatus current) {
+    progress.accept(
+        "Revision " + current.revision() + " of " + current.stack() + " has converged.");
     return Exit.DONE;
   }
 
-  private static Failure overtaken(String stack, long revision, String by) {
+  private static Failure superseded(String stack, long revision, String by) {
     return new Failure(
         Exit.UNKNOWN,
         "revision %s was overtaken by %s: see waggle stack history %s"
             .formatted(revision, by, stack));
   }
 
-  private int failed(StackStatus now) {
-    List<StackStatus.Part> failed = parts(now, Rollout.FAILED);
+  private int reportFailure(StackStatus current) {
+    List<StackStatus.Part> failed = parts(current, Rollout.FAILED);
     for (StackStatus.Part part : failed) {
       // Somebody else changed the service. Not FAILED, or --rollback-on-failure would undo that.
       if (part.text().endsWith(StackStatus.Part.OVERTAKEN)) {
-        throw overtaken(now.stack(), now.revision(), "a change of " + part.name());
+        throw superseded(current.stack(), current.revision(), "a change of " + part.name());
       }
     }
     failed.stream()
-        .filter(part -> part.failedTask().filter(id -> id.matches(StackCommand.SAFE)).isPresent())
+        .filter(
+            part -> part.failedTask().filter(id -> id.matches(StackCommand.PATH_SAFE)).isPresent())
         .limit(MAX_LOGS)
         .forEach(this::printLog);
-    failed.forEach(part -> terminal.say(part.name() + " has failed: " + part.text()));
+    failed.forEach(part -> terminal.printErr(part.name() + " has failed: " + part.text()));
     return Exit.FAILED;
   }
 
@@ -90,7 +92,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
                     + part.failedTask().orElseThrow()
                     + "/logs?stdout=1&stderr=1&tail="
                     + LOG_LINES)
-            .map(Follower::unframed)
+            .map(Follower::demultiplex)
             .orElse("")
             .lines()
             .toList();
@@ -101,7 +103,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
   }
 
   /** Strips Docker's stream headers. The log of a task with a TTY has none. */
-  private static String unframed(byte[] log) {
+  private static String demultiplex(byte[] log) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     ByteBuffer frames = ByteBuffer.wrap(log);
     int at = 0;
@@ -120,12 +122,12 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
   }
 
   private static String line(StackStatus.Part part) {
-    boolean explains = part.state() != Rollout.FAILED && !part.text().isEmpty();
+    boolean hasDetail = part.state() != Rollout.FAILED && !part.text().isEmpty();
     return "%s %s/%s %s"
         .formatted(
             part.name(),
             part.ready(),
             part.wanted(),
-            explains ? part.text() : part.state().apiName());
+            hasDetail ? part.text() : part.state().apiName());
   }
 }

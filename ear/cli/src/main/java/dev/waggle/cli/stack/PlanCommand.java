@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "stack plan")
-public final class PlanCommand extends StackCommand.Timed {
+public final class PlanCommand extends StackCommand.WithTimeout {
   @Mixin final PlanOptions options = new PlanOptions();
 
   @Option(names = "--format", paramLabel = "text|json")
@@ -22,7 +22,7 @@ public final class PlanCommand extends StackCommand.Timed {
     PlanOptions.Request request = options.load(call, api);
     String json = api.plan(request.stack(), "plan", request.body());
     PlanAnswer plan = PlanAnswer.of(json);
-    terminal.say(plan.stack().notes());
+    terminal.printErr(plan.stack().notes());
     if (format.equals("json")) {
       terminal.printDocument(json);
     } else {

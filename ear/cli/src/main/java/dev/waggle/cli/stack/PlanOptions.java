@@ -32,11 +32,13 @@ final class PlanOptions extends ComposeOptions {
     if (loaded.isRefused()) {
       report(loaded, terminal); // if not refused, the plan prints the notes
     }
-    project.outside().forEach(file -> terminal.say("sending from outside the project: " + file));
+    project
+        .outsideFiles()
+        .forEach(file -> terminal.printErr("sending from outside the project: " + file));
     Optional<String> resolve = resolveImage.map(word -> word.toUpperCase(Locale.ROOT));
     return new Request(
         stack,
-        DeployRequest.of(project.touched())
+        DeployRequest.of(project.usedSources())
             .withDialect(Optional.of(chosen))
             .withRules(rules.map(Integer::valueOf))
             .withPrune(prune)
@@ -46,7 +48,7 @@ final class PlanOptions extends ComposeOptions {
 
   private String nameOf(Project project, Terminal terminal) {
     Loaded loaded = project.load(Optional.empty(), dialectOr(Dialect.COMPOSE));
-    if (!loaded.name().matches(StackCommand.SAFE)) {
+    if (!loaded.name().matches(StackCommand.PATH_SAFE)) {
       report(loaded, terminal);
       throw Failure.usage("give the stack a name, like shop");
     }

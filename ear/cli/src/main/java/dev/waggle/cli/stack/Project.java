@@ -50,13 +50,13 @@ final class Project implements Sources {
         options.files.stream()
             .flatMap(
                 word ->
-                    Files.exists(typed(word)) ? Stream.of(word) : Stream.of(word.split(",", -1)))
+                    Files.exists(resolve(word)) ? Stream.of(word) : Stream.of(word.split(",", -1)))
             .toList();
     directory =
         compose.stream()
             .limit(1)
             .filter(word -> !isPipe(word))
-            .map(this::typed)
+            .map(this::resolve)
             .filter(Files::isRegularFile)
             .findFirst()
             .map(Path::getParent)
@@ -71,7 +71,7 @@ final class Project implements Sources {
             Map.of());
   }
 
-  private Path typed(String word) {
+  private Path resolve(String word) {
     return caller.directory().resolve(word).normalize();
   }
 
@@ -83,21 +83,21 @@ final class Project implements Sources {
   private List<String> paths(List<String> words, InputStream in) {
     List<String> paths = new ArrayList<>();
     for (String word : words) {
-      paths.add(isPipe(word) ? drain(word, in) : directory.relativize(typed(word)).toString());
+      paths.add(isPipe(word) ? drain(word, in) : directory.relativize(resolve(word)).toString());
     }
     return paths;
   }
 
   private String drain(String word, InputStream in) {
-    boolean standard = word.matches("-|/dev/stdin");
-    String name = standard ? STDIN : "<pipe " + (piped.size() + 1) + ">";
+    boolean isStdin = word.matches("-|/dev/stdin");
+    String name = isStdin ? STDIN : "<pipe " + (piped.size() + 1) + ">";
     if (piped.containsKey(name)) {
       throw Failure.usage("only one file can come from standard input");
     }
-    try (InputStream own = standard ? InputStream.nullInputStream() : new FileInputStream(word)) {
+    try (InputStream pipe = isStdin ? InputStream.nullInputStream() : new FileInputStream(word)) {
       // Without the buffer, Java 17 seeks in the pipe.
       piped.put(
-          name, Payload.owning(new BufferedInputStream(standard ? in : own).readNBytes(MAX_PIPED)));
+          name, Payload.owning(new BufferedInputStream(isStdin ? in : pipe).readNBytes(MAX_PIPED)));
       return name;
     } catch (IOException e) {
       throw new Failure("cannot read " + word + " (" + e.getMessage() + "): name a file");
@@ -115,16 +115,16 @@ final class Project implements Sources {
   }
 
   /** Returns the files and variables that the last load has read. */
-  StackSource touched() {
+  StackSource usedSources() {
     return request.withFiles(files).withVariables(variables);
   }
 
   /** Returns the loaded files outside the project's directory, following symlinks. */
-  List<String> outside() {
+  List<String> outsideFiles() {
 
     return files.keySet().stream()
         .filter(this::isOutside)
-        .map(path -> Target.real(onDisk(path)))
+        .map(path -> Target.realPath(onDisk(path)))
         .map(Path::toString)
         .distinct()
         .toList();
@@ -134,7 +134,7 @@ final class Project implements Sources {
   public boolean isOutside(String path) {
     try {
       return !piped.containsKey(path)
-          && !Target.real(onDisk(path)).startsWith(Target.real(directory));
+          && !Target.realPath(onDisk(path)).startsWith(Target.realPath(directory));
     } catch (InvalidPathException e) {
       return false; // it cannot be read either
     }
@@ -146,8 +146,8 @@ final class Project implements Sources {
 
   @Override
   public Entry read(String path, int maxBytes) {
-    Payload known = piped.getOrDefault(path, files.get(path));
-    Entry entry = known != null ? new Content(known) : readDisk(path, maxBytes + 1);
+    Payload cached = piped.getOrDefault(path, files.get(path));
+    Entry entry = cached != null ? new Content(cached) : readDisk(path, maxBytes + 1);
     if (entry instanceof Content content) {
       if (content.bytes().size() > maxBytes) {
         return Absent.TOO_LARGE;

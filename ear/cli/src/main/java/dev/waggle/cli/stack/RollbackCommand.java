@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "stack rollback")
-public final class RollbackCommand extends StackCommand.Timed {
+public final class RollbackCommand extends StackCommand.WithTimeout {
   @Mixin final RolloutOptions rollout = new RolloutOptions();
 
   @Parameters(index = "0", paramLabel = "NAME")

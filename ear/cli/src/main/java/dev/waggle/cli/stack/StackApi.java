@@ -29,20 +29,21 @@ import java.util.regex.Pattern;
  */
 final class StackApi {
   /** Longer than a manager waits for a leader, so that the user sees the manager's error. */
-  private static final Duration LONGEST_GET = Duration.ofMinutes(1);
+  private static final Duration GET_TIMEOUT = Duration.ofMinutes(1);
 
   /** Long, because the manager resolves image digests at their registries. */
-  private static final Duration LONGEST_POST = Duration.ofMinutes(3);
+  private static final Duration POST_TIMEOUT = Duration.ofMinutes(3);
 
   /** Errors worth a retry. In Docker's API only the text tells them from permanent ones. */
-  private static final Pattern PASSING = Pattern.compile("leader|deadline exceeded|being prepared");
+  private static final Pattern TRANSIENT =
+      Pattern.compile("leader|deadline exceeded|being prepared");
 
   private final Connection connection;
   private final Terminal terminal;
   private final Polling polling;
   private final Duration timeout;
   private Polling.Deadline deadline;
-  private boolean reached;
+  private boolean hasConnected;
   private boolean mayHaveWritten;
   private String writtenStack = "NAME";
 
@@ -69,15 +70,15 @@ final class StackApi {
   }
 
   /** Pauses, and says whether the time since the write is within the timeout. */
-  boolean allowsAnother() {
-    return deadline.allowsAnother();
+  boolean awaitNextPoll() {
+    return deadline.awaitNextPoll();
   }
 
   /** Empty if there is no such stack. */
   Optional<StackStatus> status(String stack) {
     HttpAnswer answer = read("GET", stack, "status", "");
     ErrorResponse error = DockerClient.error(answer);
-    return answer.status() == 404 && error.isExplained() && !error.isUnknownRoute()
+    return answer.status() == 404 && error.hasMessage() && !error.isUnknownRoute()
         ? Optional.empty()
         : Optional.of(EngineJson.api().fromJson(body(answer), StackStatus.class));
   }
@@ -114,61 +115,64 @@ final class StackApi {
   }
 
   /** Returns a client with a new deadline and no record of the failed deploy's write. */
-  StackApi afresh() {
+  StackApi forRollback() {
     StackApi next = new StackApi(connection, terminal, polling, timeout);
-    next.reached = true;
+    next.hasConnected = true;
     return next;
   }
 
   /** Sends one short GET for optional details. Returns empty on any failure. */
   Optional<byte[]> tryGet(String path) {
-    return connection.tryGet(path, polling.shortestRequest());
+    return connection.tryGet(path, polling.minTimeout());
   }
 
   private HttpAnswer read(String method, String stack, String route, String json) {
     if (!mayHaveWritten) {
-      deadline = polling.start(Collections.min(List.of(timeout, longest(method))));
+      deadline = polling.start(Collections.min(List.of(timeout, timeoutOf(method))));
     }
     return send(method, stack + "/" + route, json, false);
   }
 
-  private static Duration longest(String method) {
-    return method.equals("GET") ? LONGEST_GET : LONGEST_POST;
+  private static Duration timeoutOf(String method) {
+    return method.equals("GET") ? GET_TIMEOUT : POST_TIMEOUT;
   }
 
   private HttpAnswer send(String method, String path, String json, boolean writes) {
     for (boolean first = true; ; first = false) {
-      String trouble;
+      String problem;
       try {
         HttpAnswer answer =
             connection.send(
-                method, Paths.STACKS + "/" + path, json, deadline.limit(longest(method)));
+                method,
+                Paths.STACKS + "/" + path,
+                json,
+                deadline.requestTimeout(timeoutOf(method)));
         mayHaveWritten |= writes && answer.status() / 100 != 4;
-        boolean passes = answer.status() >= 500 && passes(DockerClient.error(answer));
-        reached = true;
-        if (!passes) {
+        boolean retry = answer.status() >= 500 && isTransient(DockerClient.error(answer));
+        hasConnected = true;
+        if (!retry) {
           return answer;
         }
-        trouble = DockerClient.error(answer).getMessage();
+        problem = DockerClient.error(answer).getMessage();
       } catch (IOException e) {
         mayHaveWritten |= writes;
-        trouble = "no answer from " + swarm() + " (" + e.getMessage() + ")";
-        if (!reached) {
+        problem = "no answer from " + swarm() + " (" + e.getMessage() + ")";
+        if (!hasConnected) {
           throw connection.unreachable(e);
         }
       }
-      if (!deadline.allowsAnother()) {
-        throw new Failure("timed out: " + trouble);
+      if (!deadline.awaitNextPoll()) {
+        throw new Failure("timed out: " + problem);
       }
       if (first) {
-        terminal.say("trying again: " + trouble);
+        terminal.printErr("trying again: " + problem);
       }
     }
   }
 
   /** A 503 at first contact means a worker or a locked node; later, a restarting manager. */
-  private boolean passes(ErrorResponse error) {
-    return PASSING.matcher(error.getMessage()).find() || (reached && error.status() >= 502);
+  private boolean isTransient(ErrorResponse error) {
+    return TRANSIENT.matcher(error.getMessage()).find() || (hasConnected && error.status() >= 502);
   }
 
   private String body(HttpAnswer answer) {
@@ -176,16 +180,16 @@ final class StackApi {
       return new String(answer.body(), UTF_8);
     }
     ErrorResponse error = DockerClient.error(answer);
-    if (connection.isForeign(error, polling.shortestRequest())) {
+    if (connection.isOtherProduct(error, polling.minTimeout())) {
       throw new Failure(
           connection.notWaggle()
               + ". For Docker's own swarm use docker stack deploy, or move it with waggle import");
     }
     List<Note> notes =
-        error.isExplained()
+        error.hasMessage()
             ? EngineJson.api().fromJson(answer.body(), Refusal.class).notes()
             : List.of();
-    terminal.say(notes);
+    terminal.printErr(notes);
     requireNoError(notes);
     throw Failure.of(error);
   }

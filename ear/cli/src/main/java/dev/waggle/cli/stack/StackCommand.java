@@ -15,16 +15,16 @@ import picocli.CommandLine.Option;
 /** What the commands of {@code waggle stack} share: the connection and the exit statuses. */
 abstract class StackCommand extends SwarmCommand {
   /** A name or id that needs no escaping in a URL path. */
-  static final String SAFE = "\\w[\\w.-]*";
+  static final String PATH_SAFE = "\\w[\\w.-]*";
 
-  static final String NAME = "(?!.*\\.ya?ml$)" + SAFE;
+  static final String NAME = "(?!.*\\.ya?ml$)" + PATH_SAFE;
 
   /** Accepted and ignored, because scripts written for the docker CLI may pass it. */
   @Option(names = "--", hidden = true)
   boolean separator;
 
   /** Tests replace it. */
-  Polling polling = Polling.USUAL;
+  Polling polling = Polling.DEFAULT;
 
   String timeout = "10m";
 
@@ -52,7 +52,7 @@ abstract class StackCommand extends SwarmCommand {
         GoDuration.parse(timeout)
             .filter(time -> !time.isZero() && time.toDays() < 365)
             .orElseThrow(() -> Failure.usage("--timeout needs a duration, like 90s or 10m"));
-    Connection connection = target.likeDocker(call.caller());
+    Connection connection = target.dockerTarget(call.caller());
     StackApi api = new StackApi(connection, call.terminal(), polling, limit);
     Failure failure;
     try (connection) {
@@ -63,18 +63,18 @@ abstract class StackCommand extends SwarmCommand {
       failure = Failure.of(e);
     } catch (RuntimeException | VirtualMachineError e) {
       // Uncaught, it would exit with 1 ("nothing changed"). Omit the message: it may hold a secret.
-      List<StackTraceElement> place = Stream.of(e.getStackTrace()).limit(5).toList();
-      failure = new Failure("internal error: " + e.getClass().getName() + " at " + place);
+      List<StackTraceElement> frames = Stream.of(e.getStackTrace()).limit(5).toList();
+      failure = new Failure("internal error: " + e.getClass().getName() + " at " + frames);
     }
     if (failure.status == Exit.REFUSED && api.mayHaveWritten()) {
-      call.terminal().say(failure.line());
+      call.terminal().printErr(failure.line());
       throw new Failure(
           Exit.UNKNOWN, "the outcome is unknown: see waggle stack history " + api.writtenStack());
     }
     throw failure;
   }
 
-  abstract static class Timed extends StackCommand {
+  abstract static class WithTimeout extends StackCommand {
     @Option(names = "--timeout", paramLabel = "DURATION")
     void timeout(String text) {
       timeout = text;

@@ -31,7 +31,7 @@ public final class TopCommand extends SwarmCommand {
   boolean watch;
 
   /** Waits, and says whether {@code --watch} goes on. Tests replace it. */
-  BooleanSupplier again = TopCommand::pause;
+  BooleanSupplier awaitRefresh = TopCommand::pause;
 
   private static boolean pause() {
     LockSupport.parkNanos(UsageReport.PERIOD.dividedBy(2).toNanos());
@@ -49,16 +49,16 @@ public final class TopCommand extends SwarmCommand {
     Optional<Screen> screen =
         Screen.of(call.settings().getOrDefault("stdout", ""))
             .filter(any -> !json && call.caller().hasAnsiTerminal());
-    try (Connection connection = target.likeDocker(call.caller())) {
+    try (Connection connection = target.dockerTarget(call.caller())) {
       show(connection.get(query.path()), terminal, screen);
       // Java ignores SIGPIPE, so only checkError() ends a watch whose pipe was closed.
-      while (watch && !terminal.out().checkError() && again.getAsBoolean()) {
+      while (watch && !terminal.out().checkError() && awaitRefresh.getAsBoolean()) {
         try {
           show(connection.get(query.path()), terminal, screen);
         } catch (Failure | MalformedJsonException e) {
           // A watch outlasts an election or a restart, and shows no old figures meanwhile.
           screen.ifPresent(any -> terminal.out().print(Screen.CLEAR));
-          terminal.say("trying again: " + e.getMessage());
+          terminal.printErr("trying again: " + e.getMessage());
         }
       }
     }

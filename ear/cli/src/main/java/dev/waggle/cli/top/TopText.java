@@ -23,7 +23,7 @@ final class TopText {
 
   private TopText() {}
 
-  static List<String> of(UsageAnswer usage, TopQuery asked) {
+  static List<String> of(UsageAnswer usage, TopQuery query) {
     TopText text = new TopText();
     text.nodes(usage.nodes());
     text.more(usage.moreNodes(), "node");
@@ -31,7 +31,7 @@ final class TopText {
     text.more(usage.moreServices(), "service");
     text.tasks(usage.tasks());
     text.more(usage.moreTasks(), "task");
-    if (asked.showsTasks() && usage.tasks().isEmpty()) {
+    if (query.showsTasks() && usage.tasks().isEmpty()) {
       text.paragraph("No running tasks.");
     } else if (usage.services().isEmpty()) {
       text.paragraph("No services.");

@@ -25,7 +25,7 @@ public final class ClassArchive {
   private static final int LAST_PORT = 30_000;
 
   /** The stop timeout. Writing the archive takes ten seconds on a slow machine. */
-  private static final Duration STOP = Duration.ofMinutes(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
 
   private static final String OPTIONS = "WAGGLE_JAVA_OPTS";
 
@@ -67,14 +67,14 @@ public final class ClassArchive {
     try {
       ClassArchive archive = new ClassArchive(Invocation.of(arguments).settings());
       Runtime.getRuntime().addShutdownHook(new Thread(archive::stop, "stop"));
-      archive.make();
+      archive.create();
     } catch (Failure e) {
       System.err.println("waggle: " + e.line());
       System.exit(1);
     }
   }
 
-  private void make() throws InterruptedException {
+  private void create() throws InterruptedException {
     List<String> options = List.of("--runtime", "process");
     nodes.get(0).start(script, options, Map.of(OPTIONS, dump + "=" + archive));
     nodes.get(1).start(script, options, Map.of());
@@ -82,13 +82,13 @@ public final class ClassArchive {
     for (UpNode node : nodes) {
       setup.awaitAnswer(node);
     }
-    setup.gather();
+    setup.formSwarm();
     setup.runService();
     setup.removeService();
     deployStack();
     stop();
     if (!Files.exists(archive)) {
-      throw new Failure("the node did not write " + archive + "; see " + nodes.get(0).console());
+      throw new Failure("the node did not write " + archive + "; see " + nodes.get(0).logFile());
     }
   }
 
@@ -111,7 +111,7 @@ public final class ClassArchive {
   }
 
   private void stop() {
-    UpNode.stop(nodes, STOP);
+    UpNode.stop(nodes, STOP_TIMEOUT);
   }
 
   /** Pairs of free ports, outside the range that real nodes usually get. */

@@ -35,7 +35,7 @@ final class NextSteps {
    * @param script the path of {@code bin/waggle}
    * @param from the user's working directory
    */
-  static Optional<String> example(String typed, Path script, Path from) {
+  static Optional<String> example(String program, Path script, Path from) {
     return Stream.of("..", "../share/doc/waggle", "../../doc/waggle")
         .map(
             manual ->
@@ -44,9 +44,9 @@ final class NextSteps {
         .findFirst()
         .map(
             file -> {
-              boolean found = typed.equals("waggle") || from.resolve(typed).equals(script);
+              boolean resolves = program.equals("waggle") || from.resolve(program).equals(script);
               Path shown = file.startsWith(from) ? from.relativize(file) : file;
-              return (found ? typed : quoted(script.toString()))
+              return (resolves ? program : quoted(script.toString()))
                   + " stack deploy -c "
                   + quoted(shown.toString());
             });
@@ -58,7 +58,7 @@ final class NextSteps {
   }
 
   /** Commands that create the user's first service. A plain process needs a command. */
-  static List<String> ownService(boolean containers, IntPredicate free) {
+  static List<String> firstService(boolean containers, IntPredicate free) {
     String create = "docker service create --name " + SERVICE;
     if (!containers) {
       return List.of(create + " alpine sleep 3600");

@@ -13,46 +13,46 @@ import java.util.function.LongSupplier;
  * timeout would fail on a busy machine.
  */
 final class NodeWait {
-  static final Duration STILL = Duration.ofSeconds(120);
+  static final Duration STALL_TIMEOUT = Duration.ofSeconds(120);
 
-  private static final Duration STEP = Duration.ofMillis(200);
-  private static final Duration FIRST_SAID = Duration.ofSeconds(15);
-  private static final Duration LONGEST = Duration.ofMinutes(60);
-  private static final int BUSY_TIMES = 5;
+  private static final Duration POLL = Duration.ofMillis(200);
+  private static final Duration FIRST_REPORT = Duration.ofSeconds(15);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(60);
+  private static final int BUSY_FACTOR = 5;
 
   /** The CPU time per node that counts as progress. An idle node uses it in 150 s. */
-  private static final Duration WORK = Duration.ofSeconds(4);
+  private static final Duration CPU_UNIT = Duration.ofSeconds(4);
 
   /** Returns the text that follows "waiting for", or an empty string if the condition holds. */
   interface Check {
     String missing() throws InterruptedException;
   }
 
-  private final Duration still;
-  private final LongSupplier work;
+  private final Duration stallTimeout;
+  private final LongSupplier cpuUnits;
   private final Consumer<String> progress;
 
   NodeWait(List<UpNode> nodes, Consumer<String> progress) {
-    this(STILL, () -> work(nodes), progress);
+    this(STALL_TIMEOUT, () -> cpuUnits(nodes), progress);
   }
 
   /**
-   * @param work a counter that changes when the nodes have used CPU time
+   * @param cpuUnits a counter that changes when the nodes have used CPU time
    */
-  NodeWait(Duration still, LongSupplier work, Consumer<String> progress) {
-    this.still = still;
-    this.work = work;
+  NodeWait(Duration stallTimeout, LongSupplier cpuUnits, Consumer<String> progress) {
+    this.stallTimeout = stallTimeout;
+    this.cpuUnits = cpuUnits;
     this.progress = progress;
   }
 
-  private static long work(List<UpNode> nodes) {
+  private static long cpuUnits(List<UpNode> nodes) {
     Duration used = nodes.stream().map(UpNode::processorTime).reduce(Duration.ZERO, Duration::plus);
-    return used.dividedBy(nodes.size()).dividedBy(WORK);
+    return used.dividedBy(nodes.size()).dividedBy(CPU_UNIT);
   }
 
   /** Waits until nothing is missing, and fails if progress stops. */
   void until(Check check) throws InterruptedException {
-    String missing = tryFor(still, check);
+    String missing = tryFor(stallTimeout, check);
     if (!missing.isEmpty()) {
       throw new Failure("timed out waiting for " + missing);
     }
@@ -60,9 +60,9 @@ final class NodeWait {
 
   /** As {@link #until}, but returns what is still missing instead of failing. */
   String tryFor(Duration timeout, Check check) throws InterruptedException {
-    long began = System.nanoTime();
-    long moved = began;
-    long saysAt = began + FIRST_SAID.toNanos();
+    long start = System.nanoTime();
+    long progressAt = start;
+    long reportAt = start + FIRST_REPORT.toNanos();
     String last = "";
     while (true) {
       String missing = check(check);
@@ -70,20 +70,20 @@ final class NodeWait {
         return missing;
       }
       long now = System.nanoTime();
-      String signs = missing + work.getAsLong();
-      if (!signs.equals(last)) {
-        last = signs;
-        moved = now;
+      String state = missing + cpuUnits.getAsLong();
+      if (!state.equals(last)) {
+        last = state;
+        progressAt = now;
       }
-      if (now - moved > timeout.toNanos() * (isBusy() ? BUSY_TIMES : 1)
-          || now - began > LONGEST.toNanos()) {
+      if (now - progressAt > timeout.toNanos() * (isBusy() ? BUSY_FACTOR : 1)
+          || now - start > MAX_WAIT.toNanos()) {
         return missing;
       }
-      if (now > saysAt) {
-        saysAt = now + (now - began); // the interval doubles
+      if (now > reportAt) {
+        reportAt = now + (now - start); // the interval doubles
         progress.accept("waiting for " + missing);
       }
-      Thread.sleep(STEP.toMillis());
+      Thread.sleep(POLL.toMillis());
     }
   }
 

@@ -32,15 +32,15 @@ final class Share {
   }
 
   /** The options for one of several nodes. A single node needs none. */
-  static List<String> options(Capacity whole, int nodes) {
+  static List<String> options(Capacity total, int nodes) {
     List<String> options = new ArrayList<>();
-    if (nodes > 1 && whole.ncpu() > 0) {
+    if (nodes > 1 && total.ncpu() > 0) {
       BigDecimal cpus =
-          BigDecimal.valueOf(whole.ncpu()).divide(BigDecimal.valueOf(nodes), 3, RoundingMode.DOWN);
+          BigDecimal.valueOf(total.ncpu()).divide(BigDecimal.valueOf(nodes), 3, RoundingMode.DOWN);
       options.addAll(List.of("--cpus", cpus.stripTrailingZeros().toPlainString()));
     }
-    if (nodes > 1 && whole.memTotal() > nodes) {
-      options.addAll(List.of("--memory", Long.toString(whole.memTotal() / nodes)));
+    if (nodes > 1 && total.memTotal() > nodes) {
+      options.addAll(List.of("--memory", Long.toString(total.memTotal() / nodes)));
     }
     return options;
   }

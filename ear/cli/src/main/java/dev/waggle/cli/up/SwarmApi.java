@@ -21,25 +21,25 @@ import java.util.Optional;
 
 /** The Docker API of one node, over its local socket. */
 final class SwarmApi {
-  private static final Duration QUICK = Duration.ofSeconds(10);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
   /** Longer than the 20 s that a join waits for the managers. */
-  private static final Duration MEMBERSHIP = Duration.ofSeconds(60);
+  private static final Duration POST_TIMEOUT = Duration.ofSeconds(60);
 
   private final Path socket;
-  private final DockerClient quick;
-  private final DockerClient patient;
+  private final DockerClient client;
+  private final DockerClient postClient;
 
   SwarmApi(Path socket) {
     this.socket = socket;
-    this.quick = new DockerClient(socket, QUICK);
-    this.patient = new DockerClient(socket, MEMBERSHIP);
+    this.client = new DockerClient(socket, READ_TIMEOUT);
+    this.postClient = new DockerClient(socket, POST_TIMEOUT);
   }
 
   record Membership(String localNodeState, String error) {}
 
   /** The status of a task or a node. */
-  record Progress(Status status) {}
+  record StatusHolder(Status status) {}
 
   record Status(String state, String err) {}
 
@@ -47,9 +47,9 @@ final class SwarmApi {
 
   private record Swarm(JoinTokens joinTokens) {}
 
-  private record Listed(Named spec) {}
+  private record ServiceBody(Spec spec) {}
 
-  private record Named(String name, Optional<Mode> mode) {}
+  private record Spec(String name, Optional<Mode> mode) {}
 
   private record Mode(Optional<Replicated> replicated) {}
 
@@ -59,8 +59,8 @@ final class SwarmApi {
     return socket;
   }
 
-  boolean answers() {
-    return quick.answersPing();
+  boolean answersPing() {
+    return client.answersPing();
   }
 
   Membership membership() {
@@ -87,7 +87,7 @@ final class SwarmApi {
 
   /** How many nodes may get tasks, as the leader sees it. */
   long readyNodes() {
-    return list("/nodes", Progress.class).stream()
+    return list("/nodes", StatusHolder.class).stream()
         .filter(node -> node.status().state().equals("ready"))
         .count();
   }
@@ -99,14 +99,14 @@ final class SwarmApi {
   /** Empty if the service is missing or not replicated. */
   Optional<Long> replicasOf(String name) {
     return service(name)
-        .flatMap(Named::mode)
+        .flatMap(Spec::mode)
         .flatMap(Mode::replicated)
         .flatMap(Replicated::replicas);
   }
 
-  private Optional<Named> service(String name) {
-    return list("/services", Listed.class).stream()
-        .map(Listed::spec)
+  private Optional<Spec> service(String name) {
+    return list("/services", ServiceBody.class).stream()
+        .map(ServiceBody::spec)
         .filter(spec -> spec.name().equals(name))
         .findFirst();
   }
@@ -118,40 +118,40 @@ final class SwarmApi {
   }
 
   void removeService(String name) {
-    call("/services/" + name, quick::delete);
+    call("/services/" + name, client::delete);
   }
 
-  List<Progress> tasks() {
-    return list("/tasks", Progress.class);
+  List<StatusHolder> tasks() {
+    return list("/tasks", StatusHolder.class);
   }
 
   /** The tasks of the service that are to run. */
-  List<Progress> tasksOf(String service) {
+  List<StatusHolder> tasksOf(String service) {
     String filters =
         EngineJson.api()
             .toJson(Map.of("service", List.of(service), "desired-state", List.of("running")));
-    return list("/tasks?filters=" + URLEncoder.encode(filters, UTF_8), Progress.class);
+    return list("/tasks?filters=" + URLEncoder.encode(filters, UTF_8), StatusHolder.class);
   }
 
   LinkGrant consoleLink(LinkRequest request) {
-    return call(Paths.CONSOLE_LINKS, path -> patient.post(path, request, LinkGrant.class));
+    return call(Paths.CONSOLE_LINKS, path -> postClient.post(path, request, LinkGrant.class));
   }
 
   private <T> T read(String path, Class<T> type) {
-    return call(path, at -> quick.get(at, type));
+    return call(path, at -> client.get(at, type));
   }
 
   private <T> List<T> list(String path, Class<T> element) {
-    return call(path, at -> quick.list(at, element));
+    return call(path, at -> client.list(at, element));
   }
 
   private void send(String path, Map<String, ?> body) {
-    call(path, at -> patient.post(at, body));
+    call(path, at -> postClient.post(at, body));
   }
 
   private <T> T call(String path, DockerClient.Call<T> call) {
     try {
-      return call.at(path);
+      return call.send(path);
     } catch (DockerClient.ErrorResponse e) {
       throw new Failure(1, e.getMessage(), e.isTemporary());
     } catch (IOException e) {

@@ -2,7 +2,7 @@ package dev.waggle.cli.up;
 
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.up.SwarmApi.Membership;
-import dev.waggle.cli.up.SwarmApi.Progress;
+import dev.waggle.cli.up.SwarmApi.StatusHolder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,27 +19,27 @@ final class SwarmSetup {
       List.of("sh", "-c", "while :; do date; sleep 1; done");
 
   /** After this time without progress, the setup continues with the nodes that are ready. */
-  private static final Duration READY = Duration.ofSeconds(30);
+  private static final Duration READY_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration LOCKED_POLL = Duration.ofMillis(500);
 
   private final List<UpNode> nodes;
   private final Consumer<String> progress;
-  private final NodeWait waiting;
+  private final NodeWait waiter;
 
   SwarmSetup(List<UpNode> nodes, Consumer<String> progress) {
     this.nodes = List.copyOf(nodes);
     this.progress = progress;
-    this.waiting = new NodeWait(nodes, progress);
+    this.waiter = new NodeWait(nodes, progress);
   }
 
   /** Waits for a node's first answer. Fails if it exits or makes no progress. */
   void awaitAnswer(UpNode node) throws InterruptedException {
-    waiting.until(node::missingAnswer);
+    waiter.until(node::missingAnswer);
   }
 
   /** Makes all nodes managers of one swarm. */
-  void gather() throws InterruptedException {
+  void formSwarm() throws InterruptedException {
     awaitUnlocked();
     UpNode first = nodes.get(0);
     for (UpNode node : nodes) {
@@ -50,13 +50,13 @@ final class SwarmSetup {
     }
     UpNode founder = first;
     if (state(founder).equals("inactive")) {
-      waiting.until(() -> enter(founder, () -> init(founder)));
+      waiter.until(() -> tryInitOrJoin(founder, () -> init(founder)));
     }
     awaitActive(founder);
     String token = token(founder);
     for (UpNode node : nodes) {
       if (state(node).equals("inactive")) {
-        waiting.until(() -> enter(node, () -> join(node, founder, token)));
+        waiter.until(() -> tryInitOrJoin(node, () -> join(node, founder, token)));
       }
     }
     for (UpNode node : nodes) {
@@ -85,12 +85,12 @@ final class SwarmSetup {
   }
 
   /** Ignores a failure if the node is joining anyway: a join outlasts its request's timeout. */
-  private String enter(UpNode node, Runnable step) {
+  private String tryInitOrJoin(UpNode node, Runnable step) {
     try {
       step.run();
     } catch (Failure e) {
-      if (knownState(node).equals("inactive")) {
-        String reason = node.name() + ": " + e.line() + "; see " + node.console();
+      if (readState(node).equals("inactive")) {
+        String reason = node.name() + ": " + e.line() + "; see " + node.logFile();
         throw new Failure(1, reason, e.temporary);
       }
       progress.accept(node.name() + " is still joining");
@@ -111,7 +111,7 @@ final class SwarmSetup {
   /** Waits for a leader: after a restart the managers must find each other first. */
   private String token(UpNode node) throws InterruptedException {
     List<String> token = new ArrayList<>();
-    waiting.until(
+    waiter.until(
         () -> {
           try {
             token.add(node.api().managerToken());
@@ -124,24 +124,24 @@ final class SwarmSetup {
   }
 
   private void awaitActive(UpNode node) throws InterruptedException {
-    waiting.until(
+    waiter.until(
         () -> {
-          String state = knownState(node);
+          String state = readState(node);
           return state.equals("active") ? "" : node.name() + " to become active: it is " + state;
         });
   }
 
   private String state(UpNode node) throws InterruptedException {
     List<String> state = new ArrayList<>();
-    waiting.until(
+    waiter.until(
         () -> {
-          state.add(knownState(node));
+          state.add(readState(node));
           return "";
         });
     return state.get(0);
   }
 
-  private static String knownState(UpNode node) {
+  private static String readState(UpNode node) {
     Membership membership = node.api().membership();
     if (membership.localNodeState().equals("error")) {
       throw new Failure(node.name() + ": " + membership.error());
@@ -154,9 +154,9 @@ final class SwarmSetup {
   void runService() throws InterruptedException {
     SwarmApi api = nodes.get(0).api();
     try {
-      await(READY, () -> readyNodes(api));
-      waiting.until(() -> createService(api));
-      await(NodeWait.STILL, () -> runningTasks(api));
+      await(READY_TIMEOUT, () -> readyNodes(api));
+      waiter.until(() -> createService(api));
+      await(NodeWait.STALL_TIMEOUT, () -> runningTasks(api));
     } catch (Failure e) {
       throw new Failure("service " + SERVICE + ": " + e.getMessage());
     }
@@ -175,21 +175,20 @@ final class SwarmSetup {
   void removeService() throws InterruptedException {
     SwarmApi api = nodes.get(0).api();
     api.removeService(SERVICE);
-    waiting.until(
-        () -> api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to stop");
+    waiter.until(() -> api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to stop");
   }
 
-  private record Count(long there, long wanted, String text) {}
+  private record Count(long actual, long wanted, String text) {}
 
   /** Waits for the wanted count while there is progress, and reports the count reached. */
-  private void await(Duration timeout, Supplier<Count> counting) throws InterruptedException {
+  private void await(Duration timeout, Supplier<Count> counter) throws InterruptedException {
     AtomicReference<String> last = new AtomicReference<>("no answer");
-    waiting.tryFor(
+    waiter.tryFor(
         timeout,
         () -> {
-          Count now = counting.get();
+          Count now = counter.get();
           last.set(now.text());
-          return now.there() >= now.wanted() ? "" : "the rest (" + now.text() + ")";
+          return now.actual() >= now.wanted() ? "" : "the rest (" + now.text() + ")";
         });
     progress.accept(last.get());
   }
@@ -202,12 +201,12 @@ final class SwarmSetup {
 
   /** Compares with the current replica count, because the service may have been scaled. */
   private static Count runningTasks(SwarmApi api) {
-    List<Progress> tasks = api.tasksOf(SERVICE);
+    List<StatusHolder> tasks = api.tasksOf(SERVICE);
     long wanted = api.replicasOf(SERVICE).orElse((long) tasks.size());
     long running = tasks.stream().filter(task -> task.status().state().equals("running")).count();
-    Optional<String> trouble =
+    Optional<String> error =
         tasks.stream().map(task -> task.status().err()).filter(e -> !e.isEmpty()).findFirst();
     String text = running + " of " + wanted + " tasks of " + SERVICE + " run";
-    return new Count(running, wanted, text + trouble.map(e -> " (" + e + ")").orElse(""));
+    return new Count(running, wanted, text + error.map(e -> " (" + e + ")").orElse(""));
   }
 }

@@ -27,28 +27,28 @@ import java.util.stream.IntStream;
  */
 final class Up {
   private static final int DEFAULT_NODES = 3;
-  private static final Duration STOP = Duration.ofSeconds(30);
-  private static final Duration STEP = Duration.ofMillis(200);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration POLL = Duration.ofMillis(200);
 
   private final Path script;
   private final Terminal terminal;
   private final boolean prepared;
-  private final String typed;
+  private final String program;
   private final Path home;
   private final String engine;
-  private final Optional<Integer> asked;
+  private final Optional<Integer> requestedNodes;
   private final CountDownLatch stopping = new CountDownLatch(1);
   private volatile List<UpNode> nodes = List.of();
 
-  Up(Invocation call, Optional<Integer> asked) {
+  Up(Invocation call, Optional<Integer> requestedNodes) {
     Map<String, String> settings = call.settings();
     this.script = call.requireServer();
     this.terminal = call.terminal();
-    this.typed = settings.getOrDefault("typed", "waggle");
+    this.program = settings.getOrDefault("typed", "waggle");
     this.home = Path.of(settings.getOrDefault("home", "."));
     this.engine = call.caller().setting("WAGGLE_ENGINE").orElse("unix:///var/run/docker.sock");
     this.prepared = settings.containsKey("prepared");
-    this.asked = asked;
+    this.requestedNodes = requestedNodes;
   }
 
   void runUntilStopped() throws InterruptedException {
@@ -74,9 +74,9 @@ final class Up {
             .mapToObj(i -> new UpNode(i, home, plan.ports().get(i - 1)))
             .toList();
     nodes = planned;
-    SwarmSetup setup = new SwarmSetup(planned, terminal::say);
+    SwarmSetup setup = new SwarmSetup(planned, terminal::printErr);
     start(plan, setup);
-    setup.gather();
+    setup.formSwarm();
     setup.runService();
     printNextSteps(planned.get(0).api(), plan.runtime().equals("docker"));
     awaitExits();
@@ -84,22 +84,22 @@ final class Up {
 
   private UpPlan plan() {
     Path file = home.resolve("plan.json");
-    Optional<UpPlan> kept = UpPlan.read(file);
-    int known = kept.map(plan -> plan.ports().size()).orElse(0);
-    int wanted = asked.orElse(known > 0 ? known : DEFAULT_NODES);
-    if (wanted < known) {
+    Optional<UpPlan> saved = UpPlan.read(file);
+    int savedNodes = saved.map(plan -> plan.ports().size()).orElse(0);
+    int wanted = requestedNodes.orElse(savedNodes > 0 ? savedNodes : DEFAULT_NODES);
+    if (wanted < savedNodes) {
       throw new Failure(
           "a swarm of %s nodes exists in %s: start it with --nodes %1$s, or remove the directory to start over"
-              .formatted(known, home));
+              .formatted(savedNodes, home));
     }
-    UpPlan plan = kept.orElseGet(this::firstPlan).grownTo(wanted, Up::isFree);
+    UpPlan plan = saved.orElseGet(this::firstPlan).grownTo(wanted, Up::isFree);
     plan.write(file);
     return plan;
   }
 
   private UpPlan firstPlan() {
     boolean docker = engineApi().answersPing();
-    terminal.say(
+    terminal.printErr(
         docker
             ? "tasks run as containers on the Docker Engine at " + engine
             : "no Docker Engine answers at " + engine + ": tasks run as plain processes");
@@ -116,18 +116,18 @@ final class Up {
     if (docker) {
       options.addAll(List.of("--engine", engine, "--networks", "local"));
     }
-    Share.Capacity whole = docker ? Share.of(engineApi()) : Share.ofThisMachine();
-    options.addAll(Share.options(whole, nodes.size()));
+    Share.Capacity total = docker ? Share.of(engineApi()) : Share.ofThisMachine();
+    options.addAll(Share.options(total, nodes.size()));
     for (UpNode node : nodes) {
-      if (node.api().answers()) {
-        terminal.say(node.name() + " is already running");
+      if (node.api().answersPing()) {
+        terminal.printErr(node.name() + " is already running");
       } else {
         node.start(script, options, Map.of());
       }
     }
     for (UpNode node : nodes) {
       setup.awaitAnswer(node);
-      terminal.say(node.name() + " answers on unix://" + node.api().socket());
+      terminal.printErr(node.name() + " answers on unix://" + node.api().socket());
     }
   }
 
@@ -144,16 +144,16 @@ final class Up {
     Path socket = api.socket();
     String host = "unix://" + socket;
     if (!containers) {
-      terminal.say(
+      terminal.printErr(
           "tasks are plain processes: a service runs its command, not its image. For containers,"
               + " start a Docker Engine that you may use, remove the services, stop the nodes and"
               + " delete "
               + home);
     }
     List<String> lines = new ArrayList<>(NextSteps.basics(socket));
-    NextSteps.example(typed, script, Path.of("").toAbsolutePath()).ifPresent(lines::add);
+    NextSteps.example(program, script, Path.of("").toAbsolutePath()).ifPresent(lines::add);
     if (lacksOwnService(api)) {
-      lines.addAll(NextSteps.ownService(containers, Up::isFree));
+      lines.addAll(NextSteps.firstService(containers, Up::isFree));
     }
     System.out.println();
     lines.forEach(line -> System.out.println("  " + line));
@@ -165,36 +165,40 @@ final class Up {
         docker.destroyForcibly();
       }
     } catch (IOException e) {
-      terminal.say(
+      terminal.printErr(
           "docker is not on the PATH; try: curl --unix-socket " + socket + " http://x/services");
     }
-    terminal.say(
+    terminal.printErr(
         "Ctrl-C stops the nodes%s, not the tasks; the next %s up resumes this swarm"
-            .formatted(containers ? " and their published ports" : "", typed));
+            .formatted(containers ? " and their published ports" : "", program));
     printLink(api);
   }
 
   /** Prints a console link, unless the output is logged: the link grants root access. */
   private void printLink(SwarmApi api) {
     String command =
-        typed + " console --data-dir " + NextSteps.quoted(String.valueOf(api.socket().getParent()));
+        program
+            + " console --data-dir "
+            + NextSteps.quoted(String.valueOf(api.socket().getParent()));
     if (ConsoleCommand.isLog(Path.of("/proc/self/fd/1"))) {
-      terminal.say("this output goes to a log, so it has no link to the console; run: " + command);
+      terminal.printErr(
+          "this output goes to a log, so it has no link to the console; run: " + command);
       return;
     }
     try {
       LinkGrant grant =
           api.consoleLink(
               new LinkRequest(ConsoleCommand.user(), Optional.empty(), Optional.empty()));
-      grant.warning().ifPresent(terminal::say);
-      terminal.say(
+      grant.warning().ifPresent(terminal::printErr);
+      terminal.printErr(
           "open the console with this link, once, within 10 minutes; for another one run: "
               + command);
       System.out.println();
       System.out.println("  " + grant.link());
       System.out.println();
     } catch (Failure e) {
-      terminal.say("no link to the console: " + e.getMessage() + "; try again with: " + command);
+      terminal.printErr(
+          "no link to the console: " + e.getMessage() + "; try again with: " + command);
     }
   }
 
@@ -208,13 +212,13 @@ final class Up {
 
   /** Waits until all nodes that were started here have exited, and reports each exit. */
   private void awaitExits() throws InterruptedException {
-    List<UpNode> living = new ArrayList<>(nodes.stream().filter(UpNode::isOurs).toList());
-    while (!living.isEmpty()) {
-      Thread.sleep(STEP.toMillis());
-      for (UpNode node : List.copyOf(living)) {
-        Optional<Integer> status = node.ended();
+    List<UpNode> running = new ArrayList<>(nodes.stream().filter(UpNode::isChildProcess).toList());
+    while (!running.isEmpty()) {
+      Thread.sleep(POLL.toMillis());
+      for (UpNode node : List.copyOf(running)) {
+        Optional<Integer> status = node.exitStatus();
         if (status.isPresent()) {
-          living.remove(node);
+          running.remove(node);
           reportExit(node, status.get());
         }
       }
@@ -223,9 +227,9 @@ final class Up {
 
   private void reportExit(UpNode node, int status) throws InterruptedException {
     requireNotStopping();
-    terminal.say(
+    terminal.printErr(
         "%s exited with status %s (log: %s); run %s up in another terminal to restart it"
-            .formatted(node.name(), status, node.console(), typed));
+            .formatted(node.name(), status, node.logFile(), program));
   }
 
   /** Ctrl-C may reach the nodes first. Their exit is then no failure to report. */
@@ -237,6 +241,6 @@ final class Up {
 
   private void stop() {
     stopping.countDown();
-    UpNode.stop(nodes, STOP);
+    UpNode.stop(nodes, STOP_TIMEOUT);
   }
 }

@@ -41,7 +41,7 @@ final class UpNode {
     return api;
   }
 
-  Path console() {
+  Path logFile() {
     return directory.resolveSibling(number + ".log");
   }
 
@@ -56,7 +56,7 @@ final class UpNode {
       ProcessBuilder builder =
           new ProcessBuilder(command)
               .redirectErrorStream(true)
-              .redirectOutput(console().toFile())
+              .redirectOutput(logFile().toFile())
               .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
       builder.environment().putAll(environment);
       process = builder.start();
@@ -65,12 +65,12 @@ final class UpNode {
     }
   }
 
-  boolean isOurs() {
+  boolean isChildProcess() {
     return process != null;
   }
 
   /** The exit status, once the process that this {@code up} started has ended. */
-  Optional<Integer> ended() {
+  Optional<Integer> exitStatus() {
     Process started = process;
     return started == null || started.isAlive()
         ? Optional.empty()
@@ -80,7 +80,7 @@ final class UpNode {
   /** Returns the last line of the node's output, which explains an exit. */
   String lastLine() {
     try {
-      List<String> lines = Files.readAllLines(console(), UTF_8);
+      List<String> lines = Files.readAllLines(logFile(), UTF_8);
       return lines.isEmpty() ? "it printed nothing" : lines.get(lines.size() - 1);
     } catch (IOException e) {
       return "cannot read its log: " + e.getMessage();
@@ -89,14 +89,14 @@ final class UpNode {
 
   /** A {@link NodeWait.Check} for the node's first answer. Fails if the node has exited. */
   String missingAnswer() {
-    if (api.answers()) {
+    if (api.answersPing()) {
       return "";
     }
-    if (ended().isPresent()) {
+    if (exitStatus().isPresent()) {
       String why = lastLine().replaceFirst("^waggle: ", "");
-      throw new Failure(name() + " did not start: " + why + " (log: " + console() + ")");
+      throw new Failure(name() + " did not start: " + why + " (log: " + logFile() + ")");
     }
-    return name() + " to answer (log: " + console() + ")";
+    return name() + " to answer (log: " + logFile() + ")";
   }
 
   /** Zero for a node that this run did not start. */

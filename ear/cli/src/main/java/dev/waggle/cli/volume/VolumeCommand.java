@@ -19,7 +19,7 @@ public final class VolumeCommand extends SwarmCommand {
 
   @Override
   public int run(Invocation call) {
-    try (Connection connection = target.likeDocker(call.caller())) {
+    try (Connection connection = target.dockerTarget(call.caller())) {
       String answer = connection.get(Paths.LOCAL_VOLUMES);
       VolumeListing listing = EngineJson.api().fromJson(answer, VolumeListing.class);
       if (format.isPresent()) {

@@ -22,7 +22,7 @@ class ConnectionTest {
 
   private Connection connection(String host, String context) {
     return new Target()
-        .likeDocker(
+        .dockerTarget(
             Typed.caller(
                 home,
                 home,

@@ -3,7 +3,7 @@ package dev.waggle.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.cli.doctor.Finding.Level;
-import dev.waggle.cli.doctor.Probes.Echo;
+import dev.waggle.cli.doctor.Probes.PortReply;
 import dev.waggle.cli.doctor.Verdicts.Firewall;
 import dev.waggle.cli.doctor.Verdicts.Listens;
 import dev.waggle.model.id.NodeId;
@@ -244,7 +244,7 @@ class DoctorTest {
     "false, SILENCE, REFUSED, false"
   })
   void a_machine_that_is_off_is_one_finding_without_firewall_rules(
-      boolean heardByManagers, Echo cluster, Echo probe, boolean off) {
+      boolean heardByManagers, PortReply cluster, PortReply probe, boolean off) {
     NodeId id = new NodeId("b".repeat(25));
     Optional<String> none = Optional.empty();
     NodeRow row = new NodeRow(id, "b", 2, "192.0.2.2", none, none, none, heardByManagers);
@@ -260,8 +260,8 @@ class DoctorTest {
         List.of(
             port.listener("cluster port", cluster),
             port.probe(probe),
-            port.carriesNothing("overlays"),
-            port.datagram("tunnel", Echo.SILENCE, Listens.PERHAPS, Level.WARN));
+            port.trafficLost("overlays"),
+            port.datagram("tunnel", PortReply.SILENCE, Listens.PERHAPS, Level.WARN));
 
     List<Finding> merged = SilentMachines.merged(each, swarm);
 
@@ -335,7 +335,7 @@ class DoctorTest {
     "NOT_SENT, NO, UNKNOWN"
   })
   void silence_on_udp_is_never_ok_and_fails_only_if_an_answer_was_due(
-      Echo echo, Listens listens, Level level) {
+      PortReply echo, Listens listens, Level level) {
     Verdicts verdicts =
         new Verdicts("b", new Endpoint("192.0.2.2", 4789), Firewall.UFW, "192.0.2.1");
     Finding finding = verdicts.datagram("overlays", echo, listens, Level.FAIL);
@@ -355,10 +355,10 @@ class DoctorTest {
         DatagramSocket bound = new DatagramSocket(0, LOOPBACK)) {
       tcp = Endpoint.of("127.0.0.1:" + open.getLocalPort());
       udp = tcp.withPort(bound.getLocalPort());
-      assertThat(Probes.tcp(Optional.empty(), tcp)).isEqualTo(Echo.ACCEPTED);
+      assertThat(Probes.tcp(Optional.empty(), tcp)).isEqualTo(PortReply.ACCEPTED);
     }
-    assertThat(Probes.tcp(Optional.empty(), tcp)).isEqualTo(Echo.REFUSED);
-    assertThat(Probes.udp(udp)).isEqualTo(Echo.REFUSED);
+    assertThat(Probes.tcp(Optional.empty(), tcp)).isEqualTo(PortReply.REFUSED);
+    assertThat(Probes.udp(udp)).isEqualTo(PortReply.REFUSED);
   }
 
   @Test
@@ -392,13 +392,13 @@ class DoctorTest {
 
     assertThat(
             new Verdicts("b", probes, Firewall.IPTABLES, "2001:db8::1")
-                .probe(Probes.Echo.SILENCE)
+                .probe(Probes.PortReply.SILENCE)
                 .remedy()
                 .get(0))
         .startsWith("ip6tables -I INPUT");
     assertThat(
             new Verdicts("b", probes, Firewall.FIREWALLD, "2001:db8::1")
-                .probe(Probes.Echo.SILENCE)
+                .probe(Probes.PortReply.SILENCE)
                 .remedy()
                 .get(0))
         .contains("family=ipv6 source address=2001:db8::1");

@@ -19,7 +19,7 @@ class DroppedPacketTest {
               "iif \"eth0\" ip saddr 192.0.2.2 ip daddr 192.0.2.1 udp sport 5 udp dport 4789 udp length 9");
 
   private static List<DroppedPacket> traced(String packet, String verdict) {
-    return DroppedPacket.in(
+    return DroppedPacket.parse(
         List.of(
             "trace id 1a ip nat PREROUTING packet: " + PACKETS.get(packet),
             "trace id 2b ip nat PREROUTING packet: iif \"lo\"",

@@ -94,7 +94,7 @@ class ImportPlanTest {
 
       assertThat(stopped.modeOrDefault().wantedTasks()).isZero();
       assertThat(docker.nodes())
-          .noneMatch(node -> !Stopped.isCounted(stopped) && Constraints.allow(stopped, node));
+          .noneMatch(node -> !Stopped.isScalable(stopped) && Constraints.allow(stopped, node));
       assertThat(Differences.between(old.spec(), Stopped.start(stopped))).isEmpty();
     }
   }
@@ -111,7 +111,7 @@ class ImportPlanTest {
     Inventory here = here(docker, List.of(), created("shop_web"));
 
     assertThat(step(plan(here), "shop_web").action()).isEqualTo(Action.START);
-    assertThat(step(new ImportPlan(docker, true, false).steps(here), "shop_web").changes())
+    assertThat(step(new ImportPlan(docker, true, false).steps(here), "shop_web").hasChanges())
         .isFalse();
   }
 
@@ -143,7 +143,7 @@ class ImportPlanTest {
     Path mounted = Files.createDirectories(dir.resolve("data root/mounts/secrets"));
     Files.writeString(mounted.resolve(docker.secrets().get(0).key()), "s3\0cret");
     String line =
-        PayloadSteps.toFetch(docker).get(0).notes().stream()
+        PayloadSteps.secretCopySteps(docker).get(0).notes().stream()
             .filter(note -> note.startsWith(" "))
             .findFirst()
             .orElseThrow();
@@ -165,12 +165,12 @@ class ImportPlanTest {
     docker = edited("\"Image\":\"busybox", "\"Image\":\"team/busybox");
 
     assertThat(plan()).noneMatch(step -> said(step).contains("registry"));
-    assertThat(ServiceNotes.onCredentials(plan()))
+    assertThat(ServiceNotes.credentialsNote(plan()))
         .hasSize(2)
         .last()
         .asString()
         .contains(" private", " shop_db", "--with-registry-auth");
-    assertThat(ServiceNotes.onCredentials(List.of())).isEmpty();
+    assertThat(ServiceNotes.credentialsNote(List.of())).isEmpty();
   }
 
   @ParameterizedTest
@@ -178,7 +178,7 @@ class ImportPlanTest {
   void what_has_run_to_its_end_starts_only_by_name(String name) throws Exception {
     assertThat(StartPlan.of(here(docker, List.of(), created(name)), List.of()))
         .singleElement()
-        .matches(step -> !step.changes());
+        .matches(step -> !step.hasChanges());
     assertThat(start(List.of(), name).action()).isEqualTo(Action.START);
   }
 
@@ -200,7 +200,7 @@ class ImportPlanTest {
     own = own.withSpec(EngineJson.api().fromJson(changed, ServiceSpec.class));
     Step step = step(plan(here(docker, List.of(), own)), "shop_web");
 
-    assertThat(step.changes()).isFalse();
+    assertThat(step.hasChanges()).isFalse();
     assertThat(step.notes())
         .containsExactly(
             "Mode.Replicated.Replicas is 5 here, 3 in Docker",
@@ -300,7 +300,7 @@ class ImportPlanTest {
         .containsExactly(
             "  docker secret create -l 'owner=Zoë'\\''s team' --template-driver golang token token.secret");
     assertThat(row(step(plan(without), "shop_db"))).endsWith("for secret token");
-    assertThat(said(PayloadSteps.toFetch(docker).get(0)))
+    assertThat(said(PayloadSteps.secretCopySteps(docker).get(0)))
         .contains("on host1", " shop_db.1.", " token.secret");
     assertThat(Text.quoted("a\n'$(b)\u001b")).isEqualTo("$'a\\u000a\\'$(b)\\u001b'");
     assertThat(Text.printable("a\u202e\u2028")).isEqualTo("a\\u202e\\u2028");
@@ -415,6 +415,6 @@ class ImportPlanTest {
             "\"Driver\":{\"Name\":\"vault\"},\"Name\":\"token\",\"Labels\"");
 
     assertThat(step(plan(without), "token").action()).isEqualTo(Step.Action.CREATE);
-    assertThat(PayloadSteps.toFetch(docker)).isEmpty();
+    assertThat(PayloadSteps.secretCopySteps(docker)).isEmpty();
   }
 }

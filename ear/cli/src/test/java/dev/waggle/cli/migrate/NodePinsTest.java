@@ -60,8 +60,8 @@ class NodePinsTest {
     Step labels = step("host2", List.of(namesake));
 
     assertThat(List.of(pin, labels))
-        .noneMatch(Step::changes)
-        .noneMatch(step -> step.action().leavesOut())
+        .noneMatch(Step::hasChanges)
+        .noneMatch(step -> step.action().isSkipped())
         .allSatisfy(step -> assertThat(said(step)).contains("10.9.9.9", "10.66.0.2"));
     assertThat(said(pin)).contains("--constraint-add node.id==" + namesake.id() + " pinned");
     assertThat(said(labels)).contains("--label-add disk=ssd --label-add zone=b " + namesake.id());
@@ -74,7 +74,7 @@ class NodePinsTest {
         List.of(
             step("pinned", List.of(machine, down), created()),
             step("host2", List.of(machine, down)))) {
-      assertThat(step.changes()).isFalse();
+      assertThat(step.hasChanges()).isFalse();
       assertThat(said(step)).contains(machine.key(), down.key());
     }
   }
@@ -82,14 +82,14 @@ class NodePinsTest {
   @Test
   void the_row_of_a_node_that_gets_labels_has_its_id_and_address() throws Exception {
     Step step = step("host2", List.of(machine));
-    assertThat(step.changes()).isTrue();
+    assertThat(step.hasChanges()).isTrue();
     assertThat(step.summary()).contains(machine.key(), "10.66.0.2");
   }
 
   @Test
   void the_pin_by_host_name_of_an_earlier_import_is_replaced() throws Exception {
     Service earlier =
-        created().withSpec(Constraints.replaced(created().spec(), List.of("node.hostname==host2")));
+        created().withSpec(Constraints.replace(created().spec(), List.of("node.hostname==host2")));
 
     assertThat(Constraints.of(written(step("pinned", List.of(machine), earlier))))
         .containsExactly("node.id==" + machine.id());
@@ -111,7 +111,7 @@ class NodePinsTest {
     Service db = docker.service("shop_db").orElseThrow().withSpec(stopped);
     Inventory here = here(docker, List.of(host, host.withId(namesake.id())), db);
 
-    assertThat(StartPlan.of(here, List.of("shop_db"))).noneMatch(Step::changes);
+    assertThat(StartPlan.of(here, List.of("shop_db"))).noneMatch(Step::hasChanges);
   }
 
   @Test

@@ -44,7 +44,7 @@ final class Recorded {
     Path directory = Files.createTempDirectory("docker");
     Path socket = directory.resolve("sock");
     try (FakeNode docker = new FakeNode(socket, request -> answer(answers, request))) {
-      return new SwarmReader(docker.socket()).everything();
+      return new SwarmReader(docker.socket()).readWithTasks();
     } finally {
       Files.deleteIfExists(socket);
       Files.delete(directory);

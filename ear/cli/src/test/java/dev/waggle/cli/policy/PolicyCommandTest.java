@@ -68,7 +68,7 @@ class PolicyCommandTest {
   @ParameterizedTest
   @CsvSource({"7d, 7d", "1d12h, 36h", "1.5h, 90m", "5.5s, 5500ms"})
   void a_duration_is_shown_as_it_can_be_typed(String typed, String shown) {
-    assertThat(Setting.show(Setting.GRACE.parse(typed))).isEqualTo(shown);
+    assertThat(Setting.format(Setting.GRACE.parse(typed))).isEqualTo(shown);
   }
 
   @ParameterizedTest

@@ -180,7 +180,7 @@ class TopCommandTest {
           new Invocation(
               Map.of("stdout", screen), List.of(("top " + words).split(" ", -1)), caller, terminal),
           command -> {
-            ((TopCommand) command).again = () -> asked.size() < answers.length;
+            ((TopCommand) command).awaitRefresh = () -> asked.size() < answers.length;
             return command;
           });
     }

@@ -39,16 +39,16 @@ class NextStepsTest {
 
   @Test
   void without_an_engine_the_service_has_a_command_and_no_port() {
-    assertThat(NextSteps.ownService(false, port -> true))
+    assertThat(NextSteps.firstService(false, port -> true))
         .containsExactly("docker service create --name web alpine sleep 3600");
   }
 
   @Test
   void with_an_engine_it_publishes_a_port_that_is_free() {
-    assertThat(NextSteps.ownService(true, port -> port > 8080))
+    assertThat(NextSteps.firstService(true, port -> port > 8080))
         .containsExactly(
             "docker service create --name web --publish 8081:80 nginx", "curl localhost:8081");
-    assertThat(NextSteps.ownService(true, port -> false)).isEmpty();
+    assertThat(NextSteps.firstService(true, port -> false)).isEmpty();
   }
 
   @Test

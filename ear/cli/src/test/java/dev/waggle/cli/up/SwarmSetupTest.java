@@ -32,7 +32,7 @@ class SwarmSetupTest {
 
   @Test
   void the_first_node_makes_a_swarm_and_the_others_join_it_as_managers() throws Exception {
-    setup.gather();
+    setup.formSwarm();
 
     assertThat(swarm.told).hasSize(3);
     assertThat(swarm.told.get(0))
@@ -48,17 +48,17 @@ class SwarmSetupTest {
 
   @Test
   void no_line_of_progress_shows_a_token() throws Exception {
-    setup.gather();
+    setup.formSwarm();
     assertThat(progress).noneMatch(line -> line.contains("SWMTKN"));
   }
 
   @Test
   void a_swarm_that_is_there_is_not_made_again() throws Exception {
-    setup.gather();
+    setup.formSwarm();
     setup.runService();
     swarm.told.clear();
 
-    setup.gather();
+    setup.formSwarm();
     setup.runService();
 
     assertThat(swarm.told).isEmpty();
@@ -68,7 +68,7 @@ class SwarmSetupTest {
   void what_was_interrupted_between_two_joins_goes_on_there() throws Exception {
     swarm.set(2, "active");
 
-    setup.gather();
+    setup.formSwarm();
 
     assertThat(swarm.told).hasSize(2);
     assertThat(swarm.told).allMatch(t -> t.contains("/swarm/join"));
@@ -79,7 +79,7 @@ class SwarmSetupTest {
   void a_join_that_takes_longer_than_its_request_is_waited_for() throws Exception {
     swarm.joinsSlowly(2, 3);
 
-    setup.gather();
+    setup.formSwarm();
 
     assertThat(progress).contains("waggle-2 is still joining");
     assertThat(swarm.nodes().get(1).api().membership().localNodeState()).isEqualTo("active");
@@ -88,7 +88,7 @@ class SwarmSetupTest {
 
   @Test
   void the_first_service_has_a_task_for_each_node_and_runs_before_we_go_on() throws Exception {
-    setup.gather();
+    setup.formSwarm();
     setup.runService();
 
     assertThat(swarm.told.get(3))
@@ -100,7 +100,7 @@ class SwarmSetupTest {
 
   @Test
   void the_first_service_comes_after_all_nodes_are_ready() throws Exception {
-    setup.gather();
+    setup.formSwarm();
     setup.runService();
 
     assertThat(swarm.readyAtCreate).isTrue();
@@ -110,14 +110,14 @@ class SwarmSetupTest {
   @Test
   void a_join_while_nobody_leads_is_tried_again() throws Exception {
     swarm.losesLeader(2);
-    setup.gather();
+    setup.formSwarm();
     assertThat(swarm.nodes().get(1).api().membership().localNodeState()).isEqualTo("active");
     assertThat(swarm.told).hasSize(5);
   }
 
   @Test
   void an_election_while_the_first_service_starts_is_waited_for() throws Exception {
-    setup.gather();
+    setup.formSwarm();
     swarm.losesLeader(2);
     setup.runService();
 
@@ -126,7 +126,7 @@ class SwarmSetupTest {
 
   @Test
   void all_tasks_of_a_service_that_was_scaled_count() throws Exception {
-    setup.gather();
+    setup.formSwarm();
     setup.runService();
     swarm.scale(10);
     setup.runService();
@@ -146,7 +146,7 @@ class SwarmSetupTest {
               progress.add(line);
               swarm.set(line.startsWith("waggle-1") ? 1 : 3, "active");
             })
-        .gather();
+        .formSwarm();
 
     assertThat(progress).hasSize(2).allMatch(line -> line.endsWith("waggle.sock swarm unlock"));
     assertThat(swarm.told).isEmpty();
@@ -155,6 +155,6 @@ class SwarmSetupTest {
   @Test
   void what_is_wrong_with_a_node_is_told_in_its_own_words() {
     swarm.set(1, "error");
-    assertThatThrownBy(setup::gather).isInstanceOf(Failure.class).hasMessage("waggle-1: E");
+    assertThatThrownBy(setup::formSwarm).isInstanceOf(Failure.class).hasMessage("waggle-1: E");
   }
 }

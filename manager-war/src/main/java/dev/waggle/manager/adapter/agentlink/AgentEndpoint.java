@@ -33,7 +33,7 @@ public final class AgentEndpoint extends HttpServlet {
   private static final int MISDIRECTED = 421;
   private static final int MAX_BODY = 8 << 20;
   private static final String SESSION = Paths.SESSION.substring(Paths.AGENT.length() + 1);
-  private static final String NODE = "node ";
+  private static final String NODE_PREFIX = "node ";
   static final String NOT_A_NODE =
       "only nodes of the swarm may call this endpoint: present a node certificate";
 
@@ -79,11 +79,11 @@ public final class AgentEndpoint extends HttpServlet {
       return;
     }
     String address = Optional.ofNullable(request.getHeader(Headers.PEER)).orElse("");
-    LateAnswer answer = LateAnswer.to(request);
-    dispatch.open(hello.get(), address, later(answer, this::answerOpened));
+    AsyncAnswer answer = AsyncAnswer.start(request);
+    dispatch.open(hello.get(), address, respondAsync(answer, this::respondToHello));
   }
 
-  private void answerOpened(HttpServletResponse response, Verdict<ManagerMessage> verdict)
+  private void respondToHello(HttpServletResponse response, Verdict<ManagerMessage> verdict)
       throws IOException {
     if (verdict instanceof Verdict.Accepted<ManagerMessage> accepted) {
       Answers.message(response, 200, accepted.result());
@@ -95,29 +95,30 @@ public final class AgentEndpoint extends HttpServlet {
   private void postToSession(
       NodeId node,
       SessionId session,
-      String what,
+      String action,
       HttpServletRequest request,
       HttpServletResponse response)
       throws IOException {
-    if (what.equals(Paths.STATUSES)) {
+    if (action.equals(Paths.STATUSES)) {
       Optional<AgentMessage.Statuses> statuses =
           body(request, response, AgentMessage.Statuses.class);
       if (statuses.isPresent()) {
-        LateAnswer answer = LateAnswer.to(request);
-        dispatch.statuses(node, session, statuses.get(), later(answer, this::answerReported));
+        AsyncAnswer answer = AsyncAnswer.start(request);
+        dispatch.statuses(
+            node, session, statuses.get(), respondAsync(answer, this::respondToStatuses));
       }
     } else {
       Answers.fail(response, 404, "page not found");
     }
   }
 
-  private void answerReported(HttpServletResponse response, Verdict<Integer> verdict)
+  private void respondToStatuses(HttpServletResponse response, Verdict<Integer> verdict)
       throws IOException {
     if (verdict instanceof Verdict.Refused<Integer> refused) {
-      boolean over =
+      boolean sessionEnded =
           refused.rejection() instanceof Rejection.ByStore store
               && store.code() == Rejection.StoreCode.INVALID_ARGUMENT;
-      if (over) {
+      if (sessionEnded) {
         Answers.noSession(response);
       } else {
         refuse(response, refused.rejection());
@@ -139,18 +140,18 @@ public final class AgentEndpoint extends HttpServlet {
 
   /** Writes the answer to a request that waited. */
   @FunctionalInterface
-  private interface Result<T> {
+  private interface ResponseWriter<T> {
     void write(HttpServletResponse response, T result) throws IOException;
   }
 
   /** Returns a callback that writes the response on the writers' thread pool. */
-  private <T> Consumer<T> later(LateAnswer answer, Result<T> how) {
-    return result -> submitWrite(() -> answer.send(response -> how.write(response, result)));
+  private <T> Consumer<T> respondAsync(AsyncAnswer answer, ResponseWriter<T> writer) {
+    return result -> submitWrite(() -> answer.send(response -> writer.write(response, result)));
   }
 
-  private void submitWrite(Runnable writing) {
+  private void submitWrite(Runnable task) {
     try {
-      writers.execute(writing);
+      writers.execute(task);
     } catch (RejectedExecutionException e) {
       // The application is shutting down, which closes its connections.
     }
@@ -187,7 +188,9 @@ public final class AgentEndpoint extends HttpServlet {
 
   static Optional<NodeId> caller(HttpServletRequest request) {
     String name = request.getUserPrincipal() == null ? "" : request.getUserPrincipal().getName();
-    return name.startsWith(NODE) ? Optional.of(new NodeId(name.split(" ")[1])) : Optional.empty();
+    return name.startsWith(NODE_PREFIX)
+        ? Optional.of(new NodeId(name.split(" ")[1]))
+        : Optional.empty();
   }
 
   private static String[] path(HttpServletRequest request) {

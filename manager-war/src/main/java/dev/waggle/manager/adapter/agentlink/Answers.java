@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Responses to agents: protocol messages, or errors in Docker's format. */
 final class Answers {
-  static final String ASK_AGAIN = "this manager is temporarily unavailable: try again";
+  static final String TRY_AGAIN = "this manager is temporarily unavailable: try again";
 
   private Answers() {}
 

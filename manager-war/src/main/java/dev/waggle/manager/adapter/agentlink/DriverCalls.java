@@ -15,12 +15,12 @@ import java.util.function.Consumer;
 
 /** The leader's calls to secret drivers. Each runs on its own thread, so none blocks another. */
 public final class DriverCalls {
-  static final int MAX_OF_SECRET = 8;
-  private static final int MAX_OF_DRIVER = 32;
+  static final int MAX_PER_SECRET = 8;
+  private static final int MAX_PER_DRIVER = 32;
 
   /** The agent may retry. If the task should stop, its assignments will tell it so. */
-  private static final SecretValue NOT_DUE =
-      SecretValue.later("the leader does not expect this node to start the task with it");
+  private static final SecretValue NOT_ASSIGNED =
+      SecretValue.retryLater("the leader does not expect this node to start the task with it");
 
   private final Proposals proposals;
   private final SecretDrivers drivers;
@@ -32,32 +32,32 @@ public final class DriverCalls {
   }
 
   /** Fetches a secret's value without blocking. Calls {@code answer} exactly once. */
-  void ask(NodeId node, SecretValue.Wanted wanted, Consumer<SecretValue> answer) {
+  void fetch(NodeId node, SecretValue.Wanted key, Consumer<SecretValue> answer) {
     Optional<DriverRequest> request;
     try {
-      request = DriverRequest.of(proposals.stale(), node, wanted);
+      request = DriverRequest.of(proposals.stale(), node, key);
     } catch (RejectedException noManager) {
       request = Optional.empty();
     }
     if (request.isEmpty()) {
-      answer.accept(NOT_DUE);
+      answer.accept(NOT_ASSIGNED);
       return;
     }
     Map<Object, Integer> limits =
-        Map.of(wanted, 1, wanted.secret(), MAX_OF_SECRET, request.get().driver(), MAX_OF_DRIVER);
+        Map.of(key, 1, key.secret(), MAX_PER_SECRET, request.get().driver(), MAX_PER_DRIVER);
     if (!calls.enter(limits, Duration.ZERO)) {
       answer.accept(SecretValue.BUSY);
       return;
     }
-    Threads.daemon("waggle-secret-driver", () -> answer.accept(call(node, wanted, limits))).start();
+    Threads.daemon("waggle-secret-driver", () -> answer.accept(call(node, key, limits))).start();
   }
 
   /** Checks again with a quorum read: a deposed leader must not serve a task that has ended. */
-  private SecretValue call(NodeId node, SecretValue.Wanted wanted, Map<Object, Integer> limits) {
+  private SecretValue call(NodeId node, SecretValue.Wanted key, Map<Object, Integer> limits) {
     try {
-      return DriverRequest.of(proposals.read(), node, wanted)
+      return DriverRequest.of(proposals.read(), node, key)
           .map(request -> drivers.get(request.driver(), request.fields()))
-          .orElse(NOT_DUE);
+          .orElse(NOT_ASSIGNED);
     } catch (RejectedException e) {
       return SecretValue.NO_LEADER;
     } finally {

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * connection means alive. Any other error, or a timeout of one second, proves nothing.
  */
 public final class Prober {
-  private static final int LIMIT_MILLIS = 1_000;
+  private static final int TIMEOUT_MILLIS = 1_000;
 
   private Prober() {}
 
@@ -43,13 +43,13 @@ public final class Prober {
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     try {
       int port = Integer.parseInt(address.substring(colon + 1));
-      socket.connect(new InetSocketAddress(host, port), answer, new Connected());
+      socket.connect(new InetSocketAddress(host, port), answer, new ConnectHandler());
     } catch (IllegalArgumentException e) {
       answer.complete(false);
     }
     return answer
-        .completeOnTimeout(false, LIMIT_MILLIS, TimeUnit.MILLISECONDS)
-        .whenComplete((answered, never) -> close(socket));
+        .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+        .whenComplete((answered, error) -> close(socket));
   }
 
   private static void close(AsynchronousSocketChannel socket) {
@@ -60,7 +60,7 @@ public final class Prober {
     }
   }
 
-  private static final class Connected
+  private static final class ConnectHandler
       implements CompletionHandler<Void, CompletableFuture<Boolean>> {
     @Override
     public void completed(Void nothing, CompletableFuture<Boolean> answer) {

@@ -38,20 +38,19 @@ public final class SecretValueEndpoint extends HttpServlet {
       Answers.fail(response, 404, "page not found");
       return;
     }
-    SecretValue.Wanted wanted;
+    SecretValue.Wanted key;
     try {
-      wanted =
+      key =
           EngineJson.log()
               .fromJson(request.getInputStream().readNBytes(MAX_BODY), SecretValue.Wanted.class);
     } catch (MalformedJsonException | IllegalArgumentException e) {
       Answers.fail(response, 400, String.valueOf(e.getMessage()));
       return;
     }
-    LateAnswer answer = LateAnswer.to(request, SecretValue.WHOLE_TIMEOUT.toMillis());
-    calls.ask(
+    AsyncAnswer answer = AsyncAnswer.start(request, SecretValue.TOTAL_TIMEOUT.toMillis());
+    calls.fetch(
         node.get(),
-        wanted,
-        value ->
-            answer.send(late -> Answers.write(late, 200, EngineJson.log().toJsonBytes(value))));
+        key,
+        value -> answer.send(out -> Answers.write(out, 200, EngineJson.log().toJsonBytes(value))));
   }
 }

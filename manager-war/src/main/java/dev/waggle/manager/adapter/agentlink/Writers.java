@@ -28,19 +28,20 @@ final class Writers implements Executor {
 
   private final LongSupplier nanoTime;
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
-  private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
   private final ThreadPoolExecutor pool =
-      new ThreadPoolExecutor(MIN_THREADS, MIN_THREADS, 30, TimeUnit.SECONDS, waiting, this::thread);
+      new ThreadPoolExecutor(
+          MIN_THREADS, MIN_THREADS, 30, TimeUnit.SECONDS, queue, this::newThread);
 
   Writers(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     pool.allowCoreThreadTimeOut(true);
   }
 
-  private record Writing(Runnable what, long since) implements Runnable {
+  private record QueuedWrite(Runnable task, long queuedAt) implements Runnable {
     @Override
     public void run() {
-      what.run();
+      task.run();
     }
   }
 
@@ -50,17 +51,17 @@ final class Writers implements Executor {
    * @throws RejectedExecutionException after {@link #shutdown}
    */
   @Override
-  public void execute(Runnable writing) {
+  public void execute(Runnable write) {
     long now = nanoTime.getAsLong();
-    pool.execute(new Writing(writing, now));
-    if (waiting.peek() instanceof Writing first && now - first.since() >= STUCK_NANOS) {
+    pool.execute(new QueuedWrite(write, now));
+    if (queue.peek() instanceof QueuedWrite first && now - first.queuedAt() >= STUCK_NANOS) {
       grow();
     }
   }
 
   private synchronized void grow() {
-    int before = pool.getCorePoolSize();
-    if (before == MAX_THREADS || threads.size() < before) {
+    int poolSize = pool.getCorePoolSize();
+    if (poolSize == MAX_THREADS || threads.size() < poolSize) {
       return;
     }
     LOG.log(
@@ -68,10 +69,10 @@ final class Writers implements Executor {
         "answers to agents have waited over {0} s for a thread; doubling the pool. Stack traces of"
             + " its {1} threads:\n{2}",
         TimeUnit.NANOSECONDS.toSeconds(STUCK_NANOS),
-        before,
+        poolSize,
         threads.stream().map(Writers::stack).collect(Collectors.joining("\n")));
-    pool.setMaximumPoolSize(before * 2);
-    pool.setCorePoolSize(before * 2);
+    pool.setMaximumPoolSize(poolSize * 2);
+    pool.setCorePoolSize(poolSize * 2);
   }
 
   private static String stack(Thread thread) {
@@ -80,7 +81,7 @@ final class Writers implements Executor {
         .collect(Collectors.joining("", thread.getState().toString(), ""));
   }
 
-  private Thread thread(Runnable work) {
+  private Thread newThread(Runnable work) {
     return Threads.daemon(
         "waggle-agentlink",
         () -> {

@@ -67,7 +67,7 @@ final class PageFile {
   }
 
   /** Whether {@code If-None-Match} lists this file's ETag, which a proxy may have made weak. */
-  boolean isAmong(@Nullable String tags) {
+  boolean matchesEtag(@Nullable String tags) {
     return tags != null && tags.contains(tag);
   }
 }

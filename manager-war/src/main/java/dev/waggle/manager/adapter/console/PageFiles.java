@@ -37,8 +37,8 @@ public final class PageFiles extends HttpServlet {
   @Override
   protected void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
-    String below = request.getPathInfo();
-    if (below == null || request.getServletPath().isEmpty()) {
+    String path = request.getPathInfo();
+    if (path == null || request.getServletPath().isEmpty()) {
       // Relative: the server does not know the address that the browser used.
       response.setStatus(HttpServletResponse.SC_FOUND);
       response.setHeader("Location", "ui/");
@@ -46,7 +46,7 @@ public final class PageFiles extends HttpServlet {
       return;
     }
     Optional<PageFile> found =
-        PageFile.read(below, request.getServletContext()::getResourceAsStream);
+        PageFile.read(path, request.getServletContext()::getResourceAsStream);
     if (found.isEmpty()) {
       response.setStatus(HttpServletResponse.SC_NOT_FOUND);
       send(response, "application/json", NOT_FOUND);
@@ -55,7 +55,7 @@ public final class PageFiles extends HttpServlet {
     PageFile file = found.get();
     HEADERS.forEach(response::setHeader);
     response.setHeader("ETag", file.tag());
-    if (file.isAmong(request.getHeader("If-None-Match"))) {
+    if (file.matchesEtag(request.getHeader("If-None-Match"))) {
       response.setStatus(HttpServletResponse.SC_NOT_MODIFIED);
     } else {
       send(response, file.type(), file.bytes());

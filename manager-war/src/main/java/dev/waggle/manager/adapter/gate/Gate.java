@@ -54,12 +54,12 @@ import org.jspecify.annotations.Nullable;
  * Routes}. Listeners open independently. Thread-safe.
  */
 public final class Gate implements AutoCloseable {
-  private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
+  private static final Duration ENGINE_POLL = Duration.ofSeconds(5);
   private static final int CONNECTIONS_PER_CALL = 4;
   private static final int IO_THREADS = 2;
   private static final Logger LOG = System.getLogger(Gate.class.getName());
 
-  private final MultithreadEventLoopGroup accepting;
+  private final MultithreadEventLoopGroup acceptor;
   private final MultithreadEventLoopGroup io;
   private final EnginePing enginePing;
   private final GateContext context;
@@ -93,9 +93,9 @@ public final class Gate implements AutoCloseable {
               + Epoll.unavailabilityCause().getMessage(),
           Epoll.unavailabilityCause());
     }
-    accepting = new EpollEventLoopGroup(1, new DefaultThreadFactory("gate-accept", true));
+    acceptor = new EpollEventLoopGroup(1, new DefaultThreadFactory("gate-accept", true));
     io = new EpollEventLoopGroup(IO_THREADS, new DefaultThreadFactory("gate-io", true));
-    enginePing = new EnginePing(config.engine(), io.next(), ENGINE_PERIOD);
+    enginePing = new EnginePing(config.engine(), io.next(), ENGINE_POLL);
     calls = new NodeCalls(limits.connections() / CONNECTIONS_PER_CALL);
     Dialer dialer = new Dialer(config.server(), config.clientTls());
     assignments = new AssignmentStreams(config.assignments());
@@ -146,21 +146,21 @@ public final class Gate implements AutoCloseable {
 
   /** Like {@link #openLocal(Path)}, but with mode 0660 and the group, if one is given. */
   public CompletionStage<@Nullable Void> openLocal(Path socket, Optional<GroupPrincipal> group) {
-    SocketListener listener = new SocketListener(socket, Optional.empty(), context, accepting, io);
+    SocketListener listener = new SocketListener(socket, Optional.empty(), context, acceptor, io);
     synchronized (this) {
       refuseIf(closed || localListener.isPresent(), "the local socket is open already");
       localListener = Optional.of(listener);
     }
     return serverProbe
-        .answers(io.next())
-        .thenCombine(enginePing.start(), (ready, asked) -> asked)
+        .whenReady(io.next())
+        .thenCombine(enginePing.start(), (ready, pinged) -> pinged)
         .thenRunAsync(() -> listener.open(group))
         .whenComplete(
             (opened, failure) -> {
               if (failure == null) {
                 LOG.log(Level.INFO, "listening on {0}", socket);
               } else {
-                forgetLocal();
+                clearLocalListener();
               }
             });
   }
@@ -181,7 +181,7 @@ public final class Gate implements AutoCloseable {
       throw new GateException("cannot create " + socket.directory() + ": " + e.getMessage(), e);
     }
     SocketListener listener =
-        new SocketListener(socket.file(), Optional.of(socket.engine()), context, accepting, io);
+        new SocketListener(socket.file(), Optional.of(socket.engine()), context, acceptor, io);
     synchronized (this) {
       refuseIf(
           closed || containersListener.isPresent(), "the socket for containers is open already");
@@ -189,7 +189,7 @@ public final class Gate implements AutoCloseable {
     }
     listener.open();
     socketForContainers = Optional.of(socket);
-    long seconds = ENGINE_PERIOD.toSeconds();
+    long seconds = ENGINE_POLL.toSeconds();
     io.next()
         .scheduleWithFixedDelay(listener::refreshPermissions, seconds, seconds, TimeUnit.SECONDS);
   }
@@ -200,9 +200,9 @@ public final class Gate implements AutoCloseable {
    *
    * @param state this manager's applied state, empty on a worker; must not block
    */
-  public void callNodesOf(Supplier<Optional<ClusterState>> state) {
-    calls.follow(state);
-    networks.follow(state);
+  public void setStateSource(Supplier<Optional<ClusterState>> state) {
+    calls.setStateSource(state);
+    networks.setStateSource(state);
   }
 
   /** Returns a client that asks nodes which volumes and host paths they have. */
@@ -211,11 +211,11 @@ public final class Gate implements AutoCloseable {
   }
 
   /** Sets the source of the console's live views, and how often they are recomputed. */
-  public void streamViewsOf(ViewSource source, Duration period) {
-    views.follow(source, period);
+  public void setViewSource(ViewSource source, Duration period) {
+    views.setSource(source, period);
   }
 
-  private synchronized void forgetLocal() {
+  private synchronized void clearLocalListener() {
     localListener = Optional.empty();
   }
 
@@ -231,14 +231,14 @@ public final class Gate implements AutoCloseable {
     ClusterListener listener;
     synchronized (this) {
       refuseIf(closed || clusterListener.isPresent(), "the cluster port is open already");
-      listener = ClusterListener.bind(listen, context, accepting, io);
+      listener = ClusterListener.bind(listen, context, acceptor, io);
       clusterListener = Optional.of(listener);
     }
     return serverProbe
-        .answers(io.next())
+        .whenReady(io.next())
         .thenApply(
             ready -> {
-              listener.letIn();
+              listener.startAccepting();
               LOG.log(
                   Level.INFO,
                   "listening on {0}",
@@ -277,7 +277,7 @@ public final class Gate implements AutoCloseable {
   public synchronized InetSocketAddress openConsole(
       InetSocketAddress listen, Optional<Supplier<SSLContext>> tls) {
     refuseIf(closed || consoleListener.isPresent(), "the console's port is open already");
-    ConsoleListener listener = ConsoleListener.open(listen, tls, context, accepting, io);
+    ConsoleListener listener = ConsoleListener.open(listen, tls, context, acceptor, io);
     consoleListener = Optional.of(listener);
     return listener.address();
   }
@@ -300,13 +300,13 @@ public final class Gate implements AutoCloseable {
    */
   public synchronized InetSocketAddress openMetrics(InetSocketAddress listen) {
     refuseIf(closed || metricsListener.isPresent(), "the metrics port is open already");
-    MetricsListener listener = MetricsListener.bind(listen, context, accepting, io);
+    MetricsListener listener = MetricsListener.bind(listen, context, acceptor, io);
     metricsListener = Optional.of(listener);
-    serverProbe.answers(io.next()).thenRun(listener::letIn);
+    serverProbe.whenReady(io.next()).thenRun(listener::startAccepting);
     return listener.address();
   }
 
-  public List<Metric> requests() {
+  public List<Metric> requestMetrics() {
     return context.requests().metrics();
   }
 
@@ -335,13 +335,13 @@ public final class Gate implements AutoCloseable {
     enginePing.close();
     context.backends().leaderChanges().close();
     // A listener's port is free only when its selector has run once more.
-    accepting.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
+    acceptor.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
     io.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
   }
 
-  private static void refuseIf(boolean condition, String why) {
+  private static void refuseIf(boolean condition, String message) {
     if (condition) {
-      throw new IllegalStateException(why);
+      throw new IllegalStateException(message);
     }
   }
 }

@@ -61,25 +61,25 @@ public final class GateFilter implements Filter {
       refuse((HttpServletResponse) response, 404, "page not found");
       return;
     }
-    boolean shared = !http.getContextPath().isEmpty();
-    if (shared) {
+    boolean sharedServer = !http.getContextPath().isEmpty();
+    if (sharedServer) {
       ((HttpServletResponse) response).setHeader(Headers.SERVED, "1");
     }
     actor(http).ifPresent(actor -> http.setAttribute(ACTOR, actor));
     Optional<Caller> caller = caller(http);
-    Optional<Runnable> endTurn =
+    Optional<Runnable> release =
         caller.orElse(null) instanceof Caller.Person person
-            ? threads.take(person)
+            ? threads.acquire(person)
             : Optional.of(() -> {});
-    if (endTurn.isEmpty()) {
+    if (release.isEmpty()) {
       refuse((HttpServletResponse) response, 503, BUSY);
       return;
     }
     try {
-      chain.doFilter(new Identified(http, caller), response);
+      chain.doFilter(new CallerRequest(http, caller), response);
     } finally {
-      endTurn.get().run();
-      if (shared) {
+      release.get().run();
+      if (sharedServer) {
         // Netty's thread-locals would leak, because the server's thread outlives this app.
         FastThreadLocal.removeAll();
       }
@@ -87,17 +87,17 @@ public final class GateFilter implements Filter {
   }
 
   private static boolean cameThroughTheGate(HttpServletRequest request) {
-    String given = request.getHeader(Headers.GATE);
+    String header = request.getHeader(Headers.GATE);
     return request.getServletContext().getAttribute(SECRET) instanceof GateSecret secret
-        && given != null
-        && secret.matches(given)
+        && header != null
+        && secret.matches(header)
         && (request.getContextPath().isEmpty()
             || isThisMachine(request.getRemoteAddr(), request.getLocalAddr()));
   }
 
   /** The secret is not enough on a server shared with other apps: its access log may leak it. */
-  static boolean isThisMachine(String peer, String own) {
-    return peer.startsWith("127.") || peer.equals(own);
+  static boolean isThisMachine(String peer, String local) {
+    return peer.startsWith("127.") || peer.equals(local);
   }
 
   private static void refuse(HttpServletResponse response, int status, String message)
@@ -110,30 +110,30 @@ public final class GateFilter implements Filter {
   }
 
   private static Optional<Caller> caller(HttpServletRequest request) {
-    return named(request.getHeader(Headers.CALLER))
+    return parseCaller(request.getHeader(Headers.CALLER))
         .map(direct -> direct.onBehalfOf(request.getHeader(Headers.FORWARDED_FOR)));
   }
 
   private static Optional<String> actor(HttpServletRequest request) {
-    Optional<Caller> direct = named(request.getHeader(Headers.CALLER));
+    Optional<Caller> direct = parseCaller(request.getHeader(Headers.CALLER));
     String origin = request.getHeader(Headers.FORWARDED_FOR);
     if (origin == null || direct.filter(Caller::isManager).isEmpty()) {
       return direct.flatMap(Caller::actor);
     }
     return Caller.namesSocketOfManager(origin)
         ? Optional.of(origin)
-        : named(origin).flatMap(Caller::actor);
+        : parseCaller(origin).flatMap(Caller::actor);
   }
 
-  private static Optional<Caller> named(@Nullable String header) {
+  private static Optional<Caller> parseCaller(@Nullable String header) {
     return header == null ? Optional.empty() : Caller.parse(header);
   }
 
   /** The request as the application sees it: with a principal, without the secret. */
-  private static final class Identified extends HttpServletRequestWrapper {
+  private static final class CallerRequest extends HttpServletRequestWrapper {
     private final Optional<Caller> caller;
 
-    Identified(HttpServletRequest request, Optional<Caller> caller) {
+    CallerRequest(HttpServletRequest request, Optional<Caller> caller) {
       super(request);
       this.caller = caller;
     }
@@ -162,16 +162,16 @@ public final class GateFilter implements Filter {
 
     @Override
     public boolean isUserInRole(String role) {
-      return caller.filter(known -> hasRole(known, role)).isPresent();
+      return caller.filter(it -> hasRole(it, role)).isPresent();
     }
 
     private static boolean hasRole(Caller caller, String role) {
-      Optional<ConsoleRole> ofConsole = ConsoleRole.fromApi(role);
-      if (ofConsole.isPresent()) {
-        return caller.has(ofConsole.get());
+      Optional<ConsoleRole> consoleRole = ConsoleRole.fromApi(role);
+      if (consoleRole.isPresent()) {
+        return caller.has(consoleRole.get());
       }
       return caller instanceof Caller.Node node
-          ? node.role().word.equals(role)
+          ? node.role().apiName.equals(role)
           : caller.isOperator() && role.equals(caller instanceof Caller.Local ? "local" : "client");
     }
   }

@@ -29,6 +29,7 @@ import dev.waggle.manager.adapter.gate.handler.HandlerTable;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.network.BuildNetwork;
 import dev.waggle.manager.adapter.gate.network.ContainerList;
+import dev.waggle.manager.adapter.gate.network.ContainerRewriter;
 import dev.waggle.manager.adapter.gate.network.ContainerStart;
 import dev.waggle.manager.adapter.gate.network.KnownNetworks;
 import dev.waggle.manager.adapter.gate.network.MissingNetwork;
@@ -39,7 +40,6 @@ import dev.waggle.manager.adapter.gate.network.NetworkInspection;
 import dev.waggle.manager.adapter.gate.network.NetworkListing;
 import dev.waggle.manager.adapter.gate.network.NetworkPrune;
 import dev.waggle.manager.adapter.gate.network.NetworkRemoval;
-import dev.waggle.manager.adapter.gate.network.ShownContainers;
 import dev.waggle.manager.adapter.gate.network.StandaloneContainers;
 import dev.waggle.manager.adapter.gate.network.TaskFilter;
 import dev.waggle.manager.adapter.gate.network.TopNetworks;
@@ -73,7 +73,7 @@ final class Handlers {
       NodeCalls calls,
       KnownNetworks networks,
       Supplier<Optional<SharedSocket>> socket) {
-    Handler containerSearch = new ContainerSearch(calls, limits.head());
+    Handler containerSearch = new ContainerSearch(calls, limits.headTimeout());
     Handler creation = new ContainerCreation(socket);
     return new HandlerTable(
         List.of(
@@ -116,9 +116,9 @@ final class Handlers {
             engine("GET /containers/json", new TaskFilter()),
 
             // The swarm's names and ids of a container's networks
-            engine("GET /containers/json", new ShownContainers(networks, socket, true)),
-            engine("GET /containers/*/json", new ShownContainers(networks, socket, false)),
-            engine("GET /system/df", new ShownContainers(networks, socket, true)),
+            engine("GET /containers/json", new ContainerRewriter(networks, socket, true)),
+            engine("GET /containers/*/json", new ContainerRewriter(networks, socket, false)),
+            engine("GET /system/df", new ContainerRewriter(networks, socket, true)),
 
             // Options that an older engine would ignore, and then do something else
             engine("POST /images/*/push", new NewerParameter("platform", "1.46")),

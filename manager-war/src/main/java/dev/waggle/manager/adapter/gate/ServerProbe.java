@@ -36,22 +36,22 @@ final class ServerProbe {
   }
 
   /** Completes at the first good answer to {@code /_ping}; fails with a {@link GateException}. */
-  CompletionStage<@Nullable Void> answers(EventExecutor timer) {
+  CompletionStage<@Nullable Void> whenReady(EventExecutor timer) {
     CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
     // Not a field: the client's thread ends only when the client is garbage collected.
     HttpCalls client = new HttpCalls(Optional.empty(), Duration.ofSeconds(2), HttpCalls.MAX_BYTES);
-    ask(client, ready, timer, System.nanoTime() + TIMEOUT.toNanos());
+    poll(client, ready, timer, System.nanoTime() + TIMEOUT.toNanos());
     return ready;
   }
 
-  private void ask(
+  private void poll(
       HttpCalls client,
       CompletableFuture<@Nullable Void> ready,
       EventExecutor timer,
       long deadline) {
-    String to = server.host() + ":" + server.port() + server.root();
+    String address = server.host() + ":" + server.port() + server.root();
     HttpRequest ping =
-        HttpRequest.newBuilder(URI.create("http://" + to + "/_ping"))
+        HttpRequest.newBuilder(URI.create("http://" + address + "/_ping"))
             .header(Headers.GATE, secret.headerValue())
             .header(Headers.CALLER, new Caller.Local(0, 0).text())
             .build();
@@ -61,13 +61,13 @@ final class ServerProbe {
             : CompletableFuture.failedFuture(new IOException("it has closed its HTTP port"));
     sent.whenComplete(
         (response, failure) -> {
-          if (response != null && isOurs(response)) {
+          if (response != null && isFromManager(response)) {
             ready.complete(null);
           } else if (System.nanoTime() - deadline > 0) {
             ready.completeExceptionally(
                 new GateException(
                     "the server on "
-                        + to
+                        + address
                         + " does not serve the API ("
                         + (response == null ? failure : "it answers " + response.answer().status())
                         + "): see its log for what failed to deploy"));
@@ -75,7 +75,7 @@ final class ServerProbe {
             ready.completeExceptionally(new GateException("the gate was closed"));
           } else {
             timer.schedule(
-                () -> ask(client, ready, timer, deadline),
+                () -> poll(client, ready, timer, deadline),
                 PERIOD.toMillis(),
                 TimeUnit.MILLISECONDS);
           }
@@ -83,7 +83,7 @@ final class ServerProbe {
   }
 
   /** Until the manager is deployed, an application at the server's root may answer every path. */
-  private boolean isOurs(HttpCalls.Response response) {
+  private boolean isFromManager(HttpCalls.Response response) {
     return response.answer().status() == 200
         && (server.root().isEmpty() || response.headers().firstValue(Headers.SERVED).isPresent());
   }

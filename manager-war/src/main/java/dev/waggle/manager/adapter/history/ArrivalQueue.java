@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class ArrivalQueue {
   private final int limit;
-  private final Deque<Arrival> waiting = new ArrayDeque<>();
+  private final Deque<Arrival> queue = new ArrayDeque<>();
   private int weight;
-  private int wanted = 1;
+  private int wakeWeight = 1;
 
   // Running totals of arrivals: offered >= taken >= settled.
   private long offered;
@@ -22,7 +22,7 @@ final class ArrivalQueue {
   private long settled;
 
   /** A reader waits until this many arrivals are settled. */
-  private long urgent;
+  private long flushTarget;
 
   private boolean woken;
   private boolean closed;
@@ -39,10 +39,10 @@ final class ArrivalQueue {
     if (closed || weight > 0 && weight + arrival.weight() > limit) {
       return false;
     }
-    waiting.addLast(arrival);
+    queue.addLast(arrival);
     weight += arrival.weight();
     offered++;
-    if (weight >= wanted) {
+    if (weight >= wakeWeight) {
       notifyAll();
     }
     return true;
@@ -66,13 +66,13 @@ final class ArrivalQueue {
   /** Like {@link #take}, without waiting. */
   synchronized List<Arrival> poll(int rows) {
     List<Arrival> batch = new ArrayList<>();
-    int heavy = 0;
-    while (!waiting.isEmpty()
-        && heavy < rows
-        && (batch.isEmpty() || batch.get(0).line().equals(waiting.getFirst().line()))) {
-      Arrival next = waiting.removeFirst();
+    int batchWeight = 0;
+    while (!queue.isEmpty()
+        && batchWeight < rows
+        && (batch.isEmpty() || batch.get(0).line().equals(queue.getFirst().line()))) {
+      Arrival next = queue.removeFirst();
       weight -= next.weight();
-      heavy += next.weight();
+      batchWeight += next.weight();
       batch.add(next);
     }
     taken += batch.size();
@@ -80,29 +80,33 @@ final class ArrivalQueue {
   }
 
   /** Marks all taken arrivals as settled: written or dropped. */
-  synchronized void settled() {
+  synchronized void markSettled() {
     settled = taken;
     notifyAll();
   }
 
   /** Waits until all earlier arrivals are settled, or the timeout. Cuts batching short. */
-  synchronized void settle(long millis) throws InterruptedException {
-    long before = offered;
-    urgent = Math.max(urgent, before);
+  synchronized void awaitSettled(long millis) throws InterruptedException {
+    long target = offered;
+    flushTarget = Math.max(flushTarget, target);
     notifyAll();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     for (long left = millis;
-        left > 0 && settled < before && !closed;
+        left > 0 && settled < target && !closed;
         left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
       wait(left);
     }
   }
 
-  private synchronized void awaitWeight(int enough, long millis) throws InterruptedException {
-    wanted = enough;
+  private synchronized void awaitWeight(int minWeight, long millis) throws InterruptedException {
+    wakeWeight = minWeight;
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     for (long left = millis;
-        left > 0 && weight < enough && (weight == 0 || taken >= urgent) && !woken && !closed;
+        left > 0
+            && weight < minWeight
+            && (weight == 0 || taken >= flushTarget)
+            && !woken
+            && !closed;
         left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
       wait(left);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 final class HistoryAge {
   private final Duration limit;
-  private Optional<Instant> reached = Optional.empty();
+  private Optional<Instant> lastCutoff = Optional.empty();
   private long checkedNanos;
 
   /**
@@ -28,11 +28,12 @@ final class HistoryAge {
    * @param now by the wall clock
    * @param nanos by the monotonic clock
    */
-  Instant horizon(Instant oldest, Instant now, long nanos) {
-    Instant last = reached.orElse(oldest).plusNanos(reached.isEmpty() ? 0 : nanos - checkedNanos);
+  Instant cutoff(Instant oldest, Instant now, long nanos) {
+    Instant last =
+        lastCutoff.orElse(oldest).plusNanos(lastCutoff.isEmpty() ? 0 : nanos - checkedNanos);
     // Skip a gap longer than the limit: the clock was wrong, or the node was off.
     Instant next = Duration.between(last, oldest).compareTo(limit) > 0 ? oldest : last;
-    reached = Optional.of(next);
+    lastCutoff = Optional.of(next);
     checkedNanos = nanos;
     Instant tooOld = now.minus(limit);
     return next.isBefore(tooOld) ? next : tooOld;

@@ -14,72 +14,73 @@ import java.util.Optional;
  * only in the shared database, as its gaps and its last index. So any manager can continue at any
  * time, even after the database was restored from a backup. Database exceptions pass through.
  */
-record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line) {
+record HistoryCopy(HistoryDatabase local, HistoryDatabase shared, HistoryLine line) {
   static final int BATCH_ROWS = 1_000;
 
-  private static final String WHY =
+  private static final String GAP_REASON =
       "are missing: no manager that has them has copied them to this database";
   private static final String DELETE_GAP =
       "delete from history where swarm_id = ? and epoch = ? and epoch_nonce = ? and entry_index = ?";
 
   /** Copies one batch in one transaction. False if there was nothing to copy. */
-  boolean step(Instant now) {
+  boolean copyBatch(Instant now) {
     // Read the gaps before the pruned index, or a gap pruned in between would go unnoticed.
-    long through = own.through(line);
-    List<EntryRange> holes =
-        own.ask(em -> HistorySelect.gaps(em, line)).stream().map(EntryRange::ofGap).toList();
-    List<EntryRange> held = new EntryRange(own.deletedThrough(line) + 1, through).without(holes);
-    return shared.inTransaction(em -> extend(em, held, through, now) || fillAGap(em, held));
+    long lastIndex = local.lastIndex(line);
+    List<EntryRange> localGaps =
+        local.read(em -> HistorySelect.gaps(em, line)).stream().map(EntryRange::ofGap).toList();
+    List<EntryRange> stored =
+        new EntryRange(local.deletedThrough(line) + 1, lastIndex).without(localGaps);
+    return shared.inTransaction(em -> extend(em, stored, lastIndex, now) || fillAGap(em, stored));
   }
 
-  private boolean extend(EntityManager em, List<EntryRange> held, long through, Instant now) {
-    EntryRange lacking = new EntryRange(ProgressEntity.through(em, line) + 1, through);
-    if (lacking.isEmpty()) {
+  private boolean extend(EntityManager em, List<EntryRange> stored, long lastIndex, Instant now) {
+    EntryRange missing = new EntryRange(ProgressEntity.lastIndex(em, line) + 1, lastIndex);
+    if (missing.isEmpty()) {
       return false;
     }
-    List<EntryRange> copied = copy(em, lacking, held).stream().toList();
-    long last = copied.isEmpty() ? through : copied.get(0).last();
-    noteGaps(em, new EntryRange(lacking.first(), last).without(copied), now);
+    List<EntryRange> copied = copy(em, missing, stored).stream().toList();
+    long last = copied.isEmpty() ? lastIndex : copied.get(0).last();
+    insertGaps(em, new EntryRange(missing.first(), last).without(copied), now);
     em.merge(new ProgressEntity(line, last, HistoryEntity.micros(now)));
     return true;
   }
 
-  private boolean fillAGap(EntityManager em, List<EntryRange> held) {
+  private boolean fillAGap(EntityManager em, List<EntryRange> stored) {
     for (HistoryRow gap : HistorySelect.gaps(em, line)) {
-      EntryRange lacking = EntryRange.ofGap(gap);
-      if (firstHeld(lacking, held).isPresent()) {
+      EntryRange missing = EntryRange.ofGap(gap);
+      if (firstStored(missing, stored).isPresent()) {
         em.createNativeQuery(DELETE_GAP)
             .setParameter(1, line.swarm().value())
             .setParameter(2, line.epoch().count())
             .setParameter(3, line.epoch().nonce())
-            .setParameter(4, lacking.first())
+            .setParameter(4, missing.first())
             .executeUpdate();
-        noteGaps(em, lacking.without(copy(em, lacking, held).stream().toList()), gap.at());
+        insertGaps(em, missing.without(copy(em, missing, stored).stream().toList()), gap.at());
         return true;
       }
     }
     return false;
   }
 
-  private static Optional<EntryRange> firstHeld(EntryRange lacking, List<EntryRange> held) {
-    return held.stream().map(lacking::within).filter(range -> !range.isEmpty()).findFirst();
+  private static Optional<EntryRange> firstStored(EntryRange missing, List<EntryRange> stored) {
+    return stored.stream().map(missing::intersect).filter(range -> !range.isEmpty()).findFirst();
   }
 
   /** Inserts the rows of a batch of whole entries, and returns their range. */
-  private Optional<EntryRange> copy(EntityManager em, EntryRange lacking, List<EntryRange> held) {
-    Optional<EntryRange> found = firstHeld(lacking, held);
+  private Optional<EntryRange> copy(EntityManager em, EntryRange missing, List<EntryRange> stored) {
+    Optional<EntryRange> found = firstStored(missing, stored);
     if (found.isEmpty()) {
       return found;
     }
     EntryRange entries = found.get();
     List<HistoryRow> rows = new ArrayList<>(read(entries, BATCH_ROWS));
     if (rows.size() == BATCH_ROWS) {
-      long cut = rows.get(BATCH_ROWS - 1).key().index();
-      rows.removeIf(row -> row.key().index() == cut);
-      rows.addAll(read(new EntryRange(cut, cut), Integer.MAX_VALUE));
-      entries = new EntryRange(entries.first(), cut);
+      long lastEntry = rows.get(BATCH_ROWS - 1).key().index();
+      rows.removeIf(row -> row.key().index() == lastEntry);
+      rows.addAll(read(new EntryRange(lastEntry, lastEntry), Integer.MAX_VALUE));
+      entries = new EntryRange(entries.first(), lastEntry);
     }
-    if (own.deletedThrough(line) >= entries.first()) {
+    if (local.deletedThrough(line) >= entries.first()) {
       return Optional.empty(); // pruned during the read; recorded as a gap for now
     }
     HistoryInsert.all(em, rows);
@@ -87,12 +88,14 @@ record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line
   }
 
   private List<HistoryRow> read(EntryRange entries, int limit) {
-    return own.ask(em -> HistorySelect.within(em, line, entries, limit));
+    return local.read(em -> HistorySelect.within(em, line, entries, limit));
   }
 
-  private void noteGaps(EntityManager em, List<EntryRange> gaps, Instant at) {
+  private void insertGaps(EntityManager em, List<EntryRange> gaps, Instant at) {
     HistoryInsert.all(
         em,
-        gaps.stream().map(gap -> HistoryRow.gap(line, gap.first(), gap.last(), WHY, at)).toList());
+        gaps.stream()
+            .map(gap -> HistoryRow.gap(line, gap.first(), gap.last(), GAP_REASON, at))
+            .toList());
   }
 }

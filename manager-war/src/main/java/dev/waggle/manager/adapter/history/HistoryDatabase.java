@@ -62,7 +62,7 @@ final class HistoryDatabase implements AutoCloseable {
             from history group by swarm_id, epoch_nonce""");
 
   /** Records the highest deleted index. A gap row has its last index only in its message. */
-  private static final String NOTE_DELETED =
+  private static final String RECORD_DELETED =
       """
       insert into history_deleted select swarm_id, epoch_nonce, max(case when object_type <> 'history' then entry_index
           else cast(regexp_replace(regexp_replace(message, '^entries [0-9]+ to ', ''), ' .*', '')
@@ -70,10 +70,10 @@ final class HistoryDatabase implements AutoCloseable {
       from history where %s group by swarm_id, epoch_nonce""";
 
   /** Selects the rows that name a caller. Policies do not count: cron can write thousands. */
-  private static final String ASKED =
+  private static final String HAS_CALLER =
       "asked_by is not null and asked_by not like '" + Label.PREFIX + "%'";
 
-  private static final String KEEP_HIGHEST_NOTE =
+  private static final String KEEP_HIGHEST_INDEX =
       """
       delete from history_deleted d where through_index < (select max(through_index)
         from history_deleted e where e.swarm_id = d.swarm_id and e.epoch_nonce = d.epoch_nonce)""";
@@ -96,9 +96,9 @@ final class HistoryDatabase implements AutoCloseable {
             store,
             new PersistenceProvider().createEntityManagerFactory("waggle-history", properties));
     try {
-      opened.change(store::requireFit);
-      opened.change(em -> TABLES.forEach(table -> em.createNativeQuery(table).executeUpdate()));
-      opened.change(store::adjustTables);
+      opened.update(store::requireSuitable);
+      opened.update(em -> TABLES.forEach(table -> em.createNativeQuery(table).executeUpdate()));
+      opened.update(store::adjustTables);
       opened.requireColumns();
       return opened;
     } catch (RuntimeException e) {
@@ -109,18 +109,18 @@ final class HistoryDatabase implements AutoCloseable {
 
   /** Fails if the tables are not those of this version. */
   private void requireColumns() {
-    ask(em -> Optional.ofNullable(em.find(HistoryEntity.class, new HistoryEntityKey())));
-    ask(em -> Optional.ofNullable(em.find(ProgressEntity.class, "")));
+    read(em -> Optional.ofNullable(em.find(HistoryEntity.class, new HistoryEntityKey())));
+    read(em -> Optional.ofNullable(em.find(ProgressEntity.class, "")));
   }
 
   /** Returns the index of the last stored entry of this Raft log; 0 if there is none. */
-  long through(HistoryLine line) {
-    return ask(em -> ProgressEntity.through(em, line));
+  long lastIndex(HistoryLine line) {
+    return read(em -> ProgressEntity.lastIndex(em, line));
   }
 
   /** Returns all logs that have stored entries. */
   List<HistoryLine> lines() {
-    return ask(
+    return read(
         em ->
             em.createQuery("select p from Progress p order by p.written", ProgressEntity.class)
                 .getResultStream()
@@ -130,29 +130,29 @@ final class HistoryDatabase implements AutoCloseable {
 
   /** Makes {@link HistorySelect#gaps} quick, at a cost for each row that is written. */
   void indexGaps() {
-    change(
+    update(
         em ->
             em.createNativeQuery("create index if not exists history_type on history (object_type)")
                 .executeUpdate());
   }
 
   /** Writes the rows and the log's last stored index in one transaction. */
-  void write(List<HistoryRow> rows, HistoryLine line, long through, Instant now) {
-    change(
+  void write(List<HistoryRow> rows, HistoryLine line, long lastIndex, Instant now) {
+    update(
         em -> {
           HistoryInsert.all(em, rows);
-          em.merge(new ProgressEntity(line, through, HistoryEntity.micros(now)));
+          em.merge(new ProgressEntity(line, lastIndex, HistoryEntity.micros(now)));
         });
   }
 
   /** Flushes and fsyncs. H2 also flushes within a second, but then does not report failures. */
   void sync() {
-    change(em -> em.createNativeQuery("checkpoint sync").executeUpdate());
+    update(em -> em.createNativeQuery("checkpoint sync").executeUpdate());
   }
 
   /** Flushes without an fsync. */
   void checkpoint() {
-    change(em -> em.createNativeQuery("checkpoint").executeUpdate());
+    update(em -> em.createNativeQuery("checkpoint").executeUpdate());
   }
 
   void setIdle(boolean idle) {
@@ -163,7 +163,7 @@ final class HistoryDatabase implements AutoCloseable {
     Optional<String> swarm = swarmOf(query);
     return swarm.isEmpty()
         ? new HistoryPage(List.of(), Optional.empty())
-        : ask(em -> HistorySelect.page(em, swarm.get(), query));
+        : read(em -> HistorySelect.page(em, swarm.get(), query));
   }
 
   Optional<String> swarmOf(HistoryQuery query) {
@@ -172,7 +172,7 @@ final class HistoryDatabase implements AutoCloseable {
 
   /** Returns the swarm with the most recent write. */
   private Optional<String> newestSwarm() {
-    return ask(
+    return read(
         em ->
             em.createQuery("select p from Progress p order by p.written desc", ProgressEntity.class)
                 .setMaxResults(1)
@@ -187,17 +187,17 @@ final class HistoryDatabase implements AutoCloseable {
    * native SQL, so that a node that only writes need not load the JPQL parser.
    */
   void prune(long maxRows, Instant oldest) {
-    long horizon = HistoryEntity.micros(oldest);
+    long cutoff = HistoryEntity.micros(oldest);
     long rows = rows();
     String deleted =
-        "(" + (maxRows >= rows ? "at_micros < " + horizon : beyond(rows, maxRows, horizon)) + ")";
+        "(" + (maxRows >= rows ? "at_micros < " + cutoff : pruneWhere(rows, maxRows, cutoff)) + ")";
     if (rows() < rows) {
       return; // another manager has pruned a shared database meanwhile, so the counts are wrong
     }
-    change(
+    update(
         em -> {
-          em.createNativeQuery(NOTE_DELETED.formatted(deleted)).executeUpdate();
-          em.createNativeQuery(KEEP_HIGHEST_NOTE).executeUpdate();
+          em.createNativeQuery(RECORD_DELETED.formatted(deleted)).executeUpdate();
+          em.createNativeQuery(KEEP_HIGHEST_INDEX).executeUpdate();
           em.createNativeQuery("delete from history where " + deleted).executeUpdate();
         });
   }
@@ -206,21 +206,25 @@ final class HistoryDatabase implements AutoCloseable {
    * Returns the SQL condition for rows that are too old or over the limit. It starts with a time
    * bound so that the index is used, because a full scan takes seconds.
    */
-  private String beyond(long rows, long maxRows, long horizon) {
-    long allAsked = number("select count(*) from history where " + ASKED);
-    long asked = Math.min(maxRows / 2, allAsked);
-    String others = "not (" + ASKED + ")";
-    long count = rows - allAsked;
-    if (asked < allAsked) {
+  private String pruneWhere(long rows, long maxRows, long cutoff) {
+    long callerRows = number("select count(*) from history where " + HAS_CALLER);
+    long reserved = Math.min(maxRows / 2, callerRows);
+    String others = "not (" + HAS_CALLER + ")";
+    long count = rows - callerRows;
+    if (reserved < callerRows) {
       others =
-          asked == 0
+          reserved == 0
               ? "true"
-              : "not (" + ASKED + " and at_micros >= " + atRow(ASKED, allAsked - asked) + ")";
+              : "not ("
+                  + HAS_CALLER
+                  + " and at_micros >= "
+                  + timeAt(HAS_CALLER, callerRows - reserved)
+                  + ")";
       count = number("select count(*) from history where " + others);
     }
-    long surplus = count - (maxRows - asked);
-    long bound = surplus > 0 ? Math.max(horizon, atRow(others, surplus)) : horizon;
-    return "at_micros < " + bound + " and (at_micros < " + horizon + " or " + others + ")";
+    long surplus = count - (maxRows - reserved);
+    long bound = surplus > 0 ? Math.max(cutoff, timeAt(others, surplus)) : cutoff;
+    return "at_micros < " + bound + " and (at_micros < " + cutoff + " or " + others + ")";
   }
 
   /** The last entry of which a row was deleted; 0 if none was. */
@@ -229,7 +233,7 @@ final class HistoryDatabase implements AutoCloseable {
         "select coalesce(max(through_index), 0) from history_deleted"
             + " where swarm_id = ? and epoch_nonce = ?";
     Object index =
-        ask(
+        read(
             em ->
                 em.createNativeQuery(sql)
                     .setParameter(1, line.swarm().value())
@@ -251,20 +255,20 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   /** Returns the time of the row after the {@code n} oldest that match the condition. */
-  private long atRow(String among, long n) {
+  private long timeAt(String condition, long n) {
     return number(
         "select coalesce((select at_micros from history where "
-            + among
+            + condition
             + " order by at_micros limit 1 offset "
             + n
             + "), 0)");
   }
 
   private long number(String sql) {
-    return ask(em -> ((Number) em.createNativeQuery(sql).getSingleResult()).longValue());
+    return read(em -> ((Number) em.createNativeQuery(sql).getSingleResult()).longValue());
   }
 
-  void change(Consumer<EntityManager> work) {
+  void update(Consumer<EntityManager> work) {
     inTransaction(
         em -> {
           work.accept(em);
@@ -274,7 +278,7 @@ final class HistoryDatabase implements AutoCloseable {
 
   /** Runs the work in one transaction that excludes other writers, and returns its result. */
   <T> T inTransaction(Function<EntityManager, T> work) {
-    return ask(
+    return read(
         em -> {
           em.getTransaction().begin();
           try {
@@ -290,7 +294,7 @@ final class HistoryDatabase implements AutoCloseable {
         });
   }
 
-  <T> T ask(Function<EntityManager, T> work) {
+  <T> T read(Function<EntityManager, T> work) {
     store.requireIntact();
     EntityManager em = factory.createEntityManager();
     try {

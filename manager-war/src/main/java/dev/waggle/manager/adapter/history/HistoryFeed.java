@@ -21,7 +21,7 @@ public final class HistoryFeed {
   private final HistoryLine line;
   private final ArrivalQueue queue;
   private final InstantSource clock;
-  private volatile long newest;
+  private volatile long lastIndex;
 
   HistoryFeed(HistoryLine line, ArrivalQueue queue, InstantSource clock) {
     this.line = line;
@@ -29,9 +29,9 @@ public final class HistoryFeed {
     this.clock = clock;
   }
 
-  public void applied(Applied entry) {
+  public void onApplied(Applied entry) {
     long index = entry.state().appliedIndex();
-    newest = index;
+    lastIndex = index;
     try {
       queue.offer(new Arrival(line, index, false, HistoryRows.of(line, entry, clock.instant())));
     } catch (RuntimeException e) {
@@ -39,8 +39,8 @@ public final class HistoryFeed {
     }
   }
 
-  public void restored(ClusterState state) {
-    newest = state.appliedIndex();
+  public void onRestored(ClusterState state) {
+    lastIndex = state.appliedIndex();
     queue.offer(new Arrival(line, state.appliedIndex(), true, List.of()));
   }
 
@@ -50,6 +50,6 @@ public final class HistoryFeed {
 
   /** Returns the cursor after the last applied entry. May be called from any thread. */
   HistoryCursor end() {
-    return new HistoryCursor(line.epoch(), newest, HistoryTail.WHOLE_ENTRY);
+    return new HistoryCursor(line.epoch(), lastIndex, HistoryTail.WHOLE_ENTRY);
   }
 }

@@ -27,8 +27,8 @@ final class HistoryFile {
   private static final String NAME = "history";
   private static final String SUFFIX = ".mv.db";
   private static final String DAMAGED = ".damaged-";
-  private static final String CLEANED = "cleaned-2";
-  private static final int KEPT_ASIDE = 3;
+  private static final String CLEANED_MARKER = "cleaned-2";
+  private static final int MAX_DAMAGED = 3;
   private static final Duration SET_ASIDE_EVERY = Duration.ofHours(1);
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
@@ -48,7 +48,7 @@ final class HistoryFile {
   private final Path directory;
   private final String scheme;
   private final InstantSource clock;
-  private Instant lastAside = Instant.EPOCH;
+  private Instant lastMovedAt = Instant.EPOCH;
 
   /**
    * @param scheme the prefix of an H2 file system, normally {@code file:}
@@ -86,7 +86,7 @@ final class HistoryFile {
 
   /** Opens the database. Runs {@link RowCleaning} once on the rows of an earlier version. */
   private HistoryDatabase openClean() {
-    Path mark = directory.resolve(CLEANED);
+    Path mark = directory.resolve(CLEANED_MARKER);
     if (!Files.exists(mark)) {
       if (exists()) {
         clean();
@@ -143,39 +143,39 @@ final class HistoryFile {
    * Moves the closed file aside. Returns false if there is none, or if one was moved within the
    * last hour, which suggests that the file is not the cause.
    */
-  boolean setAside(Throwable why) {
+  boolean setAside(Throwable cause) {
     Instant now = clock.instant();
-    if (!exists() || now.isBefore(lastAside.plus(SET_ASIDE_EVERY))) {
+    if (!exists() || now.isBefore(lastMovedAt.plus(SET_ASIDE_EVERY))) {
       return false;
     }
-    lastAside = now;
+    lastMovedAt = now;
     Path aside = directory.resolve(NAME + DAMAGED + STAMP.format(now) + SUFFIX);
     try {
       Files.move(path(), aside);
-      forgetOlder();
+      deleteOldDamaged();
     } catch (IOException e) {
       LOG.log(
           Level.WARNING,
-          "cannot move the damaged history file " + path() + ": " + HistoryTrouble.line(e));
+          "cannot move the damaged history file " + path() + ": " + HistoryTrouble.summary(e));
       return false;
     }
     LOG.log(
         Level.WARNING,
         "the history of this node is damaged ("
-            + HistoryTrouble.line(why)
+            + HistoryTrouble.summary(cause)
             + "); moved it to "
             + aside
             + " and started a new one");
     return true;
   }
 
-  private void forgetOlder() throws IOException {
+  private void deleteOldDamaged() throws IOException {
     List<Path> aside;
     try (Stream<Path> files = Files.list(directory)) {
       aside =
           files.filter(file -> file.getFileName().toString().contains(DAMAGED)).sorted().toList();
     }
-    for (Path old : aside.subList(0, Math.max(0, aside.size() - KEPT_ASIDE))) {
+    for (Path old : aside.subList(0, Math.max(0, aside.size() - MAX_DAMAGED))) {
       Files.delete(old);
     }
   }

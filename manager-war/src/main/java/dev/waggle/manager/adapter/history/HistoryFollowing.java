@@ -26,20 +26,20 @@ public final class HistoryFollowing implements HistoryTail {
   }
 
   @Override
-  public void read(HistoryTail.Wanted wanted, Consumer<HistoryTail.Found> answer) {
-    thread.execute(() -> answer.accept(found(wanted)));
+  public void read(HistoryTail.ReadRequest query, Consumer<HistoryTail.ReadResult> answer) {
+    thread.execute(() -> answer.accept(readPage(query)));
   }
 
-  private HistoryTail.Found found(HistoryTail.Wanted wanted) {
+  private HistoryTail.ReadResult readPage(HistoryTail.ReadRequest query) {
     Optional<HistoryFeed> feed = projector.newestFeed();
     if (feed.isEmpty()) {
       return new HistoryTail.Unreadable("the Raft log is not open yet");
     }
-    if (wanted.reached() && wanted.cursor().equals(Optional.of(feed.get().end()))) {
+    if (query.caughtUp() && query.cursor().equals(Optional.of(feed.get().end()))) {
       return new HistoryTail.Rows(
-          List.of(), wanted.cursor().get(), true); // an idle swarm costs no query
+          List.of(), query.cursor().get(), true); // an idle swarm costs no query
     }
     return projector.read(
-        open -> new TailRead(open, feed.get().line()).of(wanted), HistoryTail.Unreadable::new);
+        db -> new TailRead(db, feed.get().line()).read(query), HistoryTail.Unreadable::new);
   }
 }

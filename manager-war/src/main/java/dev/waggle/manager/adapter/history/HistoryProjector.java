@@ -87,9 +87,9 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
 
   /** A thread on which the persistence provider finds this application's classes. */
   static Thread newThread(String name, Runnable work) {
-    Thread made = Threads.daemon(name, work);
-    made.setContextClassLoader(HistoryProjector.class.getClassLoader());
-    return made;
+    Thread worker = Threads.daemon(name, work);
+    worker.setContextClassLoader(HistoryProjector.class.getClassLoader());
+    return worker;
   }
 
   /** Returns the listener that feeds this Raft log's applied entries into the history. */
@@ -122,47 +122,48 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     if (isUnused()) {
       return Verdict.accepted(new HistoryPage(List.of(), Optional.empty()));
     }
-    return read(open -> Verdict.accepted(page(open, query)), HistoryProjector::unreadable);
+    return read(db -> Verdict.accepted(page(db, query)), HistoryProjector::unreadable);
   }
 
-  private HistoryPage page(HistoryDatabase own, HistoryQuery query) {
+  private HistoryPage page(HistoryDatabase local, HistoryQuery query) {
     return shared
-        .flatMap(all -> own.swarmOf(query).flatMap(swarm -> all.page(swarm, query)))
-        .orElseGet(() -> own.page(query));
+        .flatMap(remote -> local.swarmOf(query).flatMap(swarm -> remote.page(swarm, query)))
+        .orElseGet(() -> local.page(query));
   }
 
   @Override
   public <T> Verdict<T> backwards(HistoryQuery query, Function<Iterator<HistoryRow>, T> reader) {
     return longRead(
         reader,
-        own ->
-            own.swarmOf(query)
+        local ->
+            local
+                .swarmOf(query)
                 .map(
                     swarm ->
                         shared
                             .flatMap(
-                                all ->
-                                    all.read(
-                                        open -> reader.apply(new Backwards(open, swarm, query))))
-                            .orElseGet(() -> reader.apply(new Backwards(own, swarm, query)))));
+                                remote ->
+                                    remote.read(
+                                        db -> reader.apply(new ReverseRows(db, swarm, query))))
+                            .orElseGet(() -> reader.apply(new ReverseRows(local, swarm, query)))));
   }
 
   @Override
   public <T> Verdict<T> backwardsFrom(long index, Function<Iterator<HistoryRow>, T> reader) {
     return longRead(
         reader,
-        own -> newestFeed.map(feed -> reader.apply(Backwards.from(own, feed.line(), index))));
+        local -> newestFeed.map(feed -> reader.apply(ReverseRows.from(local, feed.line(), index))));
   }
 
   private <T> Verdict<T> longRead(
-      Function<Iterator<HistoryRow>, T> reader, Function<HistoryDatabase, Optional<T>> reading) {
-    Supplier<T> ofNothing = () -> reader.apply(Collections.emptyIterator());
+      Function<Iterator<HistoryRow>, T> reader, Function<HistoryDatabase, Optional<T>> work) {
+    Supplier<T> noRows = () -> reader.apply(Collections.emptyIterator());
     return isUnused()
-        ? Verdict.accepted(ofNothing.get())
+        ? Verdict.accepted(noRows.get())
         : longReads.run(
             () ->
                 read(
-                    own -> Verdict.accepted(reading.apply(own).orElseGet(ofNothing)),
+                    local -> Verdict.accepted(work.apply(local).orElseGet(noRows)),
                     HistoryProjector::unreadable));
   }
 
@@ -172,7 +173,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     return line.isEmpty()
         ? Verdict.accepted(reach(Optional.empty()))
         : read(
-            own -> Verdict.accepted(reach(Backwards.beginning(own, line.get()))),
+            local -> Verdict.accepted(reach(ReverseRows.completeSince(local, line.get()))),
             HistoryProjector::unreadable);
   }
 
@@ -181,40 +182,40 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   }
 
   /** Reads after all applied entries are written. Blocks for some seconds at most. */
-  <T> T read(Function<HistoryDatabase, T> reading, Function<String, T> unreadable) {
+  <T> T read(Function<HistoryDatabase, T> work, Function<String, T> onError) {
     start();
-    Optional<HistoryDatabase> open = history.await(OPEN_MILLIS);
-    if (open.isEmpty()) {
-      return unreadable.apply(history.whyNot());
+    Optional<HistoryDatabase> db = history.await(OPEN_MILLIS);
+    if (db.isEmpty()) {
+      return onError.apply(history.unavailableReason());
     }
-    settle();
+    awaitWrites();
     try {
-      return reading.apply(open.get());
+      return work.apply(db.get());
     } catch (RuntimeException e) {
-      history.readFailed(open.get(), e);
+      history.onReadFailure(db.get(), e);
       queue.wake();
-      return unreadable.apply(HistoryTrouble.line(e));
+      return onError.apply(HistoryTrouble.summary(e));
     }
   }
 
-  private void settle() {
+  private void awaitWrites() {
     try {
-      if (history.isFine()) {
-        queue.settle(SETTLE_MILLIS);
+      if (history.isHealthy()) {
+        queue.awaitSettled(SETTLE_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private static <T> Verdict<T> unreadable(String why) {
+  private static <T> Verdict<T> unreadable(String reason) {
     return Verdict.refused(
-        Rejection.unavailable("the history of this node cannot be read: " + why));
+        Rejection.unavailable("the history of this node cannot be read: " + reason));
   }
 
   /** Whether the database is open and writable. */
   public boolean isWriting() {
-    return history.isFine();
+    return history.isHealthy();
   }
 
   /** Whether there is a shared database, and the last copy to it was complete. */
@@ -228,7 +229,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   }
 
   /** Rows and entries that wait to be written. */
-  public int waiting() {
+  public int queueSize() {
     return queue.weight();
   }
 

@@ -28,25 +28,25 @@ final class HistorySelect {
 
   static HistoryPage page(EntityManager em, String swarm, HistoryQuery query) {
     HistorySelect select = new HistorySelect(swarm);
-    select.during(query);
-    select.about(query);
+    select.filterByTime(query);
+    select.filterByObject(query);
     query.before().ifPresent(select::before);
     return select.page(em, query.limit());
   }
 
-  /** Returns the rows after the cursor, up to the entry {@code through}, oldest first. */
+  /** Returns the rows after the cursor, up to the entry {@code lastIndex}, oldest first. */
   static List<HistoryRow> after(
-      EntityManager em, HistoryLine line, HistoryCursor from, long through, HistoryQuery query) {
+      EntityManager em, HistoryLine line, HistoryCursor from, long lastIndex, HistoryQuery query) {
     HistorySelect select = of(line);
     select.and("h.key.index >= :index", "index", Optional.of(from.index()));
     select.and(
         "(h.key.index > :index or h.key.position > :position)",
         "position",
         Optional.of(from.position()));
-    select.and("h.key.index <= :through", "through", Optional.of(through));
+    select.and("h.key.index <= :through", "through", Optional.of(lastIndex));
     select.where.append(" and (h.type = :gap or h.type <> :gap");
     select.parameters.put("gap", HistoryRow.GAP_TYPE);
-    select.about(query);
+    select.filterByObject(query);
     select.where.append(')');
     return select.rows(em, OLDEST_FIRST, query.limit());
   }
@@ -69,8 +69,8 @@ final class HistorySelect {
   static List<HistoryRow> within(
       EntityManager em, HistoryLine line, EntryRange entries, HistoryQuery query, int limit) {
     HistorySelect select = of(line, entries);
-    select.during(query);
-    select.about(query);
+    select.filterByTime(query);
+    select.filterByObject(query);
     return select.rows(em, OLDEST_FIRST, limit);
   }
 
@@ -99,12 +99,12 @@ final class HistorySelect {
     return select;
   }
 
-  private void during(HistoryQuery query) {
+  private void filterByTime(HistoryQuery query) {
     and("h.at >= :since", "since", query.since().map(HistoryEntity::micros));
     and("h.at <= :until", "until", query.until().map(HistoryEntity::micros));
   }
 
-  private void about(HistoryQuery query) {
+  private void filterByObject(HistoryQuery query) {
     and("h.type = :type", "type", query.type());
     and("h.id = :id", "id", query.id());
     and("h.name = :name", "name", query.name());
@@ -117,9 +117,9 @@ final class HistorySelect {
 
   private void and(String condition, String name, Optional<?> value) {
     value.ifPresent(
-        given -> {
+        bound -> {
           where.append(" and ").append(condition);
-          parameters.put(name, given);
+          parameters.put(name, bound);
         });
   }
 

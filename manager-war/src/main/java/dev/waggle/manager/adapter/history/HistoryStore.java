@@ -23,7 +23,7 @@ sealed interface HistoryStore {
   Map<String, Object> connection();
 
   /** Throws if this database cannot hold a history. */
-  default void requireFit(EntityManager em) {}
+  default void requireSuitable(EntityManager em) {}
 
   /** Migrates the existing tables, which an older version may have created. */
   default void adjustTables(EntityManager em) {}
@@ -52,7 +52,7 @@ sealed interface HistoryStore {
     // Not through DriverManager: the server's own H2 driver would match the URL, too.
     private final JdbcDataSource source = new JdbcDataSource();
 
-    private @Nullable Connection witness;
+    private @Nullable Connection sentinel;
     private @Nullable MVStore file;
 
     Embedded(String url) {
@@ -71,12 +71,12 @@ sealed interface HistoryStore {
     @Override
     public synchronized void requireIntact() {
       try {
-        if (witness == null) {
-          witness = source.getConnection();
-          SessionLocal session = (SessionLocal) witness.unwrap(JdbcConnection.class).getSession();
+        if (sentinel == null) {
+          sentinel = source.getConnection();
+          SessionLocal session = (SessionLocal) sentinel.unwrap(JdbcConnection.class).getSession();
           file = session.getDatabase().getStore().getMvStore();
         }
-        try (Statement statement = witness.createStatement()) {
+        try (Statement statement = sentinel.createStatement()) {
           statement.execute("select 1");
         }
       } catch (SQLException e) {
@@ -93,8 +93,8 @@ sealed interface HistoryStore {
 
     /** Closes the database and writes its file anew, which drops the old versions of rows. */
     void compact() {
-      try (Connection last = source.getConnection();
-          Statement statement = last.createStatement()) {
+      try (Connection conn = source.getConnection();
+          Statement statement = conn.createStatement()) {
         statement.execute("shutdown compact");
       } catch (SQLException e) {
         throw new PersistenceException(e);
@@ -104,8 +104,8 @@ sealed interface HistoryStore {
     /** Also closes the file directly, because H2 leaves it locked after a failed write. */
     @Override
     public synchronized void release() {
-      try (Connection last = source.getConnection();
-          Statement statement = last.createStatement()) {
+      try (Connection conn = source.getConnection();
+          Statement statement = conn.createStatement()) {
         statement.execute("shutdown");
       } catch (SQLException | RuntimeException e) {
         LOG.log(Level.DEBUG, "the history database was already closed", e);
@@ -136,7 +136,7 @@ sealed interface HistoryStore {
     }
 
     @Override
-    public void requireFit(EntityManager em) {
+    public void requireSuitable(EntityManager em) {
       Object encoding =
           em.createNativeQuery("select current_setting('server_encoding')").getSingleResult();
       if (!"UTF8".equals(encoding)) {

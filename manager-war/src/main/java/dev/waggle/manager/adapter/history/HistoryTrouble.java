@@ -6,7 +6,7 @@ import java.nio.file.FileSystemException;
 final class HistoryTrouble {
   private HistoryTrouble() {}
 
-  static String line(Throwable failure) {
+  static String summary(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null && root.getCause() != root) {
       root = root.getCause();

@@ -15,9 +15,9 @@ final class HistoryWriter {
   private static final int BATCH_ROWS = 1_000;
 
   /** How long rows are batched to save transactions. A waiting reader cuts this short. */
-  private static final long GATHERED_MILLIS = 2_000;
+  private static final long BATCH_MILLIS = 2_000;
 
-  private static final long LAST_ROWS_MILLIS = 2_000;
+  private static final long DRAIN_MILLIS = 2_000;
 
   /** The longest backoff, as a multiple of the first. Lower if full: space may free up soon. */
   private static final int LONGEST_PAUSE = 60;
@@ -55,46 +55,46 @@ final class HistoryWriter {
 
   /** Returns when the queue is closed. */
   void run(Duration firstPause) throws InterruptedException {
-    int pauses = 0;
+    int backoff = 0;
     while (!queue.isClosed()) {
       try {
         step();
-        pauses = 0;
+        backoff = 0;
       } catch (RuntimeException | Error e) {
         boolean full = isFull(e);
-        failed(e, full);
-        pauses = Math.min(Math.max(1, 2 * pauses), full ? LONGEST_PAUSE_IF_FULL : LONGEST_PAUSE);
-        queue.pause(firstPause.toMillis() * pauses);
+        onFailure(e, full);
+        backoff = Math.min(Math.max(1, 2 * backoff), full ? LONGEST_PAUSE_IF_FULL : LONGEST_PAUSE);
+        queue.pause(firstPause.toMillis() * backoff);
       }
     }
     drain();
   }
 
   private void step() throws InterruptedException {
-    HistoryDatabase open = open();
-    if (!history.isFine()) {
-      recover(open);
+    HistoryDatabase db = open();
+    if (!history.isHealthy()) {
+      recover(db);
     }
-    pruning.ifDue(open);
+    pruning.pruneIfDue(db);
     Duration wait =
-        recent.isEmpty() ? Pruning.EVERY : Duration.ofMillis(RecentWrites.CHECKPOINT_MILLIS);
+        recent.isEmpty() ? Pruning.INTERVAL : Duration.ofMillis(RecentWrites.CHECKPOINT_MILLIS);
     // Go idle only after a wait without rows, because two quick switches can stall H2 for 5 s.
-    open.setIdle(recent.isEmpty() && wasQuiet);
-    pending = queue.take(BATCH_ROWS, wait.toMillis(), GATHERED_MILLIS);
+    db.setIdle(recent.isEmpty() && wasQuiet);
+    pending = queue.take(BATCH_ROWS, wait.toMillis(), BATCH_MILLIS);
     wasQuiet = pending.isEmpty();
-    open.setIdle(recent.isEmpty() && wasQuiet);
+    db.setIdle(recent.isEmpty() && wasQuiet);
     history.rethrowReadFailure();
-    writePending(open);
-    recent.checkIfDue(open);
+    writePending(db);
+    recent.checkpointIfDue(db);
   }
 
   private HistoryDatabase open() {
-    Optional<HistoryDatabase> open = history.database();
-    if (open.isPresent()) {
-      return open.get();
+    Optional<HistoryDatabase> db = history.database();
+    if (db.isPresent()) {
+      return db.get();
     }
     HistoryDatabase opened = file.open();
-    history.opened(opened);
+    history.onOpened(opened);
     if (settings.shared().isPresent()) {
       opened.indexGaps();
     }
@@ -102,64 +102,64 @@ final class HistoryWriter {
   }
 
   /** Replays the recent batches after a failure. Rows that survived are skipped. */
-  private void recover(HistoryDatabase open) {
-    recent.batches().forEach(batch -> write(open, batch));
+  private void recover(HistoryDatabase db) {
+    recent.batches().forEach(batch -> write(db, batch));
     if (pending.isEmpty() && recent.isEmpty()) {
       pending = queue.poll(BATCH_ROWS);
     }
-    writePending(open);
-    open.sync();
+    writePending(db);
+    db.sync();
     attempts = 0;
-    history.recovered();
+    history.onRecovered();
   }
 
-  private void writePending(HistoryDatabase open) {
+  private void writePending(HistoryDatabase db) {
     if (!pending.isEmpty()) {
-      write(open, pending);
+      write(db, pending);
       recent.add(pending);
-      done();
+      clearPending();
     }
   }
 
-  private void write(HistoryDatabase open, List<Arrival> batch) {
-    pruning.written(new Projection(open).write(batch, clock.instant()));
+  private void write(HistoryDatabase db, List<Arrival> batch) {
+    pruning.addRows(new Projection(db).write(batch, clock.instant()));
   }
 
-  private void done() {
+  private void clearPending() {
     pending = List.of();
-    queue.settled();
+    queue.markSettled();
   }
 
   /** Also checks the free space, because H2 does not always report why a write failed. */
-  private boolean isFull(Throwable why) {
-    return DiskSpace.isFull(why) || DiskSpace.free(settings.directory()).orElse(1) == 0;
+  private boolean isFull(Throwable cause) {
+    return DiskSpace.isFull(cause) || DiskSpace.free(settings.directory()).orElse(1) == 0;
   }
 
-  private void failed(Throwable why, boolean full) {
-    history.failed(why);
-    if (HistoryFile.isUnusable(why)) {
-      file.setAside(why);
+  private void onFailure(Throwable cause, boolean full) {
+    history.onFailure(cause);
+    if (HistoryFile.isUnusable(cause)) {
+      file.setAside(cause);
     }
     if (!full && ++attempts >= ATTEMPTS) {
       attempts = 0;
       recent.clear();
-      done();
+      clearPending();
     }
   }
 
   private void drain() {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LAST_ROWS_MILLIS);
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DRAIN_MILLIS);
     try {
-      Optional<HistoryDatabase> open = history.database();
-      while (open.isPresent() && System.nanoTime() < end) {
+      Optional<HistoryDatabase> db = history.database();
+      while (db.isPresent() && System.nanoTime() < end) {
         pending = queue.poll(BATCH_ROWS);
         if (pending.isEmpty()) {
           return;
         }
-        writePending(open.get());
+        writePending(db.get());
       }
     } catch (RuntimeException e) {
-      history.failed(e);
+      history.onFailure(e);
     }
   }
 }

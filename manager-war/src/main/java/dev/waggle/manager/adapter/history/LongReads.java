@@ -8,10 +8,11 @@ import java.util.function.Supplier;
 
 /** Keeps reads of many rows from taking all processors of a manager. Thread-safe. */
 final class LongReads {
-  private static final int AT_ONCE = 2;
-  private static final int WAITING = 6;
+  private static final int MAX_RUNNING = 2;
+  private static final int MAX_WAITING = 6;
 
-  private final WorkLimiter limiter = new WorkLimiter(AT_ONCE, WAITING, Duration.ofSeconds(10));
+  private final WorkLimiter limiter =
+      new WorkLimiter(MAX_RUNNING, MAX_WAITING, Duration.ofSeconds(10));
 
   <T> Verdict<T> run(Supplier<Verdict<T>> read) {
     return limiter.run(

@@ -13,7 +13,7 @@ final class OpenHistory {
   private static final Logger LOG = System.getLogger(OpenHistory.class.getName());
 
   private Optional<HistoryDatabase> database = Optional.empty();
-  private Optional<Throwable> trouble = Optional.empty();
+  private Optional<Throwable> lastFailure = Optional.empty();
   private Optional<RuntimeException> readFailure = Optional.empty();
   private long failures;
 
@@ -26,7 +26,7 @@ final class OpenHistory {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     try {
       for (long left = millis;
-          left > 0 && database.isEmpty() && trouble.isEmpty();
+          left > 0 && database.isEmpty() && lastFailure.isEmpty();
           left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
         wait(left);
       }
@@ -36,29 +36,29 @@ final class OpenHistory {
     return database;
   }
 
-  synchronized void opened(HistoryDatabase opened) {
+  synchronized void onOpened(HistoryDatabase opened) {
     database = Optional.of(opened);
     notifyAll();
   }
 
   /** Clears the failure, once the pending rows are on disk. */
-  synchronized void recovered() {
-    trouble = Optional.empty();
+  synchronized void onRecovered() {
+    lastFailure = Optional.empty();
     LOG.log(Level.INFO, "this node is writing its history again");
   }
 
   /** Closes the database. Logs only the first of consecutive failures. */
-  synchronized void failed(Throwable why) {
+  synchronized void onFailure(Throwable cause) {
     failures++;
-    if (trouble.isEmpty()) {
+    if (lastFailure.isEmpty()) {
       LOG.log(
           Level.WARNING,
           "cannot write the history of this node: "
-              + HistoryTrouble.line(why)
+              + HistoryTrouble.summary(cause)
               + "; the swarm is not affected, retrying");
-      LOG.log(Level.DEBUG, "stack trace of the failure", why);
+      LOG.log(Level.DEBUG, "stack trace of the failure", cause);
     }
-    trouble = Optional.of(why);
+    lastFailure = Optional.of(cause);
     close();
   }
 
@@ -70,9 +70,9 @@ final class OpenHistory {
   }
 
   /** Records a failed read, for the writer to handle. */
-  synchronized void readFailed(HistoryDatabase read, RuntimeException why) {
-    if (database.filter(open -> open == read).isPresent()) {
-      readFailure = Optional.of(why);
+  synchronized void onReadFailure(HistoryDatabase source, RuntimeException cause) {
+    if (database.filter(open -> open == source).isPresent()) {
+      readFailure = Optional.of(cause);
     }
   }
 
@@ -82,12 +82,12 @@ final class OpenHistory {
     }
   }
 
-  synchronized String whyNot() {
-    return trouble.map(HistoryTrouble::line).orElse("the database is still opening");
+  synchronized String unavailableReason() {
+    return lastFailure.map(HistoryTrouble::summary).orElse("the database is still opening");
   }
 
-  synchronized boolean isFine() {
-    return database.isPresent() && trouble.isEmpty();
+  synchronized boolean isHealthy() {
+    return database.isPresent() && lastFailure.isEmpty();
   }
 
   synchronized long failures() {

@@ -30,9 +30,10 @@ public record PostgresAddress(String url, Optional<String> user, Optional<String
   }
 
   /** Whether the URL has explicit TLS settings. */
-  boolean namesTls() {
-    Properties given = org.postgresql.Driver.parseURL(url, null);
-    return given != null && Stream.of("ssl", "sslmode", "sslfactory").anyMatch(given::containsKey);
+  boolean hasTlsOptions() {
+    Properties options = org.postgresql.Driver.parseURL(url, null);
+    return options != null
+        && Stream.of("ssl", "sslmode", "sslfactory").anyMatch(options::containsKey);
   }
 
   /** Returns a data source, with the driver's defaults for options that the URL omits. */

@@ -48,7 +48,7 @@ final class PostgresTrust {
           });
 
   private final PostgresAddress address;
-  private final Path verified;
+  private final Path markerFile;
   private boolean warned;
 
   /**
@@ -56,7 +56,7 @@ final class PostgresTrust {
    */
   PostgresTrust(PostgresAddress address, Path directory) {
     this.address = address;
-    this.verified = directory.resolve("postgres.verified");
+    this.markerFile = directory.resolve("postgres.verified");
   }
 
   /**
@@ -65,34 +65,34 @@ final class PostgresTrust {
    * @throws RuntimeException if the server is unreachable, or was verified before and is not now
    */
   DataSource source() {
-    if (address.namesTls()) {
+    if (address.hasTlsOptions()) {
       return address.source();
     }
-    String why = "";
+    String reason = "";
     for (Consumer<PGSimpleDataSource> check : CHECKS) {
       PGSimpleDataSource source = address.source();
       check.accept(source);
       try {
         source.getConnection().close();
-        remember();
+        markVerified();
         return source;
       } catch (SQLException e) {
         if (e.getCause() instanceof ConnectException
             || e.getCause() instanceof SocketTimeoutException) {
           throw new PersistenceException(e);
         }
-        why = String.valueOf(e.getMessage());
+        reason = String.valueOf(e.getMessage());
       }
     }
-    return unverified(why);
+    return unverified(reason);
   }
 
-  private DataSource unverified(String why) {
+  private DataSource unverified(String reason) {
     if (wasVerified()) {
       throw new IllegalStateException(
           ("the server was verified before, and now fails every check (%s). If you have changed it,"
                   + " set sslmode in waggle.history.url, or delete %s")
-              .formatted(why, verified));
+              .formatted(reason, markerFile));
     }
     PGSimpleDataSource source = address.source();
     try {
@@ -107,26 +107,26 @@ final class PostgresTrust {
           ("the server of %s cannot be verified (%s), so whoever is on the way can read and change"
                   + " the history and get the password. Turn on TLS there and add"
                   + " sslmode=verify-full to waggle.history.url, or accept this with sslmode=prefer")
-              .formatted(address, why));
+              .formatted(address, reason));
     }
     return source;
   }
 
   private boolean wasVerified() {
     try {
-      return Files.exists(verified) && Files.readString(verified).equals(address.toString());
+      return Files.exists(markerFile) && Files.readString(markerFile).equals(address.toString());
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + verified, e);
+      throw new UncheckedIOException("cannot read " + markerFile, e);
     }
   }
 
-  private void remember() {
+  private void markVerified() {
     try {
       if (!wasVerified()) {
-        Files.writeString(verified, address.toString(), CREATE, TRUNCATE_EXISTING, SYNC);
+        Files.writeString(markerFile, address.toString(), CREATE, TRUNCATE_EXISTING, SYNC);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + verified, e);
+      throw new UncheckedIOException("cannot write " + markerFile, e);
     }
   }
 }

@@ -43,7 +43,7 @@ public class ProgressEntity {
   }
 
   /** Returns the index of the last stored entry; 0 if there is none. */
-  static long through(EntityManager em, HistoryLine line) {
+  static long lastIndex(EntityManager em, HistoryLine line) {
     ProgressEntity found = em.find(ProgressEntity.class, idOf(line));
     return found == null ? 0 : found.through;
   }

@@ -22,27 +22,27 @@ final class Projection {
   int write(List<Arrival> batch, Instant now) {
     HistoryLine line = batch.get(0).line();
     Instant at = now.truncatedTo(ChronoUnit.MICROS);
-    long before = database.through(line);
-    long through = before;
+    long stored = database.lastIndex(line);
+    long lastIndex = stored;
     List<HistoryRow> rows = new ArrayList<>();
     for (Arrival arrival : batch) {
-      if (arrival.index() <= through) {
+      if (arrival.index() <= lastIndex) {
         continue;
       }
-      long missing = arrival.snapshot() ? arrival.index() : arrival.index() - 1;
-      if (missing > through) {
-        rows.add(HistoryRow.gap(line, through + 1, missing, why(arrival), at));
+      long gapEnd = arrival.snapshot() ? arrival.index() : arrival.index() - 1;
+      if (gapEnd > lastIndex) {
+        rows.add(HistoryRow.gap(line, lastIndex + 1, gapEnd, gapReason(arrival), at));
       }
       rows.addAll(arrival.rows());
-      through = arrival.index();
+      lastIndex = arrival.index();
     }
-    if (through > before) {
-      database.write(rows, line, through, now);
+    if (lastIndex > stored) {
+      database.write(rows, line, lastIndex, now);
     }
     return rows.size();
   }
 
-  private static String why(Arrival arrival) {
+  private static String gapReason(Arrival arrival) {
     return arrival.snapshot()
         ? "are missing: this manager received them as a snapshot"
         : "are missing: they could not be written in time";

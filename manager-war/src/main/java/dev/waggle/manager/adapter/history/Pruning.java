@@ -6,13 +6,13 @@ import java.util.function.LongSupplier;
 
 /** Keeps one database within its limits. Confined to the thread that writes it. */
 final class Pruning {
-  static final Duration EVERY = Duration.ofMinutes(10);
+  static final Duration INTERVAL = Duration.ofMinutes(10);
 
   private final long maxRows;
   private final HistoryAge age;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
-  private long rowsSince;
+  private long newRows;
   private long lastNanos;
 
   /**
@@ -23,22 +23,22 @@ final class Pruning {
     this.age = new HistoryAge(settings.maxAge());
     this.clock = clock;
     this.nanoTime = nanoTime;
-    this.lastNanos = nanoTime.getAsLong() - EVERY.toNanos();
+    this.lastNanos = nanoTime.getAsLong() - INTERVAL.toNanos();
   }
 
-  void written(int rows) {
-    rowsSince += rows;
+  void addRows(int rows) {
+    newRows += rows;
   }
 
-  void ifDue(HistoryDatabase open) {
+  void pruneIfDue(HistoryDatabase db) {
     long now = nanoTime.getAsLong();
-    if (rowsSince > maxRows / 10 || now - lastNanos >= EVERY.toNanos()) {
+    if (newRows > maxRows / 10 || now - lastNanos >= INTERVAL.toNanos()) {
       // Reset first, so that a failing prune is not retried before every write.
       lastNanos = now;
-      rowsSince = 0;
-      open.oldest()
-          .map(oldest -> age.horizon(oldest, clock.instant(), now))
-          .ifPresent(horizon -> open.prune(maxRows, horizon));
+      newRows = 0;
+      db.oldest()
+          .map(oldest -> age.cutoff(oldest, clock.instant(), now))
+          .ifPresent(cutoff -> db.prune(maxRows, cutoff));
     }
   }
 }

@@ -38,10 +38,10 @@ final class RecentWrites {
   }
 
   /** Runs a checkpoint if due. If the database has lost writes, throws and keeps all batches. */
-  void checkIfDue(HistoryDatabase open) {
+  void checkpointIfDue(HistoryDatabase db) {
     long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - checkedNanos);
     if (!isEmpty() && (waited >= CHECKPOINT_MILLIS || newerWeight >= CHECKPOINT_ROWS)) {
-      open.checkpoint();
+      db.checkpoint();
       older = newer;
       newer = new ArrayList<>();
       newerWeight = 0;

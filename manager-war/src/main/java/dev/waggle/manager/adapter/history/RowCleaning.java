@@ -14,29 +14,29 @@ final class RowCleaning {
 
   private static final int STEP_ROWS = 5_000;
 
-  private static final String END =
+  private static final String STEP_END_SQL =
       "select max(at_micros) from (select at_micros from history where at_micros > ?"
           + " order by at_micros limit "
           + STEP_ROWS
           + ") step";
 
-  private static final String OF_STEP = " at_micros > ? and at_micros <= ? and object_type = ?";
+  private static final String IN_STEP = " at_micros > ? and at_micros <= ? and object_type = ?";
 
-  private long after = Long.MIN_VALUE;
+  private long cursor = Long.MIN_VALUE;
   private boolean done;
 
   /** Cleans the next rows; false once none are left. */
   boolean step(HistoryDatabase database) {
     if (!done) {
       Optional<Long> end = database.inTransaction(this::cleanNext);
-      after = end.orElse(after);
+      cursor = end.orElse(cursor);
       done = end.isEmpty();
     }
     return !done;
   }
 
   private Optional<Long> cleanNext(EntityManager em) {
-    if (!(em.createNativeQuery(END).setParameter(1, after).getSingleResult()
+    if (!(em.createNativeQuery(STEP_END_SQL).setParameter(1, cursor).getSingleResult()
         instanceof Number end)) {
       return Optional.empty();
     }
@@ -47,8 +47,8 @@ final class RowCleaning {
   private void clean(EntityManager em, String type, long end) {
     List<?> messages =
         em.createNativeQuery(
-                "select distinct message from history where message is not null and" + OF_STEP)
-            .setParameter(1, after)
+                "select distinct message from history where message is not null and" + IN_STEP)
+            .setParameter(1, cursor)
             .setParameter(2, end)
             .setParameter(3, type)
             .getResultList();
@@ -57,14 +57,14 @@ final class RowCleaning {
       // HistoryFacts truncates the message to its column's width.
       String clean =
           HistoryFacts.NONE
-              .withMessage(Optional.of(TaskErrors.unquoted(type, message)))
+              .withMessage(Optional.of(TaskErrors.redactAll(type, message)))
               .message()
               .orElseThrow();
       if (!clean.equals(message)) {
-        em.createNativeQuery("update history set message = ? where message = ? and" + OF_STEP)
+        em.createNativeQuery("update history set message = ? where message = ? and" + IN_STEP)
             .setParameter(1, clean)
             .setParameter(2, message)
-            .setParameter(3, after)
+            .setParameter(3, cursor)
             .setParameter(4, end)
             .setParameter(5, type)
             .executeUpdate();

@@ -29,7 +29,7 @@ final class SharedHistory implements AutoCloseable {
   private static final long CLOSE_MILLIS = 2_000;
 
   private final PostgresAddress address;
-  private final Supplier<Optional<HistoryDatabase>> own;
+  private final Supplier<Optional<HistoryDatabase>> local;
   private final Pruning pruning;
   private final InstantSource clock;
   private final ScheduledThreadPoolExecutor thread =
@@ -49,24 +49,24 @@ final class SharedHistory implements AutoCloseable {
 
   /**
    * @param directory of the node's own database
-   * @param own the node's own database, while it is open
+   * @param local the node's own database, while it is open
    */
   SharedHistory(
       PostgresAddress address,
       Path directory,
-      Supplier<Optional<HistoryDatabase>> own,
+      Supplier<Optional<HistoryDatabase>> local,
       Pruning pruning,
       InstantSource clock) {
     this.address = address;
     this.trust = new PostgresTrust(address, directory);
-    this.own = own;
+    this.local = local;
     this.pruning = pruning;
     this.clock = clock;
     thread.setRemoveOnCancelPolicy(true);
   }
 
-  void start(Duration every) {
-    thread.scheduleWithFixedDelay(this::copy, 0, every.toMillis(), TimeUnit.MILLISECONDS);
+  void start(Duration period) {
+    thread.scheduleWithFixedDelay(this::copy, 0, period.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Whether the last attempt copied all rows. */
@@ -75,11 +75,11 @@ final class SharedHistory implements AutoCloseable {
   }
 
   Optional<HistoryPage> page(String swarm, HistoryQuery query) {
-    return read(open -> open.ask(em -> HistorySelect.page(em, swarm, query)));
+    return read(db -> db.read(em -> HistorySelect.page(em, swarm, query)));
   }
 
   /** Copies this node's new rows, then reads. Returns empty if that fails or takes too long. */
-  <T> Optional<T> read(Function<HistoryDatabase, T> reading) {
+  <T> Optional<T> read(Function<HistoryDatabase, T> work) {
     if (!upToDate) {
       return Optional.empty();
     }
@@ -87,7 +87,7 @@ final class SharedHistory implements AutoCloseable {
         thread.submit(
             () -> {
               copy();
-              return database.filter(open -> upToDate).map(reading);
+              return database.filter(db -> upToDate).map(work);
             });
     try {
       return answer.get(READ_MILLIS, TimeUnit.MILLISECONDS);
@@ -104,7 +104,7 @@ final class SharedHistory implements AutoCloseable {
 
   private void copy() {
     try {
-      Optional<HistoryDatabase> from = own.get();
+      Optional<HistoryDatabase> from = local.get();
       from.ifPresent(this::copyAll);
       upToDate = from.isPresent();
     } catch (RuntimeException | Error e) {
@@ -114,7 +114,7 @@ final class SharedHistory implements AutoCloseable {
           "cannot copy the history to "
               + address
               + ": "
-              + HistoryTrouble.line(e)
+              + HistoryTrouble.summary(e)
               + "; keeping it on this node and retrying");
       failureLogged = true;
       disconnect();
@@ -130,8 +130,8 @@ final class SharedHistory implements AutoCloseable {
     for (HistoryLine line : from.lines()) {
       HistoryCopy copy = new HistoryCopy(from, to, line);
       do {
-        pruning.ifDue(to);
-      } while (copy.step(clock.instant()));
+        pruning.pruneIfDue(to);
+      } while (copy.copyBatch(clock.instant()));
     }
     cleaning.step(to);
     if (failureLogged) {

@@ -9,32 +9,32 @@ import java.util.List;
 
 /** Reads the next page for a client that follows the history. Database exceptions pass through. */
 record TailRead(HistoryDatabase database, HistoryLine line) {
-  HistoryTail.Found of(HistoryTail.Wanted wanted) {
-    long through = database.through(line);
-    HistoryCursor from = wanted.cursor().orElse(behind(wanted.index().orElse(through)));
+  HistoryTail.ReadResult read(HistoryTail.ReadRequest query) {
+    long lastIndex = database.lastIndex(line);
+    HistoryCursor from = query.cursor().orElse(cursorAfter(query.index().orElse(lastIndex)));
     if (!from.epoch().equals(line.epoch())) {
       return new HistoryTail.Gone(
           "the cursor belongs to another swarm, or predates --force-new-cluster: repeat the"
               + " request without it");
     }
-    if (from.index() > through) {
+    if (from.index() > lastIndex) {
       return new HistoryTail.Rows(
           List.of(), from, false); // the cursor is from a manager that is ahead
     }
-    long firstWanted = from.index() + (from.position() == HistoryTail.WHOLE_ENTRY ? 1 : 0);
+    long firstIndex = from.index() + (from.position() == HistoryTail.WHOLE_ENTRY ? 1 : 0);
     List<HistoryRow> rows = new ArrayList<>();
-    if (!wanted.reached() && firstWanted <= through) {
+    if (!query.caughtUp() && firstIndex <= lastIndex) {
       database
-          .ask(em -> HistorySelect.gapBefore(em, line, from))
-          .filter(gap -> gap.lastOfGap() >= firstWanted)
+          .read(em -> HistorySelect.gapBefore(em, line, from))
+          .filter(gap -> gap.lastOfGap() >= firstIndex)
           .ifPresent(rows::add);
     }
     List<HistoryRow> page =
-        database.ask(em -> HistorySelect.after(em, line, from, through, wanted.filter()));
+        database.read(em -> HistorySelect.after(em, line, from, lastIndex, query.filter()));
     rows.addAll(page);
     // Asked last, since rows may be deleted during this read.
     long deleted = database.deletedThrough(line);
-    if (deleted > 0 && firstWanted <= deleted) {
+    if (deleted > 0 && firstIndex <= deleted) {
       return new HistoryTail.Gone(
           "the history up to entry "
               + deleted
@@ -43,13 +43,13 @@ record TailRead(HistoryDatabase database, HistoryLine line) {
     }
     return new HistoryTail.Rows(
         rows,
-        page.size() < wanted.filter().limit()
-            ? behind(through)
+        page.size() < query.filter().limit()
+            ? cursorAfter(lastIndex)
             : page.get(page.size() - 1).key().cursor(),
         true);
   }
 
-  private HistoryCursor behind(long index) {
+  private HistoryCursor cursorAfter(long index) {
     return new HistoryCursor(line.epoch(), index, HistoryTail.WHOLE_ENTRY);
   }
 }

@@ -27,7 +27,7 @@ public record LegacyPlugins(Path root) {
   static final String ACCEPT = "Accept: application/vnd.docker.plugins.v1.2+json";
 
   /** The plugin locations, in the order in which Docker searches them. */
-  private static final List<String> PLACES =
+  private static final List<String> LOCATIONS =
       List.of(
           "run/docker/plugins/*.sock",
           "run/docker/plugins/*/*.sock",
@@ -61,9 +61,9 @@ public record LegacyPlugins(Path root) {
    */
   Path socket(String name, String capability) throws IOException {
     Path file =
-        PLACES.stream()
+        LOCATIONS.stream()
             .filter(any -> NAME.matcher(name).matches())
-            .map(place -> root.resolve(place.replace("*", name)))
+            .map(location -> root.resolve(location.replace("*", name)))
             .filter(Files::exists)
             .findFirst()
             .orElseThrow(() -> EnginePlugins.notFound(name));

@@ -61,20 +61,20 @@ public final class LocalHost implements HostEngine {
 
   @Override
   public Map<String, Object> info() {
-    Map<String, Object> info = ask("/info", TIMEOUT).orElseGet(this::ownFacts);
+    Map<String, Object> info = fetch("/info", TIMEOUT).orElseGet(this::hostInfo);
     info.put("Name", hostname);
     return info;
   }
 
   @Override
   public Optional<Map<String, Object>> version() {
-    return ask("/version", TIMEOUT);
+    return fetch("/version", TIMEOUT);
   }
 
   @Override
   public Optional<Manifest> manifest(String image, Optional<String> registryAuth) {
     String auth = registryAuth.filter(CREDENTIALS.asMatchPredicate()).orElse("");
-    return ask("/distribution/" + image + "/json", REGISTRY_TIMEOUT, "X-Registry-Auth: " + auth)
+    return fetch("/distribution/" + image + "/json", REGISTRY_TIMEOUT, "X-Registry-Auth: " + auth)
         .flatMap(
             found ->
                 found.get("Descriptor") instanceof Map<?, ?> descriptor
@@ -89,8 +89,8 @@ public final class LocalHost implements HostEngine {
   }
 
   /** Omits the architecture {@code arm}, as Docker does, because nodes report e.g. armv7l. */
-  private static Platform platform(Object listed) {
-    Map<?, ?> fields = listed instanceof Map<?, ?> map ? map : Map.of();
+  private static Platform platform(Object entry) {
+    Map<?, ?> fields = entry instanceof Map<?, ?> map ? map : Map.of();
     Function<String, Optional<String>> field =
         key ->
             Optional.ofNullable(fields.get(key))
@@ -116,7 +116,8 @@ public final class LocalHost implements HostEngine {
     return engine.isPresent();
   }
 
-  private Optional<Map<String, Object>> ask(String path, Duration timeout, String... headerLines) {
+  private Optional<Map<String, Object>> fetch(
+      String path, Duration timeout, String... headerLines) {
     if (engine.isEmpty()) {
       return Optional.empty();
     }
@@ -135,7 +136,7 @@ public final class LocalHost implements HostEngine {
     return object;
   }
 
-  private Map<String, Object> ownFacts() {
+  private Map<String, Object> hostInfo() {
     Map<String, Object> facts = new LinkedHashMap<>();
     facts.put("ID", hostname);
     for (String count :

@@ -45,24 +45,24 @@ public final class OwnListeners {
   }
 
   /** Returns the current listeners. Blocks briefly. */
-  public static List<Listener> now() {
+  public static List<Listener> list() {
     try {
-      Map<String, Path> open = descriptors();
-      List<Listener> own = new ArrayList<>();
+      Map<String, Path> fds = descriptors();
+      List<Listener> result = new ArrayList<>();
       for (Path table : List.of(SELF.resolve("net/tcp"), SELF.resolve("net/tcp6"))) {
         for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
           Matcher socket = LISTENING.matcher(line);
           String name = socket.matches() ? "socket:[" + socket.group(3) + "]" : "";
-          Path descriptor = open.get(name);
+          Path descriptor = fds.get(name);
           if (descriptor != null) {
             int port = Integer.parseInt(socket.group(2), 16);
-            own.add(
+            result.add(
                 new Listener(
                     new InetSocketAddress(address(socket.group(1)), port), descriptor, name));
           }
         }
       }
-      return own;
+      return result;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + SELF + ": " + e.getMessage(), e);
     }

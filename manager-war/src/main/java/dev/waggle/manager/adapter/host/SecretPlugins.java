@@ -72,7 +72,7 @@ public record SecretPlugins(
       return SecretValue.failed(
           e.getMessage() + " on " + hostname + ": install and enable it on every manager");
     } catch (IOException e) {
-      return SecretValue.later(e.getMessage() + ": check the plugin on " + hostname);
+      return SecretValue.retryLater(e.getMessage() + ": check the plugin on " + hostname);
     }
   }
 

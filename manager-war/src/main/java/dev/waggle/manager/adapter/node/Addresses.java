@@ -33,7 +33,7 @@ public final class Addresses {
   private static final String NO_LOCAL =
       "must specify a listening address because the address to advertise is not recognized as a"
           + " system address, and a system's IP address to use could not be uniquely identified";
-  private static final String LISTEN_FORM = "could not parse listen address ";
+  private static final String UNPARSABLE_LISTEN = "could not parse listen address ";
 
   private final List<SystemInterface> interfaces;
   private final SystemAddress system;
@@ -84,7 +84,10 @@ public final class Addresses {
     Optional<String> dataPath = dataPath(dataPathAddr);
     return new Resolved(
         listen,
-        advertise.map(HostAndPort::host).filter(this::isOurs).or(() -> specific(listen)),
+        advertise
+            .map(HostAndPort::host)
+            .filter(this::isLocalAddress)
+            .or(() -> nonWildcardHost(listen)),
         advertise,
         dataPath);
   }
@@ -107,9 +110,9 @@ public final class Addresses {
 
   /** Refuses a manager's IPv4 address if this machine has only IPv6, and vice versa. */
   public void requireFamilyOf(String manager) {
-    Set<IpVersion> own = system.families();
+    Set<IpVersion> ownFamilies = system.families();
     Optional<IpVersion> needed = IpVersion.of(manager);
-    if (needed.isPresent() && !own.isEmpty() && !own.contains(needed.get())) {
+    if (needed.isPresent() && !ownFamilies.isEmpty() && !ownFamilies.contains(needed.get())) {
       throw refused(
           "this machine has no %s address, so it cannot reach %s: every node needs the address family that the managers advertise"
               .formatted(needed.get(), manager));
@@ -120,14 +123,14 @@ public final class Addresses {
     if (requested.isEmpty()) {
       throw refused("invalid ListenAddr \"\": invalid empty address");
     }
-    HostAndPort asked = HostAndPort.parseWithDefault(withoutScheme(requested));
+    HostAndPort parsed = HostAndPort.parseWithDefault(withoutScheme(requested));
     String text =
-        asked.toString().equals(DEFAULT_LISTEN)
+        parsed.toString().equals(DEFAULT_LISTEN)
             ? defaultListen.orElse(DEFAULT_LISTEN)
-            : asked.toString();
+            : parsed.toString();
     HostAndPort chosen = HostAndPort.parseWithDefault(text);
     if (!isPort(chosen.port()) || isMalformed(chosen.host())) {
-      throw refused(LISTEN_FORM + requested);
+      throw refused(UNPARSABLE_LISTEN + requested);
     }
     String host = chosen.host().isEmpty() ? "0.0.0.0" : chosen.host();
     return new HostAndPort(address(host, true, BAD_LISTEN), chosen.port());
@@ -135,12 +138,12 @@ public final class Addresses {
 
   private HostAndPort advertise(String requested, String listenPort) {
     if (!requested.isEmpty()) {
-      HostAndPort asked =
+      HostAndPort parsed =
           HostAndPort.parse(requested).orElseGet(() -> new HostAndPort(requested, listenPort));
-      if (!isPort(asked.port())) {
+      if (!isPort(parsed.port())) {
         throw refused(BAD_ADVERTISE);
       }
-      return new HostAndPort(address(asked.host(), false, BAD_ADVERTISE), asked.port());
+      return new HostAndPort(address(parsed.host(), false, BAD_ADVERTISE), parsed.port());
     }
     String host =
         defaultAdvertise
@@ -170,8 +173,8 @@ public final class Addresses {
   }
 
   private String local(HostAndPort listen, HostAndPort advertise) {
-    return specific(listen)
-        .or(() -> Optional.of(advertise.host()).filter(this::isOurs))
+    return nonWildcardHost(listen)
+        .or(() -> Optional.of(advertise.host()).filter(this::isLocalAddress))
         .orElseGet(this::systemAddressOrRefusal);
   }
 
@@ -183,54 +186,54 @@ public final class Addresses {
     }
   }
 
-  private static Optional<String> specific(HostAndPort listen) {
+  private static Optional<String> nonWildcardHost(HostAndPort listen) {
     return Optional.of(listen.host())
-        .filter(host -> !literal(host).orElseThrow().isAnyLocalAddress());
+        .filter(host -> !parseIp(host).orElseThrow().isAnyLocalAddress());
   }
 
-  private boolean isOurs(String address) {
-    InetAddress wanted = literal(address).orElseThrow();
+  private boolean isLocalAddress(String address) {
+    InetAddress wanted = parseIp(address).orElseThrow();
     return wanted.isLoopbackAddress()
         || interfaces.stream().anyMatch(i -> i.addresses().contains(wanted));
   }
 
   /** Whether this machine has the IP address. True if {@code host} is not an IP address. */
   public boolean has(String host) {
-    return literal(host).isEmpty() || isOurs(host);
+    return parseIp(host).isEmpty() || isLocalAddress(host);
   }
 
   /** Returns the externally reachable interface that has this address, if any. */
   Optional<String> interfaceOf(String host) {
-    return literal(host).flatMap(system::reachedBy).map(SystemInterface::name);
+    return parseIp(host).flatMap(system::interfaceWith).map(SystemInterface::name);
   }
 
   /** Resolves an IP address or interface name to an address. */
-  String named(String text) {
+  String resolveHost(String text) {
     return address(text, false, BAD_DEFAULT_ADVERTISE);
   }
 
   /** Returns the named interface's address, or the text itself if it is an IP address. */
-  private String address(String text, boolean unspecifiedToo, String otherwise) {
+  private String address(String text, boolean allowWildcard, String errorMessage) {
     Optional<SystemInterface> named =
         interfaces.stream().filter(i -> i.name().equals(text)).findFirst();
     if (named.isPresent()) {
       return SystemAddress.ofInterface(named.get());
     }
-    return literal(text)
-        .filter(ip -> unspecifiedToo || !ip.isAnyLocalAddress())
+    return parseIp(text)
+        .filter(ip -> allowWildcard || !ip.isAnyLocalAddress())
         .map(NetUtil::toAddressString)
-        .orElseThrow(() -> refused(otherwise));
+        .orElseThrow(() -> refused(errorMessage));
   }
 
   /** Parses an IP address without a DNS lookup. */
-  private static Optional<InetAddress> literal(String text) {
+  private static Optional<InetAddress> parseIp(String text) {
     return text.contains("%") || text.contains("[")
         ? Optional.empty()
         : Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(text));
   }
 
   private static boolean isMalformed(String host) {
-    return host.contains(":") && literal(host).isEmpty();
+    return host.contains(":") && parseIp(host).isEmpty();
   }
 
   private static boolean isPort(String port) {

@@ -70,7 +70,7 @@ class Disk {
   }
 
   /** Deletes what is in a directory, which itself stays. Links are deleted, never followed. */
-  final void empty(Path directory) throws IOException {
+  final void deleteContents(Path directory) throws IOException {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }

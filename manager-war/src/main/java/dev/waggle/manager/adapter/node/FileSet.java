@@ -33,12 +33,13 @@ final class FileSet {
   private final Path directory;
   private final Set<String> names;
   private final Disk disk;
-  private volatile MembershipFile all = new MembershipFile(MembershipFile.FORMAT, false, Map.of());
+  private volatile MembershipFile current =
+      new MembershipFile(MembershipFile.FORMAT, false, Map.of());
 
   /** A new version that is renamed into place but not fsynced. The next start may find it. */
   private volatile Optional<MembershipFile> unsynced = Optional.empty();
 
-  private volatile Optional<String> lost = Optional.empty();
+  private volatile Optional<String> lossReason = Optional.empty();
 
   /**
    * @param names all possible file names; other files are ignored, except by {@link #clear}
@@ -52,30 +53,30 @@ final class FileSet {
   /**
    * Loads the set, completes an interrupted change, and repairs damaged files.
    *
-   * @param older whether the directory still has format 1, which has no membership file
+   * @param isFormat1 whether the directory still has format 1, which has no membership file
    */
-  void open(boolean older) throws IOException {
-    if (older) {
-      forgetEarlierUpgrade();
+  void open(boolean isFormat1) throws IOException {
+    if (isFormat1) {
+      discardUnfinishedUpgrade();
       new OlderFileSet(directory, disk).recover();
     }
     deleteLeftovers();
     Optional<String> damage = Optional.empty();
     try {
-      Optional<MembershipFile> kept = MembershipFile.read(directory);
-      if (kept.isPresent()) {
-        all = kept.get();
+      Optional<MembershipFile> stored = MembershipFile.read(directory);
+      if (stored.isPresent()) {
+        current = stored.get();
         mirror(Set.of());
         return;
       }
     } catch (IOException e) {
       damage = Optional.of(HomeCheck.reason(e));
     }
-    takeSingleFiles(older, damage);
+    rebuildFromMirrors(isFormat1, damage);
   }
 
   /** Deletes the membership file of an unfinished upgrade: an older version may have run since. */
-  private void forgetEarlierUpgrade() throws IOException {
+  private void discardUnfinishedUpgrade() throws IOException {
     Path file = directory.resolve(MembershipFile.NAME);
     if (Files.exists(file)) {
       disk.delete(file);
@@ -83,35 +84,35 @@ final class FileSet {
     }
   }
 
-  private void takeSingleFiles(boolean older, Optional<String> damage) throws IOException {
-    Map<String, Optional<byte[]>> found = new TreeMap<>();
+  private void rebuildFromMirrors(boolean isFormat1, Optional<String> damage) throws IOException {
+    Map<String, Optional<byte[]>> contents = new TreeMap<>();
     try {
-      for (Path file : singleFiles()) {
-        found.put(nameOf(file), Optional.of(Files.readAllBytes(file)));
+      for (Path file : mirrorFiles()) {
+        contents.put(nameOf(file), Optional.of(Files.readAllBytes(file)));
       }
-      requireIdentity(found);
+      requireIdentity(contents);
     } catch (IOException e) {
-      lost = Optional.of(HomeCheck.reason(e));
+      lossReason = Optional.of(HomeCheck.reason(e));
       return;
     }
-    if (found.isEmpty() && !older && damage.isEmpty()) {
-      lost = Optional.of("all files in " + directory + " are missing");
+    if (contents.isEmpty() && !isFormat1 && damage.isEmpty()) {
+      lossReason = Optional.of("all files in " + directory + " are missing");
       return;
     }
-    if (!older) {
+    if (!isFormat1) {
       LOG.log(
           Level.WARNING,
           damage.orElse(MembershipFile.NAME + " is missing")
               + ": recreated it from the other files in its directory");
     }
-    replace(all.with(found, false));
+    replace(current.with(contents, false));
   }
 
-  private void requireIdentity(Map<String, Optional<byte[]>> found) throws IOException {
+  private void requireIdentity(Map<String, Optional<byte[]>> contents) throws IOException {
     Path file = directory.resolve(NodeDirectory.IDENTITY);
-    Optional<byte[]> identity = found.getOrDefault(NodeDirectory.IDENTITY, Optional.empty());
+    Optional<byte[]> identity = contents.getOrDefault(NodeDirectory.IDENTITY, Optional.empty());
     if (identity.isEmpty()) {
-      if (found.containsKey(NodeDirectory.CERTIFICATE)) {
+      if (contents.containsKey(NodeDirectory.CERTIFICATE)) {
         throw new IOException(file + " is missing");
       }
       return;
@@ -124,27 +125,27 @@ final class FileSet {
   }
 
   /** Returns why the node's identity could not be loaded; empty if nothing is lost. */
-  Optional<String> lost() {
-    return lost;
+  Optional<String> lossReason() {
+    return lossReason;
   }
 
   /** Whether the set is empty, as opposed to lost. */
   boolean isEmpty() {
-    return lost.isEmpty() && all.files().isEmpty();
+    return lossReason.isEmpty() && current.files().isEmpty();
   }
 
   Optional<byte[]> get(String name) {
-    return all.file(name);
+    return current.file(name);
   }
 
   /** Returns a file as readers of the directory see it, even if the last fsync failed. */
   Optional<byte[]> visible(String name) {
-    return unsynced.orElse(all).file(name);
+    return unsynced.orElse(current).file(name);
   }
 
   /** Replaces the named files; an empty value deletes. On return all of it is on the disk. */
   void change(Map<String, Optional<byte[]>> files) throws IOException {
-    change(files, all.certain());
+    change(files, current.certain());
   }
 
   /** Like {@link #change(Map)}, for the first change of a new membership. */
@@ -153,19 +154,19 @@ final class FileSet {
   }
 
   private void change(Map<String, Optional<byte[]>> files, boolean certain) throws IOException {
-    if (lost.isPresent()) {
-      throw new IOException(lost.get());
+    if (lossReason.isPresent()) {
+      throw new IOException(lossReason.get());
     }
-    replace(all.with(files, certain));
+    replace(current.with(files, certain));
   }
 
   /** Deletes all files, and records that the set is empty on purpose. */
   void clear() throws IOException {
     replace(new MembershipFile(MembershipFile.FORMAT, true, Map.of()));
-    lost = Optional.empty();
+    lossReason = Optional.empty();
     for (Path other : entries()) {
       if (!nameOf(other).equals(MembershipFile.NAME)) {
-        disk.empty(other);
+        disk.deleteContents(other);
         disk.delete(other);
       }
     }
@@ -173,30 +174,30 @@ final class FileSet {
   }
 
   private void replace(MembershipFile next) throws IOException {
-    Path fresh = next(MembershipFile.NAME);
+    Path stagedFile = stagingPath(MembershipFile.NAME);
     Set<String> staged;
     try {
-      disk.create(fresh, next.toBytes());
-      staged = stageSingleFiles(next);
-      disk.rename(fresh, directory.resolve(MembershipFile.NAME));
+      disk.create(stagedFile, next.toBytes());
+      staged = stageMirrors(next);
+      disk.rename(stagedFile, directory.resolve(MembershipFile.NAME));
     } catch (IOException e) {
       discardStaged();
       throw e;
     }
     unsynced = Optional.of(next);
     disk.sync(directory);
-    all = next;
+    current = next;
     unsynced = Optional.empty();
     mirror(staged);
   }
 
   /** Stages the mirrors before the commit, so that a full disk cannot leave old and new mixed. */
-  private Set<String> stageSingleFiles(MembershipFile next) throws IOException {
+  private Set<String> stageMirrors(MembershipFile next) throws IOException {
     Set<String> staged = new HashSet<>();
     for (String name : next.files().keySet()) {
       byte[] bytes = next.file(name).orElseThrow();
-      if (!holds(directory.resolve(name), bytes)) {
-        disk.create(next(name), bytes);
+      if (!hasContent(directory.resolve(name), bytes)) {
+        disk.create(stagingPath(name), bytes);
         staged.add(name);
       }
     }
@@ -214,7 +215,7 @@ final class FileSet {
   /** Updates the mirrors. If that fails, the next start repairs them. */
   private void mirror(Set<String> staged) {
     try {
-      mendSingleFiles(staged);
+      repairMirrors(staged);
     } catch (IOException e) {
       discardStaged();
       LOG.log(
@@ -226,21 +227,21 @@ final class FileSet {
     }
   }
 
-  private void mendSingleFiles(Set<String> staged) throws IOException {
+  private void repairMirrors(Set<String> staged) throws IOException {
     boolean changed = false;
-    for (Path file : singleFiles()) {
-      if (all.file(nameOf(file)).isEmpty()) {
+    for (Path file : mirrorFiles()) {
+      if (current.file(nameOf(file)).isEmpty()) {
         disk.delete(file);
         changed = true;
       }
     }
-    for (String name : all.files().keySet()) {
-      byte[] bytes = all.file(name).orElseThrow();
-      if (!holds(directory.resolve(name), bytes)) {
+    for (String name : current.files().keySet()) {
+      byte[] bytes = current.file(name).orElseThrow();
+      if (!hasContent(directory.resolve(name), bytes)) {
         if (!staged.contains(name)) {
-          disk.create(next(name), bytes);
+          disk.create(stagingPath(name), bytes);
         }
-        disk.rename(next(name), directory.resolve(name));
+        disk.rename(stagingPath(name), directory.resolve(name));
         changed = true;
       }
     }
@@ -249,7 +250,7 @@ final class FileSet {
     }
   }
 
-  private static boolean holds(Path file, byte[] bytes) {
+  private static boolean hasContent(Path file, byte[] bytes) {
     try {
       return Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes);
     } catch (IOException e) {
@@ -265,7 +266,7 @@ final class FileSet {
     }
   }
 
-  private List<Path> singleFiles() throws IOException {
+  private List<Path> mirrorFiles() throws IOException {
     return entries().stream().filter(file -> names.contains(nameOf(file))).toList();
   }
 
@@ -279,7 +280,7 @@ final class FileSet {
     return String.valueOf(file.getFileName());
   }
 
-  private Path next(String name) {
+  private Path stagingPath(String name) {
     return directory.resolve("." + name + NEXT);
   }
 }

@@ -21,8 +21,8 @@ public final class Greetings {
    *
    * @param address the host and port to connect to
    */
-  public static Optional<String> starting(NodeId node, String address) {
-    return after("starting " + node.value() + " ", address, STARTING_TIMEOUT);
+  public static Optional<String> bootIdIfStarting(NodeId node, String address) {
+    return readAfter("starting " + node.value() + " ", address, STARTING_TIMEOUT);
   }
 
   /**
@@ -30,7 +30,7 @@ public final class Greetings {
    *
    * @param timeout the timeout for connecting, and again for reading
    */
-  static Optional<String> after(String prefix, String address, Duration timeout) {
+  static Optional<String> readAfter(String prefix, String address, Duration timeout) {
     int millis = Math.toIntExact(timeout.toMillis());
     try (Socket socket = new Socket()) {
       socket.connect(Addressing.socketAddress(address), millis);

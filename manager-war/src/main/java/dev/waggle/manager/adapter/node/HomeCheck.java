@@ -20,47 +20,47 @@ import java.util.stream.Stream;
 /** The checks that a directory must pass to be a node's data directory. */
 final class HomeCheck {
   /** The kernel's limit is 107 bytes. The gate, which binds the socket, enforces this lower one. */
-  static final int LONGEST_SOCKET = 100;
+  static final int MAX_SOCKET_PATH = 100;
 
   static final String FORMAT = "format";
 
-  private static final String OURS = "waggle ";
+  private static final String FORMAT_PREFIX = "waggle ";
   private static final int HIGHEST_FORMAT = MembershipFile.FORMAT;
   private static final int OLDEST_FORMAT = 1;
 
   /** Entries allowed in a new directory: left by the launcher, mkfs, or a killed first start. */
-  private static final Set<String> MAY_BE_THERE =
+  private static final Set<String> ALLOWED_ENTRIES =
       Set.of("log", "tmp", "lost+found", HomeLock.NAME, "." + FORMAT + ".next");
 
   private HomeCheck() {}
 
   static void requireShortPath(Path socket) {
     int length = socket.toString().getBytes(UTF_8).length;
-    if (length > LONGEST_SOCKET) {
+    if (length > MAX_SOCKET_PATH) {
       throw new HomeRefused(
           "the socket path "
               + socket
               + " is "
               + length
               + " bytes long, but the limit is "
-              + LONGEST_SOCKET
+              + MAX_SOCKET_PATH
               + ": choose a shorter data directory");
     }
   }
 
   /** Checks the directory, creates it if needed, and returns its real path. */
-  static Path prepared(Path directory) throws IOException {
+  static Path prepare(Path directory) throws IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw new NotDirectoryException(directory.toString());
     }
     if (Files.isDirectory(directory)) {
-      requireOurs(directory);
+      requireNoForeignFiles(directory);
     }
     Disk.ensureDirectory(directory);
     return directory.toRealPath();
   }
 
-  private static void requireOurs(Path directory) throws IOException {
+  private static void requireNoForeignFiles(Path directory) throws IOException {
     if (Files.exists(directory.resolve(FORMAT)) || hasMembershipFile(directory)) {
       return;
     }
@@ -68,7 +68,7 @@ final class HomeCheck {
       List<String> foreign =
           entries
               .map(entry -> Objects.toString(entry.getFileName()))
-              .filter(name -> !MAY_BE_THERE.contains(name))
+              .filter(name -> !ALLOWED_ENTRIES.contains(name))
               .sorted()
               .toList();
       if (!foreign.isEmpty()) {
@@ -89,7 +89,7 @@ final class HomeCheck {
    */
   static int requireKnownFormat(Path home, Disk disk) throws IOException {
     Path file = home.resolve(FORMAT);
-    if (hasMembershipFile(home) && !text(file).equals(OURS + OLDEST_FORMAT + "\n")) {
+    if (hasMembershipFile(home) && !text(file).equals(FORMAT_PREFIX + OLDEST_FORMAT + "\n")) {
       return HIGHEST_FORMAT;
     }
     if (!Files.exists(file)) {
@@ -97,14 +97,14 @@ final class HomeCheck {
       return OLDEST_FORMAT;
     }
     String text = Files.readString(file, ISO_8859_1).strip();
-    if (!text.matches(OURS + "[0-9]{1,6}")) {
+    if (!text.matches(FORMAT_PREFIX + "[0-9]{1,6}")) {
       throw new HomeRefused(
           "data directory "
               + home
               + " does not belong to a Waggle node (its file \"format\" has unexpected content):"
               + " choose another one");
     }
-    int format = Integer.parseInt(text.substring(OURS.length()));
+    int format = Integer.parseInt(text.substring(FORMAT_PREFIX.length()));
     if (format > HIGHEST_FORMAT) {
       throw new HomeRefused(
           "data directory "
@@ -121,7 +121,7 @@ final class HomeCheck {
   /** Writes the newest format number, after which older versions refuse the directory. */
   static void ensureNewestFormat(Path home, Disk disk) throws IOException {
     Path file = home.resolve(FORMAT);
-    if (!text(file).equals(OURS + HIGHEST_FORMAT + "\n")) {
+    if (!text(file).equals(FORMAT_PREFIX + HIGHEST_FORMAT + "\n")) {
       write(home, disk, HIGHEST_FORMAT);
     }
   }
@@ -132,7 +132,7 @@ final class HomeCheck {
 
   private static void write(Path home, Disk disk, int format) throws IOException {
     Path next = home.resolve("." + FORMAT + ".next");
-    disk.create(next, (OURS + format + "\n").getBytes(UTF_8));
+    disk.create(next, (FORMAT_PREFIX + format + "\n").getBytes(UTF_8));
     disk.rename(next, home.resolve(FORMAT));
     disk.sync(home);
   }
@@ -140,7 +140,7 @@ final class HomeCheck {
   private static boolean hasMembershipFile(Path home) {
     try {
       return MembershipFile.read(home.resolve(NodeDirectory.NAME))
-          .filter(kept -> kept.format() == MembershipFile.FORMAT)
+          .filter(stored -> stored.format() == MembershipFile.FORMAT)
           .isPresent();
     } catch (IOException e) {
       return false;

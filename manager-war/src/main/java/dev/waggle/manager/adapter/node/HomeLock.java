@@ -28,7 +28,7 @@ final class HomeLock implements AutoCloseable {
    */
   private static final Set<Path> HELD_HERE = ConcurrentHashMap.newKeySet();
 
-  private static final int LONGEST_PID = 20;
+  private static final int MAX_PID_BYTES = 20;
 
   private final Path directory;
   private final FileChannel channel;
@@ -47,14 +47,14 @@ final class HomeLock implements AutoCloseable {
       throw inUse(home, Long.toString(ProcessHandle.current().pid()));
     }
     try {
-      return new HomeLock(home, locked(home));
+      return new HomeLock(home, openAndLock(home));
     } catch (IOException | RuntimeException e) {
       HELD_HERE.remove(home);
       throw e;
     }
   }
 
-  private static FileChannel locked(Path home) throws IOException {
+  private static FileChannel openAndLock(Path home) throws IOException {
     FileChannel channel =
         FileChannel.open(
             home.resolve(NAME),
@@ -91,7 +91,7 @@ final class HomeLock implements AutoCloseable {
   }
 
   private static String holder(FileChannel channel) throws IOException {
-    ByteBuffer text = ByteBuffer.allocate(LONGEST_PID);
+    ByteBuffer text = ByteBuffer.allocate(MAX_PID_BYTES);
     channel.read(text, 0);
     return US_ASCII.decode(text.flip()).toString().strip();
   }

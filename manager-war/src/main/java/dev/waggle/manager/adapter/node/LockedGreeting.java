@@ -49,7 +49,7 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   /** Reads a node's greeting, with this timeout for connecting and again for reading. */
   public static Optional<LockedGreeting> read(NodeId node, String address, Duration timeout) {
     try {
-      return Greetings.after(prefix(node), address, timeout).map(LockedGreeting::parse);
+      return Greetings.readAfter(prefix(node), address, timeout).map(LockedGreeting::parse);
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

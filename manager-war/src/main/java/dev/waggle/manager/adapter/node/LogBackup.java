@@ -25,13 +25,13 @@ import java.util.stream.Stream;
  * after a kill.
  */
 public final class LogBackup {
-  private static final String KEPT = "before-force";
+  private static final String BACKUP_DIR = "before-force";
   private static final String IDENTITY = "identity.json";
-  private static final String PUTTING_BACK = "putting-back";
-  private static final Set<String> OWN = Set.of(IDENTITY, PUTTING_BACK);
+  private static final String RESTORE_MARKER = "putting-back";
+  private static final Set<String> METADATA_FILES = Set.of(IDENTITY, RESTORE_MARKER);
 
   private final Path log;
-  private final Path kept;
+  private final Path backupDir;
   private final Disk disk;
 
   /**
@@ -43,7 +43,7 @@ public final class LogBackup {
 
   LogBackup(Path log, Disk disk) {
     this.log = log;
-    this.kept = log.resolve(KEPT);
+    this.backupDir = log.resolve(BACKUP_DIR);
     this.disk = disk;
   }
 
@@ -52,18 +52,18 @@ public final class LogBackup {
    *
    * @throws UncheckedIOException if the disk is full; the log is unchanged then
    */
-  public void keep(NodeIdentity identity) {
-    if (identity.stage() == Stage.FORCING && Files.exists(kept.resolve(IDENTITY))) {
+  public void save(NodeIdentity identity) {
+    if (identity.stage() == Stage.FORCING && Files.exists(backupDir.resolve(IDENTITY))) {
       return;
     }
     try {
       drop();
-      Disk.ensureDirectory(kept);
-      copy(log, kept);
-      Path next = kept.resolve(IDENTITY + ".next");
+      Disk.ensureDirectory(backupDir);
+      copy(log, backupDir);
+      Path next = backupDir.resolve(IDENTITY + ".next");
       disk.create(next, EngineJson.log().toJsonBytes(identity));
-      disk.rename(next, kept.resolve(IDENTITY)); // marks the copy as complete
-      disk.sync(kept);
+      disk.rename(next, backupDir.resolve(IDENTITY)); // marks the copy as complete
+      disk.sync(backupDir);
       disk.sync(log);
     } catch (IOException e) {
       drop();
@@ -72,8 +72,9 @@ public final class LogBackup {
   }
 
   /** Whether the log may be incomplete: {@link #restore} began, and no {@link #drop} ran. */
-  public boolean isBeingPutBack() {
-    return Files.exists(kept.resolve(IDENTITY)) && Files.exists(kept.resolve(PUTTING_BACK));
+  public boolean isRestoring() {
+    return Files.exists(backupDir.resolve(IDENTITY))
+        && Files.exists(backupDir.resolve(RESTORE_MARKER));
   }
 
   /**
@@ -82,44 +83,44 @@ public final class LogBackup {
    * @return the saved identity; empty if there is no copy
    */
   public Optional<NodeIdentity> restore() {
-    if (!Files.exists(kept.resolve(IDENTITY))) {
+    if (!Files.exists(backupDir.resolve(IDENTITY))) {
       return Optional.empty();
     }
     try {
-      if (!isBeingPutBack()) {
-        disk.create(kept.resolve(PUTTING_BACK), new byte[0]);
-        disk.sync(kept);
+      if (!isRestoring()) {
+        disk.create(backupDir.resolve(RESTORE_MARKER), new byte[0]);
+        disk.sync(backupDir);
       }
       for (Path file : files(log)) {
         disk.delete(file);
       }
-      copy(kept, log);
+      copy(backupDir, log);
       disk.sync(log);
       return Optional.of(
           EngineJson.log()
-              .fromJson(Files.readAllBytes(kept.resolve(IDENTITY)), NodeIdentity.class));
+              .fromJson(Files.readAllBytes(backupDir.resolve(IDENTITY)), NodeIdentity.class));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot restore " + log, e);
     } catch (MalformedJsonException e) {
-      throw new IllegalStateException(kept + " is damaged: " + e.getMessage(), e);
+      throw new IllegalStateException(backupDir + " is damaged: " + e.getMessage(), e);
     }
   }
 
   public void drop() {
     try {
-      disk.delete(kept.resolve(IDENTITY)); // first, so that a partial copy is never used
-      disk.empty(kept);
-      disk.delete(kept);
+      disk.delete(backupDir.resolve(IDENTITY)); // first, so that a partial copy is never used
+      disk.deleteContents(backupDir);
+      disk.delete(backupDir);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot delete " + kept, e);
+      throw new UncheckedIOException("cannot delete " + backupDir, e);
     }
   }
 
   private static void copy(Path from, Path to) throws IOException {
     for (Path file : files(from)) {
-      Path made = to.resolve(file.getFileName());
-      Files.copy(file, made, REPLACE_EXISTING, COPY_ATTRIBUTES);
-      try (FileChannel channel = FileChannel.open(made, WRITE)) {
+      Path target = to.resolve(file.getFileName());
+      Files.copy(file, target, REPLACE_EXISTING, COPY_ATTRIBUTES);
+      try (FileChannel channel = FileChannel.open(target, WRITE)) {
         channel.force(true);
       }
     }
@@ -129,7 +130,7 @@ public final class LogBackup {
     try (Stream<Path> entries = Files.list(directory)) {
       return entries
           .filter(Files::isRegularFile)
-          .filter(file -> !OWN.contains(file.getFileName().toString()))
+          .filter(file -> !METADATA_FILES.contains(file.getFileName().toString()))
           .filter(file -> !file.toString().endsWith(DirectoryFiles.RESERVE))
           .toList();
     }

@@ -60,14 +60,14 @@ public final class NodeHome implements AutoCloseable {
   private final Place place;
   private final NodeDirectory reader;
   private final FileSet files;
-  private final LogsAside aside;
+  private final DamagedLogs damagedLogs;
   private final SealedFiles keys;
   private final AtomicLong changes = new AtomicLong();
   private volatile Optional<GroupPrincipal> socketGroup = Optional.empty();
-  private volatile Known known = new Known(-1, Optional.empty());
+  private volatile CachedIdentity cached = new CachedIdentity(-1, Optional.empty());
 
   /** The cached identity, valid while the change count is the same. Only this process writes. */
-  private record Known(long changes, Optional<NodeIdentity> identity) {}
+  private record CachedIdentity(long changes, Optional<NodeIdentity> identity) {}
 
   private NodeHome(Path directory, HomeLock lock, Disk disk, Place place) {
     this.directory = directory;
@@ -76,8 +76,8 @@ public final class NodeHome implements AutoCloseable {
     this.place = place;
     this.reader = new NodeDirectory(directory);
     this.files = new FileSet(directory.resolve(NodeDirectory.NAME), FILES, disk);
-    this.aside = new LogsAside(directory, disk);
-    this.keys = new SealedFiles(files, aside, new UnlockedCredentials(directory));
+    this.damagedLogs = new DamagedLogs(directory, disk);
+    this.keys = new SealedFiles(files, damagedLogs, new UnlockedCredentials(directory));
   }
 
   /**
@@ -95,10 +95,10 @@ public final class NodeHome implements AutoCloseable {
     Path absolute = directory.toAbsolutePath().normalize();
     HomeCheck.requireShortPath(absolute.resolve(SOCKET));
     try {
-      Path home = HomeCheck.prepared(absolute);
+      Path home = HomeCheck.prepare(absolute);
       HomeLock lock = HomeLock.acquire(home);
       try {
-        return opened(home, lock, moved, disk, machine);
+        return recover(home, lock, moved, disk, machine);
       } catch (IOException | RuntimeException e) {
         lock.close();
         throw e;
@@ -109,30 +109,30 @@ public final class NodeHome implements AutoCloseable {
     }
   }
 
-  private static NodeHome opened(Path home, HomeLock lock, boolean moved, Disk disk, String machine)
-      throws IOException {
-    boolean older = HomeCheck.requireKnownFormat(home, disk) < MembershipFile.FORMAT;
-    NodeHome opened = new NodeHome(home, lock, disk, Places.of(home, machine));
+  private static NodeHome recover(
+      Path home, HomeLock lock, boolean moved, Disk disk, String machine) throws IOException {
+    boolean isFormat1 = HomeCheck.requireKnownFormat(home, disk) < MembershipFile.FORMAT;
+    NodeHome nodeHome = new NodeHome(home, lock, disk, Places.of(home, machine));
     for (String name : MEMBERSHIP) {
       Disk.ensureDirectory(home.resolve(name));
     }
     WipeMarker.dropIfOutdated(home, disk);
-    opened.resumeWipe();
-    opened.files.open(older);
-    opened.keys.forget();
-    opened.keys.tidy();
+    nodeHome.resumeWipe();
+    nodeHome.files.open(isFormat1);
+    nodeHome.keys.forgetKeys();
+    nodeHome.keys.deletePlaintextKeys();
     HomeCheck.ensureNewestFormat(home, disk);
-    if (older && opened.files.isEmpty()) {
+    if (isFormat1 && nodeHome.files.isEmpty()) {
       // In format 1, no files means that the node has left. Record that only after raising the
       // format: else an older version could still join a swarm here, and later seem to have left.
-      opened.files.begin(Map.of());
+      nodeHome.files.begin(Map.of());
     }
-    if (opened.files.get(RAFT_WIPING).isPresent()) {
-      opened.finishWipeOfRaft();
+    if (nodeHome.files.get(RAFT_WIPING).isPresent()) {
+      nodeHome.finishWipeOfRaft();
     }
-    opened.requireSamePlace(moved);
-    opened.dropLogsOfWorker(); // an older version left them at a demotion
-    return opened;
+    nodeHome.requireSamePlace(moved);
+    nodeHome.dropLogsOfWorker(); // an older version left them at a demotion
+    return nodeHome;
   }
 
   private void requireSamePlace(boolean moved) {
@@ -165,8 +165,8 @@ public final class NodeHome implements AutoCloseable {
    *
    * @throws HomeRefused if this user cannot give files to that group
    */
-  public void admit(GroupPrincipal group) {
-    SocketGroup.letPass(group, directory);
+  public void setSocketGroup(GroupPrincipal group) {
+    SocketGroup.allowTraversal(group, directory);
     socketGroup = Optional.of(group);
   }
 
@@ -183,29 +183,31 @@ public final class NodeHome implements AutoCloseable {
    * Returns a message for the operator if the node has lost its identity. In that state nothing can
    * be stored until {@link #wipe}.
    */
-  public Optional<String> lost() {
+  public Optional<String> identityLoss() {
     return files
-        .lost()
+        .lossReason()
         .map(
             why ->
                 "This node has lost its identity: "
                     + why
                     + ". Its containers keep running. Restore "
-                    + node()
+                    + nodeDir()
                     + " from a backup and restart the node, or leave the swarm with \"docker swarm"
                     + " leave --force\" and join it again.");
   }
 
-  /** Returns the node's identity; empty outside a swarm, or if {@link #lost}. Reads no file. */
+  /**
+   * Returns the node's identity; empty outside a swarm, or if {@link #identityLoss}. Reads no file.
+   */
   public Optional<NodeIdentity> identity() {
-    if (files.lost().isPresent()) {
+    if (files.lossReason().isPresent()) {
       return Optional.empty();
     }
     long now = changes.get();
-    Known last = known;
+    CachedIdentity last = cached;
     if (last.changes() != now) {
-      last = new Known(now, files.visible(NodeDirectory.IDENTITY).map(reader::decoded));
-      known = last;
+      last = new CachedIdentity(now, files.visible(NodeDirectory.IDENTITY).map(reader::decode));
+      cached = last;
     }
     return last.identity();
   }
@@ -250,13 +252,14 @@ public final class NodeHome implements AutoCloseable {
    * @return whether a log key was added
    */
   public synchronized boolean applyLockSetting(LockSetting next) {
-    boolean seals = next.key().isPresent() && !next.key().equals(keys.setting().key());
-    Optional<byte[]> ofLog = keys.get(RAFT_KEY).map(old -> seals ? RaftKeys.extended(old) : old);
+    boolean hasNewUnlockKey = next.key().isPresent() && !next.key().equals(keys.setting().key());
+    Optional<byte[]> logKeys =
+        keys.get(RAFT_KEY).map(old -> hasNewUnlockKey ? RaftKeys.withNewKey(old) : old);
     if (next.key().isEmpty()) {
-      changing(Set.of(RAFT_KEY), keys::releaseKeysAside);
+      runChange(Set.of(RAFT_KEY), keys::unsealDamagedLogKeys);
     }
-    change(Map.of(RAFT_KEY, ofLog), next);
-    return seals && ofLog.isPresent();
+    change(Map.of(RAFT_KEY, logKeys), next);
+    return hasNewUnlockKey && logKeys.isPresent();
   }
 
   /** Returns the join to resume; empty if none is in progress. */
@@ -265,7 +268,7 @@ public final class NodeHome implements AutoCloseable {
   }
 
   public synchronized void save(PendingJoin join) {
-    changing(Set.of(PENDING_JOIN), this::resumeWipe);
+    runChange(Set.of(PENDING_JOIN), this::resumeWipe);
     change(Map.of(PENDING_JOIN, Optional.of(EngineJson.log().toJsonBytes(join))));
   }
 
@@ -282,18 +285,18 @@ public final class NodeHome implements AutoCloseable {
   /** Makes the node a member, with its keys stored under the autolock setting from the start. */
   public synchronized void install(
       NodeIdentity identity, NodeCredentials credentials, LockSetting setting) {
-    Map<String, Optional<byte[]>> all = credentialFiles(credentials);
-    all.put(NodeDirectory.IDENTITY, json(identity));
-    all.put(PENDING_JOIN, Optional.empty());
-    changing(all.keySet(), this::resumeWipe);
-    changing(all.keySet(), () -> keys.change(all, setting, files::begin));
+    Map<String, Optional<byte[]>> updates = credentialFiles(credentials);
+    updates.put(NodeDirectory.IDENTITY, json(identity));
+    updates.put(PENDING_JOIN, Optional.empty());
+    runChange(updates.keySet(), this::resumeWipe);
+    runChange(updates.keySet(), () -> keys.change(updates, setting, files::begin));
   }
 
   /** Replaces certificate, key, root and identity together. */
   public synchronized void replace(NodeIdentity identity, NodeCredentials credentials) {
-    Map<String, Optional<byte[]>> all = credentialFiles(credentials);
-    all.put(NodeDirectory.IDENTITY, json(identity));
-    change(all, keys.setting());
+    Map<String, Optional<byte[]>> updates = credentialFiles(credentials);
+    updates.put(NodeDirectory.IDENTITY, json(identity));
+    change(updates, keys.setting());
   }
 
   /**
@@ -303,22 +306,22 @@ public final class NodeHome implements AutoCloseable {
    */
   public synchronized byte[] raftKey() {
     if (files.get(RAFT_WIPING).isPresent()) {
-      changing(Set.of(RAFT_WIPING), this::finishWipeOfRaft);
+      runChange(Set.of(RAFT_WIPING), this::finishWipeOfRaft);
     }
-    Path file = node().resolve(RAFT_KEY);
-    Optional<byte[]> known = keys.get(RAFT_KEY);
-    if (known.isPresent()) {
-      return requireLength(file, known.get());
+    Path file = nodeDir().resolve(RAFT_KEY);
+    Optional<byte[]> cached = keys.get(RAFT_KEY);
+    if (cached.isPresent()) {
+      return requireLength(file, cached.get());
     }
     try {
-      if (!LogsAside.holdsNothing(raftDirectory())) {
+      if (!DamagedLogs.hasNoLog(raftDirectory())) {
         throw new HomeRefused(
             file + " is missing: the log in " + raftDirectory() + " cannot be read without it");
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + raftDirectory(), e);
     }
-    byte[] key = RaftKeys.extended(new byte[0]);
+    byte[] key = RaftKeys.withNewKey(new byte[0]);
     change(Map.of(RAFT_KEY, Optional.of(key)), keys.setting());
     return key;
   }
@@ -356,12 +359,12 @@ public final class NodeHome implements AutoCloseable {
   private void finishWipe() throws IOException {
     try {
       files.clear();
-      disk.empty(raftDirectory());
+      disk.deleteContents(raftDirectory());
     } finally {
-      keys.forget();
+      keys.forgetKeys();
       changes.incrementAndGet();
     }
-    aside.deleteAll();
+    damagedLogs.deleteAll();
     disk.delete(directory.resolve(WIPING));
     disk.sync(directory);
   }
@@ -380,11 +383,11 @@ public final class NodeHome implements AutoCloseable {
    */
   public synchronized void replaceAndDropLog(
       NodeIdentity next, NodeCredentials credentials, LockSetting setting) {
-    Map<String, Optional<byte[]>> all = credentialFiles(credentials);
-    all.put(NodeDirectory.IDENTITY, json(next));
-    all.put(RAFT_KEY, Optional.empty());
-    all.put(RAFT_WIPING, Optional.of(new byte[0]));
-    change(all, setting);
+    Map<String, Optional<byte[]>> updates = credentialFiles(credentials);
+    updates.put(NodeDirectory.IDENTITY, json(next));
+    updates.put(RAFT_KEY, Optional.empty());
+    updates.put(RAFT_WIPING, Optional.of(new byte[0]));
+    change(updates, setting);
     try {
       finishWipeOfRaft();
     } catch (IOException e) {
@@ -396,7 +399,7 @@ public final class NodeHome implements AutoCloseable {
   }
 
   private void finishWipeOfRaft() throws IOException {
-    disk.empty(raftDirectory());
+    disk.deleteContents(raftDirectory());
     dropLogsOfWorker();
     files.change(Map.of(RAFT_WIPING, Optional.empty()));
   }
@@ -404,7 +407,7 @@ public final class NodeHome implements AutoCloseable {
   /** A worker must not keep old logs: they hold the swarm's secrets and the CA's key. */
   private void dropLogsOfWorker() throws IOException {
     if (identity().filter(self -> self.role() == Role.WORKER).isPresent()) {
-      aside.deleteAll();
+      damagedLogs.deleteAll();
     }
   }
 
@@ -418,28 +421,29 @@ public final class NodeHome implements AutoCloseable {
     try {
       Optional<byte[]> key = keys.get(RAFT_KEY);
       boolean sealed = keys.isSealed();
-      Optional<Path> kept = aside.keep(raftDirectory(), key.filter(open -> !sealed), now);
-      if (kept.isPresent()) {
+      Optional<Path> movedTo =
+          damagedLogs.moveAside(raftDirectory(), key.filter(bytes -> !sealed), now);
+      if (movedTo.isPresent()) {
         change(
             Map.of(
                 RAFT_KEY,
                 Optional.empty(),
-                LogsAside.nameOf(kept.get()),
-                key.filter(hidden -> sealed)),
+                DamagedLogs.nameOf(movedTo.get()),
+                key.filter(bytes -> sealed)),
             keys.setting());
       }
-      return kept;
+      return movedTo;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot move " + raftDirectory() + " aside", e);
     }
   }
 
   private Map<String, Optional<byte[]>> credentialFiles(NodeCredentials credentials) {
-    Map<String, Optional<byte[]>> all = new LinkedHashMap<>();
-    all.put(NodeDirectory.CERTIFICATE, Optional.of(credentials.certificate().getBytes(UTF_8)));
-    all.put(NodeDirectory.KEY, Optional.of(credentials.key().getBytes(UTF_8)));
-    all.put(NodeDirectory.ROOT, Optional.of(credentials.root().getBytes(UTF_8)));
-    return all;
+    Map<String, Optional<byte[]>> updates = new LinkedHashMap<>();
+    updates.put(NodeDirectory.CERTIFICATE, Optional.of(credentials.certificate().getBytes(UTF_8)));
+    updates.put(NodeDirectory.KEY, Optional.of(credentials.key().getBytes(UTF_8)));
+    updates.put(NodeDirectory.ROOT, Optional.of(credentials.root().getBytes(UTF_8)));
+    return updates;
   }
 
   private Optional<byte[]> json(NodeIdentity identity) {
@@ -447,37 +451,37 @@ public final class NodeHome implements AutoCloseable {
   }
 
   private interface Change {
-    void make() throws IOException;
+    void run() throws IOException;
   }
 
   private void change(Map<String, Optional<byte[]>> replaced) {
-    changing(replaced.keySet(), () -> files.change(replaced));
+    runChange(replaced.keySet(), () -> files.change(replaced));
   }
 
   /** Changes files that include keys. The keys are encrypted if the setting enables autolock. */
   private void change(Map<String, Optional<byte[]>> replaced, LockSetting setting) {
-    changing(replaced.keySet(), () -> keys.change(replaced, setting, files::change));
+    runChange(replaced.keySet(), () -> keys.change(replaced, setting, files::change));
   }
 
-  private void changing(Set<String> names, Change change) {
+  private void runChange(Set<String> names, Change change) {
     try {
-      change.make();
+      change.run();
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "cannot write " + names + " in " + node() + ": " + HomeCheck.reason(e), e);
+          "cannot write " + names + " in " + nodeDir() + ": " + HomeCheck.reason(e), e);
     } finally {
       changes.incrementAndGet();
     }
   }
 
-  private Path node() {
+  private Path nodeDir() {
     return directory.resolve(NodeDirectory.NAME);
   }
 
   /** Drops the decrypted keys from memory and releases the directory's lock. */
   @Override
   public synchronized void close() {
-    keys.forget();
+    keys.forgetKeys();
     try {
       lock.close();
     } catch (IOException e) {

@@ -12,13 +12,13 @@ public final class RaftKeys {
 
   private RaftKeys() {}
 
-  static byte[] extended(byte[] keys) {
-    byte[] fresh = new byte[BYTES];
-    new SecureRandom().nextBytes(fresh);
-    return ByteBuffer.allocate(keys.length + BYTES).put(keys).put(fresh).array();
+  static byte[] withNewKey(byte[] keys) {
+    byte[] newKey = new byte[BYTES];
+    new SecureRandom().nextBytes(newKey);
+    return ByteBuffer.allocate(keys.length + BYTES).put(keys).put(newKey).array();
   }
 
-  public static Map<Integer, byte[]> numbered(byte[] keys) {
+  public static Map<Integer, byte[]> byNumber(byte[] keys) {
     Map<Integer, byte[]> all = new TreeMap<>();
     for (int at = 0; at < keys.length; at += BYTES) {
       all.put(all.size() + 1, Arrays.copyOfRange(keys, at, at + BYTES));

@@ -30,27 +30,28 @@ public final class Relocation {
   public String interfaceOrAddress(String host) {
     return machine
         .interfaceOf(host)
-        .filter(name -> present(name).filter(host::equals).isPresent())
+        .filter(name -> resolveLocal(name).filter(host::equals).isPresent())
         .orElse(host);
   }
 
   /**
-   * Returns the host to advertise. Prefers {@code asked}, then {@code advertised} if this machine
-   * still has it, then another usable address. Falls back to {@code advertised}.
+   * Returns the host to advertise. Prefers {@code requested}, then {@code advertised} if this
+   * machine still has it, then another usable address. Falls back to {@code advertised}.
    *
    * @param advertised the address advertised so far
-   * @param asked the requested address or interface
+   * @param requested the requested address or interface
    * @param sources this machine's source addresses towards other managers; empty if there are none
    */
-  public String host(String advertised, String asked, Optional<List<String>> sources) {
-    boolean typed = NetUtil.createInetAddressFromIpAddressString(asked) != null;
+  public String host(String advertised, String requested, Optional<List<String>> sources) {
+    boolean isIpAddress = NetUtil.createInetAddressFromIpAddressString(requested) != null;
     return Stream.of(
-            present(asked).filter(host -> typed || isFit(host, advertised, sources)),
+            resolveLocal(requested)
+                .filter(host -> isIpAddress || isUsable(host, advertised, sources)),
             Optional.of(advertised).filter(machine::has),
-            option.flatMap(this::present).filter(host -> isFit(host, advertised, sources)),
+            option.flatMap(this::resolveLocal).filter(host -> isUsable(host, advertised, sources)),
             sources.stream()
                 .flatMap(List::stream)
-                .filter(host -> isFit(host, advertised, sources))
+                .filter(host -> isUsable(host, advertised, sources))
                 .findFirst())
         .flatMap(Optional::stream)
         .findFirst()
@@ -58,16 +59,16 @@ public final class Relocation {
   }
 
   /** Requires the same IP family: an interface that awaits its IPv4 lease may have IPv6. */
-  private boolean isFit(String host, String advertised, Optional<List<String>> sources) {
+  private boolean isUsable(String host, String advertised, Optional<List<String>> sources) {
     return machine.interfaceOf(host).isPresent()
         && host.contains(":") == advertised.contains(":")
         && sources.filter(all -> !all.contains(host)).isEmpty();
   }
 
   /** Resolves an address or interface name; empty unless this machine has the address. */
-  private Optional<String> present(String text) {
+  private Optional<String> resolveLocal(String text) {
     try {
-      return Optional.of(machine.named(text)).filter(machine::has);
+      return Optional.of(machine.resolveHost(text)).filter(machine::has);
     } catch (RejectedException e) {
       return Optional.empty(); // the interface has no address yet, or several
     }

@@ -42,33 +42,33 @@ final class SealedFiles {
       new MembershipFile(MembershipFile.FORMAT, true, Map.of());
 
   private final FileSet files;
-  private final LogsAside aside;
-  private final UnlockedCredentials agent;
+  private final DamagedLogs damagedLogs;
+  private final UnlockedCredentials agentCredentials;
   private Optional<String> unlockKey = Optional.empty();
   private MembershipFile keys = NO_KEYS;
   private volatile boolean locked;
 
   /** Commits a change: {@link FileSet#change} or {@link FileSet#begin}. */
   interface Commit {
-    void of(Map<String, Optional<byte[]>> changed) throws IOException;
+    void apply(Map<String, Optional<byte[]>> changed) throws IOException;
   }
 
-  SealedFiles(FileSet files, LogsAside aside, UnlockedCredentials agent) {
+  SealedFiles(FileSet files, DamagedLogs damagedLogs, UnlockedCredentials agentCredentials) {
     this.files = files;
-    this.aside = aside;
-    this.agent = agent;
+    this.damagedLogs = damagedLogs;
+    this.agentCredentials = agentCredentials;
   }
 
   /** Drops the keys from memory, which locks a sealed set. */
-  void forget() {
+  void forgetKeys() {
     locked = isSealed();
-    hold(Optional.empty(), NO_KEYS);
+    cacheKeys(Optional.empty(), NO_KEYS);
   }
 
   /** Deletes plaintext copies of sealed keys, which a killed process may have left. */
-  void tidy() throws IOException {
+  void deletePlaintextKeys() throws IOException {
     if (isSealed()) {
-      aside.deleteKeys();
+      damagedLogs.deleteKeys();
     }
   }
 
@@ -81,26 +81,26 @@ final class SealedFiles {
   }
 
   /** Unlocks with the unlock key or a {@link #HANDOVER} key; false if wrong. Writes nothing. */
-  boolean unlock(byte[] typed) {
-    return open(typed)
+  boolean unlock(byte[] givenKey) {
+    return open(givenKey)
         || text(HANDOVER)
             .lines()
-            .flatMap(line -> unwrapped(line, typed).stream())
+            .flatMap(line -> unwrap(line, givenKey).stream())
             .anyMatch(this::open);
   }
 
   private boolean open(byte[] key) {
-    Optional<MembershipFile> opened =
+    Optional<MembershipFile> decrypted =
         files.get(NodeDirectory.SEALED).flatMap(text -> KeySeal.open(text, key));
-    if (opened.isPresent()) {
-      hold(Optional.of(UnlockKeys.text(key)), opened.get());
+    if (decrypted.isPresent()) {
+      cacheKeys(Optional.of(UnlockKeys.text(key)), decrypted.get());
       locked = false;
     }
-    return opened.isPresent();
+    return decrypted.isPresent();
   }
 
-  private static Optional<byte[]> unwrapped(String line, byte[] typed) {
-    return KeySeal.open(Base64.getDecoder().decode(line), typed)
+  private static Optional<byte[]> unwrap(String line, byte[] givenKey) {
+    return KeySeal.open(Base64.getDecoder().decode(line), givenKey)
         .flatMap(wrapped -> wrapped.file(HANDOVER));
   }
 
@@ -151,17 +151,18 @@ final class SealedFiles {
    */
   void change(Map<String, Optional<byte[]>> changed, LockSetting next, Commit commit)
       throws IOException {
-    Map<String, Optional<byte[]>> open = new TreeMap<>(changed);
-    KEYS.forEach(name -> open.putIfAbsent(name, get(name)));
-    open.put(VERSION, version(next));
-    MembershipFile sealed = next.key().isPresent() ? takeKeys(open, next.heldKeys()) : NO_KEYS;
-    open.put(HANDOVER, handover(next));
-    open.put(
+    Map<String, Optional<byte[]>> updates = new TreeMap<>(changed);
+    KEYS.forEach(name -> updates.putIfAbsent(name, get(name)));
+    updates.put(VERSION, version(next));
+    MembershipFile sealed =
+        next.key().isPresent() ? extractKeys(updates, next.heldKeys()) : NO_KEYS;
+    updates.put(HANDOVER, handover(next));
+    updates.put(
         NodeDirectory.SEALED,
         next.key().map(key -> KeySeal.seal(sealed, UnlockKeys.parse(key).orElseThrow())));
-    commit.of(open);
-    hold(next.key(), sealed);
-    tidy();
+    commit.apply(updates);
+    cacheKeys(next.key(), sealed);
+    deletePlaintextKeys();
   }
 
   private static Optional<byte[]> version(LockSetting setting) {
@@ -174,46 +175,48 @@ final class SealedFiles {
         : Optional.empty();
   }
 
-  /** Collects all keys to seal, and marks their plaintext files in {@code open} for deletion. */
-  private MembershipFile takeKeys(Map<String, Optional<byte[]>> open, List<String> held)
+  /** Collects all keys to seal, and marks their plaintext files in {@code updates} for deletion. */
+  private MembershipFile extractKeys(Map<String, Optional<byte[]>> updates, List<String> held)
       throws IOException {
-    Map<String, Optional<byte[]>> taken = new TreeMap<>();
+    Map<String, Optional<byte[]>> toSeal = new TreeMap<>();
     for (String name : KEYS) {
-      taken.put(name, open.getOrDefault(name, Optional.empty()));
+      toSeal.put(name, updates.getOrDefault(name, Optional.empty()));
     }
-    for (String log : aside.names()) {
-      taken.put(log, open.getOrDefault(log, keys.file(log)).or(() -> aside.key(log)));
+    for (String log : damagedLogs.names()) {
+      toSeal.put(log, updates.getOrDefault(log, keys.file(log)).or(() -> damagedLogs.key(log)));
     }
-    open.replaceAll(
+    updates.replaceAll(
         (name, bytes) ->
-            taken.containsKey(name) || LogsAside.isName(name) ? Optional.empty() : bytes);
+            toSeal.containsKey(name) || DamagedLogs.isDamagedLogName(name)
+                ? Optional.empty()
+                : bytes);
     if (!held.isEmpty()) {
-      taken.put(HELD, Optional.of(String.join("\n", held).getBytes(UTF_8)));
+      toSeal.put(HELD, Optional.of(String.join("\n", held).getBytes(UTF_8)));
     }
-    return NO_KEYS.with(taken, true);
+    return NO_KEYS.with(toSeal, true);
   }
 
   /** Writes each damaged log's key next to it in plaintext, before autolock is switched off. */
-  void releaseKeysAside() throws IOException {
-    for (String log : aside.names()) {
+  void unsealDamagedLogKeys() throws IOException {
+    for (String log : damagedLogs.names()) {
       Optional<byte[]> key = keys.file(log);
       if (key.isPresent()) {
-        aside.putKey(log, key.get());
+        damagedLogs.putKey(log, key.get());
       }
     }
   }
 
-  private void hold(Optional<String> key, MembershipFile opened) {
+  private void cacheKeys(Optional<String> key, MembershipFile decrypted) {
     unlockKey = key;
-    keys = opened;
-    agent.set(
-        opened
+    keys = decrypted;
+    agentCredentials.set(
+        decrypted
             .file(NodeDirectory.KEY)
             .map(
-                own ->
+                nodeKey ->
                     new NodeCredentials(
                         text(NodeDirectory.CERTIFICATE),
-                        new String(own, UTF_8),
+                        new String(nodeKey, UTF_8),
                         text(NodeDirectory.ROOT))));
   }
 

@@ -27,7 +27,7 @@ public final class SocketGroup {
   }
 
   /** Lets the group pass through the data directory, but not list it. */
-  static void letPass(GroupPrincipal group, Path home) {
+  static void allowTraversal(GroupPrincipal group, Path home) {
     try {
       Files.setAttribute(home, "posix:group", group);
       Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx--x---"));

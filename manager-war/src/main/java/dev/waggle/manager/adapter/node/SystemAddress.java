@@ -20,7 +20,7 @@ final class SystemAddress {
     this.interfaces = interfaces;
   }
 
-  private record Found(String interfaceName, InetAddress address) {}
+  private record InterfaceAddress(String interfaceName, InetAddress address) {}
 
   /**
    * Returns the machine's only global address, preferring IPv4 on each interface. Searches the
@@ -30,19 +30,22 @@ final class SystemAddress {
    */
   String unique() {
     List<SystemInterface> up = interfaces.stream().filter(SystemInterface::up).toList();
-    List<SystemInterface> cards = ofKind(up, kind -> kind == Kind.DEVICE);
-    boolean anyCard = cards.stream().anyMatch(card -> !global(card).isEmpty());
+    List<SystemInterface> nics = ofKind(up, kind -> kind == Kind.DEVICE);
+    boolean anyNicHasAddress = nics.stream().anyMatch(nic -> !global(nic).isEmpty());
     List<SystemInterface> candidates =
-        anyCard ? cards : ofKind(up, kind -> kind != Kind.LOOPBACK && kind != Kind.CONTAINERS);
-    Optional<Found> only = Optional.empty();
+        anyNicHasAddress
+            ? nics
+            : ofKind(up, kind -> kind != Kind.LOOPBACK && kind != Kind.CONTAINERS);
+    Optional<InterfaceAddress> result = Optional.empty();
     for (SystemInterface candidate : candidates) {
-      Optional<Found> found = preferred(candidate);
-      if (only.isPresent() && found.isPresent()) {
-        throw ambiguous(only.get(), found.get());
+      Optional<InterfaceAddress> found = preferred(candidate);
+      if (result.isPresent() && found.isPresent()) {
+        throw ambiguous(result.get(), found.get());
       }
-      only = only.or(() -> found);
+      result = result.or(() -> found);
     }
-    return only.map(found -> NetUtil.toAddressString(found.address()))
+    return result
+        .map(found -> NetUtil.toAddressString(found.address()))
         .orElseThrow(() -> Addresses.refused("could not find the system's IP address"));
   }
 
@@ -53,23 +56,23 @@ final class SystemAddress {
    *
    * @throws RejectedException if it has none, or more than one
    */
-  static String ofInterface(SystemInterface named) {
-    return only(named, "IPv4", SystemAddress::isV4)
-        .or(() -> only(named, "IPv6", ip -> !isV4(ip) && !ip.isLinkLocalAddress()))
+  static String ofInterface(SystemInterface nic) {
+    return soleAddress(nic, "IPv4", SystemAddress::isV4)
+        .or(() -> soleAddress(nic, "IPv6", ip -> !isV4(ip) && !ip.isLinkLocalAddress()))
         .map(NetUtil::toAddressString)
         .orElseThrow(
             () ->
                 Addresses.refused(
-                    "interface " + named.name() + " has no usable IPv4 or IPv6 address"));
+                    "interface " + nic.name() + " has no usable IPv4 or IPv6 address"));
   }
 
-  private static Optional<InetAddress> only(
-      SystemInterface named, String kind, Predicate<InetAddress> wanted) {
-    List<InetAddress> found = named.addresses().stream().filter(wanted).toList();
+  private static Optional<InetAddress> soleAddress(
+      SystemInterface nic, String kind, Predicate<InetAddress> wanted) {
+    List<InetAddress> found = nic.addresses().stream().filter(wanted).toList();
     if (found.size() > 1) {
       throw Addresses.refused(
           "interface "
-              + named.name()
+              + nic.name()
               + " has more than one "
               + kind
               + " address ("
@@ -82,7 +85,7 @@ final class SystemAddress {
   }
 
   /** Returns the interface with this global address, except loopback and container bridges. */
-  Optional<SystemInterface> reachedBy(InetAddress address) {
+  Optional<SystemInterface> interfaceWith(InetAddress address) {
     List<SystemInterface> up = interfaces.stream().filter(SystemInterface::up).toList();
     return ofKind(up, kind -> kind != Kind.LOOPBACK && kind != Kind.CONTAINERS).stream()
         .filter(candidate -> global(candidate).contains(address))
@@ -92,7 +95,7 @@ final class SystemAddress {
   /** The families of the addresses by which other machines may reach this one. */
   Set<IpVersion> families() {
     return ofKind(interfaces, kind -> kind != Kind.LOOPBACK && kind != Kind.CONTAINERS).stream()
-        .flatMap(card -> global(card).stream())
+        .flatMap(nic -> global(nic).stream())
         .map(address -> isV4(address) ? IpVersion.V4 : IpVersion.V6)
         .collect(Collectors.toSet());
   }
@@ -101,18 +104,18 @@ final class SystemAddress {
     return all.stream().filter(i -> wanted.test(i.kind())).toList();
   }
 
-  private static Optional<Found> preferred(SystemInterface candidate) {
-    Optional<Found> v4 = onlyGlobal(candidate, SystemAddress::isV4);
-    Optional<Found> v6 = onlyGlobal(candidate, ip -> !isV4(ip));
+  private static Optional<InterfaceAddress> preferred(SystemInterface candidate) {
+    Optional<InterfaceAddress> v4 = onlyGlobal(candidate, SystemAddress::isV4);
+    Optional<InterfaceAddress> v6 = onlyGlobal(candidate, ip -> !isV4(ip));
     return v4.or(() -> v6);
   }
 
-  private static Optional<Found> onlyGlobal(
+  private static Optional<InterfaceAddress> onlyGlobal(
       SystemInterface candidate, Predicate<InetAddress> wanted) {
-    List<Found> found =
+    List<InterfaceAddress> found =
         global(candidate).stream()
             .filter(wanted)
-            .map(address -> new Found(candidate.name(), address))
+            .map(address -> new InterfaceAddress(candidate.name(), address))
             .toList();
     if (found.size() > 1) {
       throw ambiguous(found.get(0), found.get(1));
@@ -135,7 +138,7 @@ final class SystemAddress {
     return address instanceof Inet4Address;
   }
 
-  private static RejectedException ambiguous(Found a, Found b) {
+  private static RejectedException ambiguous(InterfaceAddress a, InterfaceAddress b) {
     String first = NetUtil.toAddressString(a.address());
     String second = NetUtil.toAddressString(b.address());
     String where =

@@ -41,7 +41,7 @@ public final class SystemInterfaces {
         () ->
             NetworkInterface.networkInterfaces()
                 .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-                .map(card -> read(card, temporary))
+                .map(nic -> read(nic, temporary))
                 .toList());
   }
 
@@ -61,40 +61,40 @@ public final class SystemInterfaces {
   }
 
   /** Returns the source address for a peer; empty if there is no route. Sends nothing. */
-  public static Optional<String> towards(InetSocketAddress other) {
-    return Optional.ofNullable(other.getAddress())
+  public static Optional<String> sourceFor(InetSocketAddress peer) {
+    return Optional.ofNullable(peer.getAddress())
         .flatMap(Routing::source)
         .filter(own -> !own.isAnyLocalAddress() && !own.isLinkLocalAddress())
         .map(own -> TemporaryAddresses.read().stableFor(own).orElse(NetUtil.toAddressString(own)));
   }
 
   /** Returns this machine's stable address if the peer would see a temporary one. */
-  public static Optional<String> stableTowards(InetSocketAddress other) {
-    return Optional.ofNullable(other.getAddress())
+  public static Optional<String> stableSourceFor(InetSocketAddress peer) {
+    return Optional.ofNullable(peer.getAddress())
         .flatMap(Routing::source)
         .flatMap(TemporaryAddresses.read()::stableFor);
   }
 
-  private static SystemInterface read(NetworkInterface card, TemporaryAddresses temporary) {
+  private static SystemInterface read(NetworkInterface nic, TemporaryAddresses temporary) {
     try {
       return new SystemInterface(
-          card.getName(),
-          card.isUp(),
-          kind(card),
-          card.inetAddresses().filter(address -> !temporary.has(address)).toList());
+          nic.getName(),
+          nic.isUp(),
+          kind(nic),
+          nic.inetAddresses().filter(address -> !temporary.has(address)).toList());
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the network interface " + card.getName(), e);
+      throw new UncheckedIOException("cannot read the network interface " + nic.getName(), e);
     }
   }
 
-  private static Kind kind(NetworkInterface card) throws IOException {
-    if (card.isLoopback()) {
+  private static Kind kind(NetworkInterface nic) throws IOException {
+    if (nic.isLoopback()) {
       return Kind.LOOPBACK;
     }
-    if (CONTAINERS.matcher(card.getName()).matches()) {
+    if (CONTAINERS.matcher(nic.getName()).matches()) {
       return Kind.CONTAINERS;
     }
-    return Files.exists(DEVICES.resolve(card.getName()).resolve("device"))
+    return Files.exists(DEVICES.resolve(nic.getName()).resolve("device"))
         ? Kind.DEVICE
         : Kind.OTHER;
   }

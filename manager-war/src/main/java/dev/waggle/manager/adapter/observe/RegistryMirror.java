@@ -26,9 +26,9 @@ public final class RegistryMirror {
 
   /** Replaces the registry's values. {@code metrics} must not contain histograms. */
   public void update(List<Metric> metrics) {
-    Set<MetricID> gone = new HashSet<>(values.keySet());
+    Set<MetricID> stale = new HashSet<>(values.keySet());
     for (Metric metric : metrics) {
-      Metadata about =
+      Metadata meta =
           Metadata.builder().withName(metric.name()).withDescription(metric.help()).build();
       for (Metric.Sample sample : metric.samples()) {
         Tag[] tags =
@@ -36,32 +36,32 @@ public final class RegistryMirror {
                 .map(label -> new Tag(label.getKey(), label.getValue()))
                 .toArray(Tag[]::new);
         MetricID id = new MetricID(metric.name(), tags);
-        gone.remove(id);
-        boolean isNew = values.put(id, plain(sample.value())) == null;
+        stale.remove(id);
+        boolean isNew = values.put(id, narrow(sample.value())) == null;
         if (metric.type() == Metric.Type.COUNTER) {
-          count(id, about, (long) sample.value());
+          setCounter(id, meta, (long) sample.value());
         } else if (isNew) {
-          registry.gauge(about, () -> values.getOrDefault(id, 0), tags);
+          registry.gauge(meta, () -> values.getOrDefault(id, 0), tags);
         }
       }
     }
-    for (MetricID id : gone) {
+    for (MetricID id : stale) {
       registry.remove(id);
       values.remove(id);
     }
   }
 
   /** A counter cannot decrease, so it is replaced when its source was reset. */
-  private void count(MetricID id, Metadata about, long total) {
-    if (registry.counter(about, id.getTagsAsArray()).getCount() > total) {
+  private void setCounter(MetricID id, Metadata meta, long total) {
+    if (registry.counter(meta, id.getTagsAsArray()).getCount() > total) {
       registry.remove(id);
     }
-    Counter counter = registry.counter(about, id.getTagsAsArray());
+    Counter counter = registry.counter(meta, id.getTagsAsArray());
     counter.inc(total - counter.getCount());
   }
 
   /** Returns whole numbers as longs, because scripts expect {@code 1}, not {@code 1.0}. */
-  private static Number plain(double value) {
+  private static Number narrow(double value) {
     if (value == Math.rint(value)) {
       return (long) value;
     }

@@ -82,8 +82,8 @@ public final class ScrapeFilter implements Filter {
     if (!String.valueOf(response.getContentType()).startsWith("text/plain")) {
       return text.toString();
     }
-    boolean isWhole = request.getPathInfo() == null && request.getQueryString() == null;
-    if (isWhole) {
+    boolean isFullScrape = request.getPathInfo() == null && request.getQueryString() == null;
+    if (isFullScrape) {
       text.write(Exposition.of(metrics.stream().filter(ScrapeFilter::isHistogram).toList()));
     }
     return Exposition.distinct(text.toString());

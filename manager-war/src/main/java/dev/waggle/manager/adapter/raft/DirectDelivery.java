@@ -10,13 +10,13 @@ import org.jgroups.util.MaxOneThreadPerSender;
  * the thread pool, because joins and merges wait for further messages.
  */
 final class DirectDelivery extends MaxOneThreadPerSender {
-  static boolean takes(Message message) {
-    return RaftProtocol.carries(message) || message.getHeader(SilenceDetector.ID) != null;
+  static boolean appliesTo(Message message) {
+    return RaftProtocol.isReplication(message) || message.getHeader(SilenceDetector.ID) != null;
   }
 
   @Override
   public boolean process(Message message, boolean oob) {
-    if (!takes(message)) {
+    if (!appliesTo(message)) {
       return super.process(message, oob);
     }
     TpHeader header = message.getHeader(tp_id);

@@ -49,7 +49,7 @@ public final class ElectionProtocol extends BaseElection {
 
   @Override
   protected void handleMessage(Message message, RaftHeader header) {
-    receiver.received(message, header);
+    receiver.onMessage(message, header);
   }
 
   @Override

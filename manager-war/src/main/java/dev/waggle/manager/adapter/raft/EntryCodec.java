@@ -32,7 +32,7 @@ public final class EntryCodec {
   /** The maximum size of one entry, in bytes. */
   public static final int ENTRY_LIMIT = 2 << 20;
 
-  private static final long MUCH_PAYLOAD = 4 << 20;
+  private static final long LARGE_PAYLOAD_BYTES = 4 << 20;
 
   private EntryCodec() {}
 
@@ -42,17 +42,17 @@ public final class EntryCodec {
   }
 
   public static byte[] encode(Transaction transaction) {
-    return written(transaction).toByteArray();
+    return toOutput(transaction).toByteArray();
   }
 
-  static CborOutput written(Transaction transaction) {
-    Stream<StoredObject> written =
+  static CborOutput toOutput(Transaction transaction) {
+    Stream<StoredObject> objects =
         transaction.changes().stream()
             .flatMap(
                 change ->
                     change instanceof Change.Put put ? Stream.of(put.object()) : Stream.empty());
     CborOutput entry = new CborOutput();
-    entry.write(formatOf(written));
+    entry.write(formatOf(objects));
     try {
       EngineJson.log().writeCbor(transaction, entry);
     } catch (IOException e) {
@@ -72,7 +72,7 @@ public final class EntryCodec {
     byte format = formatOf(snapshot.objects().stream());
     // toCborWithPrefix encodes twice to save a copy. That pays only for secrets and configs, which
     // are large and quick to encode.
-    return payloadBytes(snapshot) > MUCH_PAYLOAD
+    return payloadBytes(snapshot) > LARGE_PAYLOAD_BYTES
         ? EngineJson.log().toCborWithPrefix(format, snapshot)
         : withFormat(format, EngineJson.log().toCbor(snapshot));
   }
@@ -98,12 +98,12 @@ public final class EntryCodec {
 
   /** Only the cluster object counts: it gets a new format before any other object uses it. */
   private static byte formatOf(Stream<StoredObject> objects) {
-    long state =
+    long clusterFormat =
         objects
             .mapToLong(one -> one instanceof Cluster cluster ? cluster.bookkeeping().format() : 0)
             .max()
             .orElse(0);
-    return (byte) Math.max(FIRST_FORMAT, state - 1);
+    return (byte) Math.max(FIRST_FORMAT, clusterFormat - 1);
   }
 
   private static byte[] withFormat(byte format, byte[] body) {

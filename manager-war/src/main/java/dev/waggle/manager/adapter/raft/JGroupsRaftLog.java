@@ -12,25 +12,25 @@ import java.util.function.LongPredicate;
 /** A {@link ProposalLog} on a Raft group: encodes transactions and reports their outcomes. */
 public final class JGroupsRaftLog implements ProposalLog {
   private final RaftGroup group;
-  private final OwnEntries own;
+  private final OwnEntries ownEntries;
   private final LongPredicate isVoid;
 
   /**
    * @param isVoid whether the entry applied here at that index had no effect
    */
-  public JGroupsRaftLog(RaftGroup group, OwnEntries own, LongPredicate isVoid) {
+  public JGroupsRaftLog(RaftGroup group, OwnEntries ownEntries, LongPredicate isVoid) {
     this.group = group;
-    this.own = own;
+    this.ownEntries = ownEntries;
     this.isVoid = isVoid;
   }
 
   @Override
   public void propose(Transaction tx, Consumer<Outcome> whenDone) {
     if (tx.isEmpty()) {
-      confirm(tx.term(), whenDone);
+      confirmLeadership(tx.term(), whenDone);
       return;
     }
-    byte[] entry = own.encode(tx);
+    byte[] entry = ownEntries.encode(tx);
     if (entry.length > EntryCodec.ENTRY_LIMIT) {
       whenDone.accept(
           new Outcome.NotDone("the entry has " + entry.length + " bytes, the limit is 2 MiB"));
@@ -43,7 +43,7 @@ public final class JGroupsRaftLog implements ProposalLog {
                 whenDone.accept(failure == null ? committed(done) : failed(failure)));
   }
 
-  private void confirm(long term, Consumer<Outcome> whenDone) {
+  private void confirmLeadership(long term, Consumer<Outcome> whenDone) {
     group
         .readIndex(term)
         .whenComplete(

@@ -17,7 +17,7 @@ final class ListenAddress {
    * Returns the advertised address if this machine has it, otherwise the wildcard address: another
    * machine may forward connections, or this one may get the address soon.
    */
-  static InetAddress listening(InetAddress advertised) {
+  static InetAddress bindAddress(InetAddress advertised) {
     try {
       return advertised.isLoopbackAddress() || NetworkInterface.getByInetAddress(advertised) != null
           ? advertised

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** The log's background thread: writes snapshots, and refills the reserve of disk space. */
 final class LogUpkeep {
   private static final System.Logger LOG = System.getLogger(LogUpkeep.class.getName());
-  private static final long LONGEST_PAUSE_SECONDS = 60;
+  private static final long MAX_BACKOFF_SECONDS = 60;
 
   private final ScheduledThreadPoolExecutor thread;
 
@@ -21,7 +21,7 @@ final class LogUpkeep {
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  void keepReserve(LogFiles files) {
+  void scheduleReserveRefill(LogFiles files) {
     thread.scheduleWithFixedDelay(files::refillReserve, 1, 1, TimeUnit.SECONDS);
   }
 
@@ -39,7 +39,7 @@ final class LogUpkeep {
     } catch (RuntimeException | Error e) {
       if (e instanceof LogFailedException failed && failed.isHarmless() && !thread.isShutdown()) {
         LOG.log(Level.WARNING, "{0}; retrying in {1} s", e.getMessage(), pauseSeconds);
-        long next = Math.min(2 * pauseSeconds, LONGEST_PAUSE_SECONDS);
+        long next = Math.min(2 * pauseSeconds, MAX_BACKOFF_SECONDS);
         thread.schedule(() -> attempt(work, done, next), pauseSeconds, TimeUnit.SECONDS);
       } else {
         done.completeExceptionally(e);

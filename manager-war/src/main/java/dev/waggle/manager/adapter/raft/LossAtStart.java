@@ -18,19 +18,19 @@ final class LossAtStart {
    * only for a sole voter, where no other copy can exist. Others need the name, so that an option
    * left in a unit file does not accept the next loss, too.
    *
-   * @param alone whether this member is forcing a new cluster
+   * @param forcing whether this member is forcing a new cluster
    * @throws RaftStartException if no other member can resend the record
    */
-  static void check(RaftConfig config, RaftLog log, boolean alone) {
-    if (log.lost().isEmpty()) {
+  static void check(RaftConfig config, RaftLog log, boolean forcing) {
+    if (log.lostRecord().isEmpty()) {
       return;
     }
-    LostRecord lost = log.lost().get();
-    String given = config.acceptCut().orElse("");
-    boolean only = isOnlyVoter(config, log);
-    if (given.equals(lost.name()) || (only && given.equals(RaftConfig.ANY_CUT))) {
+    LostRecord lost = log.lostRecord().get();
+    String option = config.acceptCut().orElse("");
+    boolean soleVoter = isOnlyVoter(config, log);
+    if (option.equals(lost.name()) || (soleVoter && option.equals(RaftConfig.ANY_CUT))) {
       log.abandonLost("--accept-cut was given; remove the option before the next start");
-    } else if (only || alone) {
+    } else if (soleVoter || forcing) {
       throw new RaftStartException(
           ("entry %d of the Raft log is damaged, and it may have been acknowledged: restore a"
                   + " backup, or start once with --accept-cut=%s to continue without it")
@@ -41,7 +41,7 @@ final class LossAtStart {
           "entry {0} of the Raft log is damaged: this manager does not stand for election"
               + " until another manager becomes leader and resends the entry{1}",
           lost.index(),
-          given.isEmpty() ? "" : " (--accept-cut needs the value that docker info shows)");
+          option.isEmpty() ? "" : " (--accept-cut needs the value that docker info shows)");
     }
   }
 

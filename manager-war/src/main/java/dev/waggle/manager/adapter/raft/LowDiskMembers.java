@@ -13,36 +13,36 @@ import java.util.function.BooleanSupplier;
 final class LowDiskMembers {
   private static final int ANSWER_BYTES =
       RaftMessageCodec.encode(new RaftMessage.AppendAnswer(0, true, 0, 0)).length;
-  private static final byte SHORT = 1;
+  private static final byte LOW_DISK_FLAG = 1;
 
   private final String self;
-  private final BooleanSupplier isShort;
+  private final BooleanSupplier isDiskLow;
   private final Set<String> others = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param isShort whether this member is short of disk space; must not block
+   * @param isDiskLow whether this member is short of disk space; must not block
    */
-  LowDiskMembers(String self, BooleanSupplier isShort) {
+  LowDiskMembers(String self, BooleanSupplier isDiskLow) {
     this.self = self;
-    this.isShort = isShort;
+    this.isDiskLow = isDiskLow;
   }
 
   byte[] encode(RaftMessage message) {
     byte[] body = RaftMessageCodec.encode(message);
-    if (!(message instanceof RaftMessage.AppendAnswer) || !isShort.getAsBoolean()) {
+    if (!(message instanceof RaftMessage.AppendAnswer) || !isDiskLow.getAsBoolean()) {
       return body;
     }
     byte[] marked = Arrays.copyOf(body, ANSWER_BYTES + 1);
-    marked[ANSWER_BYTES] = SHORT;
+    marked[ANSWER_BYTES] = LOW_DISK_FLAG;
     return marked;
   }
 
   /** Records the sender's low-disk flag from the message's raw bytes. */
-  void received(String from, RaftMessage message, byte[] bytes, int offset, int length) {
+  void onMessage(String from, RaftMessage message, byte[] bytes, int offset, int length) {
     if (!(message instanceof RaftMessage.AppendAnswer)) {
       return;
     }
-    if (length > ANSWER_BYTES && (bytes[offset + ANSWER_BYTES] & SHORT) != 0) {
+    if (length > ANSWER_BYTES && (bytes[offset + ANSWER_BYTES] & LOW_DISK_FLAG) != 0) {
       others.add(from);
     } else {
       others.remove(from);
@@ -51,6 +51,6 @@ final class LowDiskMembers {
 
   /** Whether the member is short of disk space. Only a leader knows this of other members. */
   boolean includes(String raftId) {
-    return raftId.equals(self) ? isShort.getAsBoolean() : others.contains(raftId);
+    return raftId.equals(self) ? isDiskLow.getAsBoolean() : others.contains(raftId);
   }
 }

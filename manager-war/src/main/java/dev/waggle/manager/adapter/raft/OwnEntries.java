@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
  * parse what it has just written. Thread-safe.
  */
 public final class OwnEntries {
-  private record Own(ByteBuffer entry, Transaction transaction) {}
+  private record Encoded(ByteBuffer entry, Transaction transaction) {}
 
-  private final AtomicReference<@Nullable Own> last = new AtomicReference<>();
+  private final AtomicReference<@Nullable Encoded> last = new AtomicReference<>();
 
   /** The caller must not change the bytes. */
   public byte[] encode(Transaction transaction) {
-    CborOutput output = EntryCodec.written(transaction);
+    CborOutput output = EntryCodec.toOutput(transaction);
     byte[] entry = output.toByteArray();
     // If the codec changes a value, the leader must apply what its followers read.
-    last.set(output.isLossless() ? new Own(ByteBuffer.wrap(entry), transaction) : null);
+    last.set(output.isLossless() ? new Encoded(ByteBuffer.wrap(entry), transaction) : null);
     return entry;
   }
 
@@ -29,6 +29,6 @@ public final class OwnEntries {
   public Optional<Transaction> take(byte[] entry) {
     return Optional.ofNullable(last.getAndSet(null))
         .filter(own -> own.entry().equals(ByteBuffer.wrap(entry)))
-        .map(Own::transaction);
+        .map(Encoded::transaction);
   }
 }

@@ -14,38 +14,38 @@ import org.jgroups.util.ByteArray;
 final class PeerConnection extends TcpConnectionNonBlocking {
   private static final System.Logger LOG = System.getLogger(PeerConnection.class.getName());
 
-  private static final long AT_ONCE_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long RECENT_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private final long begun = System.nanoTime();
+  private final long createdAt = System.nanoTime();
   private final RaftPort port;
-  private final boolean dialled;
+  private final boolean outgoing;
   private volatile boolean pending;
   private volatile long receivedAt;
   private volatile boolean closedByPeer;
 
   /** Wraps an accepted socket. Blocks until the peer has sent its address. */
   PeerConnection(Socket accepted, RaftPort port) throws Exception {
-    super(accepted, port, RaftPort.MAX_WAITING);
+    super(accepted, port, RaftPort.SEND_QUEUE_SIZE);
     this.port = port;
-    this.dialled = false;
+    this.outgoing = false;
   }
 
   PeerConnection(Address to, RaftPort port) throws Exception {
-    super(to, port, RaftPort.MAX_WAITING);
+    super(to, port, RaftPort.SEND_QUEUE_SIZE);
     this.port = port;
-    this.dialled = true;
+    this.outgoing = true;
   }
 
   /** Dials in the background, because JGroups calls this under the lock of all connections. */
   @Override
   public void connect(Address to) {
     pending = true;
-    port.inThread("raft-dial", sock, () -> dial(to));
+    port.startThread("raft-dial", sock, () -> dial(to));
   }
 
   private void dial(Address to) {
     try {
-      port.within(
+      port.runWithTimeout(
           sock,
           () -> {
             super.connect(to);
@@ -65,7 +65,7 @@ final class PeerConnection extends TcpConnectionNonBlocking {
   /** Starts an accepted connection. An outgoing one starts when its dial succeeds. */
   @Override
   public void start() {
-    if (!dialled) {
+    if (!outgoing) {
       super.start();
     }
   }
@@ -81,9 +81,9 @@ final class PeerConnection extends TcpConnectionNonBlocking {
    */
   boolean isWorthKeeping() {
     long now = System.nanoTime();
-    boolean atOnce = now - begun < AT_ONCE_NANOS;
-    boolean active = isConnected() && now - receivedAt < AT_ONCE_NANOS;
-    return isAnswered() && (active || atOnce);
+    boolean isNew = now - createdAt < RECENT_NANOS;
+    boolean active = isConnected() && now - receivedAt < RECENT_NANOS;
+    return isTcpConnected() && (active || isNew);
   }
 
   /** JGroups calls this for each received message. */
@@ -94,23 +94,23 @@ final class PeerConnection extends TcpConnectionNonBlocking {
   }
 
   /** Whether TCP is connected, even if the handshake is not complete. */
-  boolean isAnswered() {
+  boolean isTcpConnected() {
     return sock.isConnected() && !isClosed();
   }
 
-  void closedByPeer() {
+  void markClosedByPeer() {
     closedByPeer = true;
   }
 
   @Override
   public void close() throws IOException {
-    if (isAnswered() && !closedByPeer) {
-      port.gaveUp();
+    if (isTcpConnected() && !closedByPeer) {
+      port.markPeerReached();
     }
     super.close();
   }
 
-  void handOver(Connection other) {
+  void moveQueueTo(Connection other) {
     List<ByteArray> waiting = new ArrayList<>();
     queue.drainTo(waiting);
     for (ByteArray message : waiting) {

@@ -18,7 +18,7 @@ final class RaftBundler extends PerDestinationBundler {
   /** Appends, their answers and heartbeats skip the sender: the connection has its own queue. */
   @Override
   public void send(Message message) throws Exception {
-    if (!DirectDelivery.takes(message) || !((RaftTransport) transport).sendAtOnce(message)) {
+    if (!DirectDelivery.appliesTo(message) || !((RaftTransport) transport).trySendDirect(message)) {
       enqueue(message);
     }
   }

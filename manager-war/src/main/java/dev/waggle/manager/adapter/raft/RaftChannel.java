@@ -19,21 +19,21 @@ import org.jgroups.JChannel;
  */
 final class RaftChannel implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RaftChannel.class.getName());
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   /** How long the others may take to notice that this member's previous connection is gone. */
-  private static final Duration DUPLICATE_ID_LIMIT = Duration.ofSeconds(30);
+  private static final Duration DUPLICATE_ID_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /** How long to keep trying while a manager is reachable but too busy to respond. */
-  private static final Duration BUSY_LIMIT = Duration.ofMinutes(2);
+  private static final Duration BUSY_TIMEOUT = Duration.ofMinutes(2);
 
   /**
    * The join timeout doubles with each attempt, this many times at most. The coordinator's first
    * answer ends the wait.
    */
-  private static final int MAX_DOUBLED = 3;
+  private static final int MAX_DOUBLINGS = 3;
 
   private final RaftConfig config;
   private final LowDiskMembers lowDiskMembers;
@@ -54,7 +54,8 @@ final class RaftChannel implements AutoCloseable {
   static void requireFree(InetSocketAddress bind) {
     try (ServerSocket probe = new ServerSocket()) {
       probe.setReuseAddress(true);
-      probe.bind(new InetSocketAddress(ListenAddress.listening(bind.getAddress()), bind.getPort()));
+      probe.bind(
+          new InetSocketAddress(ListenAddress.bindAddress(bind.getAddress()), bind.getPort()));
     } catch (IOException e) {
       throw new RaftStartException(
           "cannot listen on %s for managers (%s): free the port or choose another one"
@@ -69,34 +70,35 @@ final class RaftChannel implements AutoCloseable {
 
   /** Joins the group. Retries while this member's previous process is still in the view. */
   void connect(RunningRaft raft) {
-    long began = RunningRaft.now();
+    long startedAt = RunningRaft.now();
     long refusedAt = 0;
-    boolean answered = false;
+    boolean reachedPeer = false;
     for (int attempt = 0; ; attempt++) {
       // A learner can do nothing alone, and each new attempt repeats all TLS handshakes.
-      int doubled = config.isLearner() ? MAX_DOUBLED : Math.min(attempt, MAX_DOUBLED);
-      Duration joining = config.tuning().joinTimeout().multipliedBy(1L << doubled);
+      int doublings = config.isLearner() ? MAX_DOUBLINGS : Math.min(attempt, MAX_DOUBLINGS);
+      Duration joinTimeout = config.tuning().joinTimeout().multipliedBy(1L << doublings);
       try {
-        RaftStack tried =
-            connectOnce(config.withTuning(config.tuning().withJoinTimeout(joining)), raft);
-        if (!isLoneLearner(tried)) {
+        RaftStack newStack =
+            connectOnce(config.withTuning(config.tuning().withJoinTimeout(joinTimeout)), raft);
+        if (!isLoneLearner(newStack)) {
           return;
         }
         close(); // GMS made a view of this learner alone
         refusedAt = 0;
-        answered |= tried.isAnswered();
+        reachedPeer |= newStack.hasReachedPeer();
       } catch (SecurityException e) {
         refusedAt = refusedAt == 0 ? RunningRaft.now() : refusedAt;
-        answered = true;
-        if (RunningRaft.now() - refusedAt > DUPLICATE_ID_LIMIT.toMillis() || !pause()) {
+        reachedPeer = true;
+        if (RunningRaft.now() - refusedAt > DUPLICATE_ID_TIMEOUT.toMillis() || !pause()) {
           throw new RaftStartException(
               "a manager with raft id " + config.raftId() + " already runs: stop it first", e);
         }
       }
       // Scale the limit: the lack of an answer may be due to this machine's own slowness.
-      long alone = LIMIT.toMillis() * raft.status().silenceLimit().toMillis();
-      long limit = answered ? BUSY_LIMIT.toMillis() : alone / config.tuning().silence().toMillis();
-      if (RunningRaft.now() - began > limit) {
+      long scaled = CONNECT_TIMEOUT.toMillis() * raft.status().silenceLimit().toMillis();
+      long limit =
+          reachedPeer ? BUSY_TIMEOUT.toMillis() : scaled / config.tuning().silence().toMillis();
+      if (RunningRaft.now() - startedAt > limit) {
         throw new RaftStartException(
             "no manager answers on " + managers + ": check the addresses and the Raft port");
       }
@@ -113,8 +115,8 @@ final class RaftChannel implements AutoCloseable {
     }
   }
 
-  private boolean isLoneLearner(RaftStack tried) {
-    return config.isLearner() && !tried.hasOtherMembers();
+  private boolean isLoneLearner(RaftStack newStack) {
+    return config.isLearner() && !newStack.hasOtherMembers();
   }
 
   private RaftStack connectOnce(RaftConfig attemptConfig, RunningRaft raft) {
@@ -161,9 +163,9 @@ final class RaftChannel implements AutoCloseable {
         });
   }
 
-  void managers(List<InetSocketAddress> addresses) {
+  void setManagers(List<InetSocketAddress> addresses) {
     managers = List.copyOf(addresses);
-    stack.ifPresent(s -> s.managers(config, managers));
+    stack.ifPresent(s -> s.setManagers(config, managers));
   }
 
   void suspectOnBrokenConnection(boolean suspect) {

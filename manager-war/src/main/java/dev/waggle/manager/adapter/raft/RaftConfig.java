@@ -84,7 +84,7 @@ public record RaftConfig(
     return !voters.contains(raftId);
   }
 
-  boolean isAlone() {
+  boolean isSoleVoter() {
     return voters.equals(List.of(raftId));
   }
 }

@@ -47,7 +47,7 @@ public final class RaftGroup implements AutoCloseable {
   public static final int MAX_PAYLOAD = 2 << 20;
 
   private static final System.Logger LOG = System.getLogger(RaftGroup.class.getName());
-  private static final Duration LEADING_LIMIT = Duration.ofSeconds(60);
+  private static final Duration ELECTION_WAIT = Duration.ofSeconds(60);
 
   static {
     JGroupsLogs.configure();
@@ -61,7 +61,7 @@ public final class RaftGroup implements AutoCloseable {
   private final LogUpkeep upkeep;
   private final LowDiskMembers lowDiskMembers;
   private volatile Optional<LogCipher> nextCipher = Optional.empty();
-  private final ExecutorService answering;
+  private final ExecutorService callbackExecutor;
   private final RaftChannel connection;
   private boolean closed;
 
@@ -74,12 +74,12 @@ public final class RaftGroup implements AutoCloseable {
     this.lowDiskMembers = new LowDiskMembers(config.raftId(), files::isShortOfSpace);
     this.connection = new RaftChannel(config, lowDiskMembers);
     this.upkeep = new LogUpkeep(config.raftId());
-    this.answering =
+    this.callbackExecutor =
         Executors.newSingleThreadExecutor(
             task -> Threads.daemon("raft-answers-" + config.raftId(), task));
     RaftMember member = new RaftMember(config.raftId(), config.voters(), config.tuning());
     Replica replica = new Replica(member, log, machine, this::inBackground);
-    this.raft = new RunningRaft(replica, connection::send, forced, this::failed);
+    this.raft = new RunningRaft(replica, connection::send, forced, this::onFatalError);
   }
 
   /**
@@ -126,9 +126,9 @@ public final class RaftGroup implements AutoCloseable {
    */
   public static RaftGroup forceNewCluster(
       RaftConfig config, LogCipher cipher, StateMachine machine) {
-    RaftConfig alone =
+    RaftConfig soleVoterConfig =
         config.withVoters(List.of(config.raftId())).withManagers(List.of(config.bind()));
-    RaftGroup group = open(alone, cipher, machine, DirectoryFiles::open, true);
+    RaftGroup group = open(soleVoterConfig, cipher, machine, DirectoryFiles::open, true);
     try {
       group.awaitLeading();
       group.snapshot().get(60, TimeUnit.SECONDS);
@@ -144,10 +144,10 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   private void awaitLeading() throws Exception {
-    long deadline = RunningRaft.now() + LEADING_LIMIT.toMillis();
+    long deadline = RunningRaft.now() + ELECTION_WAIT.toMillis();
     while (true) {
       try {
-        readIndex().get(LEADING_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        readIndex().get(ELECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         return;
       } catch (ExecutionException e) {
         if (RunningRaft.now() > deadline) {
@@ -177,7 +177,7 @@ public final class RaftGroup implements AutoCloseable {
 
   private void begin() {
     raft.start();
-    upkeep.keepReserve(files);
+    upkeep.scheduleReserveRefill(files);
     try {
       connection.connect(raft);
     } catch (RuntimeException | Error e) {
@@ -191,7 +191,7 @@ public final class RaftGroup implements AutoCloseable {
         .run(work)
         .whenComplete(
             (done, e) ->
-                raft.event(
+                raft.submit(
                     (node, now) -> {
                       if (e != null) {
                         throw new IllegalStateException(
@@ -202,7 +202,7 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   /** Called on the Raft thread. Closing the channel blocks, so it runs on another thread. */
-  private void failed(String why) {
+  private void onFatalError(String why) {
     machine.stopped(why);
     Threads.daemon("raft-leaving-" + config.raftId(), connection::close).start();
   }
@@ -221,7 +221,7 @@ public final class RaftGroup implements AutoCloseable {
       throw new IllegalArgumentException("payload of " + payload.length + " bytes");
     }
     byte[] copy = payload.clone();
-    return askDirectly((node, now, done) -> node.propose(now, term, copy, done));
+    return submitDirect((node, now, done) -> node.propose(now, term, copy, done));
   }
 
   /**
@@ -230,12 +230,12 @@ public final class RaftGroup implements AutoCloseable {
    * does not lead or no majority confirms it.
    */
   public CompletableFuture<Long> readIndex() {
-    return askDirectly((node, now, done) -> node.read(done));
+    return submitDirect((node, now, done) -> node.read(done));
   }
 
   /** Like {@link #readIndex()}, but fails unless this member leads in exactly this term. */
   public CompletableFuture<Long> readIndex(long term) {
-    return askDirectly((node, now, done) -> node.read(term, done));
+    return submitDirect((node, now, done) -> node.read(term, done));
   }
 
   /**
@@ -255,13 +255,13 @@ public final class RaftGroup implements AutoCloseable {
 
   private CompletableFuture<Void> change(String raftId, boolean add) {
     CompletableFuture<CommittedEntry> changed =
-        ask((node, now, done) -> node.changeVoter(now, raftId, add, done));
+        submit((node, now, done) -> node.changeVoter(now, raftId, add, done));
     return changed.thenApply(p -> null);
   }
 
   /** Gives up leadership, if held, so that another member takes it at once. */
   public CompletableFuture<Void> resign() {
-    return ask(
+    return submit(
         (node, now, done) -> {
           node.resign(now);
           done.complete(null);
@@ -270,7 +270,7 @@ public final class RaftGroup implements AutoCloseable {
 
   /** Makes a snapshot now; done when it is on disk. */
   public CompletableFuture<Void> snapshot() {
-    return ask((node, now, done) -> node.snapshot(() -> done.complete(null)));
+    return submit((node, now, done) -> node.snapshot(() -> done.complete(null)));
   }
 
   /** Re-encrypts the log with a cipher that has one more key. Completes when it is on disk. */
@@ -289,9 +289,10 @@ public final class RaftGroup implements AutoCloseable {
   /** On the leader: the voters that are short of disk space, if no quorum is left without them. */
   public List<String> fullDisks() {
     RaftStatus status = status();
-    List<String> present = status.voters().stream().filter(status.reachable()::contains).toList();
-    List<String> full = present.stream().filter(lowDiskMembers::includes).toList();
-    return present.size() - full.size() < status.majority() ? full : List.of();
+    List<String> reachableVoters =
+        status.voters().stream().filter(status.reachable()::contains).toList();
+    List<String> full = reachableVoters.stream().filter(lowDiskMembers::includes).toList();
+    return reachableVoters.size() - full.size() < status.majority() ? full : List.of();
   }
 
   public RaftStatus status() {
@@ -304,17 +305,17 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   /** The last record of the log, if it is damaged and no leader has sent it again. */
-  public Optional<LostRecord> lost() {
-    return log.lost();
+  public Optional<LostRecord> lostRecord() {
+    return log.lostRecord();
   }
 
-  public boolean wasInformedWithin(Duration time) {
-    return raft.wasInformedWithin(time);
+  public boolean wasCaughtUpWithin(Duration time) {
+    return raft.wasCaughtUpWithin(time);
   }
 
   /** Sets the managers' Raft addresses, by which a partitioned member finds them again. */
   public void updateManagers(List<InetSocketAddress> addresses) {
-    connection.managers(addresses);
+    connection.setManagers(addresses);
   }
 
   /**
@@ -334,35 +335,35 @@ public final class RaftGroup implements AutoCloseable {
     void run(RaftNode node, long now, FutureCallback<T> done);
   }
 
-  private <T> CompletableFuture<T> ask(Request<T> request) {
-    return askDirectly(request).thenApplyAsync(result -> result, answering());
+  private <T> CompletableFuture<T> submit(Request<T> request) {
+    return submitDirect(request).thenApplyAsync(result -> result, callbackExecutor());
   }
 
-  private <T> CompletableFuture<T> askDirectly(Request<T> request) {
+  private <T> CompletableFuture<T> submitDirect(Request<T> request) {
     FutureCallback<T> done = new FutureCallback<>();
     RunningRaft.Event event =
         new RunningRaft.Event() {
           @Override
-          public void happen(RaftNode node, long now) {
+          public void run(RaftNode node, long now) {
             request.run(node, now, done);
           }
 
           @Override
-          public void dropped() {
+          public void onDropped() {
             String why = config.raftId() + " is closed or overloaded";
             done.failed(new NotLeaderException(why));
           }
         };
-    if (!raft.tryEvent(event)) {
-      event.dropped();
+    if (!raft.trySubmit(event)) {
+      event.onDropped();
     }
     return done;
   }
 
-  private Executor answering() {
+  private Executor callbackExecutor() {
     return task -> {
       try {
-        answering.execute(task);
+        callbackExecutor.execute(task);
       } catch (RejectedExecutionException e) {
         task.run();
       }
@@ -382,8 +383,8 @@ public final class RaftGroup implements AutoCloseable {
     raft.await((node, now) -> node.resign(now), Duration.ofSeconds(1));
     connection.close();
     raft.stop();
-    end(upkeep.thread());
-    end(answering);
+    shutDown(upkeep.thread());
+    shutDown(callbackExecutor);
     closeQuietly(log);
   }
 
@@ -392,7 +393,7 @@ public final class RaftGroup implements AutoCloseable {
     return connection.channel();
   }
 
-  private static void end(ExecutorService executor) {
+  private static void shutDown(ExecutorService executor) {
     executor.shutdown();
     try {
       executor.awaitTermination(10, TimeUnit.SECONDS);

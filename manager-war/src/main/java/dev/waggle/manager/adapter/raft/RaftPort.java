@@ -31,34 +31,34 @@ final class RaftPort extends TcpServer {
   private static final System.Logger LOG = System.getLogger(RaftPort.class.getName());
 
   /** The length of a member's send queue. Further messages are dropped. */
-  static final int MAX_WAITING = 512;
+  static final int SEND_QUEUE_SIZE = 512;
 
   private static final int BUFFER = 65_536;
 
   /** Short, because the peer's kernel answers a connect at once unless the network is down. */
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   record PortAddress(InetAddress bind, InetAddress advertised, int port) {}
 
   private final TimeScheduler timer;
-  private final Duration limit;
+  private final Duration timeout;
   private final UnidentifiedPeers unidentified;
-  private volatile boolean answered;
-  private final Set<Connection> ending = ConcurrentHashMap.newKeySet();
+  private volatile boolean reachedPeer;
+  private final Set<Connection> closingSoon = ConcurrentHashMap.newKeySet();
 
   /**
    * Binds the port. No connection is accepted before {@link #start}.
    *
-   * @param limit the timeout for the TLS handshake and address exchange, in both directions
-   * @param known whether an address belongs to a manager
+   * @param timeout the timeout for the TLS handshake and address exchange, in both directions
+   * @param isManager whether an address belongs to a manager
    */
   RaftPort(
       PortAddress address,
       ThreadFactory threads,
       SocketFactory sockets,
       TimeScheduler timer,
-      Duration limit,
-      Predicate<InetAddress> known)
+      Duration timeout,
+      Predicate<InetAddress> isManager)
       throws Exception {
     super(
         threads,
@@ -70,12 +70,12 @@ final class RaftPort extends TcpServer {
         address.port(),
         0);
     this.timer = timer;
-    this.limit = limit;
-    this.unidentified = new UnidentifiedPeers(known);
+    this.timeout = timeout;
+    this.unidentified = new UnidentifiedPeers(isManager);
     acceptor = threads.newThread(new HandshakeAcceptor(), "raft-port-" + address.port());
     usePeerConnections(true).tcpNodelay(true);
-    socketConnectionTimeout(Math.toIntExact(CONNECT_LIMIT.toMillis()));
-    peerAddressReadTimeout(Math.toIntExact(limit.toMillis()));
+    socketConnectionTimeout(Math.toIntExact(CONNECT_TIMEOUT.toMillis()));
+    peerAddressReadTimeout(Math.toIntExact(timeout.toMillis()));
     setBufferedInputStreamSize(BUFFER).setBufferedOutputStreamSize(BUFFER);
   }
 
@@ -83,22 +83,22 @@ final class RaftPort extends TcpServer {
     @Override
     protected void handleAccept(Socket socket) throws SocketException {
       socket.setSoLinger(true, 0); // or closing would block on TLS's close_notify
-      unidentified.enter(socket);
-      if (!inThread("raft-greeting", socket, () -> handshake(socket))) {
-        unidentified.leave(socket);
+      unidentified.add(socket);
+      if (!startThread("raft-greeting", socket, () -> handshake(socket))) {
+        unidentified.remove(socket);
       }
     }
   }
 
   private void handshake(Socket socket) {
     try {
-      PeerConnection connection = within(socket, () -> new PeerConnection(socket, this));
+      PeerConnection connection = runWithTimeout(socket, () -> new PeerConnection(socket, this));
       addConnection(connection.peerAddress(), connection);
     } catch (Exception e) {
       LOG.log(System.Logger.Level.DEBUG, "rejected a connection to the Raft port: " + socket, e);
       Util.close(socket);
     } finally {
-      unidentified.leave(socket);
+      unidentified.remove(socket);
     }
   }
 
@@ -107,22 +107,22 @@ final class RaftPort extends TcpServer {
   }
 
   /** Runs the step, and aborts it by closing the socket if it times out. */
-  <T> T within(Socket socket, Step<T> step) throws Exception {
+  <T> T runWithTimeout(Socket socket, Step<T> step) throws Exception {
     // The timer keeps a cancelled task until it is due, and with it the socket.
-    AtomicReference<@Nullable Socket> late = new AtomicReference<>(socket);
-    Future<?> end =
+    AtomicReference<@Nullable Socket> toClose = new AtomicReference<>(socket);
+    Future<?> abortTask =
         timer.schedule(
-            () -> Util.close(late.getAndSet(null)), limit.toMillis(), TimeUnit.MILLISECONDS);
+            () -> Util.close(toClose.getAndSet(null)), timeout.toMillis(), TimeUnit.MILLISECONDS);
     try {
       return step.run();
     } finally {
-      late.set(null);
-      end.cancel(false);
+      toClose.set(null);
+      abortTask.cancel(false);
     }
   }
 
   /** Runs the work on a new thread. If none can start, closes the socket and returns false. */
-  boolean inThread(String name, Socket socket, Runnable work) {
+  boolean startThread(String name, Socket socket, Runnable work) {
     try {
       factory.newThread(work, name).start();
       return true;
@@ -150,17 +150,17 @@ final class RaftPort extends TcpServer {
    * Messages on the other one are still read.
    */
   @Override
-  public void addConnection(Address peer, Connection arrived) throws Exception {
+  public void addConnection(Address peer, Connection incoming) throws Exception {
     lock.lock();
     try {
       if (!running()) {
-        Util.close(arrived);
+        Util.close(incoming);
       } else if (hasConnectionWorthKeeping(peer) && local_addr.compareTo(peer) >= 0) {
-        closeLater(arrived);
-        arrived.start();
+        closeLater(incoming);
+        incoming.start();
       } else {
-        replaceConnection(peer, arrived);
-        arrived.start();
+        replaceConnection(peer, incoming);
+        incoming.start();
       }
     } finally {
       lock.unlock();
@@ -174,20 +174,20 @@ final class RaftPort extends TcpServer {
       if (previous.isConnected()) {
         closeLater(previous);
       } else {
-        previous.handOver(next);
+        previous.moveQueueTo(next);
         Util.close(previous);
       }
     }
   }
 
   private void closeLater(Connection connection) {
-    ending.add(connection);
-    timer.schedule(() -> end(connection), limit.toMillis(), TimeUnit.MILLISECONDS);
+    closingSoon.add(connection);
+    timer.schedule(() -> closeNow(connection), timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void end(Connection connection) {
+  private void closeNow(Connection connection) {
     Util.close(connection);
-    ending.remove(connection);
+    closingSoon.remove(connection);
   }
 
   private boolean hasConnectionWorthKeeping(Address peer) {
@@ -195,19 +195,19 @@ final class RaftPort extends TcpServer {
   }
 
   /** Called when this side closes a connection that the peer had accepted. */
-  void gaveUp() {
-    answered = true;
+  void markPeerReached() {
+    reachedPeer = true;
   }
 
   /** Whether a manager accepted a connection, and so may only have been too busy to respond. */
-  boolean isAnswered() {
-    return answered;
+  boolean hasReachedPeer() {
+    return reachedPeer;
   }
 
   @Override
   public void connectionClosed(Connection connection) {
-    if (connection instanceof PeerConnection ours) {
-      ours.closedByPeer();
+    if (connection instanceof PeerConnection peer) {
+      peer.markClosedByPeer();
     }
     super.connectionClosed(connection);
   }
@@ -226,14 +226,14 @@ final class RaftPort extends TcpServer {
   @Override
   public void clearConnections() {
     super.clearConnections();
-    ending.forEach(this::end);
+    closingSoon.forEach(this::closeNow);
   }
 
   @Override
   public void stop() {
     super.stop();
     Util.close(srv_sock); // also if it was never started
-    ending.forEach(this::end);
+    closingSoon.forEach(this::closeNow);
     unidentified.close();
   }
 

@@ -33,7 +33,7 @@ public final class RaftProtocol extends Protocol {
 
   private static final System.Logger LOG = System.getLogger(RaftProtocol.class.getName());
 
-  private final Object snapshotTurn = new Object();
+  private final Object snapshotLock = new Object();
   private final RunningRaft raft;
   private final LowDiskMembers lowDiskMembers;
   private volatile Map<String, Address> addresses = Map.of();
@@ -46,40 +46,40 @@ public final class RaftProtocol extends Protocol {
   }
 
   /** Whether the message is an append, a snapshot or an answer to one. */
-  static boolean carries(Message message) {
+  static boolean isReplication(Message message) {
     return message.getHeader(ID) != null;
   }
 
-  void election(ElectionProtocol carrier) {
-    election = carrier;
+  void setElection(ElectionProtocol protocol) {
+    election = protocol;
   }
 
   /** Sends a message, best effort. A member that was never in a view has no known address. */
   void send(String to, RaftMessage message) {
     Address address = addresses.get(to);
-    ElectionProtocol votes = election;
-    if (address == null || votes == null) {
+    ElectionProtocol voteProtocol = election;
+    if (address == null || voteProtocol == null) {
       return;
     }
     if (message instanceof RaftMessage.InstallSnapshot) {
       // Encoding a snapshot is slow and must not block the Raft thread.
-      Threads.daemon("raft-snapshot", () -> sendInTurn(address, votes, message)).start();
+      Threads.daemon("raft-snapshot", () -> sendSnapshot(address, voteProtocol, message)).start();
     } else {
-      send(address, votes, message);
+      send(address, voteProtocol, message);
     }
   }
 
   /** Sends one snapshot at a time, because each is copied in memory several times. */
-  private void sendInTurn(Address address, ElectionProtocol votes, RaftMessage message) {
-    synchronized (snapshotTurn) {
-      send(address, votes, message);
+  private void sendSnapshot(Address address, ElectionProtocol voteProtocol, RaftMessage message) {
+    synchronized (snapshotLock) {
+      send(address, voteProtocol, message);
     }
   }
 
-  private void send(Address address, ElectionProtocol votes, RaftMessage message) {
+  private void send(Address address, ElectionProtocol voteProtocol, RaftMessage message) {
     byte[] body = lowDiskMembers.encode(message);
     if (message instanceof RaftMessage.VoteRequest || message instanceof RaftMessage.VoteAnswer) {
-      votes.send(address, message.term(), body);
+      voteProtocol.send(address, message.term(), body);
     } else {
       // Raft retransmits by itself. JGroups would buffer all messages to a dead peer.
       down_prot.down(
@@ -90,7 +90,7 @@ public final class RaftProtocol extends Protocol {
   }
 
   /** Decodes a message on any JGroups thread, and queues it for the Raft thread. */
-  void received(Message message, RaftHeader header) {
+  void onMessage(Message message, RaftHeader header) {
     if (!(header instanceof RaftMessageHeader ours) || !ours.isKnownFormat()) {
       refuseFormat(message, header);
       return;
@@ -99,9 +99,9 @@ public final class RaftProtocol extends Protocol {
       RaftMessage decoded =
           RaftMessageCodec.decode(message.getArray(), message.getOffset(), message.getLength());
       String from = Utils.extractRaftId(message.src());
-      lowDiskMembers.received(
+      lowDiskMembers.onMessage(
           from, decoded, message.getArray(), message.getOffset(), message.getLength());
-      raft.event((node, now) -> node.receive(now, from, decoded));
+      raft.submit((node, now) -> node.receive(now, from, decoded));
     } catch (IOException e) {
       LOG.log(System.Logger.Level.WARNING, "unreadable message from " + message.src(), e);
     }
@@ -131,16 +131,16 @@ public final class RaftProtocol extends Protocol {
           "two managers run with the same raft id, so no leader can be elected: stop the copy ({0})",
           next);
     }
-    boolean twice = duplicate;
+    boolean hasDuplicate = duplicate;
     byId.remove(raft.raftId());
-    addresses = withUnseenVoters(byId);
-    raft.event((node, now) -> node.view(now, byId.keySet(), twice));
+    addresses = withAbsentVoters(byId);
+    raft.submit((node, now) -> node.onView(now, byId.keySet(), hasDuplicate));
   }
 
-  private Map<String, Address> withUnseenVoters(Map<String, Address> seen) {
+  private Map<String, Address> withAbsentVoters(Map<String, Address> inView) {
     Map<String, Address> all = new TreeMap<>(addresses);
     all.keySet().retainAll(raft.status().voters());
-    all.putAll(seen);
+    all.putAll(inView);
     return all;
   }
 
@@ -150,7 +150,7 @@ public final class RaftProtocol extends Protocol {
     if (header == null) {
       return up_prot.up(message);
     }
-    received(message, header);
+    onMessage(message, header);
     return null;
   }
 
@@ -161,7 +161,7 @@ public final class RaftProtocol extends Protocol {
       RaftHeader header = message.getHeader(id);
       if (header != null) {
         it.remove();
-        received(message, header);
+        onMessage(message, header);
       }
     }
     if (!batch.isEmpty()) {

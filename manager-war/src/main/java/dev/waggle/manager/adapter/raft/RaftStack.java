@@ -44,7 +44,7 @@ final class RaftStack implements AutoCloseable {
       LowDiskMembers lowDiskMembers)
       throws Exception {
     RaftTransport tcp = transport(config);
-    tcp.managers(managers);
+    tcp.setManagers(managers);
     TCPPING discovery = new TCPPING();
     discovery.portRange(0).setInitialHosts(hosts(config, managers)).returnEntireCache(true);
     if (config.isLearner()) {
@@ -52,7 +52,7 @@ final class RaftStack implements AutoCloseable {
     }
     RaftProtocol raft = new RaftProtocol(running, lowDiskMembers);
     ElectionProtocol election = new ElectionProtocol(running, raft);
-    raft.election(election);
+    raft.setElection(election);
     VERIFY_SUSPECT2 verification = new VERIFY_SUSPECT2();
     JChannel channel =
         new JChannel(
@@ -79,7 +79,7 @@ final class RaftStack implements AutoCloseable {
   private static RaftTransport transport(RaftConfig config) {
     RaftTransport tcp = new RaftTransport();
     InetAddress advertised = config.bind().getAddress();
-    tcp.setBindAddress(ListenAddress.listening(advertised))
+    tcp.setBindAddress(ListenAddress.bindAddress(advertised))
         .setBindPort(config.bind().getPort())
         .setPortRange(0)
         .setExternalAddr(advertised)
@@ -93,7 +93,7 @@ final class RaftStack implements AutoCloseable {
 
   /** Short for a sole voter, which expects no answers. */
   private static Duration joinTimeout(RaftConfig config) {
-    return config.isAlone() ? Duration.ofMillis(300) : config.tuning().joinTimeout();
+    return config.isSoleVoter() ? Duration.ofMillis(300) : config.tuning().joinTimeout();
   }
 
   private static List<InetSocketAddress> hosts(
@@ -114,13 +114,13 @@ final class RaftStack implements AutoCloseable {
   }
 
   /** After closing: whether a manager accepted a connection but may have been too busy. */
-  boolean isAnswered() {
-    return tcp.isAnswered();
+  boolean hasReachedPeer() {
+    return tcp.hasReachedPeer();
   }
 
-  void managers(RaftConfig config, List<InetSocketAddress> managers) {
+  void setManagers(RaftConfig config, List<InetSocketAddress> managers) {
     discovery.setInitialHosts(hosts(config, managers));
-    tcp.managers(managers);
+    tcp.setManagers(managers);
   }
 
   void send(String to, RaftMessage message) {
@@ -133,7 +133,7 @@ final class RaftStack implements AutoCloseable {
   }
 
   void reconnect() {
-    tcp.hangUp();
+    tcp.closeConnections();
   }
 
   JChannel channel() {

@@ -55,27 +55,30 @@ public final class RaftTransport extends BasicTCP {
    */
   void disconnectSilent(Collection<? extends Address> members) {
     long now = System.nanoTime();
-    RaftPort open = port;
+    RaftPort openPort = port;
     for (Address member : members) {
       PhysicalAddress address = getPhysicalAddressFromCache(member);
       // Leave a pending dial to its own timeout, which a busy member may need in full.
-      if (address != null && open != null && open.isConnectedTo(address) && isDue(address, now)) {
+      if (address != null
+          && openPort != null
+          && openPort.isConnectedTo(address)
+          && isResetDue(address, now)) {
         closedAt.put(address, now);
         // Closing may block behind a writer that is stuck on the connection.
         getThreadFactory()
-            .newThread(() -> open.closeConnection(address, false), "raft-hang-up")
+            .newThread(() -> openPort.closeConnection(address, false), "raft-hang-up")
             .start();
       }
     }
   }
 
-  private boolean isDue(Address address, long now) {
-    Long then = closedAt.get(address);
-    return then == null || now - then > RESET_INTERVAL_NANOS;
+  private boolean isResetDue(Address address, long now) {
+    Long lastReset = closedAt.get(address);
+    return lastReset == null || now - lastReset > RESET_INTERVAL_NANOS;
   }
 
   /** Sets the managers' addresses. If too many handshakes are pending, theirs are closed last. */
-  void managers(Collection<InetSocketAddress> addresses) {
+  void setManagers(Collection<InetSocketAddress> addresses) {
     managers =
         addresses.stream()
             .map(InetSocketAddress::getAddress)
@@ -84,20 +87,20 @@ public final class RaftTransport extends BasicTCP {
   }
 
   /** Whether a manager accepted a connection, and so may only have been too busy to respond. */
-  boolean isAnswered() {
-    return opened().isAnswered();
+  boolean hasReachedPeer() {
+    return requirePort().hasReachedPeer();
   }
 
-  void hangUp() {
-    RaftPort open = port;
-    if (open != null) {
-      open.clearConnections();
+  void closeConnections() {
+    RaftPort openPort = port;
+    if (openPort != null) {
+      openPort.clearConnections();
     }
   }
 
   @Override
   public void start() throws Exception {
-    RaftPort opened =
+    RaftPort newPort =
         new RaftPort(
             new RaftPort.PortAddress(getBindAddress(), getExternalAddr(), getBindPort()),
             getThreadFactory(),
@@ -105,8 +108,8 @@ public final class RaftTransport extends BasicTCP {
             getTimer(),
             HANDSHAKE_TIMEOUT,
             address -> managers.contains(address));
-    opened.receiver(this).addConnectionListener(this);
-    port = opened;
+    newPort.receiver(this).addConnectionListener(this);
+    port = newPort;
     super.start();
   }
 
@@ -118,7 +121,7 @@ public final class RaftTransport extends BasicTCP {
 
   @Override
   protected void handleConnect() throws Exception {
-    opened().start();
+    requirePort().start();
     connected = true;
     super.handleConnect();
   }
@@ -127,13 +130,13 @@ public final class RaftTransport extends BasicTCP {
   protected void handleDisconnect() {
     super.handleDisconnect();
     connected = false;
-    opened().stop();
+    requirePort().stop();
   }
 
   /** Suspects the peer only if no other connection to it is open. */
   @Override
   public void connectionClosed(Connection closed) {
-    if (!opened().isConnectedTo(closed.peerAddress())) {
+    if (!requirePort().isConnectedTo(closed.peerAddress())) {
       super.connectionClosed(closed);
     }
   }
@@ -141,7 +144,7 @@ public final class RaftTransport extends BasicTCP {
   /** Never blocks on a connection. Data that cannot be sent is dropped. */
   @Override
   public void send(Address to, byte[] data, int offset, int length) throws Exception {
-    opened().send(to, data, offset, length);
+    requirePort().send(to, data, offset, length);
   }
 
   /**
@@ -149,11 +152,11 @@ public final class RaftTransport extends BasicTCP {
    *
    * @return false if no connection is established: dialling takes a lock
    */
-  boolean sendAtOnce(Message message) throws Exception {
-    RaftPort open = port;
+  boolean trySendDirect(Message message) throws Exception {
+    RaftPort openPort = port;
     PhysicalAddress to = getPhysicalAddressFromCache(message.dest());
     Optional<Connection> connection =
-        open == null || to == null ? Optional.empty() : open.established(to);
+        openPort == null || to == null ? Optional.empty() : openPort.established(to);
     if (connection.isPresent()) {
       ByteArrayDataOutputStream out = new ByteArrayDataOutputStream(message.size() + MSG_OVERHEAD);
       Util.writeMessage(message, out, false);
@@ -164,25 +167,25 @@ public final class RaftTransport extends BasicTCP {
 
   @Override
   public void retainAll(Collection<Address> members) {
-    opened().retainAll(members, is_member);
+    requirePort().retainAll(members, is_member);
   }
 
   @Override
   public String printConnections() {
-    return opened().printConnections();
+    return requirePort().printConnections();
   }
 
   @Override
   protected @Nullable PhysicalAddress getPhysicalAddress() {
-    RaftPort open = port;
-    return open == null ? null : (PhysicalAddress) open.localAddress();
+    RaftPort openPort = port;
+    return openPort == null ? null : (PhysicalAddress) openPort.localAddress();
   }
 
-  private RaftPort opened() {
-    RaftPort open = port;
-    if (open == null) {
+  private RaftPort requirePort() {
+    RaftPort openPort = port;
+    if (openPort == null) {
       throw new IllegalStateException("the Raft port is not open yet");
     }
-    return open;
+    return openPort;
   }
 }

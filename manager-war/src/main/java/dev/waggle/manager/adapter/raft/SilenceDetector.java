@@ -34,21 +34,22 @@ public final class SilenceDetector extends FD_ALL3 {
 
   private final RaftTransport transport;
   private final VERIFY_SUSPECT2 verification;
-  private final Supplier<Duration> limit;
+  private final Supplier<Duration> silenceLimit;
   private final Map<Address, Long> silentSince = new ConcurrentHashMap<>();
   private final Map<Address, Long> sentAt = new ConcurrentHashMap<>();
 
-  SilenceDetector(RaftTransport transport, VERIFY_SUSPECT2 verification, Supplier<Duration> limit) {
+  SilenceDetector(
+      RaftTransport transport, VERIFY_SUSPECT2 verification, Supplier<Duration> silenceLimit) {
     this.transport = transport;
     this.verification = verification.setTimeout(VERIFY_MILLIS);
-    this.limit = limit;
+    this.silenceLimit = silenceLimit;
   }
 
   @Override
   protected Runnable createTimeoutChecker() {
     Runnable checker = super.createTimeoutChecker();
     return () -> {
-      verification.setTimeout(VERIFY_MILLIS * limit.get().toMillis() / getTimeout());
+      verification.setTimeout(VERIFY_MILLIS * silenceLimit.get().toMillis() / getTimeout());
       sendHeartbeats();
       checker.run();
     };
@@ -64,9 +65,9 @@ public final class SilenceDetector extends FD_ALL3 {
       all = List.copyOf(members);
     }
     // A bit over one interval, so that an idle leader's Raft heartbeats still count as recent.
-    long lately = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(interval * 7 / 6);
+    long cutoff = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(interval * 7 / 6);
     for (Address member : all) {
-      if (!member.equals(local_addr) && sentAt.getOrDefault(member, lately) - lately <= 0) {
+      if (!member.equals(local_addr) && sentAt.getOrDefault(member, cutoff) - cutoff <= 0) {
         down_prot.down(new EmptyMessage(member).putHeader(id, new HeartbeatHeader()));
         num_heartbeats_sent++;
       }
@@ -75,7 +76,7 @@ public final class SilenceDetector extends FD_ALL3 {
 
   @Override
   public @Nullable Object down(Message message) {
-    if (RaftProtocol.carries(message)) {
+    if (RaftProtocol.isReplication(message)) {
       sentAt.put(message.dest(), System.nanoTime());
     }
     return super.down(message);
@@ -89,7 +90,7 @@ public final class SilenceDetector extends FD_ALL3 {
     }
     long now = System.nanoTime();
     long since = silentSince.computeIfAbsent(member, m -> now);
-    return now - since >= limit.get().minusMillis(getTimeout()).toNanos();
+    return now - since >= silenceLimit.get().minusMillis(getTimeout()).toNanos();
   }
 
   @Override

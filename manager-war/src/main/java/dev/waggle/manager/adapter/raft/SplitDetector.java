@@ -19,10 +19,10 @@ import org.jgroups.util.TimeScheduler;
  */
 public final class SplitDetector extends MERGE3 {
   /** After a hint of a split, each of the next ten ticks searches. Later, only every tenth does. */
-  static final int TURNS = 10;
+  static final int SEARCH_TICKS = 10;
 
   private final Supplier<List<String>> voters;
-  private final AtomicLong calmTurns = new AtomicLong();
+  private final AtomicLong ticksSinceHint = new AtomicLong();
 
   SplitDetector(Supplier<List<String>> voters) {
     this.voters = voters;
@@ -34,14 +34,14 @@ public final class SplitDetector extends MERGE3 {
   @Override
   protected synchronized void startInfoSender() {
     stopInfoSender();
-    calmTurns.set(0);
-    info_sender_future = timer.scheduleWithDynamicInterval(new Turns(), false);
+    ticksSinceHint.set(0);
+    info_sender_future = timer.scheduleWithDynamicInterval(new Ticker(), false);
   }
 
-  private final class Turns implements TimeScheduler.Task {
+  private final class Ticker implements TimeScheduler.Task {
     @Override
     public void run() {
-      turn();
+      tick();
     }
 
     @Override
@@ -50,22 +50,24 @@ public final class SplitDetector extends MERGE3 {
     }
   }
 
-  void turn() {
+  void tick() {
     if (!view.getMembers().stream().map(Utils::extractRaftId).toList().containsAll(voters.get())) {
-      calmTurns.set(0);
+      ticksSinceHint.set(0);
     }
-    long calm = calmTurns.incrementAndGet();
-    if (calm < TURNS || calm % TURNS == 0) {
+    long ticks = ticksSinceHint.incrementAndGet();
+    if (ticks < SEARCH_TICKS || ticks % SEARCH_TICKS == 0) {
       sendInfo();
     }
   }
 
   /** Another view id is a hint, too: a member that was frozen may not know that it was excluded. */
   @Override
-  protected void addInfo(Address sender, ViewId its, String name, PhysicalAddress address) {
-    super.addInfo(sender, its, name, address);
+  protected void addInfo(Address sender, ViewId senderView, String name, PhysicalAddress address) {
+    super.addInfo(sender, senderView, name, address);
     View own = view;
-    if (own != null && !own.getViewId().equals(its) && calmTurns.getAndSet(0) >= TURNS) {
+    if (own != null
+        && !own.getViewId().equals(senderView)
+        && ticksSinceHint.getAndSet(0) >= SEARCH_TICKS) {
       sendInfo();
     }
   }

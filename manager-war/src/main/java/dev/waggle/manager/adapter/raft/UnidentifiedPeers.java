@@ -18,42 +18,42 @@ final class UnidentifiedPeers implements AutoCloseable {
   static final int MAX_PEERS = 32;
 
   /** In the order of arrival. */
-  private final Map<Socket, InetAddress> present = new LinkedHashMap<>();
+  private final Map<Socket, InetAddress> peers = new LinkedHashMap<>();
 
-  private final Predicate<InetAddress> known;
+  private final Predicate<InetAddress> isManager;
 
-  UnidentifiedPeers(Predicate<InetAddress> known) {
-    this.known = known;
+  UnidentifiedPeers(Predicate<InetAddress> isManager) {
+    this.isManager = isManager;
   }
 
-  synchronized void enter(Socket socket) {
-    present.put(socket, socket.getInetAddress());
-    if (present.size() > MAX_PEERS) {
-      Socket one = nextToEvict();
-      leave(one);
-      Util.close(one);
+  synchronized void add(Socket socket) {
+    peers.put(socket, socket.getInetAddress());
+    if (peers.size() > MAX_PEERS) {
+      Socket victim = nextToEvict();
+      remove(victim);
+      Util.close(victim);
     }
   }
 
   private Socket nextToEvict() {
     Map<InetAddress, Long> perAddress =
-        present.values().stream()
+        peers.values().stream()
             .collect(Collectors.groupingBy(address -> address, Collectors.counting()));
     Comparator<Map.Entry<Socket, InetAddress>> unknownFirst =
-        Comparator.comparing(entry -> known.test(entry.getValue()));
-    return present.entrySet().stream()
+        Comparator.comparing(entry -> isManager.test(entry.getValue()));
+    return peers.entrySet().stream()
         .min(unknownFirst.thenComparing(entry -> -perAddress.getOrDefault(entry.getValue(), 0L)))
         .orElseThrow()
         .getKey();
   }
 
-  synchronized void leave(Socket socket) {
-    present.remove(socket);
+  synchronized void remove(Socket socket) {
+    peers.remove(socket);
   }
 
   @Override
   public synchronized void close() {
-    present.keySet().forEach(Util::close);
-    present.clear();
+    peers.keySet().forEach(Util::close);
+    peers.clear();
   }
 }

@@ -20,7 +20,7 @@ final class AnswerStream extends OutputStream {
   private final MultivaluedMap<String, Object> headers;
   private final OutputStream out;
   private final WorkLimiter limiter;
-  private final ByteArrayOutputStream part = new ByteArrayOutputStream(1024);
+  private final ByteArrayOutputStream buffer = new ByteArrayOutputStream(1024);
   private boolean large;
 
   AnswerStream(MultivaluedMap<String, Object> headers, OutputStream out, WorkLimiter limiter) {
@@ -32,7 +32,7 @@ final class AnswerStream extends OutputStream {
   @Override
   public void write(int b) throws IOException {
     makeRoom(1);
-    part.write(b);
+    buffer.write(b);
   }
 
   @Override
@@ -41,16 +41,16 @@ final class AnswerStream extends OutputStream {
     if (length > PART_BYTES) {
       out.write(bytes, offset, length);
     } else {
-      part.write(bytes, offset, length);
+      buffer.write(bytes, offset, length);
     }
   }
 
   private void makeRoom(int length) throws IOException {
-    if (part.size() + length <= PART_BYTES) {
+    if (buffer.size() + length <= PART_BYTES) {
       return;
     }
     if (!large) {
-      if (!limiter.take()) {
+      if (!limiter.tryAcquire()) {
         throw new RejectedException(
             Rejection.unavailable("too many large responses in progress: try again in a moment"));
       }
@@ -60,14 +60,14 @@ final class AnswerStream extends OutputStream {
   }
 
   private void sendPart() throws IOException {
-    part.writeTo(out);
-    part.reset();
+    buffer.writeTo(out);
+    buffer.reset();
   }
 
   /** Sends the buffered rest of the response. */
   void end() throws IOException {
     if (!large) {
-      headers.putSingle(HttpHeaders.CONTENT_LENGTH, Integer.toString(part.size()));
+      headers.putSingle(HttpHeaders.CONTENT_LENGTH, Integer.toString(buffer.size()));
     }
     sendPart();
   }
@@ -77,7 +77,7 @@ final class AnswerStream extends OutputStream {
   public void close() {
     if (large) {
       large = false;
-      limiter.giveBack();
+      limiter.release();
     }
   }
 }

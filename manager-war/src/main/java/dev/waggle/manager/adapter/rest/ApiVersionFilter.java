@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.adapter.rest.write.Sent;
+import dev.waggle.manager.adapter.rest.write.WriteInput;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.protocol.Headers;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @PreMatching
 public final class ApiVersionFilter implements ContainerRequestFilter {
   private static final String PROPERTY = ApiVersion.class.getName();
-  private static final String NAMED = PROPERTY + ".named";
+  private static final String HAS_VERSION = PROPERTY + ".named";
 
   @Override
   public void filter(ContainerRequestContext request) {
@@ -37,12 +37,12 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
     }
     ApiVersion highest = highest(request);
     Optional<ApiVersion.Versioned> split = ApiVersion.split(path(request));
-    ApiVersion asked = split.map(ApiVersion.Versioned::version).orElse(highest);
-    request.setProperty(PROPERTY, asked);
-    request.setProperty(NAMED, split.isPresent());
-    Optional<String> refusal = asked.refusal(highest);
+    ApiVersion requested = split.map(ApiVersion.Versioned::version).orElse(highest);
+    request.setProperty(PROPERTY, requested);
+    request.setProperty(HAS_VERSION, split.isPresent());
+    Optional<String> refusal = requested.refusal(highest);
     if (refusal.isPresent()) {
-      request.abortWith(refused(asked, refusal.get()));
+      request.abortWith(refused(requested, refusal.get()));
       return;
     }
     if (request.getMethod().equals(HttpMethod.OPTIONS)) {
@@ -56,7 +56,7 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
               request
                   .getUriInfo()
                   .getRequestUriBuilder()
-                  .replacePath(below(base, versioned.path()))
+                  .replacePath(resolve(base, versioned.path()))
                   .build();
           request.setRequestUri(base, target);
         });
@@ -72,7 +72,7 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
   }
 
   /** Appends the path to the application's base, which may end with a slash. */
-  static String below(URI base, String path) {
+  static String resolve(URI base, String path) {
     String root = base.getRawPath();
     return (root.endsWith("/") ? root.substring(0, root.length() - 1) : root) + path;
   }
@@ -85,13 +85,15 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
   }
 
   /** Whether the path has an API version. Scripts that omit it expect the old formats. */
-  static boolean isNamed(HttpServletRequest request) {
-    return Boolean.TRUE.equals(request.getAttribute(NAMED));
+  static boolean hasVersion(HttpServletRequest request) {
+    return Boolean.TRUE.equals(request.getAttribute(HAS_VERSION));
   }
 
   /** Bundles a request's body with its API version and registry credentials. */
-  static Sent sent(HttpServletRequest request, byte[] body, Optional<String> registryAuth) {
-    return new Sent(Payload.owning(body), of(request), isNamed(request), registryAuth, false);
+  static WriteInput toWrite(
+      HttpServletRequest request, byte[] body, Optional<String> registryAuth) {
+    return new WriteInput(
+        Payload.owning(body), of(request), hasVersion(request), registryAuth, false);
   }
 
   /** Returns the highest API version of the client's node, which may run another release. */
@@ -107,8 +109,8 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
     return header == null || header.isEmpty() ? ApiVersion.HIGHEST : new ApiVersion(header);
   }
 
-  private static Response refused(ApiVersion asked, String message) {
-    if (asked.compareTo(ApiVersion.LOWEST) >= 0) {
+  private static Response refused(ApiVersion requested, String message) {
+    if (requested.compareTo(ApiVersion.LOWEST) >= 0) {
       return RejectionMapper.error(400, message);
     }
     return Response.status(400)

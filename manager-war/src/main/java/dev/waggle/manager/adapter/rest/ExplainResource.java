@@ -36,17 +36,17 @@ public class ExplainResource {
   @GET
   public PlacementReport explain(@PathParam("id") String id, @Context SecurityContext caller) {
     ClusterState state = proposals.read();
-    SortedMap<NodeId, ShownStatus> shown = managers.shown();
+    SortedMap<NodeId, ShownStatus> statuses = managers.liveStatuses();
     Task task = References.task(state, id).orThrow();
-    PlacementReport report = PlacementReport.of(state, task, node -> takesTasks(shown, node));
+    PlacementReport report = PlacementReport.of(state, task, node -> isReady(statuses, node));
     // An engine's error may quote the environment or the arguments.
     return caller.isUserInRole(ConsoleRole.ADMINISTRATOR.apiName())
         ? report
         : report.withErr(Texts.error(state, task));
   }
 
-  private static boolean takesTasks(SortedMap<NodeId, ShownStatus> shown, NodeId node) {
-    ShownStatus status = shown.get(node);
+  private static boolean isReady(SortedMap<NodeId, ShownStatus> statuses, NodeId node) {
+    ShownStatus status = statuses.get(node);
     return status == null || status.state() == NodeState.READY;
   }
 }

@@ -46,7 +46,7 @@ import java.util.stream.StreamSupport;
 @RestResource
 @Path(Paths.HISTORY)
 public class HistoryResource {
-  private static final BigDecimal FARTHEST = BigDecimal.valueOf(253_402_300_800L);
+  private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(253_402_300_800L);
 
   private static final int LONGEST_TEXT = 256;
 
@@ -56,7 +56,7 @@ public class HistoryResource {
 
   @Inject
   public HistoryResource(HistoryReader history, Proposals proposals) {
-    this(history, () -> known(proposals));
+    this(history, () -> localState(proposals));
   }
 
   HistoryResource(HistoryReader history, Supplier<ClusterState> state) {
@@ -77,14 +77,14 @@ public class HistoryResource {
    * @param readsSpecs whether the caller may see raw errors, which can quote a spec
    */
   Object answer(Function<String, Optional<String>> parameter, boolean readsSpecs) {
-    UnaryOperator<HistoryRow> shown = readsSpecs ? row -> row : HistoryRow::unquoted;
+    UnaryOperator<HistoryRow> redact = readsSpecs ? row -> row : HistoryRow::redacted;
     HistoryQuery query = query(parameter);
-    Optional<String> by = parameter.apply("by").map(value -> part("by", value));
-    Optional<String> text = parameter.apply("text").map(value -> part("text", value));
+    Optional<String> by = parameter.apply("by").map(value -> checkLength("by", value));
+    Optional<String> text = parameter.apply("text").map(value -> checkLength("text", value));
     boolean fold = QueryFlag.strictShort("fold", parameter.apply("fold").orElse(""));
     if (!fold && by.isEmpty() && text.isEmpty()) {
       HistoryPage page = history.page(query).orThrow();
-      return new HistoryPage(page.rows().stream().map(shown).toList(), page.next());
+      return new HistoryPage(page.rows().stream().map(redact).toList(), page.next());
     }
     ClusterState now = state.get();
     Stories stories = new Stories(now, by, text, query.type(), query.limit());
@@ -94,22 +94,22 @@ public class HistoryResource {
         () ->
             fold
                 ? history
-                    .backwards(query.ofAnyType(), rows -> stories.folded(each(rows, shown)))
+                    .backwards(query.ofAnyType(), rows -> stories.folded(mapRows(rows, redact)))
                     .orThrow()
-                : history.backwards(query, rows -> stories.rows(each(rows, shown))).orThrow());
+                : history.backwards(query, rows -> stories.rows(mapRows(rows, redact))).orThrow());
   }
 
   /** Redacts rows before the search, whose matches would otherwise reveal the hidden text. */
-  private static Iterator<HistoryRow> each(
-      Iterator<HistoryRow> rows, UnaryOperator<HistoryRow> shown) {
+  private static Iterator<HistoryRow> mapRows(
+      Iterator<HistoryRow> rows, UnaryOperator<HistoryRow> redact) {
     return StreamSupport.stream(
             Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false)
-        .map(shown)
+        .map(redact)
         .iterator();
   }
 
   /** Returns an empty state on a node that has left its swarm, but still has the history. */
-  private static ClusterState known(Proposals proposals) {
+  private static ClusterState localState(Proposals proposals) {
     try {
       return proposals.stale();
     } catch (RejectedException noManager) {
@@ -117,7 +117,7 @@ public class HistoryResource {
     }
   }
 
-  private static String part(String name, String text) {
+  private static String checkLength(String name, String text) {
     if (text.length() > LONGEST_TEXT) {
       throw invalid(name, "use at most " + LONGEST_TEXT + " characters");
     }
@@ -148,7 +148,7 @@ public class HistoryResource {
   public static Instant time(String name, String text) {
     try {
       Instant time = OffsetDateTime.parse(text).toInstant().truncatedTo(ChronoUnit.MICROS);
-      if (Math.abs(time.getEpochSecond()) >= FARTHEST.longValue()) {
+      if (Math.abs(time.getEpochSecond()) >= MAX_SECONDS.longValue()) {
         throw invalid(name, text);
       }
       return time;
@@ -162,7 +162,7 @@ public class HistoryResource {
       throw invalid(name, text);
     }
     BigDecimal seconds = new BigDecimal(text);
-    if (seconds.compareTo(FARTHEST) >= 0) {
+    if (seconds.compareTo(MAX_SECONDS) >= 0) {
       throw invalid(name, text);
     }
     long micros = seconds.movePointRight(6).longValue();

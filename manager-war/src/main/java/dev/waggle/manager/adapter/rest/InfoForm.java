@@ -9,7 +9,7 @@ final class InfoForm {
   private InfoForm() {}
 
   /** Adds the fields that this API version has and the engine's answer lacks. */
-  static void fit(Map<String, Object> info, ApiVersion version) {
+  static void addLegacyFields(Map<String, Object> info, ApiVersion version) {
     for (String name : List.of("ContainerdCommit", "RuncCommit", "InitCommit")) {
       if (version.isBelow("1.49")
           && info.get(name) instanceof Map<?, ?> commit

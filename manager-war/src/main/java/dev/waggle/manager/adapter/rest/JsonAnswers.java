@@ -13,11 +13,11 @@ public final class JsonAnswers implements ContainerResponseFilter {
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {
     Object answer = response.getEntity();
     if (answer != null && !(answer instanceof byte[] || answer instanceof StreamingOutput)) {
-      response.setEntity(new JsonBody(plain(answer)), null, MediaType.APPLICATION_JSON_TYPE);
+      response.setEntity(new JsonBody(unwrapError(answer)), null, MediaType.APPLICATION_JSON_TYPE);
     }
   }
 
-  private static Object plain(Object answer) {
+  private static Object unwrapError(Object answer) {
     return answer instanceof RejectionMapper.ErrorAnswer error
         ? Map.of("message", error.message())
         : answer;

@@ -22,11 +22,12 @@ public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
    * The limit on concurrent large responses. Each holds a cluster state and a thread until it is
    * read. The bundled server has 64 threads; one shared with other applications may have 32.
    */
-  static final int AT_ONCE = Hosting.shared() ? 4 : 24;
+  static final int MAX_RUNNING = Hosting.shared() ? 4 : 24;
 
-  private static final int WAITING = Hosting.shared() ? 4 : 16;
+  private static final int MAX_WAITING = Hosting.shared() ? 4 : 16;
 
-  private final WorkLimiter limiter = new WorkLimiter(AT_ONCE, WAITING, Duration.ofSeconds(10));
+  private final WorkLimiter limiter =
+      new WorkLimiter(MAX_RUNNING, MAX_WAITING, Duration.ofSeconds(10));
 
   @Override
   public boolean isWriteable(

@@ -47,7 +47,7 @@ final class LogRequestCheck {
   }
 
   LogOrder ofTask(ClusterState state, String reference) {
-    Task task = TaskAnswers.filled(state, References.task(state, reference).orThrow());
+    Task task = TaskAnswers.forApi(state, References.task(state, reference).orThrow());
     return order(
         state,
         task.serviceId().orElseThrow(LogRequestCheck::noContainer),

@@ -23,7 +23,7 @@ final class ManagerNodes {
   }
 
   /** Returns the node with its manager status, if it is a manager. */
-  static Node answered(Node node, ManagerView view) {
+  static Node withManagerStatus(Node node, ManagerView view) {
     if (!isMember(node)) {
       return node;
     }

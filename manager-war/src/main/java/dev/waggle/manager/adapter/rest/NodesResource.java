@@ -36,20 +36,20 @@ public class NodesResource {
   @GET
   public List<Node> list(@QueryParam("filters") @DefaultValue("") String filters) {
     return NodeList.of(proposals.read(), FilterParameter.parse(filters)).orThrow().stream()
-        .map(this::answered)
+        .map(this::toApi)
         .toList();
   }
 
   @GET
   @Path("{id}")
   public Node inspect(@PathParam("id") String id) {
-    return answered(References.node(proposals.read(), id).orThrow());
+    return toApi(References.node(proposals.read(), id).orThrow());
   }
 
-  private Node answered(Node node) {
-    ShownStatus shown = managers.shown().get(node.id());
-    Node seen = shown == null ? node : node.withStatus(shown.over(node.status()));
-    return ManagerNodes.answered(seen, managers);
+  private Node toApi(Node node) {
+    ShownStatus live = managers.liveStatuses().get(node.id());
+    Node current = live == null ? node : node.withStatus(live.applyTo(node.status()));
+    return ManagerNodes.withManagerStatus(current, managers);
   }
 
   @POST
@@ -59,7 +59,7 @@ public class NodesResource {
       @QueryParam("version") @DefaultValue("") String version,
       byte[] body) {
     proposals.submit(NodeWrite.update(id, version, body, managers::log));
-    return ObjectWarnings.added(
+    return ObjectWarnings.addTo(
         EmptyAnswer.ok(), ObjectWarnings.unknown(RequestBody.decode(body, NodeSpec.class)));
   }
 

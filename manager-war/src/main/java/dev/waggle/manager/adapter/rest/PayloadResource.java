@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
-import dev.waggle.manager.adapter.rest.write.Sent;
+import dev.waggle.manager.adapter.rest.write.WriteInput;
 import dev.waggle.manager.core.state.decision.Proposals;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
@@ -38,18 +38,18 @@ public abstract class PayloadResource {
   @POST
   @Path("create")
   public Response create(@Context HttpServletRequest request, byte[] body) {
-    Sent sent = ApiVersionFilter.sent(request, body, Optional.empty());
+    WriteInput input = ApiVersionFilter.toWrite(request, body, Optional.empty());
     List<String> warnings = new ArrayList<>();
     Object id =
         proposals.submit(
             write.create(
-                sent,
+                input,
                 driver -> {
                   requireDriver(driver);
                   warnings.addAll(driverWarnings());
                 }));
     warnings.addAll(write.warnings(body));
-    return ObjectWarnings.added(
+    return ObjectWarnings.addTo(
         Response.status(201).entity(Map.of("ID", id.toString())).build(), warnings);
   }
 
@@ -60,7 +60,7 @@ public abstract class PayloadResource {
       @QueryParam("version") @DefaultValue("") String version,
       byte[] body) {
     proposals.submit(write.update(id, version, body, this::requireDriver));
-    return ObjectWarnings.added(EmptyAnswer.ok(), write.warnings(body));
+    return ObjectWarnings.addTo(EmptyAnswer.ok(), write.warnings(body));
   }
 
   @DELETE

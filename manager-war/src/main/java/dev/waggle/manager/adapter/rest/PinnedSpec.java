@@ -32,26 +32,26 @@ public record PinnedSpec(ServiceSpec spec, @Nullable List<String> warnings) {
    * @param digests looks up {@code name:tag}; not called for an invalid or pinned spec
    */
   static PinnedSpec of(
-      ServiceSpec sent, String stored, Function<String, Optional<String>> digests) {
-    TaskSpec task = sent.taskTemplateOrEmpty();
+      ServiceSpec original, String stored, Function<String, Optional<String>> digests) {
+    TaskSpec task = original.taskTemplateOrEmpty();
     String image = task.containerSpec().map(ContainerSpec::imageOrEmpty).orElse("");
     if (image.equals(stored)
         || image.contains("@")
         || image.startsWith("sha256:")
-        || SpecValidator.service(sent).isPresent()) {
-      return new PinnedSpec(sent, null);
+        || SpecValidator.service(original).isPresent()) {
+      return new PinnedSpec(original, null);
     }
     String tagged = image.lastIndexOf(':') > image.lastIndexOf('/') ? image : image + ":latest";
     Optional<String> pinned =
         digests
             .apply(tagged)
             .map(digest -> tagged + "@" + digest)
-            .or(() -> Optional.of(stored).filter(known -> known.startsWith(tagged + "@")));
+            .or(() -> Optional.of(stored).filter(it -> it.startsWith(tagged + "@")));
     if (pinned.isEmpty()) {
-      return new PinnedSpec(sent, List.of(UNPINNED.formatted(image)));
+      return new PinnedSpec(original, List.of(UNPINNED.formatted(image)));
     }
     TaskSpec changed =
         task.withContainerSpec(task.containerSpec().map(container -> container.withImage(pinned)));
-    return new PinnedSpec(sent.withTaskTemplate(Optional.of(changed)), null);
+    return new PinnedSpec(original.withTaskTemplate(Optional.of(changed)), null);
   }
 }

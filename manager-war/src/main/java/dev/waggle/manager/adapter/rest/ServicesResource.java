@@ -2,8 +2,8 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.list.ServiceForms;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
-import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.manager.adapter.rest.write.ServiceWrite;
+import dev.waggle.manager.adapter.rest.write.WriteInput;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
@@ -56,10 +56,10 @@ public class ServicesResource {
       @QueryParam("filters") @DefaultValue("") String filters,
       @QueryParam("status") @DefaultValue("") String status) {
     ApiVersion version = ApiVersionFilter.of(request);
-    boolean counted = !version.isBelow("1.41") && QueryFlag.strict("status", status);
+    boolean withStatus = !version.isBelow("1.41") && QueryFlag.strict("status", status);
     ClusterState state = proposals.read();
     List<Service> stored = ServiceList.of(state, FilterParameter.parse(filters)).orThrow();
-    return forms.list(state, stored, version, counted);
+    return forms.list(state, stored, version, withStatus);
   }
 
   @GET
@@ -68,10 +68,10 @@ public class ServicesResource {
       @Context HttpServletRequest request,
       @PathParam("id") String id,
       @QueryParam("insertDefaults") @DefaultValue("") String insertDefaults) {
-    boolean filled = QueryFlag.strict("insertDefaults", insertDefaults);
+    boolean withDefaults = QueryFlag.strict("insertDefaults", insertDefaults);
     Service stored = References.service(proposals.read(), id).orThrow();
-    Service service = ServiceForms.shown(stored, ApiVersionFilter.of(request));
-    return filled ? service.withSpec(SpecDefaults.service(service.spec())) : service;
+    Service service = ServiceForms.toApi(stored, ApiVersionFilter.of(request));
+    return withDefaults ? service.withSpec(SpecDefaults.service(service.spec())) : service;
   }
 
   @GET
@@ -89,12 +89,14 @@ public class ServicesResource {
       @Context HttpServletRequest request,
       @HeaderParam("X-Registry-Auth") @Nullable String registryAuth,
       byte[] body) {
-    Sent sent = ApiVersionFilter.sent(request, body, Optional.ofNullable(registryAuth));
-    ServiceWrite write = ServiceWrite.create(sent, pinning(request));
+    WriteInput input = ApiVersionFilter.toWrite(request, body, Optional.ofNullable(registryAuth));
+    ServiceWrite write = ServiceWrite.create(input, pinning(request));
     ServiceId id = proposals.submit(write.command());
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
     answer.put("ID", id.value());
-    answer.put("Warnings", write.warning(ofStored(id, write)).warning(rehearsal()).warnings());
+    answer.put(
+        "Warnings",
+        write.addWarnings(storedWarnings(id, write)).addWarnings(rehearsalNotice()).warnings());
     return Response.status(201).entity(answer).build();
   }
 
@@ -108,17 +110,22 @@ public class ServicesResource {
       @QueryParam("registryAuthFrom") @DefaultValue("") String registryAuthFrom,
       @HeaderParam("X-Registry-Auth") @Nullable String registryAuth,
       byte[] body) {
-    Sent sent = ApiVersionFilter.sent(request, body, Optional.ofNullable(registryAuth));
+    WriteInput input = ApiVersionFilter.toWrite(request, body, Optional.ofNullable(registryAuth));
     ServiceWrite.Options options = new ServiceWrite.Options(version, rollback, registryAuthFrom);
-    ServiceWrite write = ServiceWrite.update(id, options, sent, pinning(request));
+    ServiceWrite write = ServiceWrite.update(id, options, input, pinning(request));
     ServiceId updated = proposals.submit(write.command());
 
     Map<String, @Nullable Object> answer = new LinkedHashMap<>();
-    answer.put("Warnings", write.warning(ofStored(updated, write)).warning(rehearsal()).warnings());
+    answer.put(
+        "Warnings",
+        write
+            .addWarnings(storedWarnings(updated, write))
+            .addWarnings(rehearsalNotice())
+            .warnings());
     return answer;
   }
 
-  private List<String> ofStored(ServiceId id, ServiceWrite write) {
+  private List<String> storedWarnings(ServiceId id, ServiceWrite write) {
     ClusterState state = proposals.stale();
     return state.services().get(id).stream()
         .flatMap(
@@ -129,7 +136,7 @@ public class ServicesResource {
         .toList();
   }
 
-  private List<String> rehearsal() {
+  private List<String> rehearsalNotice() {
     return Rehearsals.notice(proposals.stale()).stream().toList();
   }
 

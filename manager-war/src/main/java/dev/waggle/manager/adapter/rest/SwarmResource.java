@@ -61,15 +61,15 @@ public class SwarmResource {
   @POST
   @Path("init")
   public Response init(@Context HttpServletRequest request, byte[] body) {
-    SwarmInitRequest sent = RequestBody.decode(body, SwarmInitRequest.class);
-    SwarmInitRequest asked = OlderApi.request(sent, ApiVersionFilter.of(request).minor());
-    String id = membership.init(asked).value();
+    SwarmInitRequest original = RequestBody.decode(body, SwarmInitRequest.class);
+    SwarmInitRequest effective = OlderApi.request(original, ApiVersionFilter.of(request).minor());
+    String id = membership.init(effective).value();
     byte[] text = ('"' + id + "\"\n").getBytes(StandardCharsets.US_ASCII);
-    return ObjectWarnings.added(
+    return ObjectWarnings.addTo(
         Response.ok(text, MediaType.APPLICATION_JSON_TYPE)
             .header(HttpHeaders.CONTENT_LENGTH, Integer.toString(text.length))
             .build(),
-        ObjectWarnings.init(sent, asked));
+        ObjectWarnings.init(original, effective));
   }
 
   @POST
@@ -103,9 +103,9 @@ public class SwarmResource {
             QueryFlag.strictShort("rotateManagerUnlockKey", rotateUnlockKey));
     Command<ClusterId> update = ClusterCommands.update(index, spec, rotation);
     Cluster before = inspect();
-    proposals.submit(RootCommands.rotating(update, before, index, spec, roots));
+    proposals.submit(RootCommands.withRotation(update, before, index, spec, roots));
     membership.awaitSealed();
-    return ObjectWarnings.added(EmptyAnswer.ok(), ObjectWarnings.swarm(spec, before.spec()));
+    return ObjectWarnings.addTo(EmptyAnswer.ok(), ObjectWarnings.swarm(spec, before.spec()));
   }
 
   /** Returns the unlock key; an empty string without autolock, as in Docker. */
@@ -113,7 +113,7 @@ public class SwarmResource {
   @Path("unlockkey")
   public Map<String, String> unlockKey() {
     Optional<String> key = inspect().bookkeeping().unlockKey();
-    key.ifPresent(membership::handedOut);
+    key.ifPresent(membership::onKeyFetched);
     return Map.of("UnlockKey", key.orElse(""));
   }
 

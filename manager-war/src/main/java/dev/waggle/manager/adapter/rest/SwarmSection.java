@@ -87,10 +87,10 @@ public class SwarmSection {
     }
     QuorumMargin.warning(state, view.log()).ifPresent(warning -> warn(section, warning));
     RestoreHold.warning(state).ifPresent(warning -> warn(section, warning));
-    Map<NodeId, ShownStatus> others = new TreeMap<>(view.shown());
+    Map<NodeId, ShownStatus> others = new TreeMap<>(view.liveStatuses());
     view.leaderNode().ifPresent(others::remove); // the leader has a separate warning
-    RefusedCalls.reported(others).ifPresent(warning -> warn(section, warning));
-    ImageCleanup.warnings(state, views.shown()).forEach(warning -> warn(section, warning));
+    RefusedCalls.firstWarning(others).ifPresent(warning -> warn(section, warning));
+    ImageCleanup.warnings(state, views.liveStatuses()).forEach(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
     PolicyWarnings.of(state, Instant.now()).forEach(warning -> warn(section, warning));

@@ -131,18 +131,18 @@ public class SystemResource {
   @Path("info")
   public Map<String, Object> info(@Context HttpServletRequest request) {
     Map<String, Object> info = engine.info();
-    if (ApiVersionFilter.isNamed(request)) {
-      InfoForm.fit(info, ApiVersionFilter.of(request));
+    if (ApiVersionFilter.hasVersion(request)) {
+      InfoForm.addLegacyFields(info, ApiVersionFilter.of(request));
     }
     info.put("ServerVersion", EngineVersion.TEXT);
     info.put("ExperimentalBuild", false);
     Map<String, @Nullable Object> section = swarm.describe();
     info.put("Swarm", section);
-    List<String> ofDrivers =
+    List<String> driverWarnings =
         engine.secretDrivers().warnings().stream().map("WARNING: "::concat).toList();
     List<Object> warnings =
-        Stream.of(info.get("Warnings"), section.get("Warnings"), ofDrivers)
-            .flatMap(some -> some instanceof List<?> all ? all.stream() : Stream.empty())
+        Stream.of(info.get("Warnings"), section.get("Warnings"), driverWarnings)
+            .flatMap(value -> value instanceof List<?> all ? all.stream() : Stream.empty())
             .<Object>map(warning -> warning)
             .toList();
     info.put("Warnings", warnings.isEmpty() ? null : warnings);

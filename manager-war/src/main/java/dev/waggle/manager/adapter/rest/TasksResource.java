@@ -25,7 +25,7 @@ import java.util.List;
 @Path("/tasks")
 public class TasksResource {
   private final Proposals proposals;
-  private final JsonCache listed = new JsonCache();
+  private final JsonCache jsonCache = new JsonCache();
 
   @Inject
   public TasksResource(Proposals proposals) {
@@ -36,17 +36,17 @@ public class TasksResource {
   public List<Task> list(@QueryParam("filters") @DefaultValue("") String filters) {
     ClusterState state = proposals.read();
     return new CachedList<>(
-        listed,
+        jsonCache,
         TaskList.of(state, FilterParameter.parse(filters)).orThrow(),
         task -> TaskAnswers.template(state, task),
-        TaskAnswers::filled);
+        TaskAnswers::forApi);
   }
 
   @GET
   @Path("{id}")
   public Task inspect(@PathParam("id") String id) {
     ClusterState state = proposals.read();
-    return TaskAnswers.filled(state, References.task(state, id).orThrow());
+    return TaskAnswers.forApi(state, References.task(state, id).orThrow());
   }
 
   @GET

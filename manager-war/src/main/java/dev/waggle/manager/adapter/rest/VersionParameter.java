@@ -12,15 +12,15 @@ public final class VersionParameter {
   /**
    * The version's index as an unsigned 64-bit number.
    *
-   * @param what {@code service}, {@code node} or {@code swarm}
+   * @param kind {@code service}, {@code node} or {@code swarm}
    */
-  public static long parse(String what, String value) {
+  public static long parse(String kind, String value) {
     return number(value)
         .orElseThrow(
             () ->
                 refused(
                     "invalid "
-                        + what
+                        + kind
                         + " version '"
                         + value
                         + "': strconv.ParseUint: parsing "
@@ -30,8 +30,8 @@ public final class VersionParameter {
   }
 
   /** Like {@link #parse}, with Docker's shorter error message for secrets and configs. */
-  public static long parseShort(String what, String value) {
-    return number(value).orElseThrow(() -> refused("invalid " + what + " version"));
+  public static long parseShort(String kind, String value) {
+    return number(value).orElseThrow(() -> refused("invalid " + kind + " version"));
   }
 
   private static RejectedException refused(String message) {

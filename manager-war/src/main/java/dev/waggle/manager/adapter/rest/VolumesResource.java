@@ -37,7 +37,7 @@ import java.util.Optional;
 @RestResource
 @Path(Paths.VOLUMES)
 public class VolumesResource {
-  private static final String ONE = "{name:.+}";
+  private static final String BY_NAME = "{name:.+}";
   private static final DateTimeFormatter GO_TIME =
       new DateTimeFormatterBuilder()
           .appendPattern("uuuu-MM-dd HH:mm:ss")
@@ -59,14 +59,14 @@ public class VolumesResource {
   public List<VolumeInspect> list(@QueryParam("filters") @DefaultValue("") String filters) {
     ClusterState state = proposals.read();
     return VolumeList.of(state, FilterParameter.parse(filters)).stream()
-        .map(volume -> shown(state, volume))
+        .map(volume -> toApi(state, volume))
         .toList();
   }
 
   @GET
-  @Path(ONE)
+  @Path(BY_NAME)
   public VolumeInspect inspect(@PathParam("name") String name) {
-    return shown(proposals.read(), name);
+    return toApi(proposals.read(), name);
   }
 
   @POST
@@ -74,11 +74,11 @@ public class VolumesResource {
     VolumeId id =
         proposals.submit(
             VolumeCommands.create(RequestBody.decode(body, VolumeCreateRequest.class)));
-    return Response.status(201).entity(shown(proposals.stale(), id.value())).build();
+    return Response.status(201).entity(toApi(proposals.stale(), id.value())).build();
   }
 
   @PUT
-  @Path(ONE)
+  @Path(BY_NAME)
   public Response update(
       @PathParam("name") String name,
       @QueryParam("version") @DefaultValue("") String version,
@@ -92,22 +92,22 @@ public class VolumesResource {
   }
 
   @DELETE
-  @Path(ONE)
+  @Path(BY_NAME)
   public Response remove(
       @PathParam("name") String name, @QueryParam("force") @DefaultValue("") String force) {
     proposals.submit(
-        QueryFlag.loose(force) ? VolumeCommands.forget(name) : VolumeCommands.remove(name));
+        QueryFlag.loose(force) ? VolumeCommands.forceRemove(name) : VolumeCommands.remove(name));
     return Response.noContent().build();
   }
 
-  private static VolumeInspect shown(ClusterState state, String reference) {
-    return shown(state, References.volume(state, reference).orThrow());
+  private static VolumeInspect toApi(ClusterState state, String reference) {
+    return toApi(state, References.volume(state, reference).orThrow());
   }
 
-  private static VolumeInspect shown(ClusterState state, Volume volume) {
+  private static VolumeInspect toApi(ClusterState state, Volume volume) {
     Optional<Driver> driver = volume.bookkeeping().driver();
     List<VolumePublishStatus> statuses =
-        volume.publications().stream().map(Publication::shown).toList();
+        volume.publications().stream().map(Publication::toStatus).toList();
     return new VolumeInspect(
         Optional.of(volume.withPublishStatus(Optional.of(statuses).filter(all -> !all.isEmpty()))),
         GO_TIME.format(volume.createdAt()),

@@ -51,12 +51,12 @@ public final class CaOrder {
   /**
    * @throws GeneralSecurityException if the request is unusable
    */
-  public static CaOrder node(String request, Identity who) throws GeneralSecurityException {
-    requirePlain(request);
-    return node(request, who, List.of());
+  public static CaOrder node(String request, Identity identity) throws GeneralSecurityException {
+    requireKeyOnly(request);
+    return node(request, identity, List.of());
   }
 
-  private static void requirePlain(String request) throws GeneralSecurityException {
+  private static void requireKeyOnly(String request) throws GeneralSecurityException {
     PKCS10CertificationRequest parsed = Pem.request(request);
     // The CA may copy subject and extensions, and a requester must not choose its names or rights.
     require(
@@ -65,34 +65,36 @@ public final class CaOrder {
   }
 
   /** Creates an order for a locally generated key, whose request needs no validation. */
-  public static CaOrder own(NodeKey key, Identity who, List<String> hosts) {
+  public static CaOrder forOwnKey(NodeKey key, Identity identity, List<String> hosts) {
     try {
-      return node(key.request(), who, hosts);
+      return node(key.request(), identity, hosts);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this node's own certificate request is unusable", e);
     }
   }
 
   /** Creates an order that tests a CA. It names no real node, and its key is discarded. */
-  static CaOrder trial(ClusterId cluster) {
-    return own(
+  static CaOrder forProbe(ClusterId cluster) {
+    return forOwnKey(
         NodeKey.generate(),
         new Identity(new NodeId("0".repeat(25)), Role.WORKER, cluster),
         List.of());
   }
 
-  private static CaOrder node(String request, Identity who, List<String> further)
+  private static CaOrder node(String request, Identity identity, List<String> extraHosts)
       throws GeneralSecurityException {
     List<String> hosts =
         Stream.concat(
-                CertificateAuthority.hosts(who).stream(),
-                further.stream().filter(ClusterPortTls::isHost))
+                CertificateAuthority.hosts(identity).stream(),
+                extraHosts.stream().filter(ClusterPortTls::isHost))
             .distinct()
             .toList();
     return leaf(
         request,
         new Subject(
-            who.nodeId().value(), Identity.organizationalUnit(who.role()), who.clusterId().value()),
+            identity.nodeId().value(),
+            Identity.organizationalUnit(identity.role()),
+            identity.clusterId().value()),
         hosts,
         List.of(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth));
   }
@@ -102,7 +104,7 @@ public final class CaOrder {
    */
   public static CaOrder client(String request, PublicKey key, String name, ClusterId cluster)
       throws GeneralSecurityException {
-    requirePlain(request);
+    requireKeyOnly(request);
     // With a subject alternative name present, no program treats the client's CN as a host name.
     CaOrder order =
         leaf(
@@ -115,14 +117,14 @@ public final class CaOrder {
   }
 
   private record Subject(String name, String unit, String organization) {
-    boolean isOf(X500Name shown) {
-      return has(shown, BCStyle.CN, name)
-          && has(shown, BCStyle.OU, unit)
-          && has(shown, BCStyle.O, organization);
+    boolean matches(X500Name actual) {
+      return has(actual, BCStyle.CN, name)
+          && has(actual, BCStyle.OU, unit)
+          && has(actual, BCStyle.O, organization);
     }
 
-    private static boolean has(X500Name shown, ASN1ObjectIdentifier type, String value) {
-      RDN[] found = shown.getRDNs(type);
+    private static boolean has(X500Name actual, ASN1ObjectIdentifier type, String value) {
+      RDN[] found = actual.getRDNs(type);
       return found.length == 1
           && !found[0].isMultiValued()
           && found[0].getFirst().getValue().toString().equals(value);
@@ -149,7 +151,7 @@ public final class CaOrder {
         (signed, now) -> {
           JcaX509CertificateHolder parts = new JcaX509CertificateHolder(signed);
           require(
-              subject.isOf(parts.getSubject()), "it has another subject: " + parts.getSubject());
+              subject.matches(parts.getSubject()), "it has another subject: " + parts.getSubject());
           require(signed.getBasicConstraints() < 0, "it is a CA certificate");
           requireUses(signed, uses);
           GeneralNames names =
@@ -211,7 +213,8 @@ public final class CaOrder {
    *
    * @throws GeneralSecurityException if the certificate does not match the order
    */
-  String checked(String answer, RootCertificate root, Instant now) throws GeneralSecurityException {
+  String validate(String answer, RootCertificate root, Instant now)
+      throws GeneralSecurityException {
     X509Certificate signed = Pem.certificates(answer).get(0);
     String pem = Pem.certificate(signed);
     require(isFor(signed.getPublicKey()), "it is for another key");
@@ -220,7 +223,9 @@ public final class CaOrder {
         NodeCertificate.isValidAt(signed, now),
         "it is valid only from %s until %s, so compare the clocks"
             .formatted(signed.getNotBefore().toInstant(), signed.getNotAfter().toInstant()));
-    require(pem.length() <= Roots.LONGEST, "it is longer than " + Roots.LONGEST + " characters");
+    require(
+        pem.length() <= Roots.MAX_PEM_LENGTH,
+        "it is longer than " + Roots.MAX_PEM_LENGTH + " characters");
     check.accept(signed, now);
     return pem;
   }

@@ -24,11 +24,11 @@ import javax.net.ssl.TrustManagerFactory;
 final class Cfssl {
   private static final int MAX_BYTES = 256 << 10;
 
-  private final Supplier<Optional<NodeCertificate>> own;
-  private final Duration limit;
-  private Optional<Client> last = Optional.empty();
+  private final Supplier<Optional<NodeCertificate>> ownCertificate;
+  private final Duration timeout;
+  private Optional<Client> cached = Optional.empty();
 
-  private record Client(String roots, Optional<NodeCertificate> shown, HttpCalls calls) {}
+  private record Client(String roots, Optional<NodeCertificate> certificate, HttpCalls calls) {}
 
   private record Answer(boolean success, Optional<Result> result, List<Fault> errors) {}
 
@@ -46,16 +46,16 @@ final class Cfssl {
   }
 
   /**
-   * @param own the TLS client certificate, if a CA asks for one
+   * @param ownCertificate the TLS client certificate, if a CA asks for one
    */
-  Cfssl(Supplier<Optional<NodeCertificate>> own, Duration limit) {
-    this.own = own;
-    this.limit = limit;
+  Cfssl(Supplier<Optional<NodeCertificate>> ownCertificate, Duration timeout) {
+    this.ownCertificate = ownCertificate;
+    this.timeout = timeout;
   }
 
   /** Sends the order, and returns the CA's certificate text without validating it. */
   String sign(ExternalRoot root, String url, CaOrder order) throws IOException {
-    HttpAnswer got =
+    HttpAnswer response =
         send(
             root,
             url,
@@ -64,22 +64,23 @@ final class Cfssl {
                 .POST(
                     HttpRequest.BodyPublishers.ofByteArray(
                         EngineJson.api().toJsonBytes(order.body()))));
-    String nonsense = "its answer (status " + got.status() + ") is not that of /api/v1/cfssl/sign";
+    String badResponse =
+        "its answer (status " + response.status() + ") is not that of /api/v1/cfssl/sign";
     try {
-      Answer answer = EngineJson.api().fromJson(got.body(), Answer.class);
-      if (got.isSuccess() && answer.success() && answer.result().isPresent()) {
+      Answer answer = EngineJson.api().fromJson(response.body(), Answer.class);
+      if (response.isSuccess() && answer.success() && answer.result().isPresent()) {
         return answer.result().get().certificate();
       }
       throw answer.errors().isEmpty()
-          ? new IOException(nonsense)
+          ? new IOException(badResponse)
           : new Refusal(answer.errors().get(0).message());
     } catch (MalformedJsonException e) {
-      throw new IOException(nonsense, e);
+      throw new IOException(badResponse, e);
     }
   }
 
   /** Whether the CA is reachable. Signs nothing: CFSSL answers the GET with 405. */
-  boolean answers(ExternalRoot root, String url) {
+  boolean isReachable(ExternalRoot root, String url) {
     try {
       return send(root, url, HttpRequest.newBuilder()).status() < 502; // 502 and up: a proxy
     } catch (IOException e) {
@@ -90,14 +91,14 @@ final class Cfssl {
   private HttpAnswer send(ExternalRoot root, String url, HttpRequest.Builder request)
       throws IOException {
     try {
-      return client(root).send(request.uri(URI.create(url)).build(), limit);
+      return client(root).send(request.uri(URI.create(url)).build(), timeout);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the request was cancelled", e);
     } catch (IllegalArgumentException e) {
       throw new IOException("expected a URL such as https://HOST:PORT/api/v1/cfssl/sign", e);
     } catch (HttpTimeoutException e) {
-      throw new IOException("no answer within " + limit.toSeconds() + " s", e);
+      throw new IOException("no answer within " + timeout.toSeconds() + " s", e);
     } catch (ConnectException e) {
       throw new IOException("cannot connect", e);
     } catch (IOException | GeneralSecurityException e) {
@@ -112,9 +113,13 @@ final class Cfssl {
 
   private synchronized HttpCalls client(ExternalRoot root)
       throws GeneralSecurityException, IOException {
-    String roots = root.pem() + root.presentPem();
-    Optional<NodeCertificate> shown = own.get();
-    if (last.filter(was -> was.roots().equals(roots) && was.shown().equals(shown)).isEmpty()) {
+    String roots = root.pem() + root.currentPem();
+    Optional<NodeCertificate> certificate = ownCertificate.get();
+    if (cached
+        .filter(
+            previous ->
+                previous.roots().equals(roots) && previous.certificate().equals(certificate))
+        .isEmpty()) {
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);
       for (X509Certificate one : Pem.certificates(roots)) {
@@ -124,19 +129,19 @@ final class Cfssl {
       trust.init(store);
       SSLContext tls =
           ReloadableTls.context(
-              shown.stream().map(SwappableKey::new).toArray(KeyManager[]::new),
+              certificate.stream().map(SwappableKey::new).toArray(KeyManager[]::new),
               trust.getTrustManagers()[0]);
-      last =
+      cached =
           Optional.of(
               new Client(
                   roots,
-                  shown,
+                  certificate,
                   new HttpCalls(
                       Optional.of(tls),
-                      limit,
+                      timeout,
                       MAX_BYTES,
                       List.of(ReloadableTls.PROTOCOL, "TLSv1.2"))));
     }
-    return last.orElseThrow().calls();
+    return cached.orElseThrow().calls();
   }
 }

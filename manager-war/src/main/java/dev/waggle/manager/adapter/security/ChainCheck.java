@@ -14,7 +14,7 @@ import java.util.List;
 /** The check that a certificate chain leads to the swarm's root. */
 final class ChainCheck {
   /** The longest chain: node, two cross-signed roots if rotations overlap, and root. */
-  private static final int LONGEST = 4;
+  private static final int MAX_CHAIN_LENGTH = 4;
 
   private ChainCheck() {}
 
@@ -24,7 +24,7 @@ final class ChainCheck {
    */
   static void requireTrusted(RootCertificate root, List<X509Certificate> chain, Instant when)
       throws CertificateException {
-    if (chain.isEmpty() || chain.size() > LONGEST) {
+    if (chain.isEmpty() || chain.size() > MAX_CHAIN_LENGTH) {
       throw new CertificateException(
           "invalid certificate chain of " + chain.size() + " certificates");
     }
@@ -32,7 +32,8 @@ final class ChainCheck {
       PKIXParameters parameters = new PKIXParameters(root.anchors());
       parameters.setRevocationEnabled(false);
       parameters.setDate(Date.from(when));
-      CertPath path = CertificateFactory.getInstance("X.509").generateCertPath(root.below(chain));
+      CertPath path =
+          CertificateFactory.getInstance("X.509").generateCertPath(root.withoutRoots(chain));
       CertPathValidator.getInstance("PKIX").validate(path, parameters);
     } catch (GeneralSecurityException e) {
       throw new CertificateException(

@@ -68,8 +68,8 @@ public final class ClientCertificates {
   }
 
   /** Whether the certificate's only OU is that of clients. The signature is not checked. */
-  static boolean isClientCertificate(X509Certificate shown) {
-    RDN[] units = subject(shown).getRDNs(BCStyle.OU);
+  static boolean isClientCertificate(X509Certificate certificate) {
+    RDN[] units = subject(certificate).getRDNs(BCStyle.OU);
     return units.length == 1
         && !units[0].isMultiValued()
         && IETFUtils.valueToString(units[0].getFirst().getValue()).equals(RemoteClient.UNIT);

@@ -47,17 +47,17 @@ public record ClusterPortTls(
    * @throws GeneralSecurityException if none of the roots has signed the manager's certificate
    */
   public SSLContext context(InstantSource clock) throws GeneralSecurityException {
-    return new ReloadableTls(named(), clock)
+    return new ReloadableTls(withHostNames(), clock)
         .clusterPortContext(
-            shown ->
-                ClientCertificates.isClientCertificate(shown)
-                    && ClientCertificates.signer(shown, roots).isPresent());
+            peerCert ->
+                ClientCertificates.isClientCertificate(peerCert)
+                    && ClientCertificates.signer(peerCert, roots).isPresent());
   }
 
-  NodeCertificate named() throws GeneralSecurityException {
-    X509Certificate plain = own.chain().get(0);
+  NodeCertificate withHostNames() throws GeneralSecurityException {
+    X509Certificate leaf = own.chain().get(0);
     ClientRules.Root root =
-        ClientCertificates.signer(plain, roots)
+        ClientCertificates.signer(leaf, roots)
             .orElseThrow(
                 () ->
                     new GeneralSecurityException(
@@ -66,19 +66,19 @@ public record ClusterPortTls(
       return own;
     }
     try {
-      X509CertificateHolder was = new X509CertificateHolder(plain.getEncoded());
+      X509CertificateHolder original = new X509CertificateHolder(leaf.getEncoded());
       X509v3CertificateBuilder next =
           CertificateAuthority.builder(
-              was.getIssuer(),
-              was.getSubject(),
+              original.getIssuer(),
+              original.getSubject(),
               own.validUntil(),
               own.validFrom().plus(CertificateAuthority.BACK_DATED),
-              plain.getPublicKey(),
+              leaf.getPublicKey(),
               new SecureRandom());
-      for (ASN1ObjectIdentifier extension : was.getExtensions().getExtensionOIDs()) {
-        next.addExtension(was.getExtension(extension));
+      for (ASN1ObjectIdentifier extension : original.getExtensions().getExtensionOIDs()) {
+        next.addExtension(original.getExtension(extension));
       }
-      next.replaceExtension(Extension.subjectAlternativeName, false, names(was));
+      next.replaceExtension(Extension.subjectAlternativeName, false, names(original));
       return own.withLeaf(CertificateAuthority.signed(next, Pem.privateKey(root.key())));
     } catch (IOException | IllegalArgumentException e) {
       throw new GeneralSecurityException(
@@ -86,9 +86,9 @@ public record ClusterPortTls(
     }
   }
 
-  private GeneralNames names(X509CertificateHolder was) {
+  private GeneralNames names(X509CertificateHolder original) {
     GeneralName[] before =
-        GeneralNames.fromExtensions(was.getExtensions(), Extension.subjectAlternativeName)
+        GeneralNames.fromExtensions(original.getExtensions(), Extension.subjectAlternativeName)
             .getNames();
     Stream<GeneralName> added =
         hosts.stream().filter(ClusterPortTls::isHost).map(ClusterPortTls::name);

@@ -43,30 +43,33 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
   /**
    * Uses the manager's own certificate, with its host names.
    *
-   * @param before the certificate served last. It is reused if it is equivalent, because a
+   * @param previousPem the certificate served last. It is reused if it is equivalent, because a
    *     browser's security exception holds for one certificate only
    * @throws GeneralSecurityException if the swarm's root has not signed the manager's certificate
    */
-  public static ConsoleTls of(ClusterPortTls named, Optional<String> before)
+  public static ConsoleTls of(ClusterPortTls portTls, Optional<String> previousPem)
       throws GeneralSecurityException {
-    NodeCertificate fresh = named.named();
+    NodeCertificate fresh = portTls.withHostNames();
     X509Certificate first = fresh.chain().get(0);
-    NodeCertificate shown =
-        before.flatMap(pem -> twin(pem, first, named)).map(fresh::withLeaf).orElse(fresh);
-    return of(shown.chain(), shown.key());
+    NodeCertificate chosen =
+        previousPem
+            .flatMap(pem -> ifEquivalent(pem, first, portTls))
+            .map(fresh::withLeaf)
+            .orElse(fresh);
+    return of(chosen.chain(), chosen.key());
   }
 
-  private static Optional<X509Certificate> twin(
-      String pem, X509Certificate fresh, ClusterPortTls named) {
+  private static Optional<X509Certificate> ifEquivalent(
+      String pem, X509Certificate fresh, ClusterPortTls portTls) {
     try {
-      X509Certificate kept = Pem.certificates(pem).get(0);
+      X509Certificate previous = Pem.certificates(pem).get(0);
       boolean same =
-          Arrays.equals(kept.getPublicKey().getEncoded(), fresh.getPublicKey().getEncoded())
-              && kept.getNotAfter().toInstant().equals(fresh.getNotAfter().toInstant())
-              && List.copyOf(fresh.getSubjectAlternativeNames()).equals(names(kept))
-              && ClientCertificates.signer(kept, named.roots())
-                  .equals(ClientCertificates.signer(fresh, named.roots()));
-      return same ? Optional.of(kept) : Optional.empty();
+          Arrays.equals(previous.getPublicKey().getEncoded(), fresh.getPublicKey().getEncoded())
+              && previous.getNotAfter().toInstant().equals(fresh.getNotAfter().toInstant())
+              && List.copyOf(fresh.getSubjectAlternativeNames()).equals(names(previous))
+              && ClientCertificates.signer(previous, portTls.roots())
+                  .equals(ClientCertificates.signer(fresh, portTls.roots()));
+      return same ? Optional.of(previous) : Optional.empty();
     } catch (GeneralSecurityException damaged) {
       return Optional.empty();
     }
@@ -87,31 +90,31 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
     Signature signing = Signature.getInstance(algorithm);
     signing.initSign(key);
     byte[] signature = signing.sign();
-    boolean fits;
+    boolean matches;
     try {
       Signature checking = Signature.getInstance(algorithm);
       checking.initVerify(certificate.getPublicKey());
-      fits = checking.verify(signature);
+      matches = checking.verify(signature);
     } catch (GeneralSecurityException ofAnotherKind) {
-      fits = false;
+      matches = false;
     }
-    if (!fits) {
+    if (!matches) {
       throw new GeneralSecurityException("the key does not belong to the first certificate");
     }
   }
 
   private static ConsoleTls of(List<X509Certificate> chain, PrivateKey key)
       throws GeneralSecurityException {
-    char[] none = new char[0];
+    char[] noPassword = new char[0];
     KeyStore store = KeyStore.getInstance("PKCS12");
     try {
-      store.load(null, none);
+      store.load(null, noPassword);
     } catch (IOException e) {
       throw new GeneralSecurityException("cannot create a key store in memory", e);
     }
-    store.setKeyEntry("console", key, none, chain.toArray(Certificate[]::new));
+    store.setKeyEntry("console", key, noPassword, chain.toArray(Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, none);
+    keys.init(store, noPassword);
     SSLContext context = SSLContext.getInstance(ReloadableTls.PROTOCOL);
     context.init(keys.getKeyManagers(), new TrustManager[0], null);
     byte[] digest = MessageDigest.getInstance("SHA-256").digest(chain.get(0).getEncoded());

@@ -9,18 +9,18 @@ import java.util.Optional;
  * A root and the external CAs that sign for it.
  *
  * @param urls in the order of the settings; may be empty
- * @param presentPem the current root. As in Docker, it may also sign the CAs' TLS certificates
+ * @param currentPem the current root. As in Docker, it may also sign the CAs' TLS certificates
  */
-public record ExternalRoot(String pem, List<String> urls, String presentPem) {
-  public static ExternalRoot of(String pem, CaConfig settings, String presentPem) {
+public record ExternalRoot(String pem, List<String> urls, String currentPem) {
+  public static ExternalRoot of(String pem, CaConfig settings, String currentPem) {
     return new ExternalRoot(
         pem,
         settings.externalCas().orElse(List.of()).stream()
-            .filter(ca -> ca.signsFor(pem, presentPem))
+            .filter(ca -> ca.signsFor(pem, currentPem))
             .flatMap(ca -> ca.url().stream())
             .distinct()
             .toList(),
-        presentPem);
+        currentPem);
   }
 
   public static ExternalRoot of(String pem, Cluster cluster) {
@@ -34,7 +34,7 @@ public record ExternalRoot(String pem, List<String> urls, String presentPem) {
         .filter(root -> !root.urls().isEmpty());
   }
 
-  public ExternalRoot at(List<String> others) {
-    return new ExternalRoot(pem, others, presentPem);
+  public ExternalRoot withUrls(List<String> others) {
+    return new ExternalRoot(pem, others, currentPem);
   }
 }

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 public final class ExternalSigner {
   private static final Logger LOG = System.getLogger(ExternalSigner.class.getName());
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int LONGEST_REASON = 300;
 
   /** The limit on node requests that wait for a CA at once. Each holds an API thread. */
@@ -44,7 +44,7 @@ public final class ExternalSigner {
    * @param own this node's certificate, if it has one
    */
   public ExternalSigner(Supplier<Optional<NodeCertificate>> own, InstantSource clock) {
-    this(new Cfssl(own, LIMIT), clock);
+    this(new Cfssl(own, TIMEOUT), clock);
   }
 
   ExternalSigner(Cfssl cfssl, InstantSource clock) {
@@ -58,7 +58,7 @@ public final class ExternalSigner {
    * @throws RejectedException 503, with each CA's reason
    */
   public String sign(ExternalRoot root, CaOrder order) {
-    return first(root, url -> ask(root, url, order));
+    return tryEachCa(root, url -> signAt(root, url, order));
   }
 
   /** Like {@link #sign}, but limits concurrency: to one request while all CAs are failing. */
@@ -75,7 +75,7 @@ public final class ExternalSigner {
       throw unavailable("the request was cancelled");
     }
     try {
-      return first(root, url -> askForNode(root, url, order, cluster));
+      return tryEachCa(root, url -> signAndTrack(root, url, order, cluster));
     } finally {
       permits.release(needed);
     }
@@ -85,8 +85,8 @@ public final class ExternalSigner {
   public void probe(ExternalRoot root, ClusterId cluster) {
     faults.keySet().retainAll(root.urls());
     for (String url : root.urls()) {
-      if (faults.containsKey(url) || !cfssl.answers(root, url)) {
-        tryOut(root, url, cluster);
+      if (faults.containsKey(url) || !cfssl.isReachable(root, url)) {
+        sendTestOrder(root, url, cluster);
       }
     }
   }
@@ -102,16 +102,16 @@ public final class ExternalSigner {
   }
 
   private interface Attempt {
-    String at(String url) throws IOException;
+    String run(String url) throws IOException;
   }
 
   /** Tries each CA, failing ones last, so that a node does not wait for their timeouts. */
-  private String first(ExternalRoot root, Attempt attempt) {
+  private String tryEachCa(ExternalRoot root, Attempt attempt) {
     List<String> reasons = new ArrayList<>();
     for (String url :
         root.urls().stream().sorted(Comparator.comparing(faults::containsKey)).toList()) {
       try {
-        return attempt.at(url);
+        return attempt.run(url);
       } catch (IOException e) {
         reasons.add(String.valueOf(e.getMessage()));
       }
@@ -122,48 +122,48 @@ public final class ExternalSigner {
             : String.join("; ", reasons));
   }
 
-  private String askForNode(ExternalRoot root, String url, CaOrder order, ClusterId cluster)
+  private String signAndTrack(ExternalRoot root, String url, CaOrder order, ClusterId cluster)
       throws IOException {
     try {
-      String signed = ask(root, url, order);
-      works(url);
+      String signed = signAt(root, url, order);
+      markHealthy(url);
       return signed;
     } catch (IOException e) {
       if (e.getCause() instanceof Cfssl.Refusal) {
         // The request may be at fault, and one node must not mark the CA as failing for all.
-        tryOut(root, url, cluster);
+        sendTestOrder(root, url, cluster);
       } else {
-        fails(url, e);
+        markFailing(url, e);
       }
       throw e;
     }
   }
 
-  private void tryOut(ExternalRoot root, String url, ClusterId cluster) {
+  private void sendTestOrder(ExternalRoot root, String url, ClusterId cluster) {
     try {
-      ask(root, url, CaOrder.trial(cluster));
-      works(url);
+      signAt(root, url, CaOrder.forProbe(cluster));
+      markHealthy(url);
     } catch (IOException e) {
-      fails(url, e);
+      markFailing(url, e);
     }
   }
 
-  private void works(String url) {
+  private void markHealthy(String url) {
     if (faults.remove(url) != null) {
       LOG.log(Level.INFO, name(url) + " signs again");
     }
   }
 
-  private void fails(String url, IOException failure) {
+  private void markFailing(String url, IOException failure) {
     String why = String.valueOf(failure.getMessage());
     if (!Thread.currentThread().isInterrupted() && faults.put(url, why) == null) {
       LOG.log(Level.WARNING, why);
     }
   }
 
-  private String ask(ExternalRoot root, String url, CaOrder order) throws IOException {
+  private String signAt(ExternalRoot root, String url, CaOrder order) throws IOException {
     try {
-      return order.checked(
+      return order.validate(
           cfssl.sign(root, url, order), RootCertificate.parse(root.pem()), clock.instant());
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       String what =

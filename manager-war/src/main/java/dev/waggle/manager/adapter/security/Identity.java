@@ -24,7 +24,7 @@ public record Identity(NodeId nodeId, Role role, ClusterId clusterId) {
    */
   public static Identity of(X509Certificate certificate) throws CertificateException {
     X500Name subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
-    String unit = only(subject, BCStyle.OU);
+    String unit = singleValue(subject, BCStyle.OU);
     Role role =
         Arrays.stream(Role.values())
             .filter(r -> organizationalUnit(r).equals(unit))
@@ -32,7 +32,9 @@ public record Identity(NodeId nodeId, Role role, ClusterId clusterId) {
             .orElseThrow(() -> new CertificateException("not a node's certificate: OU " + unit));
     try {
       return new Identity(
-          new NodeId(only(subject, BCStyle.CN)), role, new ClusterId(only(subject, BCStyle.O)));
+          new NodeId(singleValue(subject, BCStyle.CN)),
+          role,
+          new ClusterId(singleValue(subject, BCStyle.O)));
     } catch (IllegalArgumentException e) {
       throw new CertificateException("not a node's certificate: " + subject, e);
     }
@@ -50,7 +52,7 @@ public record Identity(NodeId nodeId, Role role, ClusterId clusterId) {
     return "swarm-" + role.apiName();
   }
 
-  private static String only(X500Name subject, ASN1ObjectIdentifier type)
+  private static String singleValue(X500Name subject, ASN1ObjectIdentifier type)
       throws CertificateException {
     RDN[] found = subject.getRDNs(type);
     if (found.length != 1 || found[0].isMultiValued()) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record IssuedCertificates(String text, List<X509Certificate> all) {
 
-  private static final int EARLIER_ANSWERS = 2;
+  private static final int MAX_EARLIER_RENEWALS = 2;
 
   /** The tolerated clock skew between the leaders that signed the certificates. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
@@ -41,36 +41,38 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
   /**
    * Returns the stored text with a new certificate added.
    *
-   * @param held the certificate that the node renews with, if known. It is always kept, however
+   * @param current the certificate that the node renews with, if known. It is always kept, however
    *     many responses the node has missed
    */
-  public String add(String newest, Optional<X509Certificate> held) {
-    Optional<X509Certificate> base = held.or(this::newest);
+  public String add(String newest, Optional<X509Certificate> current) {
+    Optional<X509Certificate> base = current.or(this::newest);
     IssuedCertificates next = of(newest);
-    boolean asksAgain =
-        held.filter(one -> haveFormerKey() && isSameKey(one, all.get(all.size() - 1))).isPresent();
+    boolean isRetry =
+        current
+            .filter(one -> hasPreviousKey() && isSameKey(one, all.get(all.size() - 1)))
+            .isPresent();
     Stream<X509Certificate> earlier =
-        asksAgain ? all.subList(0, all.size() - 1).stream() : Stream.empty();
+        isRetry ? all.subList(0, all.size() - 1).stream() : Stream.empty();
     return newest
-        + Stream.concat(earlier.filter(next::lacks).limit(EARLIER_ANSWERS), base.stream())
+        + Stream.concat(earlier.filter(next::lacks).limit(MAX_EARLIER_RENEWALS), base.stream())
             .filter(next::lacks)
             .map(IssuedCertificates::text)
             .collect(Collectors.joining());
   }
 
-  public boolean include(PublicKey key) {
+  public boolean containsKey(PublicKey key) {
     return all.stream().anyMatch(certificate -> certificate.getPublicKey().equals(key));
   }
 
-  public boolean haveFormerKey() {
+  public boolean hasPreviousKey() {
     return all.size() > 1;
   }
 
-  /** Whether {@code shown} is clearly older than all of these, and so has been replaced. */
-  public boolean haveReplaced(X509Certificate shown) {
-    Instant latest = shown.getNotBefore().toInstant().plus(MAX_CLOCK_SKEW);
-    return haveFormerKey()
-        && all.stream().allMatch(one -> one.getNotBefore().toInstant().isAfter(latest));
+  /** Whether {@code presented} is clearly older than all of these, and so has been replaced. */
+  public boolean supersedes(X509Certificate presented) {
+    Instant cutoff = presented.getNotBefore().toInstant().plus(MAX_CLOCK_SKEW);
+    return hasPreviousKey()
+        && all.stream().allMatch(one -> one.getNotBefore().toInstant().isAfter(cutoff));
   }
 
   public Optional<X509Certificate> newest() {
@@ -78,12 +80,12 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
   }
 
   /** When the newest certificate expires. */
-  public Optional<Instant> end() {
+  public Optional<Instant> expiry() {
     return newest().map(newest -> newest.getNotAfter().toInstant());
   }
 
   private boolean lacks(X509Certificate other) {
-    return !include(other.getPublicKey());
+    return !containsKey(other.getPublicKey());
   }
 
   private static boolean isSameKey(X509Certificate one, X509Certificate other) {

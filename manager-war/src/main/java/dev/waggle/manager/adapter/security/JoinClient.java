@@ -49,24 +49,24 @@ public final class JoinClient {
   private static final int UNAVAILABLE = 503;
 
   /** Includes 500, which means no leader or a timed-out write, as in Docker. */
-  private static final Set<Integer> UNDECIDED = Set.of(408, 429, 500, 502, UNAVAILABLE, 504);
+  private static final Set<Integer> RETRYABLE = Set.of(408, 429, 500, 502, UNAVAILABLE, 504);
 
   /** Older leaders refuse with 400 even if their connection to this node only timed out. */
-  private static final Pattern OLDER_TIMEOUT =
+  private static final Pattern LEGACY_TIMEOUT =
       Pattern.compile(
           "the managers cannot reach this node at \\S+ \\("
               + "(Connect timed out|Read timed out|No route to host|Connection reset)");
 
   private final InstantSource clock;
-  private final Duration limit;
+  private final Duration timeout;
 
   /**
    * @param clock decides whether certificates are valid
-   * @param limit for each of the two requests of a join
+   * @param timeout for each of the two requests of a join
    */
-  public JoinClient(InstantSource clock, Duration limit) {
+  public JoinClient(InstantSource clock, Duration timeout) {
     this.clock = clock;
-    this.limit = limit;
+    this.timeout = timeout;
   }
 
   /**
@@ -114,14 +114,15 @@ public final class JoinClient {
         new ManagerCall(
             ReloadableTls.context(NO_KEYS, new SwarmTrust(() -> root, PeerRule.MANAGER, clock)),
             manager,
-            limit);
+            timeout);
     HttpAnswer answer = call.post(Paths.JOIN, JSON.toJsonBytes(request));
     if (answer.status() != OK) {
       return notGranted(answer);
     }
     JoinGrant grant = JSON.fromJson(answer.body(), JoinGrant.class);
-    Identity promised = new Identity(grant.nodeId(), grant.role(), grant.clusterId());
-    JoinOutcome<JoinGrant> outcome = granted(grant, promised, key, grant.certificate(), root.pem());
+    Identity expected = new Identity(grant.nodeId(), grant.role(), grant.clusterId());
+    JoinOutcome<JoinGrant> outcome =
+        checkGrant(grant, expected, key, grant.certificate(), root.pem());
     return outcome instanceof Granted<JoinGrant> granted
         ? validityError(granted.certificate().chain().get(0))
             .<JoinOutcome<JoinGrant>>map(why -> new Unanswered<>(manager + ": " + why))
@@ -148,35 +149,35 @@ public final class JoinClient {
   /**
    * Makes one attempt to renew the certificate, with this node's current role in the swarm.
    *
-   * @param present presents the node's current certificate
+   * @param current presents the node's current certificate
    * @param manager host and port
    * @param key the key of the new certificate
    * @param raftAddr this node's Raft address, used if it is a manager
    */
   public JoinOutcome<RenewGrant> renew(
-      ReloadableTls present, String manager, NodeKey key, String raftAddr)
+      ReloadableTls current, String manager, NodeKey key, String raftAddr)
       throws InterruptedException {
     try {
-      ManagerCall call = new ManagerCall(present.context(PeerRule.MANAGER), manager, limit);
-      RenewRequest request = request(present.certificate(), key, raftAddr);
+      ManagerCall call = new ManagerCall(current.context(PeerRule.MANAGER), manager, timeout);
+      RenewRequest request = request(current.certificate(), key, raftAddr);
       HttpAnswer answer = call.post(Paths.RENEW, JSON.toJsonBytes(request));
       return answer.status() == OK
-          ? renewed(present.certificate(), key, JSON.fromJson(answer.body(), RenewGrant.class))
+          ? checkRenewal(current.certificate(), key, JSON.fromJson(answer.body(), RenewGrant.class))
           : notGranted(answer);
     } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
       return new Unanswered<>(manager + ": " + e.getMessage());
     }
   }
 
-  public static RenewRequest request(NodeCertificate present, NodeKey key, String raftAddr) {
-    return new RenewRequest(key.request(), Optional.of(raftAddr), Optional.of(present.pem()));
+  public static RenewRequest request(NodeCertificate current, NodeKey key, String raftAddr) {
+    return new RenewRequest(key.request(), Optional.of(raftAddr), Optional.of(current.pem()));
   }
 
-  public static JoinOutcome<RenewGrant> renewed(
-      NodeCertificate present, NodeKey key, RenewGrant grant) {
-    Identity mine = present.identity();
-    Identity promised = new Identity(mine.nodeId(), grant.role(), mine.clusterId());
-    return granted(grant, promised, key, grant.certificate(), grant.root());
+  public static JoinOutcome<RenewGrant> checkRenewal(
+      NodeCertificate current, NodeKey key, RenewGrant grant) {
+    Identity mine = current.identity();
+    Identity expected = new Identity(mine.nodeId(), grant.role(), mine.clusterId());
+    return checkGrant(grant, expected, key, grant.certificate(), grant.root());
   }
 
   /**
@@ -184,14 +185,16 @@ public final class JoinClient {
    * sides accept expired certificates. Otherwise managers that were off for long would see their
    * peers as unreachable, and miss that the swarm was recreated without them.
    *
-   * @param present presents this manager's certificate
+   * @param current presents this manager's certificate
    */
-  public Optional<EpochStatus> epochStatus(ReloadableTls present, String manager)
+  public Optional<EpochStatus> epochStatus(ReloadableTls current, String manager)
       throws InterruptedException {
     try {
       HttpAnswer answer =
           new ManagerCall(
-                  present.context(PeerRule.MANAGER, ExpiredCertificateRule.ANYBODY), manager, limit)
+                  current.context(PeerRule.MANAGER, ExpiredCertificateRule.ANYBODY),
+                  manager,
+                  timeout)
               .get(Paths.EPOCH);
       return answer.status() == OK
           ? Optional.of(JSON.fromJson(answer.body(), EpochStatus.class))
@@ -205,19 +208,19 @@ public final class JoinClient {
    * Returns why a manager is unreachable at an address, or empty if it is reachable. The peer must
    * present that manager's certificate.
    *
-   * @param present presents this manager's certificate
+   * @param current presents this manager's certificate
    * @param address host and port
    */
-  public Optional<String> whyUnreachable(ReloadableTls present, NodeId manager, String address)
+  public Optional<String> whyUnreachable(ReloadableTls current, NodeId manager, String address)
       throws InterruptedException {
-    PeerRule itself =
+    PeerRule sameNode =
         peer ->
             peer.nodeId().equals(manager)
                 ? Optional.empty()
                 : Optional.of("a different node (" + peer.nodeId() + ") answers at that address");
     try {
       // Any response proves that both sides accepted each other's certificate.
-      new ManagerCall(present.context(PeerRule.MANAGER.and(itself)), address, limit)
+      new ManagerCall(current.context(PeerRule.MANAGER.and(sameNode)), address, timeout)
           .get(Paths.EPOCH);
       return Optional.empty();
     } catch (IOException e) {
@@ -234,35 +237,37 @@ public final class JoinClient {
    */
   public boolean isAccepted(ReloadableTls next, String address) throws InterruptedException {
     try {
-      return new ManagerCall(next.context(PeerRule.MANAGER), address, limit).get(PING_PATH).status()
+      return new ManagerCall(next.context(PeerRule.MANAGER), address, timeout)
+              .get(PING_PATH)
+              .status()
           != UNAVAILABLE;
     } catch (IOException e) {
       return false;
     }
   }
 
-  private static <G> JoinOutcome<G> granted(
-      G grant, Identity promised, NodeKey key, String certificatePem, String rootPem) {
+  private static <G> JoinOutcome<G> checkGrant(
+      G grant, Identity expected, NodeKey key, String certificatePem, String rootPem) {
     try {
       NodeCertificate certificate = NodeCertificate.of(key.pem(), certificatePem, rootPem);
-      if (certificate.identity().equals(promised)) {
+      if (certificate.identity().equals(expected)) {
         return new Granted<>(grant, certificate);
       }
-      return refused("the certificate is for " + certificate.identity() + ", not for " + promised);
+      return refused("the certificate is for " + certificate.identity() + ", not for " + expected);
     } catch (GeneralSecurityException e) {
       return refused("the certificate cannot be used: " + e.getMessage());
     }
   }
 
   private ManagerCall unverified(String manager) {
-    return new ManagerCall(ReloadableTls.context(NO_KEYS, new AnyCertificate()), manager, limit);
+    return new ManagerCall(ReloadableTls.context(NO_KEYS, new AnyCertificate()), manager, timeout);
   }
 
   /** Detects a peer that only relays a swarm's root, before the token is sent. Ignores dates. */
   private static void requireManager(RootCertificate root, List<X509Certificate> chain)
       throws CertificateException {
-    InstantSource itsLastDay = InstantSource.fixed(root.lastValid(chain));
-    new SwarmTrust(() -> root, PeerRule.MANAGER, itsLastDay).check(chain);
+    InstantSource atExpiry = InstantSource.fixed(root.earliestExpiry(chain));
+    new SwarmTrust(() -> root, PeerRule.MANAGER, atExpiry).check(chain);
   }
 
   private static RootCertificate root(HttpAnswer answer) throws GeneralSecurityException {
@@ -275,7 +280,7 @@ public final class JoinClient {
 
   private static <G> JoinOutcome<G> notGranted(HttpAnswer answer) {
     String message = message(answer);
-    if (UNDECIDED.contains(answer.status()) || OLDER_TIMEOUT.matcher(message).lookingAt()) {
+    if (RETRYABLE.contains(answer.status()) || LEGACY_TIMEOUT.matcher(message).lookingAt()) {
       return new Unanswered<>(message, true);
     }
     EngineKind kind =
@@ -294,18 +299,18 @@ public final class JoinClient {
   private record ErrorAnswer(String message) {}
 
   static String message(HttpAnswer answer) {
-    String told = "";
+    String error = "";
     try {
-      told = JSON.fromJson(answer.body(), ErrorAnswer.class).message();
+      error = JSON.fromJson(answer.body(), ErrorAnswer.class).message();
     } catch (MalformedJsonException e) {
       // Reported below: a manager would have sent an error message.
     }
-    return told.isBlank()
+    return error.isBlank()
         ? "the remote address is not a swarm manager: status "
             + answer.status()
             + ", "
             + answer.body().length
             + " bytes"
-        : told;
+        : error;
   }
 }

@@ -47,9 +47,9 @@ public final class JoinToken {
   }
 
   /** Returns the role that a token grants, if any. Compares in constant time. */
-  public static Optional<Role> roleOf(String presented, JoinTokens held) {
-    boolean manager = same(presented, held.manager());
-    boolean worker = same(presented, held.worker());
+  public static Optional<Role> roleOf(String presented, JoinTokens expected) {
+    boolean manager = same(presented, expected.manager());
+    boolean worker = same(presented, expected.worker());
     if (manager) {
       return Optional.of(Role.MANAGER);
     }
@@ -90,8 +90,8 @@ public final class JoinToken {
             "remote CA does not match fingerprint. Expected: " + String.format("%064x", digest));
   }
 
-  private static boolean same(String presented, String held) {
-    return MessageDigest.isEqual(presented.getBytes(UTF_8), held.getBytes(UTF_8));
+  private static boolean same(String presented, String expected) {
+    return MessageDigest.isEqual(presented.getBytes(UTF_8), expected.getBytes(UTF_8));
   }
 
   /** The bytes as an unsigned number, padded with zeros on the left. */

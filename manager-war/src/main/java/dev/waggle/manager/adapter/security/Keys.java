@@ -29,7 +29,7 @@ final class Keys {
   }
 
   static boolean isP256(PublicKey key) {
-    return isOn(
+    return usesCurve(
         Set.of(SECObjectIdentifiers.secp256r1), SubjectPublicKeyInfo.getInstance(key.getEncoded()));
   }
 
@@ -37,8 +37,8 @@ final class Keys {
    * Whether every JDK can use that ECDSA key. The native provider supports more curves and
    * encodings, and a node in an application server runs without it.
    */
-  static boolean isCommon(SubjectPublicKeyInfo key) {
-    return isOn(
+  static boolean isPortable(SubjectPublicKeyInfo key) {
+    return usesCurve(
         Set.of(
             SECObjectIdentifiers.secp256r1,
             SECObjectIdentifiers.secp384r1,
@@ -46,7 +46,7 @@ final class Keys {
         key);
   }
 
-  private static boolean isOn(Set<ASN1ObjectIdentifier> curves, SubjectPublicKeyInfo key) {
+  private static boolean usesCurve(Set<ASN1ObjectIdentifier> curves, SubjectPublicKeyInfo key) {
     return key.getAlgorithm().getParameters() instanceof ASN1ObjectIdentifier curve
         && curves.contains(curve)
         && key.getPublicKeyData().getBytes()[0] == UNCOMPRESSED_POINT;

@@ -21,22 +21,22 @@ final class ManagerCall {
 
   private final HttpCalls client;
   private final String manager;
-  private final Duration limit;
+  private final Duration timeout;
 
   /**
    * @param manager host and port
-   * @param limit the timeout of a whole request
+   * @param timeout the timeout of a whole request
    */
-  ManagerCall(SSLContext context, String manager, Duration limit) {
-    this.client = new HttpCalls(Optional.of(context), limit, MAX_BYTES);
+  ManagerCall(SSLContext context, String manager, Duration timeout) {
+    this.client = new HttpCalls(Optional.of(context), timeout, MAX_BYTES);
     this.manager = manager;
-    this.limit = limit;
+    this.timeout = timeout;
   }
 
   private ManagerCall(ManagerCall other, String manager) {
     this.client = other.client;
     this.manager = manager;
-    this.limit = other.limit;
+    this.timeout = other.timeout;
   }
 
   /** A call to another address, with the same HTTP client. */
@@ -76,15 +76,15 @@ final class ManagerCall {
   }
 
   private interface Sender<T> {
-    T send(HttpRequest request, Duration limit) throws IOException, InterruptedException;
+    T send(HttpRequest request, Duration timeout) throws IOException, InterruptedException;
   }
 
   private <T> T send(Sender<T> sender, HttpRequest.Builder request)
       throws IOException, InterruptedException {
     try {
-      return sender.send(request.build(), limit);
+      return sender.send(request.build(), timeout);
     } catch (HttpTimeoutException e) {
-      throw new IOException("no answer within " + limit.toSeconds() + " s", e);
+      throw new IOException("no answer within " + timeout.toSeconds() + " s", e);
     } catch (IOException e) {
       throw new IOException(reason(e), e);
     }

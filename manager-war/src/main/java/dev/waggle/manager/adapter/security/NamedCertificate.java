@@ -26,7 +26,7 @@ public final class NamedCertificate {
   private static final Logger LOG = System.getLogger(NamedCertificate.class.getName());
   private static final String FILE = "named.crt";
   private static final int MAX_HOSTS = 64;
-  private static final Duration PAUSE = Duration.ofSeconds(10);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final ExternalSigner signer;
@@ -34,12 +34,12 @@ public final class NamedCertificate {
   private final InstantSource clock;
 
   /** The hosts of all callers, so that one certificate serves each address and the console. */
-  private final Set<String> wanted = new LinkedHashSet<>();
+  private final Set<String> allHosts = new LinkedHashSet<>();
 
-  private volatile Optional<Held> held = Optional.empty();
-  private volatile Optional<Thread> fetching = Optional.empty();
+  private volatile Optional<Held> cached = Optional.empty();
+  private volatile Optional<Thread> fetcher = Optional.empty();
   private volatile long retryNanos = System.nanoTime();
-  private volatile Optional<String> fault = Optional.empty();
+  private volatile Optional<String> lastError = Optional.empty();
 
   private record Held(NodeCertificate plain, NodeCertificate named, List<String> hosts) {}
 
@@ -51,29 +51,29 @@ public final class NamedCertificate {
 
   /** Returns the certificate with host names, or {@code own} until it is fetched. Never blocks. */
   public synchronized NodeCertificate of(Cluster cluster, NodeCertificate own, List<String> hosts) {
-    Optional<Held> usable = held.filter(one -> canServeFor(one.named(), own));
+    Optional<Held> usable = cached.filter(one -> canServeFor(one.named(), own));
     boolean mayFetch =
-        fetching.filter(Thread::isAlive).isEmpty() && System.nanoTime() - retryNanos >= 0;
-    if (wanted.size() > MAX_HOSTS) {
-      wanted.clear();
+        fetcher.filter(Thread::isAlive).isEmpty() && System.nanoTime() - retryNanos >= 0;
+    if (allHosts.size() > MAX_HOSTS) {
+      allHosts.clear();
     }
-    wanted.addAll(hosts);
+    allHosts.addAll(hosts);
     if (mayFetch
         && usable
-            .filter(one -> one.plain().equals(own) && one.hosts().containsAll(wanted))
+            .filter(one -> one.plain().equals(own) && one.hosts().containsAll(allHosts))
             .isEmpty()) {
       ClientCertificates.signer(own.chain().get(0), ClientRules.roots(cluster))
           .filter(root -> root.key().isEmpty())
           .ifPresent(
               root ->
-                  start(ExternalRoot.of(root.certificate(), cluster), own, List.copyOf(wanted)));
+                  start(ExternalRoot.of(root.certificate(), cluster), own, List.copyOf(allHosts)));
     }
     return usable.map(Held::named).orElse(own);
   }
 
   /** Waits briefly for a running fetch to finish. */
   public void await() {
-    Optional<Thread> thread = fetching;
+    Optional<Thread> thread = fetcher;
     try {
       if (thread.isPresent()) {
         thread.get().join(TIMEOUT.toMillis());
@@ -95,40 +95,40 @@ public final class NamedCertificate {
     try {
       Thread thread = Threads.daemon("waggle-named-certificate", () -> fetch(root, own, hosts));
       thread.start();
-      fetching = Optional.of(thread);
+      fetcher = Optional.of(thread);
     } catch (OutOfMemoryError noThread) {
-      retryNanos = System.nanoTime() + PAUSE.toNanos(); // the caller may be the Raft thread
+      retryNanos = System.nanoTime() + RETRY_DELAY.toNanos(); // the caller may be the Raft thread
     }
   }
 
   private void fetch(ExternalRoot root, NodeCertificate own, List<String> hosts) {
     try {
-      CaOrder order = CaOrder.own(NodeKey.of(own), own.identity(), hosts);
-      String pem = kept(root, order).orElseGet(() -> keep(signer.sign(root, order)));
-      held = Optional.of(new Held(own, own.withLeaf(Pem.certificates(pem).get(0)), hosts));
-      fault = Optional.empty();
+      CaOrder order = CaOrder.forOwnKey(NodeKey.of(own), own.identity(), hosts);
+      String pem = readCached(root, order).orElseGet(() -> writeCached(signer.sign(root, order)));
+      cached = Optional.of(new Held(own, own.withLeaf(Pem.certificates(pem).get(0)), hosts));
+      lastError = Optional.empty();
     } catch (GeneralSecurityException | RuntimeException e) {
-      retryNanos = System.nanoTime() + PAUSE.toNanos();
-      Optional<String> before = fault;
-      fault =
+      retryNanos = System.nanoTime() + RETRY_DELAY.toNanos();
+      Optional<String> before = lastError;
+      lastError =
           Optional.of(
               "no certificate yet with this manager's host names, which remote clients and browsers check: "
                   + e.getMessage());
-      LOG.log(fault.equals(before) ? Level.DEBUG : Level.WARNING, fault.orElseThrow());
+      LOG.log(lastError.equals(before) ? Level.DEBUG : Level.WARNING, lastError.orElseThrow());
     }
   }
 
-  private Optional<String> kept(ExternalRoot root, CaOrder order) {
+  private Optional<String> readCached(ExternalRoot root, CaOrder order) {
     try {
       return Optional.of(
-          order.checked(
+          order.validate(
               Files.readString(file), RootCertificate.parse(root.pem()), clock.instant()));
     } catch (IOException | GeneralSecurityException missingOrOutdated) {
       return Optional.empty();
     }
   }
 
-  private String keep(String pem) {
+  private String writeCached(String pem) {
     try {
       WholeFile.replace(file, pem.getBytes(StandardCharsets.US_ASCII), WholeFile.PUBLIC);
     } catch (IOException e) {

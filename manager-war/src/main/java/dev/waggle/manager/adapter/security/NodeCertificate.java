@@ -42,7 +42,7 @@ public final class NodeCertificate {
     if (!Keys.isPair(key, chain.get(0).getPublicKey())) {
       throw new GeneralSecurityException("the node's certificate does not match its key");
     }
-    ChainCheck.requireTrusted(root, chain, root.lastValid(chain));
+    ChainCheck.requireTrusted(root, chain, root.earliestExpiry(chain));
     return new NodeCertificate(key, chain, root, Identity.of(chain.get(0)));
   }
 
@@ -51,9 +51,9 @@ public final class NodeCertificate {
    *
    * @throws IllegalStateException with a one-line message if they are unusable
    */
-  public static NodeCertificate of(NodeCredentials held) {
+  public static NodeCertificate of(NodeCredentials stored) {
     try {
-      return of(held.key(), held.certificate(), held.root());
+      return of(stored.key(), stored.certificate(), stored.root());
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("the node's certificate is unusable: " + e.getMessage(), e);
     }
@@ -79,9 +79,9 @@ public final class NodeCertificate {
     return isValidAt(chain.get(0), now);
   }
 
-  public static boolean isValidAt(X509Certificate shown, Instant now) {
-    return !now.isBefore(shown.getNotBefore().toInstant())
-        && !now.isAfter(shown.getNotAfter().toInstant());
+  public static boolean isValidAt(X509Certificate certificate, Instant now) {
+    return !now.isBefore(certificate.getNotBefore().toInstant())
+        && !now.isAfter(certificate.getNotAfter().toInstant());
   }
 
   /**
@@ -108,9 +108,9 @@ public final class NodeCertificate {
   }
 
   /** Returns a copy with another leaf certificate of the same key, subject and issuer. */
-  NodeCertificate withLeaf(X509Certificate twin) {
+  NodeCertificate withLeaf(X509Certificate leaf) {
     return new NodeCertificate(
-        key, Stream.concat(Stream.of(twin), chain.stream().skip(1)).toList(), root, identity);
+        key, Stream.concat(Stream.of(leaf), chain.stream().skip(1)).toList(), root, identity);
   }
 
   PrivateKey key() {

@@ -23,8 +23,8 @@ public record NodeKey(String pem, String request) {
   }
 
   /** Reuses the key of an existing certificate, to request another certificate. */
-  public static NodeKey of(NodeCertificate held) {
-    return of(new KeyPair(held.chain().get(0).getPublicKey(), held.key()));
+  public static NodeKey of(NodeCertificate current) {
+    return of(new KeyPair(current.chain().get(0).getPublicKey(), current.key()));
   }
 
   private static NodeKey of(KeyPair pair) {

@@ -22,10 +22,10 @@ import java.time.Duration;
  */
 public final class RestoreClient {
   /** Allows for a slow first handshake, because a manager that times out counts as lost. */
-  private static final Duration MANAGER = Duration.ofSeconds(4);
+  private static final Duration MANAGER_TIMEOUT = Duration.ofSeconds(4);
 
   /** Longer, because a node may query its managers twice before it answers. */
-  private static final Duration NODE = MANAGER.multipliedBy(3);
+  private static final Duration NODE_TIMEOUT = MANAGER_TIMEOUT.multipliedBy(3);
 
   private static final int OK = 200;
   private static final int NO_CONTENT = 204;
@@ -39,11 +39,13 @@ public final class RestoreClient {
   /** A manager, known by its certificate, and its epoch. */
   public record Answered(ManagerAddress manager, EpochStatus status) {}
 
-  public RestoreClient(ReloadableTls own) {
+  public RestoreClient(ReloadableTls tls) {
     this.managers =
-        new ManagerCall(own.context(PeerRule.MANAGER, ExpiredCertificateRule.ANYBODY), "", MANAGER);
+        new ManagerCall(
+            tls.context(PeerRule.MANAGER, ExpiredCertificateRule.ANYBODY), "", MANAGER_TIMEOUT);
     this.nodes =
-        new ManagerCall(own.context(PeerRule.MEMBER, ExpiredCertificateRule.ANYBODY), "", NODE);
+        new ManagerCall(
+            tls.context(PeerRule.MEMBER, ExpiredCertificateRule.ANYBODY), "", NODE_TIMEOUT);
   }
 
   /** Queries the identity and epoch of the manager at {@code address} (host and port). */
@@ -59,15 +61,16 @@ public final class RestoreClient {
   }
 
   /** Asks a node which managers it takes commands from. */
-  public Followed followed(NodeId node, String address) throws IOException, InterruptedException {
-    return read(from(node, nodes.at(address).getIdentified(Paths.FOLLOWED)), Followed.class);
+  public Followed queryFollowed(NodeId node, String address)
+      throws IOException, InterruptedException {
+    return read(requireFrom(node, nodes.at(address).getIdentified(Paths.FOLLOWED)), Followed.class);
   }
 
   /** Tells the node where the restored manager is. */
-  public Reply call(NodeId node, String address, Followed.Call call)
+  public Reply requestRejoin(NodeId node, String address, Followed.Call call)
       throws IOException, InterruptedException {
     byte[] body = EngineJson.api().toJsonBytes(call);
-    HttpAnswer answer = from(node, nodes.at(address).postIdentified(Paths.FOLLOWED, body));
+    HttpAnswer answer = requireFrom(node, nodes.at(address).postIdentified(Paths.FOLLOWED, body));
     if (answer.status() == CONFLICT || answer.status() == UNAVAILABLE) {
       return new Reply(
           answer.status() == CONFLICT ? Outcome.REFUSED : Outcome.DEFERRED,
@@ -77,7 +80,7 @@ public final class RestoreClient {
     return new Reply(Outcome.ACCEPTED, "");
   }
 
-  private static HttpAnswer from(NodeId node, Identified peer) throws IOException {
+  private static HttpAnswer requireFrom(NodeId node, Identified peer) throws IOException {
     if (!node(peer).equals(node)) {
       throw new IOException("another node has its address");
     }

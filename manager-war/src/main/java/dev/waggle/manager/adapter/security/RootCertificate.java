@@ -72,7 +72,7 @@ public final class RootCertificate {
   /** Whether a chain of at least one certificate leads to this root, whatever the date is. */
   public boolean isRootOf(List<X509Certificate> chain) {
     try {
-      ChainCheck.requireTrusted(this, chain, lastValid(chain));
+      ChainCheck.requireTrusted(this, chain, earliestExpiry(chain));
       return true;
     } catch (CertificateException e) {
       return false;
@@ -80,8 +80,8 @@ public final class RootCertificate {
   }
 
   /** Checks the whole chain: an externally cross-signed root may expire before the leaf. */
-  Instant lastValid(List<X509Certificate> chain) {
-    return below(chain).stream()
+  Instant earliestExpiry(List<X509Certificate> chain) {
+    return withoutRoots(chain).stream()
         .map(one -> one.getNotAfter().toInstant())
         .min(Comparator.naturalOrder())
         .orElseThrow();
@@ -93,8 +93,8 @@ public final class RootCertificate {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  List<X509Certificate> below(List<X509Certificate> chain) {
-    return CertificateChains.below(certificates, chain);
+  List<X509Certificate> withoutRoots(List<X509Certificate> chain) {
+    return CertificateChains.trimAtRoot(certificates, chain);
   }
 
   /** The key identifier that issued certificates refer to. A supplied root may define its own. */

@@ -26,13 +26,13 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 /** Creates a swarm's root CAs, and validates those that an operator supplies. Thread-safe. */
 public final class Roots implements RootMaker {
   /** The limit on a root's PEM text, in characters. Every node object stores a copy. */
-  static final int LONGEST = 8_000;
+  static final int MAX_PEM_LENGTH = 8_000;
 
   private static final int MIN_RSA_BITS = 2_048;
   private static final int KEY_CERT_SIGN = 5;
-  private static final String NOT_CROSSED =
+  private static final String CROSS_SIGN_ERROR =
       "unable to generate a cross-signed certificate for root rotation: ";
-  private static final Identity NOBODY =
+  private static final Identity TEST_IDENTITY =
       new Identity(new NodeId("0".repeat(25)), Role.WORKER, new ClusterId("0".repeat(25)));
 
   private final InstantSource clock;
@@ -55,8 +55,8 @@ public final class Roots implements RootMaker {
    *
    * @throws RejectedException 400 if the supplied root is unusable
    */
-  public NewCluster.Authority first(CaConfig asked) {
-    Root first = desired(asked, List.of(), asked.signingCaCert().orElse(""));
+  public NewCluster.Authority initialRoot(CaConfig config) {
+    Root first = desired(config, List.of(), config.signingCaCert().orElse(""));
     try {
       RootCertificate root = RootCertificate.parse(first.certificate());
       return new NewCluster.Authority(
@@ -71,23 +71,25 @@ public final class Roots implements RootMaker {
    *
    * @param rootKey if it is empty, the root's external CAs sign
    */
-  public String signFounder(
-      ExternalRoot root, String rootKey, NodeKey key, Identity who, Duration lifetime) {
+  public String signFirstManager(
+      ExternalRoot root, String rootKey, NodeKey key, Identity identity, Duration lifetime) {
     try {
       return rootKey.isEmpty()
-          ? external.sign(root, CaOrder.own(key, who, List.of()))
-          : CertificateAuthority.of(root.pem(), rootKey, clock).sign(key.request(), who, lifetime);
+          ? external.sign(root, CaOrder.forOwnKey(key, identity, List.of()))
+          : CertificateAuthority.of(root.pem(), rootKey, clock)
+              .sign(key.request(), identity, lifetime);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot sign the first certificate: " + e.getMessage(), e);
     }
   }
 
   @Override
-  public void requireSigners(Cluster cluster, CaConfig asked) {
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
-    requireSigner(cluster, asked, new Root(kept.caCertPem(), kept.caKeyPem()), "current");
-    if (!kept.signerCertPem().equals(kept.caCertPem())) {
-      requireSigner(cluster, asked, new Root(kept.signerCertPem(), kept.signerKeyPem()), "next");
+  public void requireSigners(Cluster cluster, CaConfig config) {
+    Cluster.Bookkeeping stored = cluster.bookkeeping();
+    requireSigner(cluster, config, new Root(stored.caCertPem(), stored.caKeyPem()), "current");
+    if (!stored.signerCertPem().equals(stored.caCertPem())) {
+      requireSigner(
+          cluster, config, new Root(stored.signerCertPem(), stored.signerKeyPem()), "next");
     }
   }
 
@@ -95,19 +97,22 @@ public final class Roots implements RootMaker {
    * Requires a working external CA for a root without a key. Unchanged CAs are not tested, so that
    * join tokens can be rotated while those CAs are down.
    */
-  private void requireSigner(Cluster cluster, CaConfig asked, Root root, String which) {
+  private void requireSigner(Cluster cluster, CaConfig config, Root root, String which) {
     if (!root.key().isEmpty()) {
       return;
     }
-    ExternalRoot named =
-        ExternalRoot.of(root.certificate(), asked, cluster.bookkeeping().caCertPem());
+    ExternalRoot externalRoot =
+        ExternalRoot.of(root.certificate(), config, cluster.bookkeeping().caCertPem());
     if (ClientRules.roots(cluster).contains(root)
-        && named.equals(ExternalRoot.of(root.certificate(), cluster))) {
+        && externalRoot.equals(ExternalRoot.of(root.certificate(), cluster))) {
       return;
     }
-    List<String> urls = named.urls().stream().filter(url -> url.matches("(?i)https:.*")).toList();
+    List<String> urls =
+        externalRoot.urls().stream().filter(url -> url.matches("(?i)https:.*")).toList();
     try {
-      external.sign(new ExternalRoot(named.pem(), urls, named.pem()), CaOrder.trial(cluster.id()));
+      external.sign(
+          new ExternalRoot(externalRoot.pem(), urls, externalRoot.pem()),
+          CaOrder.forProbe(cluster.id()));
     } catch (RejectedException e) {
       throw refused(
           "there must be at least one valid, reachable external CA corresponding to the %s CA certificate: %s"
@@ -116,57 +121,61 @@ public final class Roots implements RootMaker {
   }
 
   @Override
-  public NextRoot next(Cluster cluster, CaConfig asked) {
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
-    Root present = new Root(kept.caCertPem(), kept.caKeyPem());
-    Root next = desired(asked, ClientRules.roots(cluster), present.certificate());
-    boolean stays = next.certificate().equals(present.certificate());
-    if (!stays) {
-      requireSigner(cluster, asked, present, "current");
+  public NextRoot next(Cluster cluster, CaConfig config) {
+    Cluster.Bookkeeping stored = cluster.bookkeeping();
+    Root current = new Root(stored.caCertPem(), stored.caKeyPem());
+    Root next = desired(config, ClientRules.roots(cluster), current.certificate());
+    boolean sameRoot = next.certificate().equals(current.certificate());
+    if (!sameRoot) {
+      requireSigner(cluster, config, current, "current");
     }
-    requireSigner(cluster, asked, next, stays && present.key().isEmpty() ? "current" : "desired");
+    requireSigner(
+        cluster, config, next, sameRoot && current.key().isEmpty() ? "current" : "desired");
     try {
       RootCertificate root = RootCertificate.parse(next.certificate());
-      String crossed =
-          stays || root.pem().equals(kept.signerCertPem()) ? "" : crossed(next, present, asked);
+      String crossSigned =
+          sameRoot || root.pem().equals(stored.signerCertPem())
+              ? ""
+              : crossSign(next, current, config);
       return new NextRoot(
           new Cluster.RootRotation(
-              next.key(), root.pem(), crossed, "", JoinToken.createPair(root, random)),
+              next.key(), root.pem(), crossSigned, "", JoinToken.createPair(root, random)),
           root.tlsInfo());
     } catch (GeneralSecurityException e) {
-      throw refused(NOT_CROSSED + e.getMessage());
+      throw refused(CROSS_SIGN_ERROR + e.getMessage());
     }
   }
 
-  private String crossed(Root next, Root present, CaConfig asked) throws GeneralSecurityException {
-    RootCertificate from = RootCertificate.parse(present.certificate());
+  private String crossSign(Root next, Root current, CaConfig config)
+      throws GeneralSecurityException {
+    RootCertificate from = RootCertificate.parse(current.certificate());
     RootCertificate to = RootCertificate.parse(next.certificate());
     if (to.certificate().getPublicKey().equals(from.certificate().getPublicKey())) {
       throw refused("Cannot update to a cert with an identical key");
     }
     if (next.key().isEmpty()) {
-      if (present.key().isEmpty()) {
+      if (current.key().isEmpty()) {
         throw refused("rotating from one external CA to a different external CA is not supported");
       }
-      return authority(present).crossSign(to);
+      return authority(current).crossSign(to);
     }
-    String crossed =
-        present.key().isEmpty()
-            ? crossedBy(ExternalRoot.of(from.pem(), asked, from.pem()), authority(next))
-            : authority(present).crossSign(to);
-    tryOut(authority(next), crossed, from);
-    return crossed;
+    String crossSigned =
+        current.key().isEmpty()
+            ? crossSignExternally(ExternalRoot.of(from.pem(), config, from.pem()), authority(next))
+            : authority(current).crossSign(to);
+    testSigning(authority(next), crossSigned, from);
+    return crossSigned;
   }
 
-  private String crossedBy(ExternalRoot present, CertificateAuthority next)
+  private String crossSignExternally(ExternalRoot current, CertificateAuthority next)
       throws GeneralSecurityException {
     try {
-      return external.sign(present, CaOrder.crossSigned(next));
+      return external.sign(current, CaOrder.crossSigned(next));
     } catch (RejectedException e) {
       throw new RejectedException(
           new Rejection.ByStore(
               Rejection.StoreCode.INTERNAL,
-              NOT_CROSSED
+              CROSS_SIGN_ERROR
                   + e.rejection().message()
                   + "; it needs a profile \"CA\" that allows the extension 2.5.29.19"));
     }
@@ -177,22 +186,22 @@ public final class Roots implements RootMaker {
   }
 
   /**
-   * @param known the swarm's roots. The API never returns their keys, so a request may omit them. A
-   *     root's key is dropped only if an external CA takes over
+   * @param existing the swarm's roots. The API never returns their keys, so a request may omit
+   *     them. A root's key is dropped only if an external CA takes over
    */
-  private Root desired(CaConfig asked, List<Root> known, String presentPem) {
-    String pem = asked.signingCaCert().orElse("");
+  private Root desired(CaConfig config, List<Root> existing, String currentPem) {
+    String pem = config.signingCaCert().orElse("");
     if (pem.isEmpty()) {
       CertificateAuthority fresh = CertificateAuthority.create(clock);
       return new Root(fresh.root().pem(), fresh.keyPem());
     }
-    X509Certificate certificate = only(pem);
-    String key = asked.signingCaKey().orElse("");
-    if (!key.isEmpty() || !ExternalRoot.of(pem, asked, presentPem).urls().isEmpty()) {
-      return supplied(certificate, key);
+    X509Certificate certificate = parseSingle(pem);
+    String key = config.signingCaKey().orElse("");
+    if (!key.isEmpty() || !ExternalRoot.of(pem, config, currentPem).urls().isEmpty()) {
+      return validateSupplied(certificate, key);
     }
-    return known.stream()
-        .filter(held -> only(held.certificate()).equals(certificate))
+    return existing.stream()
+        .filter(root -> parseSingle(root.certificate()).equals(certificate))
         .findFirst()
         .orElseThrow(
             () ->
@@ -200,7 +209,7 @@ public final class Roots implements RootMaker {
                     "there must be at least one valid, reachable external CA corresponding to the desired CA certificate: without one it needs its key (--ca-key)"));
   }
 
-  private static X509Certificate only(String pem) {
+  private static X509Certificate parseSingle(String pem) {
     try {
       List<X509Certificate> found = Pem.certificates(pem);
       if (found.size() > 1) {
@@ -215,16 +224,17 @@ public final class Roots implements RootMaker {
     }
   }
 
-  private Root supplied(X509Certificate certificate, String keyPem) {
+  private Root validateSupplied(X509Certificate certificate, String keyPem) {
     try {
       String pem = Pem.certificate(certificate);
-      require(pem.length() <= LONGEST, "it is longer than " + LONGEST + " characters");
+      require(
+          pem.length() <= MAX_PEM_LENGTH, "it is longer than " + MAX_PEM_LENGTH + " characters");
       requireRoot(certificate);
       if (keyPem.isEmpty()) {
         return new Root(pem, "");
       }
       CertificateAuthority authority = CertificateAuthority.of(pem, keyPem, clock);
-      tryOut(authority, "", authority.root());
+      testSigning(authority, "", authority.root());
       return new Root(pem, authority.keyPem());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw refused("the desired CA certificate cannot be used: " + e.getMessage());
@@ -243,7 +253,7 @@ public final class Roots implements RootMaker {
         "its key must be ECDSA, or RSA of " + MIN_RSA_BITS + " bits or more");
     require(
         !(key instanceof ECPublicKey)
-            || Keys.isCommon(new JcaX509CertificateHolder(certificate).getSubjectPublicKeyInfo()),
+            || Keys.isPortable(new JcaX509CertificateHolder(certificate).getSubjectPublicKeyInfo()),
         "its ECDSA key must be on the named curve P-256, P-384 or P-521, and not compressed");
     require(
         certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal()),
@@ -257,16 +267,19 @@ public final class Roots implements RootMaker {
   }
 
   /** Issues and verifies a test certificate, to find faults before a node depends on the root. */
-  private static void tryOut(CertificateAuthority signer, String links, RootCertificate trusted)
+  private static void testSigning(
+      CertificateAuthority signer, String intermediates, RootCertificate trusted)
       throws GeneralSecurityException {
     NodeKey key = NodeKey.generate();
     NodeCertificate.of(
-        key.pem(), signer.sign(key.request(), NOBODY, Duration.ZERO) + links, trusted.pem());
+        key.pem(),
+        signer.sign(key.request(), TEST_IDENTITY, Duration.ZERO) + intermediates,
+        trusted.pem());
   }
 
-  static void require(boolean holds, String otherwise) throws GeneralSecurityException {
-    if (!holds) {
-      throw new GeneralSecurityException(otherwise);
+  static void require(boolean condition, String message) throws GeneralSecurityException {
+    if (!condition) {
+      throw new GeneralSecurityException(message);
     }
   }
 

@@ -33,7 +33,7 @@ final class SwarmTrust extends X509ExtendedTrustManager {
       PeerRule rule,
       ExpiredCertificateRule expiredRule,
       InstantSource clock) {
-    this(root, rule, expiredRule, clock, shown -> false);
+    this(root, rule, expiredRule, clock, peerCert -> false);
   }
 
   private SwarmTrust(
@@ -55,7 +55,7 @@ final class SwarmTrust extends X509ExtendedTrustManager {
 
   void check(List<X509Certificate> chain) throws CertificateException {
     Instant now = clock.instant();
-    ChainCheck.requireTrusted(root.get(), chain, asOf(chain, now));
+    ChainCheck.requireTrusted(root.get(), chain, verificationTime(chain, now));
     Optional<String> refusal = rule.refusal(Identity.of(chain.get(0)));
     if (refusal.isPresent()) {
       throw new CertificateException(refusal.get());
@@ -67,17 +67,18 @@ final class SwarmTrust extends X509ExtendedTrustManager {
   }
 
   /** The time to verify the chain at: now, or the nearest valid instant if expiry is waived. */
-  private Instant asOf(List<X509Certificate> chain, Instant now) throws CertificateException {
-    Instant valid = chain.isEmpty() ? now : nearest(chain.get(0), now);
-    boolean counts =
+  private Instant verificationTime(List<X509Certificate> chain, Instant now)
+      throws CertificateException {
+    Instant valid = chain.isEmpty() ? now : nearestValid(chain.get(0), now);
+    boolean waived =
         !valid.equals(now)
             && expiredRule.accepts(Identity.of(chain.get(0)), chain.get(0).getPublicKey());
-    return counts ? valid : now;
+    return waived ? valid : now;
   }
 
-  private static Instant nearest(X509Certificate shown, Instant now) {
-    Instant first = shown.getNotBefore().toInstant();
-    Instant last = shown.getNotAfter().toInstant();
+  private static Instant nearestValid(X509Certificate peerCert, Instant now) {
+    Instant first = peerCert.getNotBefore().toInstant();
+    Instant last = peerCert.getNotAfter().toInstant();
     if (now.isBefore(first)) {
       return first;
     }

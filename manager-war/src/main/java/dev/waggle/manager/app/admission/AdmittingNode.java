@@ -28,12 +28,12 @@ public interface AdmittingNode {
   Optional<NodeCredentials> credentials();
 
   /** Returns the TLS context of the certificate on disk, for client and server connections. */
-  ReloadableTls heldTls();
+  ReloadableTls currentTls();
 
-  boolean isOwn(X509Certificate presented);
+  boolean isOwnCertificate(X509Certificate presented);
 
-  IssuedCertificates issued(Node node);
+  IssuedCertificates issuedTo(Node node);
 
   /** Answers a query for this manager's epoch, which counts recreations of the swarm. */
-  EpochStatus epochStatus(NodeIdentity self, Optional<NodeId> asking);
+  EpochStatus epochStatus(NodeIdentity self, Optional<NodeId> caller);
 }

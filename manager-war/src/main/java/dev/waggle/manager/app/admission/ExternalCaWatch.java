@@ -19,7 +19,7 @@ public final class ExternalCaWatch {
 
   private final Supplier<Optional<Cluster>> cluster;
   private final ExternalSigner signer;
-  private Optional<Thread> probing = Optional.empty();
+  private Optional<Thread> prober = Optional.empty();
   private long dueNanos = System.nanoTime();
 
   /**
@@ -40,13 +40,13 @@ public final class ExternalCaWatch {
     Optional<ExternalRoot> root = swarm.flatMap(ExternalRoot::ofNodes);
     if (root.isPresent()
         && System.nanoTime() - dueNanos >= 0
-        && probing.filter(Thread::isAlive).isEmpty()) {
+        && prober.filter(Thread::isAlive).isEmpty()) {
       dueNanos = System.nanoTime() + PERIOD.toNanos();
-      probing =
+      prober =
           Optional.of(
               Threads.daemon(
                   "waggle-external-ca", () -> signer.probe(root.get(), swarm.orElseThrow().id())));
-      probing.get().start();
+      prober.get().start();
     }
   }
 

@@ -75,7 +75,7 @@ public final class LeaderAdmission implements Admission {
     return new RootAnswer(
         runtime
             .current()
-            .known()
+            .localState()
             .flatMap(ClusterState::cluster)
             .map(cluster -> cluster.bookkeeping().caCertPem())
             .or(() -> runtime.credentials().map(NodeCredentials::root))
@@ -97,21 +97,23 @@ public final class LeaderAdmission implements Admission {
             why -> {
               throw new RejectedException(why);
             });
-    Predicate<X509Certificate> hasItsKey = SameKey.as(request.certificateRequest());
-    NodeId id = alreadyAdmitted(state, hasItsKey, role).orElseGet(LeaderAdmission::freshNode);
+    Predicate<X509Certificate> sameKey = SameKey.as(request.certificateRequest());
+    NodeId id = alreadyAdmitted(state, sameKey, role).orElseGet(LeaderAdmission::newNodeId);
     String certificate = certificates.sign(cluster, request.certificateRequest(), id, role);
-    String addr = reachedAt(request.addr(), peer);
+    String addr = withDefaultHost(request.addr(), peer);
     Optional<String> raftAddr =
-        role == Role.MANAGER ? Optional.of(reachedAt(request.raftAddr(), peer)) : Optional.empty();
+        role == Role.MANAGER
+            ? Optional.of(withDefaultHost(request.raftAddr(), peer))
+            : Optional.empty();
     Stream.concat(Stream.of(addr), raftAddr.stream())
         .filter(text -> role == Role.MANAGER || !text.isEmpty())
         .forEach(LeaderAdmission::requireAddress);
-    MixedAddresses.ofJoin(state, role, peer, addr, request.dataPathAddr())
+    MixedAddresses.joinRefusal(state, role, peer, addr, request.dataPathAddr())
         .ifPresent(
             why -> {
               throw new RejectedException(why);
             });
-    raftAddr.ifPresent(raft -> requireReached(List.of(addr, raft), request));
+    raftAddr.ifPresent(raft -> requireReachable(List.of(addr, raft), request));
     NewNode joining =
         new NewNode(
             id,
@@ -125,35 +127,37 @@ public final class LeaderAdmission implements Admission {
         runtime
             .current()
             .submit(
-                RootCommands.signedBy(
+                RootCommands.ifCaUnchanged(
                     cluster,
-                    OlderNodes.admitting(role, request.readsFormat(), once(joining, hasItsKey))));
+                    OlderNodes.withFormatCheck(
+                        role, request.readsFormat(), admitOnce(joining, sameKey))));
     Roster roster = Roster.of(runtime.current().stale());
     return new JoinGrant(
         id,
         cluster.id(),
         role,
-        certificate + cluster.bookkeeping().links(),
+        certificate + cluster.bookkeeping().intermediates(),
         addr,
         epoch(),
         roster.managers(),
-        admitted.raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))),
-        admitted.raftId().map(seated -> LockSetting.of(cluster)));
+        admitted.raftId().map(raftId -> new RaftSeat(raftId, seats.currentVoters(roster))),
+        admitted.raftId().map(raftId -> LockSetting.of(cluster)));
   }
 
   /** Rejects an unreachable manager, which would stay listed but never become a voter. */
-  private static void requireReached(List<String> addresses, JoinRequest request) {
+  private static void requireReachable(List<String> addresses, JoinRequest request) {
     for (String address : addresses) {
       request
           .greeting()
-          .ifPresent(said -> ReachabilityCheck.require(address, said, request.patienceMillis()));
+          .ifPresent(
+              greeting -> ReachabilityCheck.require(address, greeting, request.patienceMillis()));
     }
   }
 
   /** Admits the node at most once: a timed-out request may still run alongside its retry. */
-  private Command<Admitted> once(NewNode joining, Predicate<X509Certificate> hasItsKey) {
+  private Command<Admitted> admitOnce(NewNode joining, Predicate<X509Certificate> sameKey) {
     return (draft, context) ->
-        alreadyAdmitted(draft.state(), hasItsKey, joining.role())
+        alreadyAdmitted(draft.state(), sameKey, joining.role())
                 .orElse(joining.id())
                 .equals(joining.id())
             ? ClusterCommands.admit(joining).decide(draft, context)
@@ -162,21 +166,21 @@ public final class LeaderAdmission implements Admission {
 
   /** Finds the node already admitted with this key, in case the first response was lost. */
   private Optional<NodeId> alreadyAdmitted(
-      ClusterState state, Predicate<X509Certificate> hasItsKey, Role role) {
+      ClusterState state, Predicate<X509Certificate> sameKey, Role role) {
     return state.nodes().stream()
         .filter(node -> node.bookkeeping().observedRole() == role)
-        .filter(node -> runtime.issued(node).newest().filter(hasItsKey).isPresent())
+        .filter(node -> runtime.issuedTo(node).newest().filter(sameKey).isPresent())
         .map(Node::id)
         .findFirst();
   }
 
-  private static NodeId freshNode() {
+  private static NodeId newNodeId() {
     return new NodeId(LeaderContext.randomId());
   }
 
   /** Completes an address that has no host with the source address of the connection. */
-  private static String reachedAt(Optional<String> asked, String peer) {
-    String text = asked.orElse("");
+  private static String withDefaultHost(Optional<String> requested, String peer) {
+    String text = requested.orElse("");
     return text.startsWith(":") ? (peer.contains(":") ? "[" + peer + "]" : peer) + text : text;
   }
 
@@ -186,26 +190,28 @@ public final class LeaderAdmission implements Admission {
     Cluster cluster = cluster(state);
     Node node = LeaderSeats.node(state, id);
     request.raftAddr().ifPresent(LeaderAdmission::requireAddress);
-    String certificate = certificates.renew(state, node, request, runtime::isOwn);
+    String certificate = certificates.renew(state, node, request, runtime::isOwnCertificate);
     Roster roster = Roster.of(runtime.current().stale());
     return new RenewGrant(
         node.role(),
-        certificate + cluster.bookkeeping().links(),
+        certificate + cluster.bookkeeping().intermediates(),
         cluster.bookkeeping().caCertPem(),
         epoch(),
         roster.managers(),
-        node.bookkeeping().raftId().map(raftId -> new RaftSeat(raftId, seats.votersNow(roster))),
-        node.bookkeeping().raftId().map(seated -> LockSetting.of(cluster)),
+        node.bookkeeping()
+            .raftId()
+            .map(raftId -> new RaftSeat(raftId, seats.currentVoters(roster))),
+        node.bookkeeping().raftId().map(raftId -> LockSetting.of(cluster)),
         OptionalLong.of(node.bookkeeping().demotedEpoch().orElse(0)));
   }
 
   /** On the leader, records hourly which nodes' certificates have expired. Not thread-safe. */
-  public void noteExpired() {
+  public void recordExpired() {
     long now = System.nanoTime();
     if (runtime.current().thisNodeLeads() && now - checkedNanos >= EXPIRY_CHECK_NANOS) {
       checkedNanos = now;
       try {
-        certificates.recordExpired(runtime::issued);
+        certificates.recordExpired(runtime::issuedTo);
       } catch (RejectedException e) {
         LOG.log(Level.DEBUG, "cannot check for expired certificates, retrying later", e);
       }
@@ -213,8 +219,8 @@ public final class LeaderAdmission implements Admission {
   }
 
   @Override
-  public EpochStatus epochStatus(Optional<NodeId> asking) {
-    return runtime.epochStatus(self(), asking);
+  public EpochStatus epochStatus(Optional<NodeId> caller) {
+    return runtime.epochStatus(self(), caller);
   }
 
   private Epoch epoch() {
@@ -229,7 +235,7 @@ public final class LeaderAdmission implements Admission {
   }
 
   @Override
-  public void moved(NodeId manager, AddressChange listeners) {
+  public void updateAddresses(NodeId manager, AddressChange listeners) {
     requireAddress(listeners.addr());
     requireAddress(listeners.raftAddr());
     if (runtime.identity().filter(self -> self.nodeId().equals(manager)).isEmpty()) {
@@ -249,7 +255,7 @@ public final class LeaderAdmission implements Admission {
     runtime
         .current()
         .submit(
-            RoleCommands.moved(
+            RoleCommands.updateAddresses(
                 manager,
                 Addressing.host(listeners.addr()),
                 listeners.addr(),
@@ -267,7 +273,7 @@ public final class LeaderAdmission implements Admission {
   private Optional<String> whyUnreachable(NodeId manager, String address) {
     try {
       return new JoinClient(runtime.clock(), TIMEOUT)
-          .whyUnreachable(runtime.heldTls(), manager, address);
+          .whyUnreachable(runtime.currentTls(), manager, address);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.of("interrupted");
@@ -276,7 +282,7 @@ public final class LeaderAdmission implements Admission {
 
   @Override
   public void takeSeat(NodeId manager) {
-    seats.take(manager);
+    seats.addVoter(manager);
   }
 
   @Override
@@ -286,7 +292,7 @@ public final class LeaderAdmission implements Admission {
 
   @Override
   public void leaveSeat(NodeId manager) {
-    seats.leave(manager);
+    seats.removeVoter(manager);
   }
 
   private static Cluster cluster(ClusterState state) {

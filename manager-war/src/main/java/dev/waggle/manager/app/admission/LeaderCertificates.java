@@ -49,15 +49,17 @@ final class LeaderCertificates {
    * @throws RejectedException if the request is unusable; 503 if an external CA fails
    */
   String sign(Cluster cluster, String request, NodeId id, Role role) {
-    Identity who = new Identity(id, role, cluster.id());
+    Identity identity = new Identity(id, role, cluster.id());
     Optional<ExternalRoot> root = ExternalRoot.ofNodes(cluster);
     try {
       if (root.isPresent()) {
-        return external.signer().signForNode(root.get(), CaOrder.node(request, who), cluster.id());
+        return external
+            .signer()
+            .signForNode(root.get(), CaOrder.node(request, identity), cluster.id());
       }
       return CertificateAuthority.of(
               cluster.bookkeeping().signerCertPem(), cluster.bookkeeping().signerKeyPem(), clock)
-          .sign(request, who, cluster.spec().nodeCertExpiry());
+          .sign(request, identity, cluster.spec().nodeCertExpiry());
     } catch (GeneralSecurityException e) {
       throw new RejectedException(
           Rejection.invalidArgument("the certificate request is unusable: " + e.getMessage()));
@@ -74,10 +76,11 @@ final class LeaderCertificates {
    */
   String renew(
       ClusterState state, Node node, RenewRequest request, Predicate<X509Certificate> isOwn) {
-    Optional<X509Certificate> held =
+    Optional<X509Certificate> presented =
         request.held().map(IssuedCertificates::of).flatMap(IssuedCertificates::newest);
     // Check the presented certificate too: after a restore it may be newer than the stored one.
-    boolean valid = held.filter(one -> NodeCertificate.isValidAt(one, clock.instant())).isPresent();
+    boolean valid =
+        presented.filter(one -> NodeCertificate.isValidAt(one, clock.instant())).isPresent();
     if (!valid && LateRenewal.isOver(state, node)) {
       throw new RejectedException(
           new Rejection.ByEngine(
@@ -96,15 +99,15 @@ final class LeaderCertificates {
     current.submitFor(
         node.id(),
         WriteBudget.Cost.RENEWAL,
-        listing(node.id(), next, held, isOwn, request.raftAddr()));
+        recordRenewal(node.id(), next, presented, isOwn, request.raftAddr()));
     return next;
   }
 
   /** Stores the new certificate atomically, so concurrent renewals keep each other's keys. */
-  static Command<NodeId> listing(
+  static Command<NodeId> recordRenewal(
       NodeId id,
       String next,
-      Optional<X509Certificate> held,
+      Optional<X509Certificate> presented,
       Predicate<X509Certificate> isOwn,
       Optional<String> raftAddr) {
     return (draft, context) -> {
@@ -113,13 +116,14 @@ final class LeaderCertificates {
           IssuedCertificates.of(
               node.flatMap(found -> found.bookkeeping().certificatePem()).orElse(""));
       if (node.isPresent()
-          && held.isPresent()
-          && !isOwn.test(held.get())
-          && !ListedCertificates.isAccepted(draft.state(), node.get(), issued, held.get())) {
+          && presented.isPresent()
+          && !isOwn.test(presented.get())
+          && !ListedCertificates.isAccepted(draft.state(), node.get(), issued, presented.get())) {
         return Verdict.refused(
             new Rejection.ByEngine(Rejection.EngineKind.FORBIDDEN, KeyGuard.OTHER_KEY));
       }
-      return ClusterCommands.renewed(id, issued.add(next, held), raftAddr).decide(draft, context);
+      return ClusterCommands.recordRenewal(id, issued.add(next, presented), raftAddr)
+          .decide(draft, context);
     };
   }
 
@@ -127,13 +131,13 @@ final class LeaderCertificates {
   void recordExpired(Function<Node, IssuedCertificates> issued) {
     ClusterState state = current.stale();
     Instant now = clock.instant();
-    Set<NodeId> ended =
-        LateRenewal.late(
+    Set<NodeId> expired =
+        LateRenewal.expiredNodes(
             state,
-            node -> issued.apply(node).end().filter(now::isAfter).isPresent(),
+            node -> issued.apply(node).expiry().filter(now::isAfter).isPresent(),
             external.isUnavailable());
-    if (!LateRenewal.isNoted(state, ended)) {
-      current.submit(LateRenewal.note(ended));
+    if (!LateRenewal.isRecorded(state, expired)) {
+      current.submit(LateRenewal.recordExpired(expired));
     }
   }
 }

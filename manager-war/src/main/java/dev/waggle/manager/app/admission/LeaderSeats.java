@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The leader's side of adding managers to the Raft voters and removing them. */
 final class LeaderSeats {
-  private static final long SEAT_SECONDS = 6;
+  private static final long TIMEOUT_SECONDS = 6;
   private final CurrentManager current;
 
   LeaderSeats(CurrentManager current) {
@@ -29,15 +29,15 @@ final class LeaderSeats {
   }
 
   /** Returns the current voters, without managers that are still being admitted. */
-  List<RaftSeat.Voter> votersNow(Roster roster) {
+  List<RaftSeat.Voter> currentVoters(Roster roster) {
     List<String> voting = group().status().voters();
     return roster.voters().stream().filter(voter -> voting.contains(voter.raftId())).toList();
   }
 
   /** Promotes a manager to voter once it has copied the log. */
-  void take(NodeId manager) {
+  void addVoter(NodeId manager) {
     String raftId = raftId(node(current.read(), manager));
-    if (!group().status().seated().contains(raftId)) {
+    if (!group().status().committedVoters().contains(raftId)) {
       await(group().addVoter(raftId));
     }
   }
@@ -47,34 +47,34 @@ final class LeaderSeats {
    * first, so that a crash in between leaves no orphaned voter.
    */
   RaftSeat readmit(NodeId manager) {
-    Optional<String> lost = node(current.read(), manager).bookkeeping().raftId();
+    Optional<String> oldId = node(current.read(), manager).bookkeeping().raftId();
     RaftStatus status = group().status();
-    if (lost.filter(status.reachable()::contains).isPresent()) {
+    if (oldId.filter(status.reachable()::contains).isPresent()) {
       throw new RejectedException(
           Rejection.failedPrecondition(
               "manager "
                   + manager
                   + " is still an active Raft member as "
-                  + lost.get()
+                  + oldId.get()
                   + ": stop it first"));
     }
-    lost.filter(status.voters()::contains).ifPresent(id -> await(group().removeVoter(id)));
+    oldId.filter(status.voters()::contains).ifPresent(id -> await(group().removeVoter(id)));
     Admitted admitted = current.submit(RoleCommands.readmit(manager));
     return new RaftSeat(
         admitted.raftId().orElseThrow(() -> new AssertionError(manager + " without a raft id")),
-        votersNow(Roster.of(current.stale())));
+        currentVoters(Roster.of(current.stale())));
   }
 
   /** Takes a manager out of the voters, if the rest has a majority. */
-  void leave(NodeId manager) {
+  void removeVoter(NodeId manager) {
     String raftId = raftId(node(current.read(), manager));
     RaftStatus status = group().status();
     if (!status.voters().contains(raftId)) {
       return;
     }
     List<String> rest = status.voters().stream().filter(id -> !id.equals(raftId)).toList();
-    long answering = rest.stream().filter(status.reachable()::contains).count();
-    if (answering < rest.size() / 2 + 1) {
+    long reachableCount = rest.stream().filter(status.reachable()::contains).count();
+    if (reachableCount < rest.size() / 2 + 1) {
       throw new RejectedException(
           Rejection.failedPrecondition(
               "can't remove member from the raft: this would result in a loss of quorum"));
@@ -84,7 +84,7 @@ final class LeaderSeats {
 
   private static void await(Future<Void> change) {
     try {
-      change.get(SEAT_SECONDS, TimeUnit.SECONDS);
+      change.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unavailable(e);

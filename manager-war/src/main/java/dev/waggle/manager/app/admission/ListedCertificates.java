@@ -80,29 +80,29 @@ public final class ListedCertificates {
    * @param ownIsValid whether this manager's own certificate is valid by the same clock
    */
   public Certificates.CertificateStatus classify(
-      X509Certificate shown, Instant now, BooleanSupplier ownIsValid) {
-    if (NodeCertificate.isValidAt(shown, now)) {
+      X509Certificate peerCert, Instant now, BooleanSupplier ownIsValid) {
+    if (NodeCertificate.isValidAt(peerCert, now)) {
       return Certificates.CertificateStatus.VALID;
     }
-    Certificates.CertificateStatus worth = classify(shown);
-    return worth == Certificates.CertificateStatus.RENEWABLE && !ownIsValid.getAsBoolean()
+    Certificates.CertificateStatus status = classify(peerCert);
+    return status == Certificates.CertificateStatus.RENEWABLE && !ownIsValid.getAsBoolean()
         ? Certificates.CertificateStatus.VALID
-        : worth;
+        : status;
   }
 
   /** While the external CA is down, also accepts expired certificates that are renewable. */
-  public Certificates.CertificateStatus classifyWithoutCa(X509Certificate shown, Instant now) {
+  public Certificates.CertificateStatus classifyWithoutCa(X509Certificate peerCert, Instant now) {
     ClusterState state = latest;
     return classify(
-        shown,
+        peerCert,
         now,
-        () -> node(state, shown).filter(node -> LateRenewal.isOver(state, node)).isPresent());
+        () -> node(state, peerCert).filter(node -> LateRenewal.isOver(state, node)).isPresent());
   }
 
   /** Classifies an expired certificate: it is renewable only if its key is still listed. */
-  public Certificates.CertificateStatus classify(X509Certificate ended) {
-    return node(latest, ended)
-            .filter(node -> issued(node).include(ended.getPublicKey()))
+  public Certificates.CertificateStatus classify(X509Certificate expired) {
+    return node(latest, expired)
+            .filter(node -> issuedTo(node).containsKey(expired.getPublicKey()))
             .isPresent()
         ? Certificates.CertificateStatus.RENEWABLE
         : Certificates.CertificateStatus.NOT_RENEWABLE;
@@ -113,21 +113,21 @@ public final class ListedCertificates {
     return latest
         .nodes()
         .get(peer.nodeId())
-        .filter(node -> node.role() == Role.MANAGER && issued(node).include(key))
+        .filter(node -> node.role() == Role.MANAGER && issuedTo(node).containsKey(key))
         .isPresent();
   }
 
   /** Looks up a certificate. Without a state (worker, new learner), all count as listed. */
-  public Listing listing(X509Certificate shown) {
-    return listings.computeIfAbsent(shown, this::lookUp);
+  public Listing listing(X509Certificate peerCert) {
+    return listings.computeIfAbsent(peerCert, this::lookUp);
   }
 
-  private Listing lookUp(X509Certificate shown) {
+  private Listing lookUp(X509Certificate peerCert) {
     ClusterState state = latest;
     return state.cluster().isEmpty()
         ? Listing.LISTED
-        : node(state, shown)
-            .map(node -> isAccepted(state, node, issued(node), shown))
+        : node(state, peerCert)
+            .map(node -> isAccepted(state, node, issuedTo(node), peerCert))
             .map(isAccepted -> isAccepted ? Listing.LISTED : Listing.OTHER_KEY)
             .orElse(Listing.NO_NODE);
   }
@@ -136,17 +136,17 @@ public final class ListedCertificates {
    * Returns whether the Raft port refuses the key. Without a leader, this manager's state may be
    * too old to list the next leader's key, so only keys known to be replaced are refused.
    */
-  public boolean refusesOnRaftPort(X509Certificate shown, boolean leaderKnown) {
+  public boolean refusesOnRaftPort(X509Certificate peerCert, boolean leaderKnown) {
     return leaderKnown
-        ? listing(shown) == Listing.OTHER_KEY
-        : node(latest, shown).filter(node -> issued(node).haveReplaced(shown)).isPresent();
+        ? listing(peerCert) == Listing.OTHER_KEY
+        : node(latest, peerCert).filter(node -> issuedTo(node).supersedes(peerCert)).isPresent();
   }
 
   /** Returns whether the state allows the node to present the certificate. */
   static boolean isAccepted(
-      ClusterState state, Node node, IssuedCertificates issued, X509Certificate shown) {
-    return issued.include(shown.getPublicKey())
-        || !(isComplete(state, node, issued) || issued.haveReplaced(shown));
+      ClusterState state, Node node, IssuedCertificates issued, X509Certificate peerCert) {
+    return issued.containsKey(peerCert.getPublicKey())
+        || !(listsAllKeys(state, node, issued) || issued.supersedes(peerCert));
   }
 
   /**
@@ -154,30 +154,32 @@ public final class ListedCertificates {
    * a backup has missed renewals, and the oldest release did not keep the key of a node whose
    * response was lost.
    */
-  private static boolean isComplete(ClusterState state, Node node, IssuedCertificates issued) {
+  private static boolean listsAllKeys(ClusterState state, Node node, IssuedCertificates issued) {
     long epoch = state.cluster().map(swarm -> swarm.bookkeeping().epoch()).orElse(0L);
     return node.bookkeeping().certifiedEpoch().isPresent()
         ? node.bookkeeping().certifiedEpoch().getAsLong() == epoch
-        : epoch <= 1 && issued.haveFormerKey();
+        : epoch <= 1 && issued.hasPreviousKey();
   }
 
-  private Optional<Node> node(ClusterState state, X509Certificate shown) {
-    return subjects.computeIfAbsent(shown, ListedCertificates::subject).flatMap(state.nodes()::get);
+  private Optional<Node> node(ClusterState state, X509Certificate peerCert) {
+    return subjects
+        .computeIfAbsent(peerCert, ListedCertificates::subject)
+        .flatMap(state.nodes()::get);
   }
 
-  private static Optional<NodeId> subject(X509Certificate shown) {
+  private static Optional<NodeId> subject(X509Certificate peerCert) {
     try {
-      return Optional.of(Identity.of(shown).nodeId());
+      return Optional.of(Identity.of(peerCert).nodeId());
     } catch (CertificateException e) {
       return Optional.empty();
     }
   }
 
-  public IssuedCertificates issued(Node node) {
+  public IssuedCertificates issuedTo(Node node) {
     String text = node.bookkeeping().certificatePem().orElse("");
     return parsed.compute(
         node.id(),
-        (id, known) ->
-            known != null && known.text().equals(text) ? known : IssuedCertificates.of(text));
+        (id, cached) ->
+            cached != null && cached.text().equals(text) ? cached : IssuedCertificates.of(text));
   }
 }

@@ -32,12 +32,12 @@ import java.util.random.RandomGenerator;
 public final class ReachabilityCheck implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ReachabilityCheck.class.getName());
   private static final int GREETING_BYTES = 16;
-  private static final Duration END = Duration.ofSeconds(1);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
   /** Allows for one lost SYN, and fits twice into the 5 s that older nodes wait for a join. */
-  private static final long SHORTEST_MILLIS = 2_000;
+  private static final long MIN_WAIT_MILLIS = 2_000;
 
-  private static final long LONGEST_MILLIS = 15_000;
+  private static final long MAX_WAIT_MILLIS = 15_000;
 
   private final String greeting;
   private final List<ServerSocket> listeners = new ArrayList<>();
@@ -128,9 +128,9 @@ public final class ReachabilityCheck implements AutoCloseable {
    *     be a lost packet or a busy machine: 503, so that it asks again
    */
   static void require(String at, String greeting, OptionalLong timeoutMillis) {
-    long millis = Math.max(SHORTEST_MILLIS, Math.min(timeoutMillis.orElse(0) / 3, LONGEST_MILLIS));
+    long millis = Math.max(MIN_WAIT_MILLIS, Math.min(timeoutMillis.orElse(0) / 3, MAX_WAIT_MILLIS));
     try {
-      if (!greets(at, greeting, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis))) {
+      if (!sendsGreeting(at, greeting, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis))) {
         throw unreachable(at, "a different process answers at that address");
       }
     } catch (ConnectException | IllegalArgumentException e) {
@@ -144,7 +144,8 @@ public final class ReachabilityCheck implements AutoCloseable {
     }
   }
 
-  private static boolean greets(String at, String greeting, long deadline) throws IOException {
+  private static boolean sendsGreeting(String at, String greeting, long deadline)
+      throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(Addressing.socketAddress(at), millisUntil(deadline));
       InputStream in = socket.getInputStream();
@@ -185,6 +186,6 @@ public final class ReachabilityCheck implements AutoCloseable {
       }
     }
     // The port is free only after its thread has returned from accept().
-    threads.forEach(thread -> Threads.end(END, thread));
+    threads.forEach(thread -> Threads.end(STOP_TIMEOUT, thread));
   }
 }

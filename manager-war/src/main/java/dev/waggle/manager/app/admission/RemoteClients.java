@@ -55,22 +55,22 @@ public final class RemoteClients implements Clients, ClientIssuer {
   private static final Duration MAX_STALENESS = Duration.ofSeconds(10);
 
   private final CurrentManager manager;
-  private final Supplier<Optional<NodeCertificate>> own;
+  private final Supplier<Optional<NodeCertificate>> ownCert;
   private final InstantSource clock;
   private final ExternalSigner external;
-  private final NamedCertificate fetched;
+  private final NamedCertificate serverCert;
   private final Map<ClusterPortTls, Optional<SSLContext>> contexts = new ConcurrentHashMap<>();
 
   public RemoteClients(
       CurrentManager manager,
-      Supplier<Optional<NodeCertificate>> own,
+      Supplier<Optional<NodeCertificate>> ownCert,
       InstantSource clock,
       ExternalSigner external,
       Path directory) {
     this.external = external;
-    this.fetched = new NamedCertificate(external, directory, clock);
+    this.serverCert = new NamedCertificate(external, directory, clock);
     this.manager = manager;
-    this.own = own;
+    this.ownCert = ownCert;
     this.clock = clock;
   }
 
@@ -80,14 +80,14 @@ public final class RemoteClients implements Clients, ClientIssuer {
         ClientCertificates.key(request.publicKey())
             .orElseThrow(
                 () ->
-                    wrong(
+                    badParameter(
                         "invalid PublicKey: must be an ECDSA P-256 key in X.509 format, as base64"));
     if (!request.hosts().stream().allMatch(ClusterPortTls::isHost)) {
-      throw wrong("invalid Hosts: each must be a DNS name or an IP address, without a port");
+      throw badParameter("invalid Hosts: each must be a DNS name or an IP address, without a port");
     }
     ClusterState before = proposals.read();
     ClientRules.Root root =
-        ClientRules.roots(before.cluster().orElseThrow(RemoteClients::changed)).get(0);
+        ClientRules.roots(before.cluster().orElseThrow(RemoteClients::caChanged)).get(0);
     // Sign before storing the client, so that a CA failure leaves no client behind.
     Optional<String> signed =
         root.key().isEmpty()
@@ -95,19 +95,19 @@ public final class RemoteClients implements Clients, ClientIssuer {
             : Optional.empty();
     ClientRequest granted =
         signed
-            .flatMap(pem -> IssuedCertificates.of(pem).end())
-            .map(end -> ClientCommands.atMost(request, Duration.between(clock.instant(), end)))
+            .flatMap(pem -> IssuedCertificates.of(pem).expiry())
+            .map(end -> ClientCommands.capLifetime(request, Duration.between(clock.instant(), end)))
             .orElse(request);
     proposals.submit(ClientCommands.add(granted, RemoteClient.digest(key.getEncoded())));
     // The read also propagates the commit to the other managers before the client contacts them.
     ClusterState state = proposals.read();
-    Cluster cluster = state.cluster().orElseThrow(RemoteClients::changed);
+    Cluster cluster = state.cluster().orElseThrow(RemoteClients::caChanged);
     RemoteClient client =
         ClientRules.named(cluster, request.name())
             .filter(added -> ClientRules.rootOf(cluster, added).equals(Optional.of(root)))
-            .orElseThrow(RemoteClients::changed);
-    prepare();
-    fetched.await();
+            .orElseThrow(RemoteClients::caChanged);
+    prefetch();
+    serverCert.await();
     return new ClientGrant(
         signed.orElseGet(() -> ClientCertificates.sign(client, key, cluster.id(), root)),
         root.certificate(),
@@ -117,9 +117,9 @@ public final class RemoteClients implements Clients, ClientIssuer {
 
   private String signExternally(
       ClusterState state, ClientRules.Root root, ClientRequest request, PublicKey key) {
-    Optional<String> fault = ClientCommands.fault(request);
+    Optional<String> fault = ClientCommands.validate(request);
     if (fault.isPresent()) {
-      throw wrong(fault.get());
+      throw badParameter(fault.get());
     }
     Cluster cluster = state.cluster().orElseThrow();
     ExternalRoot signers = ExternalRoot.of(root.certificate(), cluster);
@@ -128,10 +128,10 @@ public final class RemoteClients implements Clients, ClientIssuer {
           CaOrder.client(
               request.certificateRequest().orElse(""), key, request.name(), cluster.id());
       // Try the hosts first: if the CA refuses one, managers get no certificate for any client.
-      Identity self = own.get().orElseThrow(RemoteClients::changed).identity();
+      Identity self = ownCert.get().orElseThrow(RemoteClients::caChanged).identity();
       external.sign(
           signers,
-          CaOrder.own(
+          CaOrder.forOwnKey(
               NodeKey.generate(),
               self,
               state
@@ -141,24 +141,27 @@ public final class RemoteClients implements Clients, ClientIssuer {
                   .orElse(request.hosts())));
       return external.sign(signers, order);
     } catch (GeneralSecurityException e) {
-      throw wrong("invalid CertificateRequest, which the external CA needs: " + e.getMessage());
+      throw badParameter(
+          "invalid CertificateRequest, which the external CA needs: " + e.getMessage());
     }
   }
 
   /** Prefetches this manager's server certificate from the external CA. Does not block. */
-  public void prepare() {
+  public void prefetch() {
     manager
-        .known()
-        .filter(state -> state.cluster().filter(RemoteClients::lacksKey).isPresent())
-        .ifPresent(state -> own.get().ifPresent(shown -> listener(state, shown, "localhost")));
+        .localState()
+        .filter(state -> state.cluster().filter(RemoteClients::lacksCaKey).isPresent())
+        .ifPresent(
+            state ->
+                ownCert.get().ifPresent(nodeCert -> tlsForClients(state, nodeCert, "localhost")));
   }
 
-  private static boolean lacksKey(Cluster cluster) {
+  private static boolean lacksCaKey(Cluster cluster) {
     return cluster.bookkeeping().caKeyPem().isEmpty()
         || cluster.bookkeeping().signerKeyPem().isEmpty();
   }
 
-  private static RejectedException changed() {
+  private static RejectedException caChanged() {
     return new RejectedException(
         Rejection.unavailable("the swarm's CA has just changed: try again"));
   }
@@ -175,7 +178,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
     return managers;
   }
 
-  private static RejectedException wrong(String message) {
+  private static RejectedException badParameter(String message) {
     return new RejectedException(Rejection.badParameter(message));
   }
 
@@ -191,7 +194,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
   @Override
   public Optional<String> refusal(String name, String key) {
     return manager
-        .known()
+        .localState()
         .flatMap(ClusterState::cluster)
         .map(cluster -> ClientRules.refusal(cluster, name, key, clock.instant()))
         .orElse(Optional.of(LocalSwarm.IS_WORKER));
@@ -199,7 +202,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
 
   @Override
   public boolean isUpToDate() {
-    return manager.group().filter(group -> group.wasInformedWithin(MAX_STALENESS)).isPresent();
+    return manager.group().filter(group -> group.wasCaughtUpWithin(MAX_STALENESS)).isPresent();
   }
 
   @Override
@@ -208,57 +211,61 @@ public final class RemoteClients implements Clients, ClientIssuer {
       contexts.clear();
     }
     return manager
-        .known()
-        .flatMap(state -> own.get().flatMap(shown -> listener(state, shown, address)))
-        .flatMap(listener -> contexts.computeIfAbsent(listener, this::context));
+        .localState()
+        .flatMap(
+            state -> ownCert.get().flatMap(nodeCert -> tlsForClients(state, nodeCert, address)))
+        .flatMap(portTls -> contexts.computeIfAbsent(portTls, this::context));
   }
 
-  /** Returns the console's certificate, with {@code further} as extra names; empty on a worker. */
-  public Optional<ClusterPortTls> named(List<String> further) {
+  /**
+   * Returns the console's certificate, with {@code extraHosts} as extra names; empty on a worker.
+   */
+  public Optional<ClusterPortTls> tlsWithHosts(List<String> extraHosts) {
     // Await a fetch that this call starts: the login link must describe the final certificate.
-    namedNow(further).ifPresent(any -> fetched.await());
-    return namedNow(further);
+    currentTls(extraHosts).ifPresent(any -> serverCert.await());
+    return currentTls(extraHosts);
   }
 
-  private Optional<ClusterPortTls> namedNow(List<String> further) {
+  private Optional<ClusterPortTls> currentTls(List<String> extraHosts) {
     return manager
-        .known()
-        .flatMap(state -> own.get().flatMap(shown -> named(state, shown, further)));
+        .localState()
+        .flatMap(
+            state -> ownCert.get().flatMap(nodeCert -> tlsWithHosts(state, nodeCert, extraHosts)));
   }
 
-  private Optional<ClusterPortTls> listener(
-      ClusterState state, NodeCertificate shown, String address) {
+  private Optional<ClusterPortTls> tlsForClients(
+      ClusterState state, NodeCertificate nodeCert, String address) {
     List<RemoteClient> clients =
         state.cluster().map(one -> one.bookkeeping().clients()).orElse(List.of());
     List<String> hosts = new ArrayList<>(List.of(address));
     clients.forEach(client -> hosts.addAll(client.hosts()));
-    return clients.isEmpty() ? Optional.empty() : named(state, shown, hosts);
+    return clients.isEmpty() ? Optional.empty() : tlsWithHosts(state, nodeCert, hosts);
   }
 
-  private Optional<ClusterPortTls> named(
-      ClusterState state, NodeCertificate shown, List<String> further) {
+  private Optional<ClusterPortTls> tlsWithHosts(
+      ClusterState state, NodeCertificate nodeCert, List<String> extraHosts) {
     Optional<Cluster> cluster = state.cluster();
-    Optional<Node> self = state.nodes().get(shown.identity().nodeId());
+    Optional<Node> self = state.nodes().get(nodeCert.identity().nodeId());
     if (cluster.isEmpty() || self.isEmpty()) {
       return Optional.empty();
     }
-    List<String> hosts = hosts(self.get(), further);
+    List<String> hosts = hosts(self.get(), extraHosts);
     NodeCertificate best =
-        lacksKey(cluster.get()) ? fetched.of(cluster.get(), shown, hosts) : shown;
+        lacksCaKey(cluster.get()) ? serverCert.of(cluster.get(), nodeCert, hosts) : nodeCert;
     return Optional.of(new ClusterPortTls(best, ClientRules.roots(cluster.get()), hosts));
   }
 
-  private static List<String> hosts(Node self, List<String> further) {
-    List<String> hosts = new ArrayList<>(further);
+  private static List<String> hosts(Node self, List<String> extraHosts) {
+    List<String> hosts = new ArrayList<>(extraHosts);
     // Loopback is for a client behind a tunnel.
     hosts.addAll(List.of(self.hostname(), "localhost", "127.0.0.1"));
     self.bookkeeping().clusterAddr().map(Addressing::host).ifPresent(hosts::add);
     return hosts;
   }
 
-  private Optional<SSLContext> context(ClusterPortTls listener) {
+  private Optional<SSLContext> context(ClusterPortTls portTls) {
     try {
-      return Optional.of(listener.context(clock));
+      return Optional.of(portTls.context(clock));
     } catch (GeneralSecurityException e) {
       LOG.log(Level.WARNING, "this manager cannot serve remote clients for now: " + e.getMessage());
       return Optional.empty();

@@ -35,18 +35,18 @@ public final class Backups implements BackupService, AutoCloseable {
   private static final Logger LOG = System.getLogger(Backups.class.getName());
 
   /** An upload may fill a quarter of the heap, because its plaintext and state must fit, too. */
-  private static final int HEAP_SHARE = 4;
+  private static final int HEAP_DIVISOR = 4;
 
   private final Restorer restorer;
   private final Rejoin rejoin;
   private final RestoreCalls calls;
 
-  private final Upload upload = new Upload(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+  private final Upload upload = new Upload(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
   private volatile List<String> warnings = List.of();
 
   /** Makes this node the manager of a restored swarm. */
   public interface Restorer {
-    void requireEmpty();
+    void requireNoSwarm();
 
     /** Returns when this node leads the restored swarm. After a failure it is in no swarm. */
     RestoreReport restore(RestoredState backup, RestoreRequest request, boolean rehearse);
@@ -65,8 +65,8 @@ public final class Backups implements BackupService, AutoCloseable {
 
   /** The state is immutable, so no write waits while the request's thread encodes it. */
   @Override
-  public Taken take(BackupRequest request, Proposals proposals) {
-    proposals.submit(BackupCommands.taken(request));
+  public PreparedBackup take(BackupRequest request, Proposals proposals) {
+    proposals.submit(BackupCommands.recordBackup(request));
     ClusterState state = proposals.read();
     String secret = BackupCommands.secret(request, state).orThrow();
     BackupHeader header = BackupHeader.create(request.passphrase().isEmpty(), Instant.now());
@@ -97,7 +97,7 @@ public final class Backups implements BackupService, AutoCloseable {
 
   @Override
   public void receive(BackupPart part) {
-    restorer.requireEmpty();
+    restorer.requireNoSwarm();
     upload.add(part, System.nanoTime());
   }
 
@@ -112,11 +112,11 @@ public final class Backups implements BackupService, AutoCloseable {
   }
 
   private RestoreReport restore(RestoreRequest request, Proposals proposals, boolean rehearse) {
-    restorer.requireEmpty();
+    restorer.requireNoSwarm();
     RestoreReport report =
         restorer.restore(read(upload.take(), request.passphrase()), request, rehearse);
     try {
-      proposals.submit(BackupCommands.restored());
+      proposals.submit(BackupCommands.recordRestore());
     } catch (RejectedException e) {
       LOG.log(
           Level.WARNING,
@@ -169,12 +169,12 @@ public final class Backups implements BackupService, AutoCloseable {
     try {
       calls.poll();
       rejoin.poll();
-      List<String> now =
+      List<String> current =
           Stream.concat(rejoin.warning().stream(), calls.warning().stream()).toList();
-      now.stream()
+      current.stream()
           .filter(one -> !warnings.contains(one))
           .forEach(one -> LOG.log(Level.WARNING, one));
-      warnings = now;
+      warnings = current;
     } catch (RuntimeException e) {
       LOG.log(Level.DEBUG, "cannot look after a restore, retrying", e);
     }

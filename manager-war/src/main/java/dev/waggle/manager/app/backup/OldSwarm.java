@@ -27,7 +27,7 @@ public final class OldSwarm {
   private static final int CONNECT_MILLIS = 2_000;
 
   private final Map<Node, Queries.Result<Followed>> nodes;
-  private final List<ManagerAddress> named;
+  private final List<ManagerAddress> knownManagers;
   private final List<ManagerAddress> listening;
   private final List<Answered> managers;
 
@@ -35,17 +35,18 @@ public final class OldSwarm {
   public OldSwarm(ClusterState backup, NodeId self, RestoreClient client) {
     List<Node> others = backup.nodes().stream().filter(node -> !node.id().equals(self)).toList();
     this.nodes =
-        Queries.ofAll(
-            others, node -> Queries.ofNode(node, address -> client.followed(node.id(), address)));
+        Queries.queryAll(
+            others,
+            node -> Queries.queryNode(node, address -> client.queryFollowed(node.id(), address)));
     Stream<ManagerAddress> listed =
         others.stream().filter(node -> node.role() == Role.MANAGER).flatMap(OldSwarm::address);
-    this.named =
-        Stream.concat(listed, answers().flatMap(said -> said.managers().stream()))
+    this.knownManagers =
+        Stream.concat(listed, answers().flatMap(reply -> reply.managers().stream()))
             .distinct()
             .toList();
-    this.managers = Queries.managers(client, named.stream().map(ManagerAddress::addr));
+    this.managers = Queries.managers(client, knownManagers.stream().map(ManagerAddress::addr));
     this.listening =
-        Queries.ofAll(unanswered(), OldSwarm::connect).values().stream()
+        Queries.queryAll(unanswered(), OldSwarm::connect).values().stream()
             .flatMap(result -> result.answer().stream())
             .toList();
   }
@@ -54,11 +55,11 @@ public final class OldSwarm {
   private List<ManagerAddress> unanswered() {
     Stream<ManagerAddress> listed = nodes.keySet().stream().flatMap(OldSwarm::address);
     Set<NodeId> alive = alive();
-    return Stream.concat(named.stream(), listed)
+    return Stream.concat(knownManagers.stream(), listed)
         .distinct()
         .filter(one -> !alive.contains(one.nodeId()))
         .filter(
-            one -> managers.stream().noneMatch(said -> said.manager().addr().equals(one.addr())))
+            one -> managers.stream().noneMatch(reply -> reply.manager().addr().equals(one.addr())))
         .toList();
   }
 
@@ -107,7 +108,7 @@ public final class OldSwarm {
 
   /** Why the swarm may be running, although no manager says so. The operator can overrule it. */
   public Optional<String> whyMayBeRunning() {
-    Stream<String> told =
+    Stream<String> leaderReports =
         nodes.entrySet().stream()
             .flatMap(
                 one ->
@@ -123,15 +124,15 @@ public final class OldSwarm {
                                     + ReportLimits.text(addr)
                                     + " has a leader")
                         .stream());
-    Stream<String> mute =
+    Stream<String> openPorts =
         listening.stream()
-            .filter(named::contains)
+            .filter(knownManagers::contains)
             .map(
                 one ->
                     "the port of its manager "
                         + one.addr()
                         + " is open, but gives no usable answer, as after a CA rotation");
-    return Stream.concat(told, mute)
+    return Stream.concat(leaderReports, openPorts)
         .findFirst()
         .map(
             why ->
@@ -154,14 +155,14 @@ public final class OldSwarm {
 
   /** The nodes that have answered. */
   public Set<NodeId> alive() {
-    return found().stream()
+    return nodeResults().stream()
         .filter(node -> node.problem().isEmpty())
         .map(RestoreReport.Found::id)
         .collect(Collectors.toSet());
   }
 
   /** All queried nodes, by host name. */
-  public List<RestoreReport.Found> found() {
+  public List<RestoreReport.Found> nodeResults() {
     return nodes.entrySet().stream()
         .map(
             one ->

@@ -24,7 +24,7 @@ final class Queries {
   private static final int THREADS = 64;
 
   /** Machines that are off must not delay a restore without end. */
-  private static final long LIMIT_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
 
   private Queries() {}
 
@@ -36,16 +36,16 @@ final class Queries {
   record Result<V>(Optional<V> answer, Optional<String> problem) {}
 
   /** The results in the order of the machines. */
-  static <K, V> Map<K, Result<V>> ofAll(List<K> machines, Query<K, V> query) {
+  static <K, V> Map<K, Result<V>> queryAll(List<K> machines, Query<K, V> query) {
     ExecutorService threads =
         Executors.newFixedThreadPool(THREADS, task -> Threads.daemon("waggle-restore", task));
     try {
       List<Callable<V>> queries =
           machines.stream().<Callable<V>>map(one -> () -> query.send(one)).toList();
-      List<Future<V>> sent = threads.invokeAll(queries, LIMIT_SECONDS, TimeUnit.SECONDS);
+      List<Future<V>> futures = threads.invokeAll(queries, TIMEOUT_SECONDS, TimeUnit.SECONDS);
       Map<K, Result<V>> results = new LinkedHashMap<>();
-      for (int i = 0; i < sent.size(); i++) {
-        results.put(machines.get(i), result(sent.get(i)));
+      for (int i = 0; i < futures.size(); i++) {
+        results.put(machines.get(i), result(futures.get(i)));
       }
       return results;
     } catch (InterruptedException e) {
@@ -69,26 +69,28 @@ final class Queries {
 
   /** The managers that answer at these addresses. */
   static List<RestoreClient.Answered> managers(RestoreClient client, Stream<String> addresses) {
-    return ofAll(addresses.distinct().toList(), client::manager).values().stream()
+    return queryAll(addresses.distinct().toList(), client::manager).values().stream()
         .flatMap(result -> result.answer().stream())
         .toList();
   }
 
   /** Tries the node's advertised address, then the address of its last session. */
-  static <V> V ofNode(Node node, Query<String, V> query) throws IOException, InterruptedException {
+  static <V> V queryNode(Node node, Query<String, V> query)
+      throws IOException, InterruptedException {
     Optional<String> advertised = node.bookkeeping().clusterAddr().filter(addr -> !addr.isEmpty());
-    Optional<String> seen =
+    Optional<String> lastSession =
         advertised.flatMap(
             addr -> node.status().addr().map(host -> Addressing.withHost(addr, host)));
-    Optional<IOException> first = Optional.empty();
+    Optional<IOException> firstError = Optional.empty();
     for (String address :
-        Stream.of(advertised, seen).flatMap(Optional::stream).distinct().toList()) {
+        Stream.of(advertised, lastSession).flatMap(Optional::stream).distinct().toList()) {
       try {
         return query.send(address);
       } catch (IOException e) {
-        first = first.or(() -> Optional.of(new IOException(address + ": " + e.getMessage(), e)));
+        firstError =
+            firstError.or(() -> Optional.of(new IOException(address + ": " + e.getMessage(), e)));
       }
     }
-    throw first.orElseGet(() -> new IOException("its address is not known"));
+    throw firstError.orElseGet(() -> new IOException("its address is not known"));
   }
 }

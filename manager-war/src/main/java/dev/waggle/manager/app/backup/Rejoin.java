@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 public final class Rejoin implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Rejoin.class.getName());
-  private static final Duration GREETING = Duration.ofSeconds(1);
+  private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeHome home;
   private final RejoinFiles files;
@@ -62,20 +62,21 @@ public final class Rejoin implements AutoCloseable {
 
   Followed followed() {
     NodeIdentity self = self();
-    Optional<RestoredManager> called = files.called(self.nodeId());
+    Optional<RestoredManager> pending = files.pendingRestore(self.nodeId());
     List<ManagerAddress> managers =
-        Stream.concat(files.managers(self).stream(), called.map(RestoredManager::manager).stream())
+        Stream.concat(files.managers(self).stream(), pending.map(RestoredManager::manager).stream())
             .distinct()
             .toList();
     long highest = files.rule(self.nodeId()).highestEpoch();
-    return new Followed(highest, managers, pollManagers(self, managers, Long.MAX_VALUE).led());
+    return new Followed(
+        highest, managers, pollManagers(self, managers, Long.MAX_VALUE).managerWithLeader());
   }
 
   /** Handles a restored manager's call to rejoin. */
   void follow(Followed.Call call) {
     NodeIdentity self = self();
     RestoredManager restored = restoredAt(self, call.addr(), false);
-    consider(self, restored, files.outlived(self.nodeId(), call));
+    decideRejoin(self, restored, files.outlived(self.nodeId(), call));
   }
 
   /** Handles the command {@code waggle rejoin}. */
@@ -84,52 +85,55 @@ public final class Rejoin implements AutoCloseable {
     if (request.back()) {
       goBack(self, request.addr());
     } else {
-      consider(self, restoredAt(self, request.addr(), true), Outlived.NO);
+      decideRejoin(self, restoredAt(self, request.addr(), true), Outlived.NO);
     }
   }
 
-  private RestoredManager restoredAt(NodeIdentity self, String address, boolean asked) {
-    Answered answered = managerAt(address);
-    long epoch = answered.status().count();
+  private RestoredManager restoredAt(NodeIdentity self, String address, boolean byOperator) {
+    Answered reply = managerAt(address);
+    long epoch = reply.status().count();
     return new RestoredManager(
-        RestoredManager.FORMAT, self.nodeId(), epoch, answered.manager(), asked);
+        RestoredManager.FORMAT, self.nodeId(), epoch, reply.manager(), byOperator);
   }
 
-  private void consider(NodeIdentity self, RestoredManager restored, Outlived outlived) {
-    if (!files.screen(restored, outlived)) {
-      Sighting own = pollManagers(self, files.managers(self), restored.epoch());
-      files.apply(self.nodeId(), rule -> rule.decide(restored, outlived, own, Instant.now()));
+  private void decideRejoin(NodeIdentity self, RestoredManager restored, Outlived outlived) {
+    if (!files.decideLocally(restored, outlived)) {
+      Sighting oldSwarm = pollManagers(self, files.managers(self), restored.epoch());
+      files.apply(self.nodeId(), rule -> rule.decide(restored, outlived, oldSwarm, Instant.now()));
     }
   }
 
   /** Asks the managers in parallel whether the old swarm still runs. */
   private Sighting pollManagers(NodeIdentity self, List<ManagerAddress> managers, long belowEpoch) {
-    LongPredicate counts = files.rule(self.nodeId()).countsBelow(belowEpoch);
+    LongPredicate epochFilter = files.rule(self.nodeId()).ownEpochsBelow(belowEpoch);
     RestoreClient client = new RestoreClient(owner.tls());
     return Sighting.ofAll(
-        Queries.ofAll(managers, manager -> ask(client, manager, counts)).values().stream()
+        Queries.queryAll(managers, manager -> queryManager(client, manager, epochFilter))
+            .values()
+            .stream()
             .flatMap(result -> result.answer().stream())
             .toList());
   }
 
-  private static Sighting ask(RestoreClient client, ManagerAddress manager, LongPredicate counts)
+  private static Sighting queryManager(
+      RestoreClient client, ManagerAddress manager, LongPredicate epochFilter)
       throws InterruptedException {
     String addr = manager.addr();
     try {
-      return Sighting.answered(addr, client.manager(addr).status(), counts);
+      return Sighting.ofAnswer(addr, client.manager(addr).status(), epochFilter);
     } catch (IOException e) {
-      return LockedGreeting.read(manager.nodeId(), addr, GREETING)
-          .map(said -> Sighting.locked(addr, said.epoch(), counts))
-          .orElse(Sighting.NOBODY);
+      return LockedGreeting.read(manager.nodeId(), addr, GREETING_TIMEOUT)
+          .map(greeting -> Sighting.ofLocked(addr, greeting.epoch(), epochFilter))
+          .orElse(Sighting.NONE);
     }
   }
 
   /** Returns to the original swarm: lowers the agent's stored epoch, then the identity's. */
   private void goBack(NodeIdentity self, String address) {
-    Answered earlier = managerAt(address);
-    EpochStatus status = earlier.status();
-    long wrong = Math.max(files.heldEpoch(), self.epoch().count());
-    if (status.count() >= wrong) {
+    Answered original = managerAt(address);
+    EpochStatus status = original.status();
+    long restoredEpoch = Math.max(files.agentEpoch(), self.epoch().count());
+    if (status.count() >= restoredEpoch) {
       throw conflict(
           "manager " + address + " is not of an earlier swarm than the one that this node follows");
     }
@@ -146,37 +150,38 @@ public final class Rejoin implements AutoCloseable {
       throw conflict("this node is a manager of the restored swarm: demote it there first");
     }
     RestoreClient client = new RestoreClient(owner.tls());
-    if (!answer(address, client::isListed)) {
+    if (!queryOrThrow(address, client::isListed)) {
       throw conflict(
           "the original swarm does not list this node's key, which the restored swarm has replaced. Run \"docker swarm leave --force\", and join again");
     }
     String from =
         files
-            .refused(self.nodeId())
-            .of(wrong)
+            .refusedRestores(self.nodeId())
+            .of(restoredEpoch)
             .map(RefusedRestores.Refusal::addr)
             .or(() -> files.managers(self).stream().map(ManagerAddress::addr).findFirst())
             .orElse("");
-    WayBack back = new WayBack(status.count(), earlier.manager());
-    files.apply(self.nodeId(), rule -> rule.refuse(wrong, from, Optional.of(back), Instant.now()));
+    WayBack back = new WayBack(status.count(), original.manager());
+    files.apply(
+        self.nodeId(), rule -> rule.refuse(restoredEpoch, from, Optional.of(back), Instant.now()));
     // While the agent follows the restored swarm, a renewal would raise the epoch again.
-    files.awaitEpochBelow(wrong);
-    NodeIdentity next = self.withEpoch(status.epoch()).withManagers(List.of(earlier.manager()));
+    files.awaitEpochBelow(restoredEpoch);
+    NodeIdentity next = self.withEpoch(status.epoch()).withManagers(List.of(original.manager()));
     if (self.seat().isEmpty()) {
       owner.replace(self, next);
     }
   }
 
   private Answered managerAt(String address) {
-    return answer(address, new RestoreClient(owner.tls())::manager);
+    return queryOrThrow(address, new RestoreClient(owner.tls())::manager);
   }
 
-  private static <V> V answer(String address, Queries.Query<String, V> query) {
+  private static <V> V queryOrThrow(String address, Queries.Query<String, V> query) {
     if (HostAndPort.parse(address).filter(HostAndPort::isWellFormed).isEmpty()) {
       throw new RejectedException(
           Rejection.badParameter("expected HOST:PORT, got " + ReportLimits.text(address)));
     }
-    Queries.Result<V> result = Queries.ofAll(List.of(address), query).values().iterator().next();
+    Queries.Result<V> result = Queries.queryAll(List.of(address), query).values().iterator().next();
     return result
         .answer()
         .orElseThrow(
@@ -197,18 +202,18 @@ public final class Rejoin implements AutoCloseable {
   void poll() {
     Optional<NodeIdentity> self = home.identity();
     self.filter(any -> !home.isLocked())
-        .flatMap(node -> files.called(node.nodeId()))
-        .ifPresent(called -> checks.startIfIdle(() -> check(self.get(), called)));
+        .flatMap(node -> files.pendingRestore(node.nodeId()))
+        .ifPresent(pending -> checks.startIfIdle(() -> check(self.get(), pending)));
   }
 
-  private void check(NodeIdentity self, RestoredManager called) {
+  private void check(NodeIdentity self, RestoredManager pending) {
     try {
-      Sighting own = pollManagers(self, files.managers(self), called.epoch());
-      files.apply(self.nodeId(), rule -> rule.check(called, own, Instant.now()));
+      Sighting oldSwarm = pollManagers(self, files.managers(self), pending.epoch());
+      files.apply(self.nodeId(), rule -> rule.check(pending, oldSwarm, Instant.now()));
     } catch (RejectedException e) {
       LOG.log(
           Level.INFO,
-          "not following the restore at " + called.manager().addr() + ": " + e.getMessage());
+          "not following the restore at " + pending.manager().addr() + ": " + e.getMessage());
     }
   }
 
@@ -220,9 +225,9 @@ public final class Rejoin implements AutoCloseable {
                 self.rehearsal()
                     ? Optional.of("WARNING: " + Rehearsals.NOTICE)
                     : files
-                        .refused(self.nodeId())
+                        .refusedRestores(self.nodeId())
                         .remark(Instant.now())
-                        .map(said -> RefusedCalls.warning("This node", said)));
+                        .map(greeting -> RefusedCalls.warning("This node", greeting)));
   }
 
   private NodeIdentity self() {

@@ -50,13 +50,13 @@ final class RejoinFiles {
   }
 
   /** The epoch that the agent follows; 0 before its first session. */
-  long heldEpoch() {
+  long agentEpoch() {
     return agent.fence().map(Fence::epoch).orElse(0L);
   }
 
   void awaitEpochBelow(long epoch) {
     long end = System.nanoTime() + AGENT_TIMEOUT.toNanos();
-    while (heldEpoch() >= epoch) {
+    while (agentEpoch() >= epoch) {
       if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
         throw new RejectedException(
             Rejection.unavailable(
@@ -70,11 +70,11 @@ final class RejoinFiles {
     return Stream.concat(agent.managers().stream(), self.managers().stream()).distinct().toList();
   }
 
-  Optional<RestoredManager> called(NodeId self) {
-    return RestoreFiles.called(data, self, agent.fence());
+  Optional<RestoredManager> pendingRestore(NodeId self) {
+    return RestoreFiles.pending(data, self, agent.fence());
   }
 
-  RefusedRestores refused(NodeId self) {
+  RefusedRestores refusedRestores(NodeId self) {
     return RestoreFiles.refused(data, self);
   }
 
@@ -83,20 +83,20 @@ final class RejoinFiles {
     Instant now = Instant.now();
     return LastLeader.file(data)
         .read()
-        .filter(last -> last.node().equals(self) && last.epoch() == heldEpoch())
+        .filter(last -> last.node().equals(self) && last.epoch() == agentEpoch())
         .map(last -> Outlived.of(call, last.corrected(now), !last.isOfThisBoot(), now))
         .orElse(Outlived.NO);
   }
 
   RejoinRule rule(NodeId self) {
-    return new RejoinRule(heldEpoch(), called(self), refused(self));
+    return new RejoinRule(agentEpoch(), pendingRestore(self), refusedRestores(self));
   }
 
   /** Returns whether the local files alone decide the call. Throws if it is rejected. */
-  synchronized boolean screen(RestoredManager restored, Outlived outlived) {
-    Optional<Decision> settled = rule(restored.node()).screen(restored, outlived, Instant.now());
-    settled.ifPresent(this::perform);
-    return settled.isPresent();
+  synchronized boolean decideLocally(RestoredManager restored, Outlived outlived) {
+    Optional<Decision> decision = rule(restored.node()).precheck(restored, outlived, Instant.now());
+    decision.ifPresent(this::perform);
+    return decision.isPresent();
   }
 
   /** Reads, decides and writes under one lock. Throws the decision's rejection. */
@@ -106,10 +106,10 @@ final class RejoinFiles {
 
   private void perform(Decision decision) {
     if (decision.forgetCall()) {
-      write(() -> RestoreFiles.forgetCall(data));
+      write(() -> RestoreFiles.deletePending(data));
     }
     decision.refused().ifPresent(next -> write(() -> RestoreFiles.write(data, next)));
-    decision.called().ifPresent(this::store);
+    decision.acceptedCall().ifPresent(this::store);
     if (decision.rejection().isPresent()) {
       throw new RejectedException(decision.rejection().get());
     }

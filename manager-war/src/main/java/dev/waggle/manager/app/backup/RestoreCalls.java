@@ -38,11 +38,11 @@ import java.util.stream.Stream;
  */
 public final class RestoreCalls implements AutoCloseable {
   private static final Logger LOG = System.getLogger(RestoreCalls.class.getName());
-  private static final long AWAITED_SECONDS = 5;
-  private static final long DOWN_SECONDS = 30;
+  private static final long FAST_RETRY_SECONDS = 5;
+  private static final long SLOW_RETRY_SECONDS = 30;
 
   /** Limits how many of the managers named by refusing nodes are queried. */
-  private static final int MAX_NAMED = 32;
+  private static final int MAX_MANAGERS = 32;
 
   private final CurrentManager current;
   private final Supplier<Optional<NodeIdentity>> self;
@@ -60,31 +60,31 @@ public final class RestoreCalls implements AutoCloseable {
 
   /** Starts a round of calls if one is due. Does not block. */
   void poll() {
-    List<Node> absent = absent();
+    List<Node> absent = absentNodes();
     Optional<NodeIdentity> node = self.get().filter(one -> one.stage() != Stage.FORCING);
     if (!absent.isEmpty() && node.isPresent() && System.nanoTime() - dueNanos >= 0) {
-      rounds.startIfIdle(() -> round(node.get(), absent));
+      rounds.startIfIdle(() -> runRound(node.get(), absent));
     }
   }
 
   /** For {@code docker info}: why nodes do not rejoin. */
   Optional<String> warning() {
     return current
-        .known()
+        .localState()
         .flatMap(CallList::rivalWarning)
-        .or(() -> self.get().flatMap(node -> readList(node, list -> list.warning(absent()))));
+        .or(() -> self.get().flatMap(node -> readList(node, list -> list.warning(absentNodes()))));
   }
 
-  private List<Node> absent() {
+  private List<Node> absentNodes() {
     return current
-        .known()
+        .localState()
         .filter(any -> current.thisNodeLeads())
-        .map(state -> CallList.absent(state, Instant.now()))
+        .map(state -> CallList.nodesToCall(state, Instant.now()))
         .orElse(List.of());
   }
 
-  private synchronized <T> T readList(NodeIdentity node, Function<CallList, T> question) {
-    return question.apply(list(node));
+  private synchronized <T> T readList(NodeIdentity node, Function<CallList, T> reader) {
+    return reader.apply(list(node));
   }
 
   private synchronized void updateList(NodeIdentity node, Consumer<CallList> update) {
@@ -97,41 +97,42 @@ public final class RestoreCalls implements AutoCloseable {
     return lists.computeIfAbsent(node.epoch(), any -> new CallList());
   }
 
-  private void round(NodeIdentity node, List<Node> absent) {
+  private void runRound(NodeIdentity node, List<Node> absent) {
     try {
       RestoreClient client = new RestoreClient(tls.get());
       // Call the nodes before looking for an old leader, because the original swarm learns of this
       // restore only from workers that refuse the call.
       List<Node> refusing = call(client, node, readList(node, list -> list.order(absent)));
-      Stream<String> old =
+      Stream<String> oldManagers =
           absent.stream()
               .filter(one -> one.role() == Role.MANAGER)
               .flatMap(one -> one.bookkeeping().clusterAddr().stream());
-      noteRival(client, node, Stream.concat(old, managersOf(client, refusing)));
+      detectOldLeader(client, node, Stream.concat(oldManagers, managersOf(client, refusing)));
     } finally {
-      boolean awaited = absent.stream().anyMatch(NodeStanding::isAwaited);
+      boolean awaited = absent.stream().anyMatch(NodeStanding::mustRejoin);
       dueNanos =
-          System.nanoTime() + TimeUnit.SECONDS.toNanos(awaited ? AWAITED_SECONDS : DOWN_SECONDS);
+          System.nanoTime()
+              + TimeUnit.SECONDS.toNanos(awaited ? FAST_RETRY_SECONDS : SLOW_RETRY_SECONDS);
     }
   }
 
-  private void noteRival(RestoreClient client, NodeIdentity node, Stream<String> managers) {
+  private void detectOldLeader(RestoreClient client, NodeIdentity node, Stream<String> managers) {
     Queries.managers(client, managers).stream()
         .filter(one -> one.status().hasLeader() && !one.status().epoch().equals(node.epoch()))
         .findFirst()
-        .map(one -> BackupCommands.rivalSeen(one.manager().addr()))
+        .map(one -> BackupCommands.recordOriginalRunning(one.manager().addr()))
         .ifPresent(current::submit);
   }
 
   private static Stream<String> managersOf(RestoreClient client, List<Node> refusing) {
-    return Queries.ofAll(
-            refusing, one -> Queries.ofNode(one, addr -> client.followed(one.id(), addr)))
+    return Queries.queryAll(
+            refusing, one -> Queries.queryNode(one, addr -> client.queryFollowed(one.id(), addr)))
         .values()
         .stream()
         .flatMap(result -> result.answer().stream())
-        .flatMap(said -> said.managers().stream().map(ManagerAddress::addr))
+        .flatMap(reply -> reply.managers().stream().map(ManagerAddress::addr))
         .distinct()
-        .limit(MAX_NAMED);
+        .limit(MAX_MANAGERS);
   }
 
   /** Calls the nodes, and returns those that refused. */
@@ -142,17 +143,17 @@ public final class RestoreCalls implements AutoCloseable {
         new Followed.Call(
             node.listeners().advertise(), OptionalLong.of(age), Optional.of(restoredAt));
     List<Node> refusing = new ArrayList<>();
-    Queries.ofAll(
+    Queries.queryAll(
             nodes,
             one -> {
-              updateList(node, list -> list.calling(one.id()));
-              return Queries.ofNode(one, addr -> client.call(one.id(), addr, call));
+              updateList(node, list -> list.onCallStarted(one.id()));
+              return Queries.queryNode(one, addr -> client.requestRejoin(one.id(), addr, call));
             })
         .forEach(
             (one, result) -> {
               result
                   .answer()
-                  .ifPresent(reply -> updateList(node, list -> list.replied(one.id(), reply)));
+                  .ifPresent(reply -> updateList(node, list -> list.onReply(one.id(), reply)));
               if (result
                   .answer()
                   .filter(reply -> reply.outcome() == CallList.Outcome.REFUSED)
@@ -172,7 +173,7 @@ public final class RestoreCalls implements AutoCloseable {
     Optional<Instant> restoredAt =
         CallList.restoration(current.stale()).flatMap(Cluster.Restoration::restoredAt);
     if (restoredAt.isEmpty()) {
-      current.submit(BackupCommands.restored());
+      current.submit(BackupCommands.recordRestore());
     }
     return restoredAt.orElseGet(Instant::now);
   }

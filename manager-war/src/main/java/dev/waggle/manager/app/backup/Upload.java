@@ -16,7 +16,7 @@ final class Upload {
 
   private final long maxBytes;
   private ByteBuffer file = ByteBuffer.allocate(0);
-  private long touchedNanos;
+  private long lastPartNanos;
 
   Upload(long maxBytes) {
     this.maxBytes = Math.min(maxBytes, Integer.MAX_VALUE / 2);
@@ -32,21 +32,21 @@ final class Upload {
               + ": start the node with a larger --heap");
     }
     byte[] data = part.data().map(Payload::bytes).orElse(new byte[0]);
-    boolean first = part.offset() == 0 && data.length <= part.size();
-    boolean next =
+    boolean isFirst = part.offset() == 0 && data.length <= part.size();
+    boolean isNext =
         part.size() == file.capacity()
             && part.offset() == file.position()
             && data.length <= file.remaining();
-    if (!first && !next) {
+    if (!isFirst && !isNext) {
       throw refused(
           "this part does not continue the backup that is being sent: start again at offset 0");
     }
-    if (first) {
+    if (isFirst) {
       drop();
       file = ByteBuffer.allocate((int) part.size());
     }
     file.put(data);
-    touchedNanos = nowNanos;
+    lastPartNanos = nowNanos;
   }
 
   /** Returns the received bytes and resets the upload. */
@@ -61,7 +61,7 @@ final class Upload {
 
   /** Frees the memory of an upload that was abandoned. */
   synchronized void expire(long nowNanos) {
-    if (file.capacity() > 0 && nowNanos - touchedNanos > TIMEOUT_NANOS) {
+    if (file.capacity() > 0 && nowNanos - lastPartNanos > TIMEOUT_NANOS) {
       drop();
     }
   }

@@ -18,24 +18,24 @@ public final class ConsoleCertificate {
   static final String FILE = "console.crt";
 
   private final ConsoleOptions options;
-  private final KeptFile kept;
-  private final Function<List<String>, Optional<ClusterPortTls>> ofSwarm;
+  private final ConsoleCacheFile cache;
+  private final Function<List<String>, Optional<ClusterPortTls>> swarmTls;
   private Optional<Object> source = Optional.empty();
   private Optional<ConsoleTls> current = Optional.empty();
 
   /**
    * Reads the operator's files at once, so that a wrong one stops the node's start.
    *
-   * @param ofSwarm returns the manager's certificate with the given extra names; empty on a worker
+   * @param swarmTls returns the manager's certificate with the given extra names; empty on a worker
    * @throws IllegalArgumentException if the files cannot be used
    */
   public ConsoleCertificate(
       ConsoleOptions options,
       Path directory,
-      Function<List<String>, Optional<ClusterPortTls>> ofSwarm) {
+      Function<List<String>, Optional<ClusterPortTls>> swarmTls) {
     this.options = options;
-    this.kept = new KeptFile(directory.resolve(FILE));
-    this.ofSwarm = ofSwarm;
+    this.cache = new ConsoleCacheFile(directory.resolve(FILE));
+    this.swarmTls = swarmTls;
     if (options.own().isPresent()) {
       refresh();
     }
@@ -52,25 +52,25 @@ public final class ConsoleCertificate {
    */
   void refresh() {
     if (options.own().isPresent()) {
-      fromFiles(options.own().get());
+      loadFromFiles(options.own().get());
     } else {
       options
           .listen()
           .map(Addressing::host)
           .map(List::of)
-          .flatMap(ofSwarm)
-          .ifPresent(this::fromSwarm);
+          .flatMap(swarmTls)
+          .ifPresent(this::loadFromSwarm);
     }
   }
 
-  private void fromFiles(ConsoleOptions.PemFiles files) {
+  private void loadFromFiles(ConsoleOptions.PemFiles files) {
     try {
       String chain = Files.readString(files.certificate(), StandardCharsets.ISO_8859_1);
       String key = Files.readString(files.key(), StandardCharsets.ISO_8859_1);
-      Optional<Object> now = Optional.of(Secrets.proof(chain, key));
-      if (!now.equals(source)) {
+      Optional<Object> digest = Optional.of(Secrets.proof(chain, key));
+      if (!digest.equals(source)) {
         current = Optional.of(ConsoleTls.of(chain, key));
-        source = now;
+        source = digest;
       }
     } catch (IOException e) {
       throw new IllegalArgumentException(
@@ -83,17 +83,17 @@ public final class ConsoleCertificate {
     }
   }
 
-  private void fromSwarm(ClusterPortTls named) {
-    if (source.equals(Optional.of(named))) {
-      kept.retry();
+  private void loadFromSwarm(ClusterPortTls portTls) {
+    if (source.equals(Optional.of(portTls))) {
+      cache.retry();
       return;
     }
-    Optional<String> before = kept.read();
+    Optional<String> previousPem = cache.read();
     try {
-      ConsoleTls next = ConsoleTls.of(named, before);
-      kept.write(next.certificatePem());
+      ConsoleTls next = ConsoleTls.of(portTls, previousPem);
+      cache.write(next.certificatePem());
       current = Optional.of(next);
-      source = Optional.of(named);
+      source = Optional.of(portTls);
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException(
           "cannot create the console's certificate: " + e.getMessage(), e);

@@ -30,7 +30,7 @@ public final class ConsolePort implements AutoCloseable {
   static final String FILE = "console.port";
 
   private static final Logger LOG = System.getLogger(ConsolePort.class.getName());
-  private static final int ABOVE_CLUSTER_PORT = 5;
+  private static final int PORT_OFFSET = 5;
   private static final int PORTS_TRIED = 100;
   private static final int HIGHEST_PORT = 65_535;
   private static final String LOOPBACK = "127.0.0.1";
@@ -42,7 +42,7 @@ public final class ConsolePort implements AutoCloseable {
   record Listening(InetSocketAddress address, Optional<String> fingerprint) {}
 
   private final ConsoleOptions options;
-  private final KeptFile kept;
+  private final ConsoleCacheFile portFile;
   private final Supplier<Gate> gate;
   private final KnownSessions sessions;
   private final ConsoleCertificate certificate;
@@ -50,7 +50,7 @@ public final class ConsolePort implements AutoCloseable {
   private volatile Optional<ConsoleTls> tls = Optional.empty();
   private Optional<InetSocketAddress> bound = Optional.empty();
   private int idlePolls;
-  private String trouble = "";
+  private String lastError = "";
   private boolean closed;
 
   public ConsolePort(
@@ -60,7 +60,7 @@ public final class ConsolePort implements AutoCloseable {
       KnownSessions sessions,
       ConsoleCertificate certificate) {
     this.options = options;
-    this.kept = new KeptFile(directory.resolve(FILE));
+    this.portFile = new ConsoleCacheFile(directory.resolve(FILE));
     this.gate = gate;
     this.sessions = sessions;
     this.certificate = certificate;
@@ -80,7 +80,7 @@ public final class ConsolePort implements AutoCloseable {
 
   /** Returns whether polling can pause. It cannot while listening, as sessions expire silently. */
   synchronized boolean poll() {
-    kept.retry();
+    portFile.retry();
     try {
       if (sessions.all().findAny().isPresent()) {
         open();
@@ -91,15 +91,15 @@ public final class ConsolePort implements AutoCloseable {
         bound = Optional.empty();
         LOG.log(Level.INFO, "the console has no session left and has stopped listening");
       }
-      trouble = "";
+      lastError = "";
     } catch (RuntimeException e) {
-      String now = String.valueOf(e.getMessage());
-      if (!now.equals(trouble) && !closed) {
-        LOG.log(Level.WARNING, "console: " + now);
+      String error = String.valueOf(e.getMessage());
+      if (!error.equals(lastError) && !closed) {
+        LOG.log(Level.WARNING, "console: " + error);
       }
-      trouble = now;
+      lastError = error;
     }
-    return bound.isEmpty() && trouble.isEmpty();
+    return bound.isEmpty() && lastError.isEmpty();
   }
 
   /**
@@ -135,28 +135,28 @@ public final class ConsolePort implements AutoCloseable {
 
   /** Prefers the previous port: an open page and its stored key are tied to that origin. */
   private InetSocketAddress openOnLoopback() {
-    sessions.pageKeys().portWasFree();
+    sessions.pageKeys().invalidateKeys();
     int cluster = gate.get().clusterAddress().orElseThrow(ConsolePort::notReady).getPort();
-    int first = Math.min(cluster + ABOVE_CLUSTER_PORT, HIGHEST_PORT - PORTS_TRIED + 1);
-    List<String> words = List.of(kept.read().orElse("").strip().split(" "));
-    String before =
+    int first = Math.min(cluster + PORT_OFFSET, HIGHEST_PORT - PORTS_TRIED + 1);
+    List<String> words = List.of(portFile.read().orElse("").strip().split(" "));
+    String lastPort =
         words.size() >= 2 && words.get(0).equals(Integer.toString(cluster)) ? words.get(1) : "";
     Set<String> exposed = new TreeSet<>(words.stream().skip(2).toList());
     sessions.distrust(exposed);
-    Set<Integer> ofNodes = portsOfNodes();
+    Set<Integer> nodePorts = portsOfNodes();
     List<Integer> ports =
         IntStream.range(first, first + PORTS_TRIED)
             .boxed()
-            .filter(port -> !ofNodes.contains(port))
-            .sorted(Comparator.comparing(port -> !before.equals(port.toString())))
+            .filter(port -> !nodePorts.contains(port))
+            .sorted(Comparator.comparing(port -> !lastPort.equals(port.toString())))
             .toList();
     for (int port : ports) {
       Optional<InetSocketAddress> free = tryPort(port);
       if (free.isPresent()) {
-        kept.write((cluster + " " + port + " " + String.join(" ", exposed)).strip() + "\n");
+        portFile.write((cluster + " " + port + " " + String.join(" ", exposed)).strip() + "\n");
         return free.get();
       }
-      if (before.equals(Integer.toString(port))) {
+      if (lastPort.equals(Integer.toString(port))) {
         exposed = distrustOpenSessions(port);
       }
     }
@@ -167,14 +167,14 @@ public final class ConsolePort implements AutoCloseable {
 
   /** Refuses all open sessions, as their pages send credentials to the port's new owner. */
   private Set<String> distrustOpenSessions(int port) {
-    Set<String> open =
+    Set<String> openIds =
         sessions
             .all()
             .filter(ConsoleSession::isOpened)
             .map(ConsoleSession::key)
             .collect(Collectors.toCollection(TreeSet::new));
-    sessions.distrust(open);
-    if (!open.isEmpty()) {
+    sessions.distrust(openIds);
+    if (!openIds.isEmpty()) {
       LOG.log(
           Level.WARNING,
           "another program has taken the console's port "
@@ -183,7 +183,7 @@ public final class ConsolePort implements AutoCloseable {
               + Paths.CONSOLE_SESSIONS
               + " on the API socket");
     }
-    return open;
+    return openIds;
   }
 
   /** Returns the ports to avoid: a stopped node on this machine will need its ports again. */

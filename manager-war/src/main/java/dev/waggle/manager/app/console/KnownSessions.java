@@ -40,7 +40,7 @@ public final class KnownSessions implements People {
   private final InstantSource clock;
   private final Map<ConsoleSessionId, Local> local = new ConcurrentHashMap<>();
   private final PageKeys pageKeys = new PageKeys();
-  private volatile Set<String> exposed = Set.of();
+  private volatile Set<String> distrustedIds = Set.of();
   private final AtomicLong refusals = new AtomicLong();
   private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
@@ -57,29 +57,29 @@ public final class KnownSessions implements People {
   Stream<ConsoleSession> all() {
     Instant now = clock.instant();
     return state.get().stream()
-        .flatMap(known -> Stream.concat(known.consoleSessions().stream(), localIn(known)))
+        .flatMap(snapshot -> Stream.concat(snapshot.consoleSessions().stream(), localIn(snapshot)))
         .filter(session -> session.isValidAt(now));
   }
 
-  private Stream<ConsoleSession> localIn(ClusterState known) {
+  private Stream<ConsoleSession> localIn(ClusterState snapshot) {
     return local.values().stream()
-        .filter(one -> one.swarm().equals(swarm(known)))
+        .filter(one -> one.swarm().equals(swarm(snapshot)))
         .map(Local::session);
   }
 
-  private static Optional<ClusterId> swarm(ClusterState known) {
-    return known.cluster().map(Cluster::id);
+  private static Optional<ClusterId> swarm(ClusterState snapshot) {
+    return snapshot.cluster().map(Cluster::id);
   }
 
   Optional<ConsoleSession> find(ConsoleSessionId id) {
     return state
         .get()
         .flatMap(
-            known ->
-                known
+            snapshot ->
+                snapshot
                     .consoleSessions()
                     .get(id)
-                    .or(() -> localIn(known).filter(one -> one.id().equals(id)).findFirst()))
+                    .or(() -> localIn(snapshot).filter(one -> one.id().equals(id)).findFirst()))
         .filter(session -> session.isValidAt(clock.instant()));
   }
 
@@ -93,18 +93,18 @@ public final class KnownSessions implements People {
    * @throws RejectedException if there are too many
    */
   synchronized ConsoleSession addLocal(
-      ConsoleSessionId id, LinkTerms terms, String codeHash, String by) {
-    local.keySet().removeIf(kept -> find(kept).isEmpty());
-    if (local.size() >= SessionCommands.MAX) {
-      throw new RejectedException(SessionCommands.full());
+      ConsoleSessionId id, LinkTerms terms, String codeHash, String actor) {
+    local.keySet().removeIf(oldId -> find(oldId).isEmpty());
+    if (local.size() >= SessionCommands.MAX_SESSIONS) {
+      throw new RejectedException(SessionCommands.limitReached());
     }
-    ConsoleSession link = terms.local().link(id, codeHash, by, clock.instant(), 0);
+    ConsoleSession link = terms.withoutLeader().newLink(id, codeHash, actor, clock.instant(), 0);
     local.put(id, new Local(link, state.get().flatMap(KnownSessions::swarm)));
     return link;
   }
 
   /** Redeems a local link; empty if it is gone or already used. */
-  synchronized Optional<ConsoleSession> openLocal(ConsoleSessionId id, String proofHash) {
+  synchronized Optional<ConsoleSession> redeemLocal(ConsoleSessionId id, String proofHash) {
     Local link = local.get(id);
     if (link == null || link.session().isOpened()) {
       return Optional.empty();
@@ -114,13 +114,13 @@ public final class KnownSessions implements People {
     return Optional.of(opened);
   }
 
-  synchronized void endLocal(Predicate<ConsoleSessionId> which) {
-    local.keySet().removeIf(which);
+  synchronized void endLocal(Predicate<ConsoleSessionId> filter) {
+    local.keySet().removeIf(filter);
   }
 
   /** Refuses the sessions with these ids at this manager's listener. */
   void distrust(Set<String> ids) {
-    exposed = Set.copyOf(ids);
+    distrustedIds = Set.copyOf(ids);
   }
 
   Caller.Person person(ConsoleSession session) {
@@ -150,7 +150,7 @@ public final class KnownSessions implements People {
     Optional<String> proof = Optional.of(Secrets.proof(cookie, key));
     return all()
         .filter(session -> session.proofHash().equals(proof))
-        .filter(session -> !exposed.contains(session.key()))
+        .filter(session -> !distrustedIds.contains(session.key()))
         .findFirst()
         .map(this::person);
   }
@@ -168,7 +168,7 @@ public final class KnownSessions implements People {
 
   /** Logs at most one refusal in ten seconds, so unauthenticated clients cannot flood the log. */
   @Override
-  public void refused(String what) {
+  public void onRefused(String what) {
     long count = refusals.incrementAndGet();
     long now = System.nanoTime();
     long last = loggedNanos.get();

@@ -49,9 +49,9 @@ public final class LeaderStore implements Consumer<SessionChange> {
         store(change);
         return;
       } catch (RejectedException e) {
-        boolean late =
+        boolean timedOut =
             System.nanoTime() - start > TIMEOUT.toNanos() || Thread.currentThread().isInterrupted();
-        if (late || !Undecided.contains(e.rejection())) {
+        if (timedOut || !Undecided.contains(e.rejection())) {
           throw e;
         }
         LockSupport.parkNanos(PAUSE.toNanos());
@@ -72,7 +72,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
     try {
       answer =
           peers
-              .ask(
+              .send(
                   leader.addr(),
                   Paths.CONSOLE_CHANGES,
                   TIMEOUT,
@@ -105,9 +105,9 @@ public final class LeaderStore implements Consumer<SessionChange> {
     } catch (MalformedJsonException e) {
       message = "the leader answered with status " + status;
     }
-    String ofStore = Rejection.failedPrecondition("").message();
-    if (message.startsWith(ofStore)) {
-      return Rejection.failedPrecondition(message.substring(ofStore.length()));
+    String prefix = Rejection.failedPrecondition("").message();
+    if (message.startsWith(prefix)) {
+      return Rejection.failedPrecondition(message.substring(prefix.length()));
     }
     return new Rejection.ByEngine(
         switch (status) {

@@ -43,7 +43,7 @@ public final class LoginService implements ConsoleLogins {
   private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration PAUSE = Duration.ofMillis(5);
-  private static final String LOCAL =
+  private static final String LOCAL_LINK_WARNING =
       "This link is view-only, and works on this manager until it stops, because ";
 
   /**
@@ -62,46 +62,48 @@ public final class LoginService implements ConsoleLogins {
 
   private final Parts parts;
   private final KnownSessions sessions;
-  private final Asker asker;
+  private final Asker caller;
   private final Secrets secrets = new Secrets();
 
-  public LoginService(Parts parts, Asker asker) {
+  public LoginService(Parts parts, Asker caller) {
     this.parts = parts;
     this.sessions = parts.sessions();
-    this.asker = asker;
+    this.caller = caller;
   }
 
   @Override
-  public LinkGrant link(LinkRequest request) {
+  public LinkGrant createLink(LinkRequest request) {
     LinkTerms terms = LinkTerms.of(request).orThrow();
     LocalSwarm self = parts.self().get();
     requireNoWorker(self);
     // Check locally first: a leader of an older version does not know the request.
-    Optional<Rejection> older =
+    Optional<Rejection> unsupported =
         Features.refusal(parts.state().get(), Feature.CONSOLE_SESSIONS, nodeId());
     // Open the port first, so that a failure to bind leaves no link behind.
     parts.port().open();
     try {
-      if (older.isPresent()) {
-        throw new RejectedException(older.get());
+      if (unsupported.isPresent()) {
+        throw new RejectedException(unsupported.get());
       }
       String code = secrets.code();
       ConsoleSessionId id = secrets.id();
-      parts.leader().accept(new SessionChange.Link(id, terms, Secrets.hash(code), asker));
-      return grant(applied(id, link -> true), code, Optional.empty());
+      parts.leader().accept(new SessionChange.Link(id, terms, Secrets.hash(code), caller));
+      return grant(awaitApplied(id, link -> true), code, Optional.empty());
     } catch (RejectedException e) {
       String why =
-          whyLocal(e.rejection()).filter(any -> asker.session().isEmpty()).orElseThrow(() -> e);
+          fallbackReason(e.rejection())
+              .filter(any -> caller.session().isEmpty())
+              .orElseThrow(() -> e);
       // Use a new code, since the leader may still store the first link.
       String code = secrets.code();
       return grant(
-          sessions.addLocal(secrets.id(), terms, Secrets.hash(code), asker.actor()),
+          sessions.addLocal(secrets.id(), terms, Secrets.hash(code), caller.actor()),
           code,
-          Optional.of(LOCAL + why));
+          Optional.of(LOCAL_LINK_WARNING + why));
     }
   }
 
-  private static Optional<String> whyLocal(Rejection refusal) {
+  private static Optional<String> fallbackReason(Rejection refusal) {
     if (Undecided.contains(refusal)) {
       return Optional.of(
           "no leader answers; start more than half of the managers, then ask for a new link");
@@ -168,18 +170,20 @@ public final class LoginService implements ConsoleLogins {
     String cookie = secrets.token();
     boolean secure = request.secure() || parts.port().open().fingerprint().isPresent();
     String key =
-        request.loopback() && !secure ? sessions.pageKeys().tied(secrets.token()) : secrets.token();
+        request.loopback() && !secure
+            ? sessions.pageKeys().withListenerId(secrets.token())
+            : secrets.token();
     String proof = Secrets.proof(cookie, key);
     ConsoleSession session;
     if (sessions.isLocal(link.id())) {
-      session = sessions.openLocal(link.id(), proof).orElseThrow(LoginService::noLink);
+      session = sessions.redeemLocal(link.id(), proof).orElseThrow(LoginService::noLink);
     } else {
       parts
           .leader()
           .accept(
               new SessionChange.Open(
                   link.id(), proof, sessions.person(link).actor().orElseThrow()));
-      session = applied(link.id(), ConsoleSession::isOpened);
+      session = awaitApplied(link.id(), ConsoleSession::isOpened);
     }
     return new Opened(
         summary(session).withKey(Optional.of(key)), setCookie(cookie, session, secure));
@@ -206,8 +210,8 @@ public final class LoginService implements ConsoleLogins {
   }
 
   @Override
-  public SessionSummary own() {
-    return asker
+  public SessionSummary callerSession() {
+    return caller
         .session()
         .flatMap(sessions::find)
         .map(this::summary)
@@ -229,17 +233,17 @@ public final class LoginService implements ConsoleLogins {
   }
 
   @Override
-  public void end(String id, boolean keepMade) {
-    new SessionEnding(parts, asker).end(id, keepMade);
+  public void end(String id, boolean keepDerived) {
+    new SessionEnding(parts, caller).end(id, keepDerived);
   }
 
   @Override
   public void endAll() {
-    new SessionEnding(parts, asker).endAll();
+    new SessionEnding(parts, caller).endAll();
   }
 
   /** Waits until the change is applied locally, where the caller's next request is checked. */
-  private ConsoleSession applied(ConsoleSessionId id, Predicate<ConsoleSession> done) {
+  private ConsoleSession awaitApplied(ConsoleSessionId id, Predicate<ConsoleSession> done) {
     await(() -> sessions.find(id).filter(done).isPresent());
     return sessions
         .find(id)

@@ -8,17 +8,17 @@ package dev.waggle.manager.app.console;
 final class PageKeys {
   private static final String SEPARATOR = ".";
 
-  private volatile String listener = new Secrets().name();
+  private volatile String listenerId = new Secrets().name();
 
-  void portWasFree() {
-    listener = new Secrets().name();
+  void invalidateKeys() {
+    listenerId = new Secrets().name();
   }
 
-  String tied(String key) {
-    return key + SEPARATOR + listener;
+  String withListenerId(String key) {
+    return key + SEPARATOR + listenerId;
   }
 
   boolean isOutdated(String key) {
-    return key.contains(SEPARATOR) && !key.endsWith(SEPARATOR + listener);
+    return key.contains(SEPARATOR) && !key.endsWith(SEPARATOR + listenerId);
   }
 }

@@ -22,34 +22,36 @@ final class SessionEnding {
 
   private final LoginService.Parts parts;
   private final KnownSessions sessions;
-  private final Asker asker;
+  private final Asker caller;
 
-  SessionEnding(LoginService.Parts parts, Asker asker) {
+  SessionEnding(LoginService.Parts parts, Asker caller) {
     this.parts = parts;
     this.sessions = parts.sessions();
-    this.asker = asker;
+    this.caller = caller;
   }
 
-  void end(String id, boolean keepMade) {
+  void end(String id, boolean keepDerived) {
     ClusterState before = parts.state().get();
-    ConsoleSessionId found =
+    ConsoleSessionId target =
         sessions
             .all()
             .flatMap(one -> Stream.concat(Stream.of(one.id()), Makers.of(one).stream()))
-            .filter(known -> known.value().equals(id))
+            .filter(candidate -> candidate.value().equals(id))
             .findFirst()
             .orElseThrow(() -> new RejectedException(notFound(id)));
-    if (sessions.isLocal(found)) {
-      sessions.endLocal(found::equals);
+    if (sessions.isLocal(target)) {
+      sessions.endLocal(target::equals);
       return;
     }
-    Optional<ConsoleSession> maker = before.consoleSessions().get(found);
-    parts.leader().accept(new SessionChange.End(Optional.of(found), asker, Optional.of(keepMade)));
-    awaitEnded(List.of(found));
-    if (!keepMade) {
+    Optional<ConsoleSession> parent = before.consoleSessions().get(target);
+    parts
+        .leader()
+        .accept(new SessionChange.End(Optional.of(target), caller, Optional.of(keepDerived)));
+    awaitEnded(List.of(target));
+    if (!keepDerived) {
       endEach(
           () ->
-              Makers.madeBy(found, maker, sessions.all()).stream()
+              Makers.madeBy(target, parent, sessions.all()).stream()
                   .map(ConsoleSession::id)
                   .toList());
     }
@@ -57,7 +59,7 @@ final class SessionEnding {
 
   private Rejection notFound(String id) {
     Rejection plain = Rejection.notFound("session", id);
-    return sessions.all().noneMatch(Makers::isUntraced)
+    return sessions.all().noneMatch(Makers::hasUnknownMakers)
         ? plain
         : new Rejection.ByEngine(
             Rejection.EngineKind.NOT_FOUND,
@@ -67,19 +69,19 @@ final class SessionEnding {
   }
 
   /** Ends the derived sessions one by one, because an older leader does not cascade. */
-  private void endEach(Supplier<List<ConsoleSessionId>> left) {
+  private void endEach(Supplier<List<ConsoleSessionId>> remaining) {
     // The leader has just authorized the caller, whose own session may have ended since.
-    Asker accepted = new Asker(asker.actor(), Optional.empty());
-    List<ConsoleSessionId> ids = left.get();
+    Asker authorized = new Asker(caller.actor(), Optional.empty());
+    List<ConsoleSessionId> ids = remaining.get();
     for (int round = 0; round < ROUNDS && !ids.isEmpty(); round++) {
       ids.forEach(
           id ->
               parts
                   .leader()
-                  .accept(new SessionChange.End(Optional.of(id), accepted, Optional.of(true))));
+                  .accept(new SessionChange.End(Optional.of(id), authorized, Optional.of(true))));
       awaitEnded(ids);
-      List<ConsoleSessionId> told = ids;
-      ids = left.get().stream().filter(id -> !told.contains(id)).toList();
+      List<ConsoleSessionId> endedIds = ids;
+      ids = remaining.get().stream().filter(id -> !endedIds.contains(id)).toList();
     }
     if (!ids.isEmpty()) {
       throw new RejectedException(
@@ -93,7 +95,7 @@ final class SessionEnding {
     ClusterState before = parts.state().get();
     // A swarm of an older format has no sessions, and its leader may not know the request.
     if (Features.isEnabled(before, Feature.CONSOLE_SESSIONS)) {
-      parts.leader().accept(new SessionChange.End(Optional.empty(), asker));
+      parts.leader().accept(new SessionChange.End(Optional.empty(), caller));
     }
     awaitEnded(before.consoleSessions().stream().map(ConsoleSession::id).toList());
   }

@@ -8,7 +8,7 @@ import dev.waggle.manager.core.agents.dispatch.ProbeResult;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.agents.dispatch.UnreadBeats;
 import dev.waggle.manager.core.agents.dispatch.WriteBudget;
-import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.leader.ClusterClock;
 import dev.waggle.manager.core.leader.ControlLimits;
 import dev.waggle.manager.core.leader.Leader;
@@ -93,16 +93,16 @@ final class ControlLoop implements AutoCloseable {
   private final AtomicBoolean readScheduled = new AtomicBoolean();
 
   private final Thread thread;
-  private long againAtMillis;
+  private long nextTurnMillis;
   private long readAtMillis = Long.MAX_VALUE;
-  private volatile SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
+  private volatile SortedMap<NodeId, ShownStatus> liveStatuses = new TreeMap<>();
   private volatile Figures usage = Figures.NONE;
   private volatile long highestEpoch;
   private volatile long lastTurnMillis;
   private volatile long lastTurnNanos;
-  private volatile Durations commits = Durations.NONE;
+  private volatile Durations commitTimes = Durations.NONE;
   private final AtomicLong failedProposals = new AtomicLong();
-  private volatile boolean isLarge;
+  private volatile boolean isLargeSwarm;
   private volatile boolean closed;
 
   /**
@@ -143,8 +143,8 @@ final class ControlLoop implements AutoCloseable {
   }
 
   /** Returns the nodes' live statuses that differ from the stored ones, as of the last turn. */
-  SortedMap<NodeId, ShownStatus> shown() {
-    return shown;
+  SortedMap<NodeId, ShownStatus> liveStatuses() {
+    return liveStatuses;
   }
 
   /** Returns resource usage as of the last turn. The figures expire even if a turn hangs. */
@@ -154,7 +154,7 @@ final class ControlLoop implements AutoCloseable {
   }
 
   /** Returns a context with the last turn's cluster time, which is newer than an idle log's. */
-  LeaderContext lastTurn() {
+  LeaderContext lastTurnContext() {
     return LeaderContext.now(lastTurnMillis, self);
   }
 
@@ -168,8 +168,8 @@ final class ControlLoop implements AutoCloseable {
     return Duration.ofNanos(nanoTime.getAsLong() - lastTurnNanos);
   }
 
-  Durations commits() {
-    return commits;
+  Durations commitTimes() {
+    return commitTimes;
   }
 
   long failedProposals() {
@@ -177,55 +177,55 @@ final class ControlLoop implements AutoCloseable {
   }
 
   /** Called for each applied entry, in log order. */
-  void applied(Applied entry) {
+  void onApplied(Applied entry) {
     post(
         () -> {
-          clock.notBefore(entry.state().clusterMillis());
-          leader.applied(entry);
+          clock.advanceTo(entry.state().clusterMillis());
+          leader.onApplied(entry);
         });
   }
 
   /** Called when the state was replaced by a snapshot. */
-  void restored(ClusterState state) {
+  void onRestored(ClusterState state) {
     post(
         () -> {
-          clock.notBefore(state.clusterMillis());
-          leader.restored(state);
+          clock.advanceTo(state.clusterMillis());
+          leader.onRestored(state);
         });
   }
 
   /** Called when this node leads and has applied an entry of its term. */
-  void leading(long term) {
-    post(() -> leader.leading(term, clock.millis()));
+  void onLeading(long term) {
+    post(() -> leader.onElected(term, clock.millis()));
   }
 
   /** Called when this node no longer leads. Closes the agents' streams. */
-  void following() {
-    post(leader::following);
+  void onFollowing() {
+    post(leader::onDeposed);
   }
 
   /** The answer to a command, given once the round that decided it is committed and applied. */
   <R> CompletableFuture<Verdict<R>> submit(
       Command<R> command, Optional<ForwardedRequest> forwarded) {
-    return answer(answer -> leader.submit(command, forwarded, answer, clock.millis()));
+    return call(answer -> leader.submit(command, forwarded, answer, clock.millis()));
   }
 
   <R> CompletableFuture<Verdict<R>> submitFor(
       NodeId node, WriteBudget.Cost cost, Command<R> command) {
-    return answer(answer -> leader.submitFor(node, cost, command, answer, clock.millis()));
+    return call(answer -> leader.submitFor(node, cost, command, answer, clock.millis()));
   }
 
-  CompletableFuture<Verdict<ManagerMessage>> open(Hello hello, String address) {
-    return answer(answer -> leader.open(hello, address, answer, clock.millis()));
+  CompletableFuture<Verdict<ManagerMessage>> openSession(Hello hello, String address) {
+    return call(answer -> leader.open(hello, address, answer, clock.millis()));
   }
 
-  CompletableFuture<Verdict<Integer>> statuses(NodeId node, SessionId session, Statuses statuses) {
-    return answer(answer -> leader.report(node, session, statuses, answer, clock.millis()));
+  CompletableFuture<Verdict<Integer>> report(NodeId node, SessionId session, Statuses statuses) {
+    return call(answer -> leader.report(node, session, statuses, answer, clock.millis()));
   }
 
-  private <T> CompletableFuture<T> answer(Consumer<Consumer<T>> question) {
+  private <T> CompletableFuture<T> call(Consumer<Consumer<T>> request) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    post(() -> question.accept(answer::complete));
+    post(() -> request.accept(answer::complete));
     return answer;
   }
 
@@ -236,8 +236,8 @@ final class ControlLoop implements AutoCloseable {
    */
   void heartbeat(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.HeartbeatResult> answer) {
-    if (isLarge) {
-      note(node, session, beat, true);
+    if (isLargeSwarm) {
+      queueHeartbeat(node, session, beat, true);
       answer.accept(Dispatcher.HeartbeatResult.ACCEPTED);
     } else {
       post(
@@ -249,12 +249,12 @@ final class ControlLoop implements AutoCloseable {
   }
 
   /** Queues a heartbeat for the next turn, and schedules that turn if it reports a change. */
-  void note(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
+  void queueHeartbeat(NodeId node, SessionId session, Heartbeat beat, boolean hasChanges) {
     synchronized (unreadBeats) {
       unreadBeats.add(node, session, beat, processMillis());
     }
-    if (hasNews && !readScheduled.getAndSet(true)) {
-      post(() -> readAtMillis = clock.millis() + (isLarge ? BEATS_READ_EVERY_MILLIS : 0));
+    if (hasChanges && !readScheduled.getAndSet(true)) {
+      post(() -> readAtMillis = clock.millis() + (isLargeSwarm ? BEATS_READ_EVERY_MILLIS : 0));
     }
   }
 
@@ -265,22 +265,22 @@ final class ControlLoop implements AutoCloseable {
   private void run() {
     while (!closed) {
       try {
-        takeEvents();
-        leader.fullDisks(peers.fullDisks());
+        runEvents();
+        leader.setFullDisks(peers.fullDisks());
         carryOut(leader.turn(LeaderContext.now(clock.millis(), self), this::propose));
       } catch (InterruptedException e) {
         return;
       } catch (RuntimeException | Error fault) {
         // Catch errors too: a leader without this thread would stay leader and decide nothing.
         LOG.log(Level.ERROR, "the leader's control loop failed", fault);
-        againAtMillis = clock.millis() + AFTER_FAULT_MILLIS;
+        nextTurnMillis = clock.millis() + AFTER_FAULT_MILLIS;
         stepDown.accept("the leader's control loop failed: " + fault);
       }
     }
   }
 
-  private void takeEvents() throws InterruptedException {
-    long wait = Math.min(Math.min(againAtMillis, readAtMillis) - clock.millis(), MAX_WAIT_MILLIS);
+  private void runEvents() throws InterruptedException {
+    long wait = Math.min(Math.min(nextTurnMillis, readAtMillis) - clock.millis(), MAX_WAIT_MILLIS);
     Runnable event = wait <= 0 ? events.poll() : events.poll(wait, TimeUnit.MILLISECONDS);
     for (int taken = 0; event != null && taken < BATCH; taken++) {
       event.run();
@@ -296,7 +296,7 @@ final class ControlLoop implements AutoCloseable {
   private void readBeats() {
     Collection<UnreadBeats.Unread> unread;
     synchronized (unreadBeats) {
-      unread = unreadBeats.take();
+      unread = unreadBeats.drain();
     }
     leader.heartbeats(unread, processMillis(), clock.millis());
   }
@@ -306,42 +306,42 @@ final class ControlLoop implements AutoCloseable {
   }
 
   private void carryOut(Leader.Turn turn) {
-    againAtMillis = turn.againAtMillis();
+    nextTurnMillis = turn.nextTurnMillis();
     turn.stepDown().ifPresent(stepDown);
     if (!turn.probes().isEmpty()) {
-      peers.probe(turn.probes(), result -> post(() -> leader.probed(result)));
+      peers.probe(turn.probes(), result -> post(() -> leader.onProbeResult(result)));
     }
     if (turn.pollRaft()) {
       leader.onRaftContact(peers.reachableByRaft(), processMillis(), clock.millis());
     }
-    shown = leader.shown();
+    liveStatuses = leader.liveStatuses();
     usage = leader.usage(clock.millis());
-    isLarge = leader.state().nodes().size() > Pace.FEW_NODES;
+    isLargeSwarm = leader.state().nodes().size() > SwarmThrottle.SMALL_SWARM;
     highestEpoch = leader.highestEpoch();
     lastTurnMillis = clock.millis();
     lastTurnNanos = nanoTime.getAsLong();
   }
 
   private void propose(Proposal proposal) {
-    leader.sent(proposal.number(), clock.millis());
-    long began = nanoTime.getAsLong();
+    leader.onProposalSent(proposal.number(), clock.millis());
+    long startNanos = nanoTime.getAsLong();
     log.propose(
         proposal.transaction(),
         outcome -> {
-          long nanos = nanoTime.getAsLong() - began;
-          post(() -> done(proposal.number(), outcome, nanos));
+          long nanos = nanoTime.getAsLong() - startNanos;
+          post(() -> onProposalDone(proposal.number(), outcome, nanos));
         });
   }
 
-  private void done(long number, Outcome outcome, long nanos) {
+  private void onProposalDone(long number, Outcome outcome, long nanos) {
     if (outcome instanceof Outcome.Committed) {
-      Durations before = commits; // only this thread writes it
-      commits = before.plus(nanos);
+      Durations before = commitTimes; // only this thread writes it
+      commitTimes = before.plus(nanos);
     } else {
       failedProposals.incrementAndGet();
       LOG.log(Level.INFO, "proposal " + number + ": " + outcome);
     }
-    leader.proposalDone(number, outcome);
+    leader.onProposalDone(number, outcome);
   }
 
   /** Stops the thread and closes the streams. Pending requests are never answered. */

@@ -63,7 +63,7 @@ public final class CurrentManager
         Managers,
         AgentDispatch,
         HeartbeatReceiver {
-  private static final long ANSWER_SECONDS = 6;
+  private static final long TIMEOUT_SECONDS = 6;
   private final Supplier<LocalStatus> status;
   private final NodeFacts facts;
   private volatile Runnable sessionsListener = () -> {};
@@ -77,8 +77,8 @@ public final class CurrentManager
     this.facts = facts;
   }
 
-  public void opened(ManagerRuntime opened) {
-    runtime = Optional.of(opened);
+  public void setRuntime(ManagerRuntime started) {
+    runtime = Optional.of(started);
     sessionsChanged();
     leadershipChanged();
   }
@@ -96,7 +96,7 @@ public final class CurrentManager
   }
 
   /** The state as this manager has applied it; empty on a worker. */
-  public Optional<ClusterState> known() {
+  public Optional<ClusterState> localState() {
     return runtime.map(ManagerRuntime::state);
   }
 
@@ -111,8 +111,8 @@ public final class CurrentManager
   }
 
   /** Stores the managers' last polled conditions, for {@link #whyNoLeader}. */
-  public void surveyed(List<Leaderless.Voter> managers) {
-    runtime.ifPresent(open -> open.surveyed(managers));
+  public void setSurvey(List<Leaderless.Voter> managers) {
+    runtime.ifPresent(running -> running.setSurvey(managers));
   }
 
   /** Triggers a reconciliation of the Raft voters with the managers in the state. */
@@ -173,7 +173,7 @@ public final class CurrentManager
   }
 
   /** Submits a new or recreated swarm's first command, even during --force-new-cluster. */
-  public <R> R begin(Command<R> command) {
+  public <R> R submitInitial(Command<R> command) {
     return decide(command, Optional.empty());
   }
 
@@ -194,15 +194,15 @@ public final class CurrentManager
   }
 
   ManagerRuntime manager() {
-    return runtime.orElseThrow(() -> new RejectedException(Rejection.unavailable(whyNot())));
+    return runtime.orElseThrow(() -> new RejectedException(Rejection.unavailable(whyNoManager())));
   }
 
-  private String whyNot() {
-    LocalSwarm now = status.get().describe(facts);
-    if (now.nodeId().isPresent() && !now.error().isEmpty()) {
-      return "This node is not a swarm manager. " + now.error();
+  private String whyNoManager() {
+    LocalSwarm local = status.get().describe(facts);
+    if (local.nodeId().isPresent() && !local.error().isEmpty()) {
+      return "This node is not a swarm manager. " + local.error();
     }
-    return switch (now.controlAvailable() ? LocalSwarm.State.PENDING : now.state()) {
+    return switch (local.controlAvailable() ? LocalSwarm.State.PENDING : local.state()) {
       case INACTIVE, ERROR -> LocalSwarm.IN_NO_SWARM;
       case LOCKED -> LocalSwarm.IS_LOCKED;
       case PENDING -> LocalSwarm.MANAGER_NOT_READY;
@@ -212,7 +212,7 @@ public final class CurrentManager
 
   private static <T> T await(Future<T> answer) {
     try {
-      return answer.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+      return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       throw new RejectedException(Undecided.DEADLINE);
     } catch (InterruptedException e) {
@@ -231,7 +231,7 @@ public final class CurrentManager
 
   @Override
   public boolean isReachable(NodeId manager) {
-    return runtime.filter(open -> open.isReachable(manager)).isPresent();
+    return runtime.filter(running -> running.isReachable(manager)).isPresent();
   }
 
   @Override
@@ -246,11 +246,12 @@ public final class CurrentManager
 
   @Override
   public Optional<Leader> leader() {
-    return runtime.flatMap(open -> open.leader().flatMap(id -> address(open, id)));
+    return runtime.flatMap(running -> running.leader().flatMap(id -> address(running, id)));
   }
 
-  private static Optional<Leader> address(ManagerRuntime open, NodeId id) {
-    return open.clusterAddress(id)
+  private static Optional<Leader> address(ManagerRuntime running, NodeId id) {
+    return running
+        .clusterAddress(id)
         .map(Addressing::socketAddress)
         .map(address -> new Leader(address, id.value()));
   }
@@ -267,15 +268,16 @@ public final class CurrentManager
 
   @Override
   public boolean isStarting() {
-    LocalStatus now = status.get();
-    return (now.expectsLog(facts) || runtime.filter(open -> !open.hasCaughtUp()).isPresent())
-        && now.error(facts).isEmpty();
+    LocalStatus local = status.get();
+    return (local.expectsLog(facts)
+            || runtime.filter(running -> !running.hasCaughtUp()).isPresent())
+        && local.error(facts).isEmpty();
   }
 
   @Override
   public boolean includes(String nodeId) {
     return runtime
-        .filter(open -> FormerManagers.include(open.state(), new NodeId(nodeId)))
+        .filter(running -> FormerManagers.contains(running.state(), new NodeId(nodeId)))
         .isEmpty();
   }
 
@@ -283,27 +285,27 @@ public final class CurrentManager
   public boolean refusesOnRaftPort(NodeId node) {
     return runtime
         .filter(
-            open ->
+            running ->
                 FormerManagers.isRefusedOnRaftPort(
-                    open.state(), open.log(), open.leader().isPresent(), node))
+                    running.state(), running.log(), running.leader().isPresent(), node))
         .isPresent();
   }
 
   Figures usage() {
-    return runtime.map(open -> open.control().usage()).orElse(Figures.NONE);
+    return runtime.map(running -> running.control().usage()).orElse(Figures.NONE);
   }
 
   /** Returns no metrics unless this manager leads. */
   public List<Metric> usageMetrics() {
     return runtime
         .filter(any -> thisNodeLeads())
-        .map(open -> UsageMetrics.of(open.state(), open.control().usage()))
+        .map(running -> UsageMetrics.of(running.state(), running.control().usage()))
         .orElse(List.of());
   }
 
   @Override
-  public SortedMap<NodeId, ShownStatus> shown() {
-    return runtime.map(open -> open.control().shown()).orElseGet(TreeMap::new);
+  public SortedMap<NodeId, ShownStatus> liveStatuses() {
+    return runtime.map(running -> running.control().liveStatuses()).orElseGet(TreeMap::new);
   }
 
   @Override
@@ -311,10 +313,12 @@ public final class CurrentManager
     return thisNodeLeads()
         ? Optional.empty()
         : runtime.flatMap(
-            open ->
-                open.leader()
+            running ->
+                running
+                    .leader()
                     .flatMap(
-                        id -> open.clusterAddress(id).map(addr -> new ManagerAddress(id, addr))));
+                        id ->
+                            running.clusterAddress(id).map(addr -> new ManagerAddress(id, addr))));
   }
 
   /** A manager's own agent connects over loopback, so the advertised address is used for it. */
@@ -323,13 +327,13 @@ public final class CurrentManager
     String from =
         Addressing.isLoopback(address)
             ? runtime
-                .flatMap(open -> open.clusterAddress(hello.nodeId()))
+                .flatMap(running -> running.clusterAddress(hello.nodeId()))
                 .map(Addressing::host)
                 .orElse(address)
             : address;
-    leading()
+    leaderLoop()
         .ifPresentOrElse(
-            control -> control.open(hello, from).thenAccept(answer),
+            control -> control.openSession(hello, from).thenAccept(answer),
             () -> answer.accept(Verdict.refused(Undecided.NO_LEADER)));
   }
 
@@ -337,36 +341,36 @@ public final class CurrentManager
   @Override
   public void receive(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.HeartbeatResult> answer) {
-    leading()
+    leaderLoop()
         .ifPresentOrElse(
             control -> control.heartbeat(node, session, beat, answer),
             () -> answer.accept(Dispatcher.HeartbeatResult.NO_SESSION));
   }
 
   @Override
-  public boolean receiveOneWay(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
-    Optional<ControlLoop> control = leading();
-    control.ifPresent(loop -> loop.note(node, session, beat, hasNews));
+  public boolean receiveOneWay(NodeId node, SessionId session, Heartbeat beat, boolean hasChanges) {
+    Optional<ControlLoop> control = leaderLoop();
+    control.ifPresent(loop -> loop.queueHeartbeat(node, session, beat, hasChanges));
     return control.isPresent();
   }
 
   @Override
   public void statuses(
       NodeId node, SessionId session, Statuses statuses, Consumer<Verdict<Integer>> answer) {
-    leading()
+    leaderLoop()
         .ifPresentOrElse(
-            control -> control.statuses(node, session, statuses).thenAccept(answer),
+            control -> control.report(node, session, statuses).thenAccept(answer),
             () -> answer.accept(Verdict.refused(Undecided.NO_LEADER)));
   }
 
   @Override
   public void stream(NodeId node, SessionId session, Stream stream, Consumer<Boolean> answer) {
-    leading()
+    leaderLoop()
         .ifPresentOrElse(
             control -> control.stream(node, session, stream, answer), () -> answer.accept(false));
   }
 
-  Optional<ControlLoop> leading() {
+  Optional<ControlLoop> leaderLoop() {
     return runtime.filter(ManagerRuntime::leads).map(ManagerRuntime::control);
   }
 

@@ -29,10 +29,10 @@ public final class DataSearcher implements AutoCloseable {
   /** The minimum pause between searches, since a busy swarm's state changes constantly. */
   private static final long PAUSE_MILLIS = 200;
 
-  private final Supplier<Optional<ClusterState>> leading;
+  private final Supplier<Optional<ClusterState>> leaderState;
   private final Consumer<Command<?>> submit;
   private final NodeDisks disks;
-  private final Function<ClusterState, Optional<DataSearch>> kind;
+  private final Function<ClusterState, Optional<DataSearch>> planner;
   private final Duration period;
   private final BlockingQueue<Boolean> changes = new ArrayBlockingQueue<>(1);
   private final Thread thread = Threads.daemon("waggle-data-search", this::run);
@@ -42,33 +42,33 @@ public final class DataSearcher implements AutoCloseable {
   private boolean failing;
 
   /**
-   * @param leading the state; empty unless this manager leads
+   * @param leaderState the state; empty unless this manager leads
    */
   DataSearcher(
-      Supplier<Optional<ClusterState>> leading,
+      Supplier<Optional<ClusterState>> leaderState,
       Consumer<Command<?>> submit,
       NodeDisks disks,
-      Function<ClusterState, Optional<DataSearch>> kind,
+      Function<ClusterState, Optional<DataSearch>> planner,
       Duration period) {
-    this.leading = leading;
+    this.leaderState = leaderState;
     this.submit = submit;
     this.disks = disks;
-    this.kind = kind;
+    this.planner = planner;
     this.period = period;
   }
 
   /** Creates a searcher for waiting tasks and one for unused pins, so neither delays the other. */
   public static List<DataSearcher> of(CurrentManager manager, NodeDisks disks) {
-    Supplier<Optional<ClusterState>> leading =
-        () -> manager.known().filter(any -> manager.thisNodeLeads());
-    DataSearcher waiting =
+    Supplier<Optional<ClusterState>> leaderState =
+        () -> manager.localState().filter(any -> manager.thisNodeLeads());
+    DataSearcher taskSearcher =
         new DataSearcher(
-            leading, manager::submit, disks, DataSearch::ofWaiting, Duration.ofSeconds(3));
-    manager.onStateChanged(waiting::wake);
+            leaderState, manager::submit, disks, DataSearch::ofWaiting, Duration.ofSeconds(3));
+    manager.onStateChanged(taskSearcher::wake);
     return List.of(
-        waiting,
+        taskSearcher,
         new DataSearcher(
-            leading, manager::submit, disks, DataSearch::ofUnusedPins, Duration.ofSeconds(30)));
+            leaderState, manager::submit, disks, DataSearch::ofUnusedPins, Duration.ofSeconds(30)));
   }
 
   public void start() {
@@ -106,24 +106,26 @@ public final class DataSearcher implements AutoCloseable {
       dueNanos = System.nanoTime() + period.toNanos();
     }
     Optional<DataSearch> before = last;
-    last = leading.get().flatMap(kind);
+    last = leaderState.get().flatMap(planner);
     last.filter(
-            now ->
+            latest ->
                 before
                     .filter(
-                        old -> old.query().equals(now.query()) && old.tasks().equals(now.tasks()))
+                        old ->
+                            old.query().equals(latest.query())
+                                && old.tasks().equals(latest.tasks()))
                     .isEmpty())
-        .ifPresent(this::ask);
+        .ifPresent(this::runSearch);
   }
 
-  private void ask(DataSearch search) {
-    Inventory found = disks.ask(search.nodes(), search.query());
+  private void runSearch(DataSearch search) {
+    Inventory inventory = disks.ask(search.nodes(), search.query());
     dueNanos = System.nanoTime() + period.toNanos();
     // Closing interrupts the query, so its result is incomplete.
-    leading
+    leaderState
         .get()
         .filter(any -> !closed)
-        .flatMap(now -> search.conclusion(now, found))
+        .flatMap(latest -> search.resultCommand(latest, inventory))
         .ifPresent(submit);
   }
 

@@ -54,22 +54,22 @@ public final class Forecasts implements Forecaster {
   private Forecast forecast() {
     ClusterState state = manager.read();
     ControlLoop control =
-        manager.leading().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
-    SortedMap<NodeId, ShownStatus> shown = control.shown();
-    long began = processorNanos();
+        manager.leaderLoop().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
+    SortedMap<NodeId, ShownStatus> statuses = control.liveStatuses();
+    long startNanos = processorNanos();
     return new Forecast(
         state,
-        new Forecast.Surroundings(
-            control.lastTurn(),
-            node -> takesTasks(shown, node),
+        new Forecast.Environment(
+            control.lastTurnContext(),
+            node -> isReady(statuses, node),
             ControlLoop.limits(),
             ControlLoop::entryBytes,
             EngineJson::fieldName,
-            () -> (processorNanos() - began) / (double) BUDGET.toNanos()));
+            () -> (processorNanos() - startNanos) / (double) BUDGET.toNanos()));
   }
 
-  private static boolean takesTasks(SortedMap<NodeId, ShownStatus> shown, NodeId node) {
-    ShownStatus status = shown.get(node);
+  private static boolean isReady(SortedMap<NodeId, ShownStatus> statuses, NodeId node) {
+    ShownStatus status = statuses.get(node);
     return status == null || status.state() == NodeState.READY;
   }
 

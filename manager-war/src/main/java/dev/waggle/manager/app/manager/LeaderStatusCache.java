@@ -28,15 +28,15 @@ import java.util.function.LongSupplier;
  */
 final class LeaderStatusCache {
   private static final Duration PERIOD = Duration.ofSeconds(1);
-  private static final Duration VALID = Duration.ofSeconds(10);
-  private static final Duration LIMIT = Duration.ofSeconds(2);
+  private static final Duration MAX_AGE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** Short, because operators need the console most when the leader hangs. */
   private static final Duration FIRST_WAIT = Duration.ofMillis(300);
 
   /** Queries a leader, and blocks. The result is empty if the query fails. */
   interface Fetcher {
-    Optional<Map<NodeId, ShownStatus>> ask(ManagerAddress leader);
+    Optional<Map<NodeId, ShownStatus>> fetch(ManagerAddress leader);
   }
 
   private record Cached(ManagerAddress leader, long atNanos, Map<NodeId, ShownStatus> nodes) {}
@@ -55,20 +55,20 @@ final class LeaderStatusCache {
           task -> Threads.daemon("waggle-remarks", task));
 
   private volatile Optional<Cached> cached = Optional.empty();
-  private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
-  private long askedNanos;
+  private CompletableFuture<?> lastFetch = CompletableFuture.completedFuture(null);
+  private long fetchedNanos;
 
   LeaderStatusCache(Fetcher fetcher, LongSupplier nanos) {
     this.fetcher = fetcher;
     this.nanos = nanos;
-    this.askedNanos = nanos.getAsLong() - PERIOD.toNanos();
+    this.fetchedNanos = nanos.getAsLong() - PERIOD.toNanos();
   }
 
-  static Fetcher over(PeerHttp peers) {
+  static Fetcher httpFetcher(PeerHttp peers) {
     return leader -> {
       try {
         return peers
-            .ask(leader.addr(), Paths.SHOWN, LIMIT, HttpRequest.newBuilder())
+            .send(leader.addr(), Paths.LIVE_STATUS, TIMEOUT, HttpRequest.newBuilder())
             .filter(answer -> answer.status() == 200)
             .map(answer -> EngineJson.api().fromJson(answer.body(), ShownAnswer.class).nodes());
       } catch (IOException | MalformedJsonException e) {
@@ -82,38 +82,38 @@ final class LeaderStatusCache {
 
   /** Returns the leader's last answer; empty if it has expired or the leader's version is old. */
   Map<NodeId, ShownStatus> of(ManagerAddress leader) {
-    Optional<CompletableFuture<?>> asked = askIfDue(leader);
-    if (asked.isPresent() && valid(leader).isEmpty()) {
+    Optional<CompletableFuture<?>> started = fetchIfDue(leader);
+    if (started.isPresent() && freshEntry(leader).isEmpty()) {
       try {
-        asked.get().get(FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        started.get().get(FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
       } catch (ExecutionException | TimeoutException e) {
         // Show the stored statuses until the leader answers.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     }
-    return valid(leader).map(Cached::nodes).orElse(Map.of());
+    return freshEntry(leader).map(Cached::nodes).orElse(Map.of());
   }
 
-  private Optional<Cached> valid(ManagerAddress leader) {
+  private Optional<Cached> freshEntry(ManagerAddress leader) {
     return cached.filter(
         last ->
-            last.leader().equals(leader) && nanos.getAsLong() - last.atNanos() < VALID.toNanos());
+            last.leader().equals(leader) && nanos.getAsLong() - last.atNanos() < MAX_AGE.toNanos());
   }
 
-  private synchronized Optional<CompletableFuture<?>> askIfDue(ManagerAddress leader) {
+  private synchronized Optional<CompletableFuture<?>> fetchIfDue(ManagerAddress leader) {
     long now = nanos.getAsLong();
-    if (!question.isDone() || now - askedNanos < PERIOD.toNanos()) {
+    if (!lastFetch.isDone() || now - fetchedNanos < PERIOD.toNanos()) {
       return Optional.empty();
     }
-    askedNanos = now;
-    question =
+    fetchedNanos = now;
+    lastFetch =
         CompletableFuture.runAsync(
             () ->
                 fetcher
-                    .ask(leader)
+                    .fetch(leader)
                     .ifPresent(nodes -> cached = Optional.of(new Cached(leader, now, nodes))),
             thread);
-    return Optional.of(question);
+    return Optional.of(lastFetch);
   }
 }

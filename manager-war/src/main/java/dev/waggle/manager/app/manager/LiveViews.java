@@ -28,7 +28,8 @@ public final class LiveViews implements ViewSource {
 
   public LiveViews(CurrentManager current, PeerHttp peers) {
     this.current = current;
-    this.leaderStatuses = new LeaderStatusCache(LeaderStatusCache.over(peers), System::nanoTime);
+    this.leaderStatuses =
+        new LeaderStatusCache(LeaderStatusCache.httpFetcher(peers), System::nanoTime);
   }
 
   @Override
@@ -37,31 +38,32 @@ public final class LiveViews implements ViewSource {
   }
 
   @Override
-  public Map<NodeId, ShownStatus> shown() {
+  public Map<NodeId, ShownStatus> liveStatuses() {
     return current
         .remoteLeader()
         .map(leaderStatuses::of)
-        .orElseGet(() -> current.thisNodeLeads() ? current.shown() : Map.of());
+        .orElseGet(() -> current.thisNodeLeads() ? current.liveStatuses() : Map.of());
   }
 
   @Override
   public Moment now() {
-    Map<NodeId, ShownStatus> shown = shown();
+    Map<NodeId, ShownStatus> statuses = liveStatuses();
     ManagerRuntime manager = current.manager();
     ClusterState state = manager.state();
     if (state.cluster().isEmpty()) {
       throw new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
     }
-    return shared(state, new Facts(Optional.of(manager.managers()), shown, manager.authors()));
+    return cachedViews(
+        state, new Facts(Optional.of(manager.managers()), statuses, manager.authors()));
   }
 
-  private synchronized Moment shared(ClusterState state, Facts facts) {
-    Shared known = last.get();
-    if (known == null || !known.state.equals(state) || !known.facts.equals(facts)) {
-      known = new Shared(state, facts);
-      last = new WeakReference<>(known);
+  private synchronized Moment cachedViews(ClusterState state, Facts facts) {
+    Shared cached = last.get();
+    if (cached == null || !cached.state.equals(state) || !cached.facts.equals(facts)) {
+      cached = new Shared(state, facts);
+      last = new WeakReference<>(cached);
     }
-    return known;
+    return cached;
   }
 
   private static final class Shared implements Moment {

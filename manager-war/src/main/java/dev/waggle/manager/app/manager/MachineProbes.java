@@ -41,12 +41,12 @@ public final class MachineProbes implements AutoCloseable {
   private static final int MAX_CONNECTS = 2_048;
 
   /** Concurrent requests per manager. Each may hold one of its 64 threads for a second. */
-  private static final int MAX_AT_A_MANAGER = 24;
+  private static final int MAX_PER_MANAGER = 24;
 
   /** A quarter of the limit, because a large swarm's leader checks four times a second. */
-  private static final int REQUESTS_A_TURN = MAX_AT_A_MANAGER / 4;
+  private static final int BATCHES_PER_CHECK = MAX_PER_MANAGER / 4;
 
-  private static final Duration LIMIT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final PeerHttp peers;
   private final Semaphore connects = new Semaphore(MAX_CONNECTS);
@@ -72,17 +72,17 @@ public final class MachineProbes implements AutoCloseable {
   public void probe(NodeIdentity self, List<ProbeRequest> due, Consumer<ProbeResult> result) {
     due.forEach(request -> threads.execute(() -> probeLocally(self.nodeId(), request, result)));
     for (ManagerAddress manager : self.otherManagers()) {
-      List<ProbeRequest> asked =
+      List<ProbeRequest> delegated =
           due.stream()
               .filter(request -> !request.alone() && !manager.nodeId().equals(request.node()))
               .toList();
-      batches(asked).forEach(batch -> threads.execute(() -> ask(manager, batch, result)));
+      batches(delegated).forEach(batch -> threads.execute(() -> probeVia(manager, batch, result)));
     }
   }
 
   /** Keeps batches as small as possible, since a dead machine delays its batch by a second. */
   private static List<List<ProbeRequest>> batches(List<ProbeRequest> all) {
-    int size = Math.min((all.size() - 1) / REQUESTS_A_TURN + 1, ProbeAnswer.MAX_MACHINES);
+    int size = Math.min((all.size() - 1) / BATCHES_PER_CHECK + 1, ProbeAnswer.MAX_MACHINES);
     List<List<ProbeRequest>> batches = new ArrayList<>();
     for (int from = 0; from < all.size(); from += size) {
       batches.add(all.subList(from, Math.min(from + size, all.size())));
@@ -97,17 +97,17 @@ public final class MachineProbes implements AutoCloseable {
           .whenComplete((answered, notSent) -> connects.release())
           .thenApply(
               answered -> new ProbeResult(request.node(), self, answered, request.sentAtMillis()))
-          .thenAccept(found -> report(found, request, result));
+          .thenAccept(outcome -> report(outcome, request, result));
     }
   }
 
-  private void report(ProbeResult found, ProbeRequest request, Consumer<ProbeResult> result) {
-    result.accept(found);
-    if (found.answered() && !request.alone()) {
+  private void report(ProbeResult outcome, ProbeRequest request, Consumer<ProbeResult> result) {
+    result.accept(outcome);
+    if (outcome.answered() && !request.alone()) {
       threads.execute(
           () ->
-              Greetings.starting(found.node(), request.address())
-                  .map(found::starting)
+              Greetings.bootIdIfStarting(outcome.node(), request.address())
+                  .map(outcome::withStarting)
                   .ifPresent(result));
     }
   }
@@ -118,46 +118,49 @@ public final class MachineProbes implements AutoCloseable {
       ManagerAddress manager,
       ProbeRequest request,
       Consumer<ProbeResult> result) {
-    threads.execute(() -> locked(self, manager, request).ifPresent(result));
+    threads.execute(() -> probeLocked(self, manager, request).ifPresent(result));
   }
 
-  private static Optional<ProbeResult> locked(
+  private static Optional<ProbeResult> probeLocked(
       NodeIdentity self, ManagerAddress manager, ProbeRequest request) {
     return LockedGreeting.read(manager.nodeId(), manager.addr())
         .map(LockedGreeting::bootId)
-        .map(new ProbeResult(request.node(), self.nodeId(), true, request.sentAtMillis())::locked);
+        .map(
+            new ProbeResult(request.node(), self.nodeId(), true, request.sentAtMillis())
+                ::withLocked);
   }
 
   /** Asks another manager to probe. If that manager is unreachable, there is no result. */
   @SuppressWarnings("FutureReturnValueIgnored")
-  private void ask(ManagerAddress manager, List<ProbeRequest> batch, Consumer<ProbeResult> result) {
+  private void probeVia(
+      ManagerAddress manager, List<ProbeRequest> batch, Consumer<ProbeResult> result) {
     String path =
         batch.stream()
             .map(request -> URLEncoder.encode(request.address(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&also=", Paths.PROBE + "?address=", ""));
-    Map<Object, Integer> limit = Map.of(manager.nodeId(), MAX_AT_A_MANAGER);
+    Map<Object, Integer> limit = Map.of(manager.nodeId(), MAX_PER_MANAGER);
     if (requests.enter(limit, Duration.ZERO)) {
       CompletableFuture.completedFuture(manager.addr())
-          .thenCompose(address -> peers.get(address, path, LIMIT))
+          .thenCompose(address -> peers.get(address, path, TIMEOUT))
           .whenComplete((answer, failure) -> requests.leave(limit))
           .thenAccept(
               answer -> {
                 if (answer.status() == 200) {
-                  ProbeAnswer said = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
-                  results(manager.nodeId(), batch, said).forEach(result);
+                  ProbeAnswer reply = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
+                  results(manager.nodeId(), batch, reply).forEach(result);
                   // An older manager probes only the first address of a batch.
                   batch.stream()
-                      .skip(1L + said.also().size())
-                      .forEach(one -> ask(manager, List.of(one), result));
+                      .skip(1L + reply.also().size())
+                      .forEach(one -> probeVia(manager, List.of(one), result));
                 }
               });
     }
   }
 
   private static Stream<ProbeResult> results(
-      NodeId prober, List<ProbeRequest> batch, ProbeAnswer said) {
+      NodeId prober, List<ProbeRequest> batch, ProbeAnswer reply) {
     List<Boolean> answers =
-        Stream.concat(Stream.of(said.answered()), said.also().stream()).toList();
+        Stream.concat(Stream.of(reply.answered()), reply.also().stream()).toList();
     return IntStream.range(0, Math.min(batch.size(), answers.size()))
         .mapToObj(
             i ->

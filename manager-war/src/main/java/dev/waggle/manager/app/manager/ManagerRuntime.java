@@ -56,7 +56,7 @@ public final class ManagerRuntime implements AutoCloseable {
   private final Watcher watcher;
   private final ReplicatedState state;
   private final ControlLoop control;
-  private final LateLog log = new LateLog();
+  private final DeferredLog log = new DeferredLog();
   private final RaftGroup group;
   private final RoleManager roles;
   private volatile Leadership leadership = new Leadership.NoLeader();
@@ -68,19 +68,19 @@ public final class ManagerRuntime implements AutoCloseable {
   private volatile List<Voter> survey = List.of();
   private volatile Optional<String> failure = Optional.empty();
 
-  private ManagerRuntime(NodeId self, Watcher watcher, String raftId, Opening opening) {
+  private ManagerRuntime(NodeId self, Watcher watcher, String raftId, GroupOpener opener) {
     this.self = self;
     this.watcher = watcher;
     this.state = new ReplicatedState(new Listener());
     this.control = new ControlLoop(self, log, this::stepDown, new Peers());
-    this.group = opening.open(state);
-    this.roles = new RoleManager(raftId, new Seats());
-    log.opened(new JGroupsRaftLog(group, state.ownEntries(), state::wasVoid));
+    this.group = opener.open(state);
+    this.roles = new RoleManager(raftId, new GroupAccess());
+    log.setDelegate(new JGroupsRaftLog(group, state.ownEntries(), state::wasVoid));
     control.start();
     roles.start();
   }
 
-  private interface Opening {
+  private interface GroupOpener {
     RaftGroup open(ReplicatedState machine);
   }
 
@@ -121,9 +121,9 @@ public final class ManagerRuntime implements AutoCloseable {
     return new LogCondition(
         group.status(),
         state(),
-        control.shown(),
+        control.liveStatuses(),
         Collections.max(List.of(group.sinceLastStep(), control.sinceLastTurn())),
-        control.commits(),
+        control.commitTimes(),
         control.failedProposals(),
         group.space());
   }
@@ -140,7 +140,7 @@ public final class ManagerRuntime implements AutoCloseable {
   }
 
   /** Stores the managers' last polled conditions. They are cleared when a leader is lost. */
-  void surveyed(List<Voter> managers) {
+  void setSurvey(List<Voter> managers) {
     survey = List.copyOf(managers);
   }
 
@@ -153,10 +153,10 @@ public final class ManagerRuntime implements AutoCloseable {
   private Voter voter(String raftId, RaftStatus status) {
     NodeId id = nodeOf(raftId);
     boolean reached = status.reachable().contains(raftId);
-    Optional<Voter> surveyed = survey.stream().filter(one -> one.id().equals(id)).findFirst();
+    Optional<Voter> fromSurvey = survey.stream().filter(one -> one.id().equals(id)).findFirst();
     String name = Leaderless.name(Optional.of(state()), id, clusterAddress(id));
     Voter found =
-        surveyed
+        fromSurvey
             .filter(one -> !reached || !one.is(Condition.OFF, Condition.LOCKED))
             .orElseGet(() -> Voter.of(id, name, reached ? Condition.UNKNOWN : Condition.OFF));
     return Optional.ofNullable(status.lost().get(raftId)).map(found::withCut).orElse(found);
@@ -208,7 +208,7 @@ public final class ManagerRuntime implements AutoCloseable {
 
   /** Returns whether this manager has reached a leader's commit index since it was opened. */
   boolean hasCaughtUp() {
-    return leads() || group.status().informedAt().isPresent();
+    return leads() || group.status().caughtUpAt().isPresent();
   }
 
   Optional<NodeId> leader() {
@@ -256,31 +256,31 @@ public final class ManagerRuntime implements AutoCloseable {
     @Override
     public void applied(Applied entry) {
       authors = authors.after(entry);
-      control.applied(entry);
+      control.onApplied(entry);
       watcher.applied(entry);
     }
 
     @Override
     public void restored(ClusterState restored) {
       authors = Authors.NONE;
-      control.restored(restored);
+      control.onRestored(restored);
       watcher.restored(restored);
       watcher.leadershipChanged();
     }
 
     @Override
-    public void leadership(Leadership now) {
+    public void leadership(Leadership next) {
       if (leader().isPresent()) {
         leaderLostAt = Instant.now();
         survey = List.of();
       }
-      if (now instanceof Leadership.Leading leading) {
+      if (next instanceof Leadership.Leading leading) {
         LOG.log(Level.INFO, "this manager leads in term " + leading.term());
-        control.leading(leading.term());
-        leadership = now; // set last, so that the control loop learns the term before any request
+        control.onLeading(leading.term());
+        leadership = next; // set last, so that the control loop learns the term before any request
       } else {
-        leadership = now;
-        control.following();
+        leadership = next;
+        control.onFollowing();
       }
       watcher.leadershipChanged();
     }
@@ -293,7 +293,7 @@ public final class ManagerRuntime implements AutoCloseable {
     }
   }
 
-  private final class Seats implements RoleManager.Seats {
+  private final class GroupAccess implements RoleManager.Group {
     @Override
     public boolean leads() {
       return ManagerRuntime.this.leads();

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
  * reused until the node's certificate changes. Thread-safe.
  */
 public final class PeerHttp {
-  private static final Duration CONNECT = Duration.ofSeconds(2);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
   private final Supplier<Optional<SSLContext>> tls;
   private Optional<SSLContext> clientTls = Optional.empty();
@@ -35,27 +35,27 @@ public final class PeerHttp {
    * @param request has the method and the body; this call sets its URI
    * @throws IOException if the other manager does not answer
    */
-  public Optional<HttpAnswer> ask(
-      String address, String path, Duration limit, HttpRequest.Builder request)
+  public Optional<HttpAnswer> send(
+      String address, String path, Duration timeout, HttpRequest.Builder request)
       throws IOException, InterruptedException {
-    Optional<HttpCalls> now = client();
-    HttpRequest whole = request.uri(URI.create("https://" + address + path)).build();
-    return now.isEmpty() ? Optional.empty() : Optional.of(now.get().send(whole, limit));
+    Optional<HttpCalls> current = client();
+    HttpRequest built = request.uri(URI.create("https://" + address + path)).build();
+    return current.isEmpty() ? Optional.empty() : Optional.of(current.get().send(built, timeout));
   }
 
   /** Sends a GET without blocking; fails if this node has no certificate. */
-  CompletableFuture<HttpAnswer> get(String address, String path, Duration limit) {
+  CompletableFuture<HttpAnswer> get(String address, String path, Duration timeout) {
     HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + address + path)).build();
     return client()
-        .map(now -> now.sendAsync(request, limit).thenApply(HttpCalls.Response::answer))
+        .map(current -> current.sendAsync(request, timeout).thenApply(HttpCalls.Response::answer))
         .orElseGet(() -> CompletableFuture.failedFuture(new IOException("no certificate")));
   }
 
   private synchronized Optional<HttpCalls> client() {
-    Optional<SSLContext> now = tls.get();
-    if (!now.equals(clientTls)) {
-      clientTls = now;
-      client = now.map(context -> new HttpCalls(now, CONNECT, HttpCalls.MAX_BYTES));
+    Optional<SSLContext> current = tls.get();
+    if (!current.equals(clientTls)) {
+      clientTls = current;
+      client = current.map(context -> new HttpCalls(current, CONNECT_TIMEOUT, HttpCalls.MAX_BYTES));
     }
     return client;
   }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  */
 public final class ReplicatedState implements StateMachine {
   /** Objects that the serial garbage collector traverses per millisecond on a slow machine. */
-  private static final long COLLECTED_PER_MILLI = 40;
+  private static final long GC_OBJECTS_PER_MS = 40;
 
   /** A node's TLS connections and session use about as much heap as this many tasks. */
   private static final long OBJECTS_PER_NODE = 30;
@@ -38,16 +38,16 @@ public final class ReplicatedState implements StateMachine {
   }
 
   private final Listener listener;
-  private final OwnEntries own = new OwnEntries();
+  private final OwnEntries ownEntries = new OwnEntries();
   private volatile ClusterState state = ClusterState.empty();
-  private volatile long lastVoid;
+  private volatile long lastVoidIndex;
 
   public ReplicatedState(Listener listener) {
     this.listener = listener;
   }
 
   OwnEntries ownEntries() {
-    return own;
+    return ownEntries;
   }
 
   ClusterState state() {
@@ -59,14 +59,14 @@ public final class ReplicatedState implements StateMachine {
    * the newest void entry is remembered, because the leader proposes one entry at a time.
    */
   boolean wasVoid(long index) {
-    return lastVoid == index;
+    return lastVoidIndex == index;
   }
 
   @Override
   public void apply(long index, long term, byte[] payload) {
     Applied applied = applied(index, term, payload);
     if (applied.voidReason().isPresent()) {
-      lastVoid = index;
+      lastVoidIndex = index;
     }
     state = applied.state();
     listener.applied(applied);
@@ -79,8 +79,9 @@ public final class ReplicatedState implements StateMachine {
   }
 
   private Transaction transaction(long index, byte[] payload) {
-    return own.take(payload)
-        .orElseGet(() -> readable("entry " + index, () -> EntryCodec.decode(payload)));
+    return ownEntries
+        .take(payload)
+        .orElseGet(() -> decodeOrStop("entry " + index, () -> EntryCodec.decode(payload)));
   }
 
   @Override
@@ -98,7 +99,7 @@ public final class ReplicatedState implements StateMachine {
 
   @Override
   public long pauseMillis() {
-    return (state.objectsHeld() + OBJECTS_PER_NODE * state.nodes().size()) / COLLECTED_PER_MILLI;
+    return (state.objectCount() + OBJECTS_PER_NODE * state.nodes().size()) / GC_OBJECTS_PER_MS;
   }
 
   @Override
@@ -108,18 +109,19 @@ public final class ReplicatedState implements StateMachine {
 
   @Override
   public Supplier<byte[]> capture() {
-    ClusterState now = state;
-    return () -> EntryCodec.encode(now.snapshot());
+    ClusterState current = state;
+    return () -> EntryCodec.encode(current.snapshot());
   }
 
   @Override
   public void install(long index, long term, byte[] snapshot) {
-    Snapshot read = readable("the snapshot at " + index, () -> EntryCodec.decodeSnapshot(snapshot));
-    state = ClusterState.of(read);
+    Snapshot decoded =
+        decodeOrStop("the snapshot at " + index, () -> EntryCodec.decodeSnapshot(snapshot));
+    state = ClusterState.of(decoded);
     listener.restored(state);
   }
 
-  private <T> T readable(String what, Supplier<T> decode) {
+  private <T> T decodeOrStop(String what, Supplier<T> decode) {
     try {
       return decode.get();
     } catch (UnreadableEntryException e) {

@@ -41,28 +41,28 @@ public final class RequestProposals implements Proposals {
   private final Manager manager;
   private final Facts facts;
   private final Optional<ForwardedRequest> forwarded;
-  private final LongConsumer shown;
+  private final LongConsumer onStaleRead;
   private int writes;
 
   /**
-   * @param shown receives the log index that a stale read was served from
+   * @param onStaleRead receives the log index that a stale read was served from
    */
-  public RequestProposals(Manager manager, Facts facts, LongConsumer shown) {
+  public RequestProposals(Manager manager, Facts facts, LongConsumer onStaleRead) {
     this.manager = manager;
     this.facts = facts;
     this.forwarded = facts.id().flatMap(ForwardedRequest::parse);
-    this.shown = shown;
+    this.onStaleRead = onStaleRead;
   }
 
   @Override
   public <R> R submit(Command<R> command) {
     int number = writes++;
     return manager.submit(
-        facts.actor().map(actor -> by(actor, command)).orElse(command),
+        facts.actor().map(actor -> attributedTo(actor, command)).orElse(command),
         forwarded.map(r -> r.part(number)));
   }
 
-  private <R> Command<R> by(String actor, Command<R> command) {
+  private <R> Command<R> attributedTo(String actor, Command<R> command) {
     return facts
         .session()
         .map(session -> SessionCommands.inSession(session, actor, command))
@@ -76,10 +76,10 @@ public final class RequestProposals implements Proposals {
 
   @Override
   public ClusterState stale() {
-    ClusterState known = manager.stale();
+    ClusterState state = manager.stale();
     if (facts.stale()) {
-      shown.accept(known.appliedIndex());
+      onStaleRead.accept(state.appliedIndex());
     }
-    return known;
+    return state;
   }
 }

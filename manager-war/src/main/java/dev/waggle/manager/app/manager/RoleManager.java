@@ -28,7 +28,7 @@ final class RoleManager implements AutoCloseable {
   private static final long STEP_SECONDS = 6;
 
   /** Access to the Raft group and the state. No call blocks. */
-  interface Seats {
+  interface Group {
     boolean leads();
 
     /** Until this manager has caught up, its list of voters may be outdated. */
@@ -46,17 +46,17 @@ final class RoleManager implements AutoCloseable {
   }
 
   private final String self;
-  private final Seats seats;
+  private final Group group;
   private final Recheck thread;
   private final QuorumMargin margin = new QuorumMargin();
 
   /**
    * @param self this manager's raft id
    */
-  RoleManager(String self, Seats seats) {
+  RoleManager(String self, Group group) {
     this.self = self;
-    this.seats = seats;
-    this.thread = new Recheck("waggle-roles", this::work);
+    this.group = group;
+    this.thread = new Recheck("waggle-roles", this::reconcile);
   }
 
   void start() {
@@ -69,19 +69,19 @@ final class RoleManager implements AutoCloseable {
   }
 
   /** Returns false if it must be polled again: no event signals that a voter is reachable. */
-  private boolean work() {
+  private boolean reconcile() {
     try {
-      while (seats.leads()) {
-        Optional<RoleStep> step = RoleStep.next(seats.state(), seats.log(), self);
+      while (group.leads()) {
+        Optional<RoleStep> step = RoleStep.next(group.state(), group.log(), self);
         if (step.isEmpty()) {
           break;
         }
         LOG.log(Level.INFO, "reconciling manager roles: {0}", step.get());
         carryOut(step.get());
       }
-      if (seats.hasCaughtUp()) {
-        margin.notice(seats.log(), self).ifPresent(line -> LOG.log(Level.WARNING, line));
-        return !seats.leads() || RoleStep.unclaimed(seats.state(), seats.log()).isEmpty();
+      if (group.hasCaughtUp()) {
+        margin.notice(group.log(), self).ifPresent(line -> LOG.log(Level.WARNING, line));
+        return !group.leads() || RoleStep.unclaimed(group.state(), group.log()).isEmpty();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -94,12 +94,14 @@ final class RoleManager implements AutoCloseable {
   private void carryOut(RoleStep step)
       throws InterruptedException, ExecutionException, TimeoutException {
     if (step instanceof RoleStep.Evict evict) {
-      seats.remove(evict.raftId()).get(STEP_SECONDS, TimeUnit.SECONDS);
+      group.remove(evict.raftId()).get(STEP_SECONDS, TimeUnit.SECONDS);
     } else if (step instanceof RoleStep.HandOver) {
-      seats.resign().get(STEP_SECONDS, TimeUnit.SECONDS);
+      group.resign().get(STEP_SECONDS, TimeUnit.SECONDS);
     } else if (step instanceof RoleStep.Demoted demoted) {
       Verdict<?> verdict =
-          seats.submit(RoleCommands.demoted(demoted.node())).get(STEP_SECONDS, TimeUnit.SECONDS);
+          group
+              .submit(RoleCommands.finishDemotion(demoted.node()))
+              .get(STEP_SECONDS, TimeUnit.SECONDS);
       if (verdict instanceof Verdict.Refused<?> refused) {
         throw new ExecutionException(refused.rejection().message(), null);
       }

@@ -20,7 +20,7 @@ public final class SpaceWatch {
   private static final int MAX_BACKOFF_POLLS = 12;
 
   /** Enough free bytes for the largest log entry. */
-  private static final long ROOM = 4 << 20;
+  private static final long MIN_FREE_BYTES = 4 << 20;
 
   private final Path data;
   private final CurrentManager current;
@@ -51,7 +51,7 @@ public final class SpaceWatch {
     runningPolls = 0;
     stoppedPolls++;
     // Free bytes only trigger an earlier retry: they do not reflect quotas and inodes.
-    boolean hasRoom = DiskSpace.free(data).orElse(0) >= ROOM;
+    boolean hasRoom = DiskSpace.free(data).orElse(0) >= MIN_FREE_BYTES;
     boolean freed = hasRoom && !hadRoom;
     hadRoom = hasRoom;
     return freed || Integer.bitCount(stoppedPolls) == 1 || stoppedPolls % MAX_BACKOFF_POLLS == 0;
@@ -68,15 +68,15 @@ public final class SpaceWatch {
         : Optional.empty();
   }
 
-  private void warn(Optional<String> what) {
-    Optional<String> now =
-        what.map(text -> text + ". Free some space, for example with \"docker image prune\".");
-    if (!now.equals(warning)) {
+  private void warn(Optional<String> problem) {
+    Optional<String> message =
+        problem.map(text -> text + ". Free some space, for example with \"docker image prune\".");
+    if (!message.equals(warning)) {
       LOG.log(
-          now.isPresent() ? Level.WARNING : Level.INFO,
-          now.orElse("the disk of " + data + " has room again"));
+          message.isPresent() ? Level.WARNING : Level.INFO,
+          message.orElse("the disk of " + data + " has room again"));
     }
-    warning = now;
+    warning = message;
   }
 
   /** For {@code docker info}. */

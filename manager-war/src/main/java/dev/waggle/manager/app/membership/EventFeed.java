@@ -13,7 +13,7 @@ final class EventFeed {
   private final EventJournal journal;
   private final NodeId self;
   private final String raftId;
-  private volatile boolean open;
+  private volatile boolean replayDone;
 
   EventFeed(EventJournal journal, NodeId self, String raftId) {
     this.journal = journal;
@@ -21,20 +21,20 @@ final class EventFeed {
     this.raftId = raftId;
   }
 
-  void logIsOpen() {
-    open = true;
+  void onReplayDone() {
+    replayDone = true;
   }
 
   void applied(Applied entry) {
-    journal.applied(entry, isCaughtUp(entry.state()));
+    journal.onApplied(entry, isCaughtUp(entry.state()));
   }
 
   void restored(ClusterState state) {
-    journal.restored(state, isCaughtUp(state));
+    journal.onRestored(state, isCaughtUp(state));
   }
 
   private boolean isCaughtUp(ClusterState state) {
-    return open
+    return replayDone
         && state
             .nodes()
             .get(self)

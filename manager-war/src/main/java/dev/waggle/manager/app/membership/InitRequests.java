@@ -45,17 +45,17 @@ final class InitRequests {
     this.addresses = addresses;
   }
 
-  NodeRequest.Found found(SwarmInitRequest request) {
+  NodeRequest.CreateSwarm prepareNewSwarm(SwarmInitRequest request) {
     Listeners listeners = addresses.forInit(request);
     NewCluster.Addresses networks = networks(request);
     Availability availability = NodeAvailability.parse(request.availability());
     NewCluster.Authority authority =
         new Roots(runtime.clock())
-            .first(request.spec().flatMap(ClusterSpec::caConfig).orElse(CaConfig.DEFAULT));
+            .initialRoot(request.spec().flatMap(ClusterSpec::caConfig).orElse(CaConfig.DEFAULT));
     NodeIdentity identity = identity(listeners);
     NodeCredentials credentials = credentials(authority, identity, request);
-    Command<ClusterId> first =
-        ClusterCommands.found(
+    Command<ClusterId> createCluster =
+        ClusterCommands.create(
             new NewCluster(
                 identity.clusterId(),
                 request.spec(),
@@ -63,14 +63,15 @@ final class InitRequests {
                 authority,
                 node(identity, availability, credentials)));
     Optional<String> unlockKey = unlockKey(request);
-    return new NodeRequest.Found(
+    return new NodeRequest.CreateSwarm(
         new Install(identity, credentials, new LockSetting(unlockKey, 0, 0)),
         Optional.empty(),
-        Stream.<Command<?>>concat(Stream.of(first), unlockKey.map(Autolock::begin).stream())
+        Stream.<Command<?>>concat(
+                Stream.of(createCluster), unlockKey.map(Autolock::enableAtInit).stream())
             .toList());
   }
 
-  NodeRequest.Force force(SwarmInitRequest request) {
+  NodeRequest.Force prepareForce(SwarmInitRequest request) {
     return new NodeRequest.Force(
         request
             .advertiseAddr()
@@ -96,7 +97,7 @@ final class InitRequests {
     boolean asked =
         request.autoLockManagers().orElse(false)
             || request.spec().filter(ClusterSpec::autoLockManagers).isPresent();
-    return asked ? Optional.of(UnlockKeys.fresh(LeaderContext::randomId)) : Optional.empty();
+    return asked ? Optional.of(UnlockKeys.generate(LeaderContext::randomId)) : Optional.empty();
   }
 
   private static NewCluster.Addresses networks(SwarmInitRequest request) {
@@ -130,7 +131,7 @@ final class InitRequests {
     String root = authority.certPem();
     String certificate =
         new Roots(runtime.clock())
-            .signFounder(
+            .signFirstManager(
                 ExternalRoot.of(root, spec.caConfig().orElse(CaConfig.DEFAULT), root),
                 authority.keyPem(),
                 key,

@@ -45,18 +45,18 @@ final class JoinRequests implements AutoCloseable {
   }
 
   Optional<PendingJoin> configured() {
-    return configured.map(this::pending);
+    return configured.map(this::toPendingJoin);
   }
 
   /** Validates a join request as far as is possible locally. */
   PendingJoin prepare(SwarmJoinRequest request) {
-    PendingJoin join = pending(request);
+    PendingJoin join = toPendingJoin(request);
     // The --join option skips this check: at boot the machine may have no address yet.
     addresses.requireFamilyOf(join.remote());
     return join;
   }
 
-  private PendingJoin pending(SwarmJoinRequest request) {
+  private PendingJoin toPendingJoin(SwarmJoinRequest request) {
     Addresses.Resolved resolved = addresses.forJoin(request);
     String remote = Addresses.remote(request.remoteAddrs().orElse(List.of())).toString();
     String token = request.joinToken().orElse("");
@@ -76,9 +76,10 @@ final class JoinRequests implements AutoCloseable {
   }
 
   /** Answers the managers' reachability check on both ports until {@link #close}. */
-  void greet(PendingJoin join) {
+  void openListeners(PendingJoin join) {
     InetSocketAddress cluster = Addressing.socketAddress(join.listen());
-    InetSocketAddress raft = Addressing.socketAddress(addresses.raft(join.listen(), join.listen()));
+    InetSocketAddress raft =
+        Addressing.socketAddress(addresses.raftAddress(join.listen(), join.listen()));
     greeter = Optional.of(ReachabilityCheck.open(cluster, raft, new SecureRandom()));
   }
 
@@ -87,7 +88,7 @@ final class JoinRequests implements AutoCloseable {
    *
    * @throws RejectedException if the join is refused
    */
-  JoinAnswer ask(PendingJoin join, Duration timeout) throws InterruptedException {
+  JoinAnswer tryJoin(PendingJoin join, Duration timeout) throws InterruptedException {
     NodeKey key = new NodeKey(join.key(), join.certificateRequest());
     String remote = Routing.dialable(join.remote());
     JoinOutcome<JoinGrant> outcome =
@@ -118,7 +119,7 @@ final class JoinRequests implements AutoCloseable {
         join.advertise()
             .or(
                 () ->
-                    SystemInterfaces.stableTowards(Addressing.socketAddress(remote))
+                    SystemInterfaces.stableSourceFor(Addressing.socketAddress(remote))
                         .map(host -> Addressing.withHost(join.listen(), host)));
     return new JoinRequest(
         join.token(),
@@ -127,8 +128,9 @@ final class JoinRequests implements AutoCloseable {
         Optional.of(advertised.orElse(":" + Addressing.port(join.listen()))),
         Optional.of(
             advertised
-                .map(advertise -> addresses.raft(join.listen(), advertise))
-                .orElse(":" + Addressing.port(addresses.raft(join.listen(), join.listen())))),
+                .map(advertise -> addresses.raftAddress(join.listen(), advertise))
+                .orElse(
+                    ":" + Addressing.port(addresses.raftAddress(join.listen(), join.listen())))),
         join.dataPath(),
         Optional.of(greeter.orElseThrow().greeting()),
         OptionalLong.of(Cluster.FORMAT),

@@ -21,26 +21,26 @@ final class KeyFetches {
   /** When each key counts as delivered. Bounded, because it holds only keys from the state. */
   private final Map<String, Long> dueNanos = new ConcurrentHashMap<>();
 
-  void handedOut(String key) {
+  void onFetched(String key) {
     dueNanos.putIfAbsent(key, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DELIVERY_MILLIS));
   }
 
   /** A key that the operator has typed counts as delivered at once. */
-  void typed(String key) {
+  void onTyped(String key) {
     dueNanos.put(key, System.nanoTime());
   }
 
   /** Called on a clean shutdown, which local clients survive, so they will print their keys. */
-  void allDelivered() {
+  void markAllDelivered() {
     dueNanos.replaceAll((key, due) -> System.nanoTime());
   }
 
   /** Passes on each delivered key and removes it. If the consumer throws, the key is kept. */
-  void note(Consumer<String> note) {
+  void drainDelivered(Consumer<String> consumer) {
     dueNanos.forEach(
         (key, due) -> {
           if (System.nanoTime() - due >= 0) {
-            note.accept(key);
+            consumer.accept(key);
             dueNanos.remove(key);
           }
         });

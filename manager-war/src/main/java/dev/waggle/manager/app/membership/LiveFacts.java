@@ -40,7 +40,7 @@ final class LiveFacts implements NodeFacts {
   }
 
   @Override
-  public double chance() {
+  public double random() {
     return random.nextDouble();
   }
 
@@ -63,7 +63,7 @@ final class LiveFacts implements NodeFacts {
 
   @Override
   public Optional<String> identityLost() {
-    return home.lost();
+    return home.identityLoss();
   }
 
   @Override

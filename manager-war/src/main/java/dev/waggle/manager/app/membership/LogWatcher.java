@@ -30,8 +30,8 @@ record LogWatcher(
 
   @Override
   public void applied(Applied entry) {
-    runtime.listed().update(entry.state());
-    history.applied(entry);
+    runtime.certificates().update(entry.state());
+    history.onApplied(entry);
     events.applied(entry);
     runtime.current().stateChanged();
     if (changes(entry, ObjectKind.NODE)) {
@@ -53,8 +53,8 @@ record LogWatcher(
 
   @Override
   public void restored(ClusterState state) {
-    runtime.listed().update(state);
-    history.restored(state);
+    runtime.certificates().update(state);
+    history.onRestored(state);
     events.restored(state);
     runtime.current().sessionsChanged();
     stateChanged.run();
@@ -65,12 +65,12 @@ record LogWatcher(
     boolean expired =
         !requests.isEmpty()
             && runtime
-                .shown()
+                .activeCertificate()
                 .filter(
                     own -> runtime.externalCa().isRenewalOverdue(own, runtime.clock().instant()))
                 .isPresent();
     Consumer<ProbeResult> listener =
-        expired ? found -> result.accept(found.ofExpiredLeader()) : result;
+        expired ? outcome -> result.accept(outcome.withLeaderExpired()) : result;
     runtime.identity().ifPresent(self -> probe(self, requests, listener));
   }
 
@@ -79,7 +79,7 @@ record LogWatcher(
     for (ProbeRequest request : requests) {
       runtime
           .current()
-          .known()
+          .localState()
           .flatMap(state -> Roster.manager(state, request.node()))
           .ifPresent(manager -> probes.checkLocked(self, manager, request, result));
     }

@@ -59,7 +59,7 @@ final class ManagerLock implements AutoCloseable {
   }
 
   /** Opens a listener that reports this manager as locked to the leader. Idempotent. */
-  void greet(NodeIdentity self) {
+  void announceLocked(NodeIdentity self) {
     if (greeter.isPresent()) {
       return;
     }
@@ -99,10 +99,10 @@ final class ManagerLock implements AutoCloseable {
   /**
    * @throws RejectedException with Docker's message; the node is then unchanged
    */
-  void unlock(String typed) {
+  void unlock(String input) {
     requireLocked();
     byte[] key =
-        UnlockKeys.parse(typed)
+        UnlockKeys.parse(input)
             .orElseThrow(() -> new RejectedException(Rejection.badParameter("invalid key string")));
     if (!home.unlock(key)) {
       LOG.log(
@@ -113,18 +113,18 @@ final class ManagerLock implements AutoCloseable {
           new ByEngine(
               EngineKind.UNAUTHORIZED, "swarm could not be unlocked: invalid key provided"));
     }
-    fetches.typed(UnlockKeys.text(key));
+    fetches.onTyped(UnlockKeys.text(key));
   }
 
   /** Applies the state's setting to the disk. A failure is a warning until a retry succeeds. */
-  void follow() {
-    noteFetches();
+  void syncSetting() {
+    recordFetches();
     boolean leads = current.thisNodeLeads(); // read first, so that the state is current
     boolean isCaughtUp = leads || current.group().filter(ManagerLock::isCaughtUp).isPresent();
     Optional<LockSetting> replicated =
-        current.known().flatMap(ClusterState::cluster).map(LockSetting::of);
+        current.localState().flatMap(ClusterState::cluster).map(LockSetting::of);
     try {
-      replicated.ifPresent(setting -> follow(setting, leads, isCaughtUp));
+      replicated.ifPresent(setting -> syncSetting(setting, leads, isCaughtUp));
     } catch (RuntimeException e) {
       if (replicated.flatMap(LockSetting::key).or(() -> home.lockSetting().key()).isEmpty()) {
         LOG.log(Level.DEBUG, "cannot note that autolock is still off, retrying", e);
@@ -138,10 +138,10 @@ final class ManagerLock implements AutoCloseable {
     }
   }
 
-  private void noteFetches() {
+  private void recordFetches() {
     try {
       if (current.thisNodeLeads()) {
-        fetches.note(key -> current.submit(Autolock.fetched(key)));
+        fetches.drainDelivered(key -> current.submit(Autolock.recordFetch(key)));
       }
     } catch (RejectedException e) {
       LOG.log(Level.DEBUG, "cannot note that the unlock key was fetched, retrying", e);
@@ -150,7 +150,7 @@ final class ManagerLock implements AutoCloseable {
 
   private static boolean isCaughtUp(RaftGroup log) {
     RaftStatus status = log.status();
-    return log.wasInformedWithin(MAX_STALENESS) && status.appliedIndex() == status.lastIndex();
+    return log.wasCaughtUpWithin(MAX_STALENESS) && status.appliedIndex() == status.lastIndex();
   }
 
   /**
@@ -158,23 +158,23 @@ final class ManagerLock implements AutoCloseable {
    * If it is still older at the end of the log, the log was restored from a file backup. The leader
    * then writes its disk's setting to the state, and the others adopt the state's version.
    */
-  private void follow(LockSetting replicated, boolean leads, boolean isCaughtUp) {
-    LockSetting kept = home.lockSetting();
-    boolean sameKey = kept.key().equals(replicated.key());
-    boolean putBack =
+  private void syncSetting(LockSetting replicated, boolean leads, boolean isCaughtUp) {
+    LockSetting onDisk = home.lockSetting();
+    boolean sameKey = onDisk.key().equals(replicated.key());
+    boolean logRestored =
         (sameKey ? isCaughtUp : leads)
-            && (kept.isAfter(replicated) || kept.index() > replicated.index());
-    if (putBack && !sameKey) {
-      current.submit(Autolock.restore(kept));
+            && (onDisk.isAfter(replicated) || onDisk.index() > replicated.index());
+    if (logRestored && !sameKey) {
+      current.submit(Autolock.restore(onDisk));
       current.stale().cluster().map(LockSetting::of).ifPresent(home::applyLockSetting);
-    } else if ((putBack || replicated.isAfter(kept)) && home.applyLockSetting(replicated)) {
-      current.group().ifPresent(this::reseal);
+    } else if ((logRestored || replicated.isAfter(onDisk)) && home.applyLockSetting(replicated)) {
+      current.group().ifPresent(this::reencrypt);
     }
     warning = Optional.empty();
   }
 
   /** Re-encrypts the log in the background. The new unlock key is already in effect. */
-  private void reseal(RaftGroup log) {
+  private void reencrypt(RaftGroup log) {
     log.reseal(ManagerStart.cipher(home))
         .exceptionally(
             failure -> {
@@ -187,12 +187,12 @@ final class ManagerLock implements AutoCloseable {
             });
   }
 
-  private void warn(String what) {
-    Optional<String> now = Optional.of("WARNING: " + what);
-    if (!now.equals(warning)) {
-      LOG.log(Level.WARNING, what);
+  private void warn(String problem) {
+    Optional<String> next = Optional.of("WARNING: " + problem);
+    if (!next.equals(warning)) {
+      LOG.log(Level.WARNING, problem);
     }
-    warning = now;
+    warning = next;
   }
 
   /** Frees the cluster port. */

@@ -47,54 +47,54 @@ final class ManagerPoll implements AutoCloseable {
   private static final long TIMEOUT_MILLIS = 1_500;
 
   /** Long, because --force-new-cluster discards the data of a manager that does not answer. */
-  private static final long BEFORE_FORCE_MILLIS = 8_000;
+  private static final long FORCE_TIMEOUT_MILLIS = 8_000;
 
-  private static final Duration SLOW_GREETING = Duration.ofSeconds(3);
+  private static final Duration LOCKED_READ_TIMEOUT = Duration.ofSeconds(3);
 
   /** Limits the managers queried by a periodic poll. */
   private static final int MAX_MANAGERS = 16;
 
   /** Asks a manager which epoch of the swarm it is in; empty if it does not answer in time. */
-  interface Asker {
-    Optional<EpochStatus> ask(ManagerAddress manager) throws InterruptedException;
+  interface EpochClient {
+    Optional<EpochStatus> query(ManagerAddress manager) throws InterruptedException;
   }
 
   private interface Query<T> {
-    Optional<T> to(ManagerAddress manager) throws InterruptedException;
+    Optional<T> send(ManagerAddress manager) throws InterruptedException;
   }
 
-  private final Asker asker;
+  private final EpochClient client;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> Threads.daemon("waggle-epochs", task));
 
-  ManagerPoll(Asker asker) {
-    this.asker = asker;
+  ManagerPoll(EpochClient client) {
+    this.client = client;
   }
 
   /** Returns the epoch status of each manager that answers in time, in the given order. */
   Map<ManagerAddress, EpochStatus> epochStatuses(List<ManagerAddress> managers, boolean beforeForce)
       throws InterruptedException {
-    return answers(managers, asker::ask, beforeForce);
+    return queryAll(managers, client::query, beforeForce);
   }
 
   /** Returns the managers that report being locked, with their epochs. Not authenticated. */
-  Map<ManagerAddress, Optional<Epoch>> locked(List<ManagerAddress> managers, boolean beforeForce)
-      throws InterruptedException {
+  Map<ManagerAddress, Optional<Epoch>> findLocked(
+      List<ManagerAddress> managers, boolean beforeForce) throws InterruptedException {
     Query<LockedGreeting> readGreeting =
         beforeForce
-            ? manager -> LockedGreeting.read(manager.nodeId(), manager.addr(), SLOW_GREETING)
+            ? manager -> LockedGreeting.read(manager.nodeId(), manager.addr(), LOCKED_READ_TIMEOUT)
             : manager -> LockedGreeting.read(manager.nodeId(), manager.addr());
-    return answers(
-        managers, manager -> readGreeting.to(manager).map(LockedGreeting::epoch), beforeForce);
+    return queryAll(
+        managers, manager -> readGreeting.send(manager).map(LockedGreeting::epoch), beforeForce);
   }
 
   /** Returns the condition of all known managers, this one included. Blocks for up to 3 s. */
   List<Voter> survey(NodeIdentity self, NodeRuntime runtime) throws InterruptedException {
-    Optional<ClusterState> state = runtime.current().known();
+    Optional<ClusterState> state = runtime.current().localState();
     // Prefer the state, because the identity file lags behind it.
     List<ManagerAddress> others =
         Stream.concat(
-                state.stream().flatMap(known -> Roster.of(known).managers().stream()),
+                state.stream().flatMap(snapshot -> Roster.of(snapshot).managers().stream()),
                 self.managers().stream())
             .filter(manager -> !manager.nodeId().equals(self.nodeId()))
             .collect(
@@ -108,30 +108,31 @@ final class ManagerPoll implements AutoCloseable {
             .toList();
     Map<ManagerAddress, EpochStatus> epochStatuses = epochStatuses(others, false);
     Map<ManagerAddress, Optional<Epoch>> locked =
-        locked(others.stream().filter(other -> !epochStatuses.containsKey(other)).toList(), false);
+        findLocked(
+            others.stream().filter(other -> !epochStatuses.containsKey(other)).toList(), false);
     ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().advertise());
     epochStatuses.put(own, epochStatus(runtime, self, Optional.empty()));
-    List<Voter> found = new ArrayList<>();
+    List<Voter> voters = new ArrayList<>();
     for (ManagerAddress one : Stream.concat(Stream.of(own), others.stream()).toList()) {
       String name = Leaderless.name(state, one.nodeId(), Optional.of(one.addr()));
       EpochStatus epochStatus = epochStatuses.get(one);
-      found.add(
+      voters.add(
           epochStatus != null
               ? Voter.of(one.nodeId(), name, epochStatus, self.epoch(), self.notOurs())
               : Voter.of(
                   one.nodeId(), name, locked.containsKey(one) ? Condition.LOCKED : Condition.OFF));
     }
-    return found;
+    return voters;
   }
 
   /** Builds this manager's answer to a query for its epoch. */
-  static EpochStatus epochStatus(NodeRuntime runtime, NodeIdentity self, Optional<NodeId> asking) {
+  static EpochStatus epochStatus(NodeRuntime runtime, NodeIdentity self, Optional<NodeId> caller) {
     CurrentManager current = runtime.current();
     Optional<RaftStatus> log = current.group().map(RaftGroup::status);
     Optional<LostEntry> lost =
         current
             .group()
-            .flatMap(RaftGroup::lost)
+            .flatMap(RaftGroup::lostRecord)
             .map(entry -> new LostEntry(entry.name(), entry.term(), entry.index()));
     boolean stopped = log.flatMap(RaftStatus::failure).isPresent();
     boolean setAside = runtime.status().state() instanceof Recovering;
@@ -142,28 +143,32 @@ final class ManagerPoll implements AutoCloseable {
         log.map(RaftStatus::lastTerm).orElse(0L),
         log.map(RaftStatus::lastIndex).orElse(0L),
         self.notOurs(),
-        asking
+        caller
             .filter(
-                node -> current.known().filter(s -> FormerManagers.wasRemoved(s, node)).isPresent())
+                node ->
+                    current
+                        .localState()
+                        .filter(s -> FormerManagers.wasRemoved(s, node))
+                        .isPresent())
             .isPresent(),
         stopped || setAside || lost.isPresent()
             ? Optional.of(new LogFault(setAside, lost.filter(entry -> !stopped)))
             : Optional.empty());
   }
 
-  private <T> Map<ManagerAddress, T> answers(
+  private <T> Map<ManagerAddress, T> queryAll(
       List<ManagerAddress> managers, Query<T> query, boolean beforeForce)
       throws InterruptedException {
-    long millis = beforeForce ? BEFORE_FORCE_MILLIS : TIMEOUT_MILLIS;
+    long millis = beforeForce ? FORCE_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
     List<Callable<Optional<T>>> queries = new ArrayList<>();
     managers.stream()
         .limit(beforeForce ? managers.size() : MAX_MANAGERS)
-        .forEach(one -> queries.add(() -> query.to(one)));
-    List<Future<Optional<T>>> sent = threads.invokeAll(queries, millis, TimeUnit.MILLISECONDS);
+        .forEach(one -> queries.add(() -> query.send(one)));
+    List<Future<Optional<T>>> futures = threads.invokeAll(queries, millis, TimeUnit.MILLISECONDS);
     Map<ManagerAddress, T> answers = new LinkedHashMap<>();
-    for (int i = 0; i < sent.size(); i++) {
+    for (int i = 0; i < futures.size(); i++) {
       ManagerAddress manager = managers.get(i);
-      answer(sent.get(i)).ifPresent(answer -> answers.put(manager, answer));
+      answer(futures.get(i)).ifPresent(answer -> answers.put(manager, answer));
     }
     return answers;
   }

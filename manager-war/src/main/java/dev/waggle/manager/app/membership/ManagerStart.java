@@ -34,7 +34,7 @@ import javax.net.ssl.SSLContext;
 
 /** Opens a manager's log, and all that is built on it, from the node's directory. */
 final class ManagerStart implements AutoCloseable {
-  private static final Duration FOUNDING_JOIN_TIMEOUT = Duration.ofMillis(300);
+  private static final Duration SOLE_JOIN_TIMEOUT = Duration.ofMillis(300);
 
   private final NodeRuntime runtime;
   private final NodeHome home;
@@ -59,20 +59,20 @@ final class ManagerStart implements AutoCloseable {
     this.probes = new MachineProbes(runtime.peers());
   }
 
-  void start(NodeIdentity self, LogStart how) {
-    RaftConfig config = config(self, how == LogStart.EXISTING_OR_EMPTY);
+  void start(NodeIdentity self, LogStart mode) {
+    RaftConfig config = config(self, mode == LogStart.EXISTING_OR_EMPTY);
     // Include the epoch, because a swarm that was recreated from older data reuses log indexes.
-    runtime.events().opening(self.clusterId() + "/" + self.epoch().count());
+    runtime.events().onOpening(self.clusterId() + "/" + self.epoch().count());
     EventFeed events = new EventFeed(runtime.events(), self.nodeId(), config.raftId());
     HistoryFeed feed = history.feed(new HistoryLine(self.clusterId(), self.epoch()));
     LogWatcher watcher = new LogWatcher(runtime, feed, events, probes, stateChanged);
     runtime
         .current()
-        .opened(
-            how == LogStart.FORCED
+        .setRuntime(
+            mode == LogStart.FORCED
                 ? ManagerRuntime.force(self.nodeId(), config, cipher(home), watcher)
                 : ManagerRuntime.open(self.nodeId(), config, cipher(home), watcher));
-    events.logIsOpen();
+    events.onReplayDone();
   }
 
   private RaftConfig config(NodeIdentity self, boolean mayHaveNoLog) {
@@ -86,9 +86,7 @@ final class ManagerStart implements AutoCloseable {
         Stream.concat(addresses(seat.voters()).stream(), Stream.of(bind)).distinct().toList(),
         RaftConfig.group(self.clusterId(), self.epoch()),
         Optional.of(tls()),
-        seat.isAlone()
-            ? RaftTuning.DEFAULT.withJoinTimeout(FOUNDING_JOIN_TIMEOUT)
-            : RaftTuning.DEFAULT,
+        seat.isAlone() ? RaftTuning.DEFAULT.withJoinTimeout(SOLE_JOIN_TIMEOUT) : RaftTuning.DEFAULT,
         acceptCut,
         mayHaveNoLog);
   }
@@ -104,9 +102,11 @@ final class ManagerStart implements AutoCloseable {
                     current.refusesOnRaftPort(peer.nodeId())
                         ? Optional.of("node " + peer.nodeId() + " is not a manager any more")
                         : Optional.empty()),
-            shown ->
-                !runtime.isOwn(shown)
-                    && runtime.listed().refusesOnRaftPort(shown, current.leaderNode().isPresent()));
+            peerCert ->
+                !runtime.isOwnCertificate(peerCert)
+                    && runtime
+                        .certificates()
+                        .refusesOnRaftPort(peerCert, current.leaderNode().isPresent()));
   }
 
   void connect(List<RaftSeat.Voter> voters) {
@@ -118,7 +118,7 @@ final class ManagerStart implements AutoCloseable {
   }
 
   /** Creates a log that begins with this state, and has one voter. */
-  void write(String raftId, ClusterState state) {
+  void createLog(String raftId, ClusterState state) {
     LogCipher cipher = cipher(home);
     try (ChecksummedLog log =
         ChecksummedLog.open(DirectoryFiles.open(home.raftDirectory()), cipher)) {
@@ -136,7 +136,7 @@ final class ManagerStart implements AutoCloseable {
 
   static LogCipher cipher(NodeHome home) {
     try {
-      return LogCipher.of(RaftKeys.numbered(home.raftKey()));
+      return LogCipher.of(RaftKeys.byNumber(home.raftKey()));
     } catch (HomeRefused e) {
       throw new DamagedLogException(String.valueOf(e.getMessage()), e);
     }

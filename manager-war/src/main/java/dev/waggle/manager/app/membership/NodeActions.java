@@ -39,7 +39,7 @@ final class NodeActions {
   private final ManagerStart logs;
   private final JoinRequests joins;
   private final Steps steps;
-  private final LogBackup copy;
+  private final LogBackup backup;
 
   NodeActions(NodeRuntime runtime, ManagerStart logs, JoinRequests joins, Steps steps) {
     this.runtime = runtime;
@@ -47,7 +47,7 @@ final class NodeActions {
     this.logs = logs;
     this.joins = joins;
     this.steps = steps;
-    this.copy = new LogBackup(home.raftDirectory());
+    this.backup = new LogBackup(home.raftDirectory());
   }
 
   void perform(NodeAction action) {
@@ -67,7 +67,7 @@ final class NodeActions {
       home.save(save.identity());
     } else if (action instanceof SaveRenewed save) {
       home.replace(save.identity(), save.credentials());
-      runtime.present(save.credentials());
+      runtime.switchCertificate(save.credentials());
     } else if (action instanceof SaveRole save) {
       home.replaceAndDropLog(save.identity(), save.credentials(), save.lock());
     } else if (action instanceof Wipe) {
@@ -75,7 +75,7 @@ final class NodeActions {
     } else if (action instanceof OpenKeys open) {
       runtime.lock().unlock(open.key());
     } else if (action instanceof FollowAutolock) {
-      runtime.lock().follow();
+      runtime.lock().syncSetting();
     } else {
       changeLog(action);
     }
@@ -83,16 +83,16 @@ final class NodeActions {
 
   private void changeLog(NodeAction action) {
     if (action instanceof WriteLog write) {
-      logs.write(write.raftId(), write.state());
+      logs.createLog(write.raftId(), write.state());
     } else if (action instanceof SetLogAside) {
       setLogAside();
-    } else if (action instanceof CopyLog keep) {
-      copy.keep(keep.identity());
+    } else if (action instanceof CopyLog copyLog) {
+      backup.save(copyLog.identity());
     } else if (action instanceof PutLogBack) {
-      copy.restore().ifPresent(home::save);
-      copy.drop();
+      backup.restore().ifPresent(home::save);
+      backup.drop();
     } else if (action instanceof DropLogCopy) {
-      copy.drop();
+      backup.drop();
     } else if (action instanceof StartLog start) {
       startLog(start);
     } else if (action instanceof ConnectManagers connect) {
@@ -106,9 +106,9 @@ final class NodeActions {
 
   private void changePorts(NodeAction action) {
     if (action instanceof GreetAsJoining greet) {
-      joins.greet(greet.join());
+      joins.openListeners(greet.join());
     } else if (action instanceof GreetAsLocked greet) {
-      runtime.lock().greet(greet.identity());
+      runtime.lock().announceLocked(greet.identity());
     } else if (action instanceof OpenClusterPort open) {
       runtime.openClusterPort(open.identity());
     } else if (action instanceof Close close) {
@@ -120,7 +120,7 @@ final class NodeActions {
   }
 
   private void startLog(StartLog start) {
-    if (start.how() == LogStart.FORCED && copy.isBeingPutBack()) { // the log may be incomplete
+    if (start.how() == LogStart.FORCED && backup.isRestoring()) { // the log may be incomplete
       throw new IllegalStateException(
           "this node stopped while it was undoing a failed --force-new-cluster: try again");
     }
@@ -128,10 +128,10 @@ final class NodeActions {
   }
 
   private void setLogAside() {
-    String kept =
+    String movedTo =
         home.setRaftAside(Instant.now()).map(Path::toString).orElse("(nothing was left to move)");
     LOG.log(
         Level.WARNING,
-        "moved the Raft log to " + kept + "; requesting a copy from the other managers");
+        "moved the Raft log to " + movedTo + "; requesting a copy from the other managers");
   }
 }

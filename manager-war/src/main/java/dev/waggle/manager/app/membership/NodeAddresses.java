@@ -42,7 +42,7 @@ public final class NodeAddresses {
   Listeners forInit(SwarmInitRequest request) {
     request
         .advertiseAddr()
-        .filter(asked -> !asked.isEmpty())
+        .filter(given -> !given.isEmpty())
         .or(() -> this.advertise)
         .ifPresent(NodeAddresses::requireUsable);
     Resolved resolved =
@@ -53,16 +53,16 @@ public final class NodeAddresses {
                 request.dataPathAddr().orElse(""));
     HostAndPort advertise = resolved.advertise().orElseThrow();
     String listen = resolved.listen().toString();
-    boolean left = request.listenAddr().filter(Addresses.DEFAULT_LISTEN::equals).isPresent();
+    boolean isDefault = request.listenAddr().filter(Addresses.DEFAULT_LISTEN::equals).isPresent();
     return listeners(
-        left && !has(listen) && has(advertise.toString())
+        isDefault && !canListenOn(listen) && canListenOn(advertise.toString())
             ? Addressing.withHost(listen, advertise.host())
             : listen,
         advertise.toString(),
         resolved.dataPath(),
         request
             .advertiseAddr()
-            .filter(asked -> !asked.isEmpty())
+            .filter(given -> !given.isEmpty())
             .or(() -> this.advertise)
             .orElse(""));
   }
@@ -71,7 +71,7 @@ public final class NodeAddresses {
   void requireFamilyOf(String manager) {
     requireUsable(manager);
     if (IpVersion.of(manager).isPresent()
-        && SystemInterfaces.towards(Addressing.socketAddress(manager)).isEmpty()) {
+        && SystemInterfaces.sourceFor(Addressing.socketAddress(manager)).isEmpty()) {
       onThisMachine().requireFamilyOf(manager);
     }
   }
@@ -100,22 +100,22 @@ public final class NodeAddresses {
    * The listeners of a node.
    *
    * @param advertise host and port as others reach it
-   * @param asked the advertise address as the operator gave it, port optional; may be empty
+   * @param given the advertise address as the operator gave it, port optional; may be empty
    */
-  Listeners listeners(String listen, String advertise, Optional<String> dataPath, String asked) {
+  Listeners listeners(String listen, String advertise, Optional<String> dataPath, String given) {
     String host = Addressing.host(advertise);
-    boolean ours = onThisMachine().has(host);
-    String text = HostAndPort.parse(asked).map(HostAndPort::host).orElse(asked);
+    boolean isLocal = onThisMachine().has(host);
+    String text = HostAndPort.parse(given).map(HostAndPort::host).orElse(given);
     return new Listeners(
         listen,
         advertise,
-        raft(listen, advertise),
+        raftAddress(listen, advertise),
         dataPath,
-        Optional.of(text.isEmpty() && ours ? relocation().interfaceOrAddress(host) : text),
-        !ours);
+        Optional.of(text.isEmpty() && isLocal ? relocation().interfaceOrAddress(host) : text),
+        !isLocal);
   }
 
-  private boolean has(String address) {
+  private boolean canListenOn(String address) {
     return Addressing.socketAddress(address).getAddress().isAnyLocalAddress()
         || onThisMachine().has(Addressing.host(address));
   }
@@ -128,30 +128,35 @@ public final class NodeAddresses {
    * Recomputes a member's listeners from the machine's current addresses. An advertised address
    * that was never known to be local is kept, since it may be forwarded to this machine (NAT).
    */
-  Listeners now(NodeIdentity self) {
-    Listeners kept = self.listeners();
-    String oldHost = Addressing.host(kept.advertise());
-    if (kept.elsewhere()) {
-      return kept;
+  Listeners currentListeners(NodeIdentity self) {
+    Listeners stored = self.listeners();
+    String oldHost = Addressing.host(stored.advertise());
+    if (stored.elsewhere()) {
+      return stored;
     }
-    Optional<String> asked = kept.asked().filter(text -> !text.isEmpty());
-    if (asked.isEmpty()) {
-      return onThisMachine().has(oldHost) ? asked(kept, oldHost) : kept;
+    Optional<String> given = stored.asked().filter(text -> !text.isEmpty());
+    if (given.isEmpty()) {
+      return onThisMachine().has(oldHost) ? withRequested(stored, oldHost) : stored;
     }
-    String host = relocation().host(oldHost, asked.get(), sourceAddresses(self));
+    String host = relocation().host(oldHost, given.get(), sourceAddresses(self));
     return new Listeners(
-        listen(kept.listen(), oldHost, host),
-        Addressing.withHost(kept.advertise(), host),
-        Addressing.withHost(kept.raft(), host),
-        kept.dataPath(),
-        kept.asked(),
+        listen(stored.listen(), oldHost, host),
+        Addressing.withHost(stored.advertise(), host),
+        Addressing.withHost(stored.raft(), host),
+        stored.dataPath(),
+        stored.asked(),
         false);
   }
 
   /** Fills in the requested address, which older versions did not store. */
-  private static Listeners asked(Listeners kept, String host) {
+  private static Listeners withRequested(Listeners stored, String host) {
     return new Listeners(
-        kept.listen(), kept.advertise(), kept.raft(), kept.dataPath(), Optional.of(host), false);
+        stored.listen(),
+        stored.advertise(),
+        stored.raft(),
+        stored.dataPath(),
+        Optional.of(host),
+        false);
   }
 
   /** Returns whether this machine has lost its advertised address. */
@@ -166,7 +171,7 @@ public final class NodeAddresses {
         : Optional.of(
             others.stream()
                 .map(manager -> Addressing.socketAddress(manager.addr()))
-                .flatMap(other -> SystemInterfaces.towards(other).stream())
+                .flatMap(other -> SystemInterfaces.sourceFor(other).stream())
                 .toList());
   }
 
@@ -174,22 +179,22 @@ public final class NodeAddresses {
    * Returns the new listen address. If it equalled the advertised address, it changes along with
    * it. Any other address is kept, unless it is gone and {@code --listen} names a local one.
    */
-  private String listen(String kept, String oldHost, String advertised) {
-    String host = Addressing.host(kept);
+  private String listen(String stored, String oldHost, String advertised) {
+    String host = Addressing.host(stored);
     if (host.equals(oldHost)) {
-      return Addressing.withHost(kept, advertised);
+      return Addressing.withHost(stored, advertised);
     }
-    return has(kept)
-        ? kept
+    return canListenOn(stored)
+        ? stored
         : this.listen
             .map(Addressing::host)
             .filter(onThisMachine()::has)
-            .map(next -> Addressing.withHost(kept, next))
-            .orElse(kept);
+            .map(next -> Addressing.withHost(stored, next))
+            .orElse(stored);
   }
 
   /** The Raft port: on the advertised host, at the option's port or next to the cluster port. */
-  String raft(String listen, String advertise) {
+  String raftAddress(String listen, String advertise) {
     return Addressing.withPort(advertise, raftPort.orElseGet(() -> Addressing.port(listen) + 1));
   }
 }

@@ -36,9 +36,9 @@ import java.util.function.Supplier;
  */
 final class NodeLifecycle implements SwarmMembership {
   private static final Logger LOG = System.getLogger(NodeLifecycle.class.getName());
-  private static final Duration JOIN = Duration.ofSeconds(20);
-  private static final Duration CHANGE = Duration.ofSeconds(60);
-  private static final Duration RESTORE = Duration.ofSeconds(240);
+  private static final Duration JOIN_WAIT = Duration.ofSeconds(20);
+  private static final Duration CHANGE_WAIT = Duration.ofSeconds(60);
+  private static final Duration RESTORE_WAIT = Duration.ofSeconds(240);
 
   private final NodeRuntime runtime;
   private final NodeLoop loop;
@@ -57,71 +57,71 @@ final class NodeLifecycle implements SwarmMembership {
     return runtime.local();
   }
 
-  private Preconditions now() {
+  private Preconditions preconditions() {
     return new Preconditions(runtime.status(), runtime.facts());
   }
 
   @Override
   public NodeId init(SwarmInitRequest request) {
-    NodeId founder =
+    NodeId nodeId =
         runtime
             .status()
             .identity()
             .filter(any -> request.forceNewCluster().orElse(false))
             .map(self -> force(self, request))
-            .orElseGet(() -> found(request));
-    if (!succeeds(new NodeRequest.AwaitSession(JOIN), JOIN)) {
+            .orElseGet(() -> createSwarm(request));
+    if (!tryAwait(new NodeRequest.AwaitSession(JOIN_WAIT), JOIN_WAIT)) {
       LOG.log(Level.WARNING, "the swarm is initialized, but this node cannot run tasks yet");
     }
-    return founder;
+    return nodeId;
   }
 
-  private NodeId found(SwarmInitRequest request) {
-    now().requireInactive();
-    NodeRequest.Found found = prepared(() -> inits.found(request));
-    await(found, CHANGE, continues("initialization"));
-    return found.install().identity().nodeId();
+  private NodeId createSwarm(SwarmInitRequest request) {
+    preconditions().requireInactive();
+    NodeRequest.CreateSwarm creation = prepare(() -> inits.prepareNewSwarm(request));
+    await(creation, CHANGE_WAIT, stillRunning("initialization"));
+    return creation.install().identity().nodeId();
   }
 
   private NodeId force(NodeIdentity self, SwarmInitRequest request) {
-    now().requireMayForce();
-    await(prepared(() -> inits.force(request)), CHANGE, continues("initialization"));
+    preconditions().requireMayForce();
+    await(prepare(() -> inits.prepareForce(request)), CHANGE_WAIT, stillRunning("initialization"));
     return self.nodeId();
   }
 
   Backups.Restorer restorer(RestoreRequests restores) {
     return new Backups.Restorer() {
       @Override
-      public void requireEmpty() {
-        now().requireInactive();
+      public void requireNoSwarm() {
+        preconditions().requireInactive();
       }
 
       @Override
       public RestoreReport restore(RestoredState backup, RestoreRequest request, boolean rehearse) {
         RestoreRequests.Prepared restore =
-            prepared(
+            prepare(
                 () ->
                     rehearse
                         ? restores.rehearse(backup, request)
                         : restores.restore(backup, request));
-        await(restore.request(), RESTORE, continues("restore"));
+        await(restore.request(), RESTORE_WAIT, stillRunning("restore"));
         return restore.report();
       }
     };
   }
 
   void goBack(NodeIdentity expected, NodeIdentity next) {
-    await(new NodeRequest.GoBack(expected, next), CHANGE, continues("rejoin"));
+    await(new NodeRequest.GoBack(expected, next), CHANGE_WAIT, stillRunning("rejoin"));
   }
 
   @Override
   public void join(SwarmJoinRequest request) {
-    now().requireInactive();
+    preconditions().requireInactive();
     NodeRequest join = new NodeRequest.Join(joins.prepare(request));
     long start = System.nanoTime();
-    await(join, JOIN, this::joinTimeout);
-    Duration left = JOIN.minusNanos(System.nanoTime() - start);
-    await(new NodeRequest.AwaitSession(left), JOIN, () -> JOIN_TIMEOUT);
+    await(join, JOIN_WAIT, this::joinTimeout);
+    Duration left = JOIN_WAIT.minusNanos(System.nanoTime() - start);
+    await(new NodeRequest.AwaitSession(left), JOIN_WAIT, () -> JOIN_TIMEOUT);
   }
 
   /** Returns Docker's timeout message, followed by the manager's last answer, if any. */
@@ -136,22 +136,22 @@ final class NodeLifecycle implements SwarmMembership {
 
   @Override
   public void leave(boolean force) {
-    now().requireMayLeave(force);
-    await(new NodeRequest.Leave(force), CHANGE, continues("leave"));
-    succeeds(new NodeRequest.AwaitCleanHost(), CHANGE);
+    preconditions().requireMayLeave(force);
+    await(new NodeRequest.Leave(force), CHANGE_WAIT, stillRunning("leave"));
+    tryAwait(new NodeRequest.AwaitCleanHost(), CHANGE_WAIT);
   }
 
   @Override
   public void unlock(String key) {
     runtime.lock().requireLocked();
-    await(new NodeRequest.Unlock(new OpenKeys(key)), CHANGE, () -> Undecided.DEADLINE);
+    await(new NodeRequest.Unlock(new OpenKeys(key)), CHANGE_WAIT, () -> Undecided.DEADLINE);
     // Wait for the manager to start. Ignore a timeout, because other managers may still be locked.
-    succeeds(new NodeRequest.Seal(), JOIN);
+    tryAwait(new NodeRequest.ApplyAutolock(), JOIN_WAIT);
   }
 
   @Override
   public void awaitSealed() {
-    await(new NodeRequest.Seal(), CHANGE, () -> Undecided.DEADLINE);
+    await(new NodeRequest.ApplyAutolock(), CHANGE_WAIT, () -> Undecided.DEADLINE);
     Optional<String> failure = runtime.lock().warning();
     if (failure.isPresent()) {
       throw systemError("The swarm was updated. " + failure.get());
@@ -159,21 +159,21 @@ final class NodeLifecycle implements SwarmMembership {
   }
 
   @Override
-  public void handedOut(String key) {
-    runtime.lock().fetches().handedOut(key);
+  public void onKeyFetched(String key) {
+    runtime.lock().fetches().onFetched(key);
     CompletableFuture.delayedExecutor(
             KeyFetches.DELIVERY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
         .execute(() -> loop.post(new NodeEvent.StateChanged()));
   }
 
-  private static Supplier<Rejection> continues(String change) {
+  private static Supplier<Rejection> stillRunning(String change) {
     return () ->
         Rejection.unavailable(
             "The %s has not ended yet, and continues. \"docker info\" shows the result."
                 .formatted(change));
   }
 
-  private boolean succeeds(NodeRequest request, Duration timeout) {
+  private boolean tryAwait(NodeRequest request, Duration timeout) {
     try {
       await(request, timeout, () -> Undecided.DEADLINE);
       return true;
@@ -182,20 +182,20 @@ final class NodeLifecycle implements SwarmMembership {
     }
   }
 
-  private void await(NodeRequest request, Duration timeout, Supplier<Rejection> late) {
+  private void await(NodeRequest request, Duration timeout, Supplier<Rejection> onTimeout) {
     try {
       loop.request(request).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new RejectedException(late.get());
+      throw new RejectedException(onTimeout.get());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RejectedException(late.get());
+      throw new RejectedException(onTimeout.get());
     } catch (ExecutionException e) {
       throw refusal(Objects.requireNonNullElse(e.getCause(), e));
     }
   }
 
-  private static <T> T prepared(Callable<T> preparation) {
+  private static <T> T prepare(Callable<T> preparation) {
     try {
       return preparation.call();
     } catch (InterruptedException e) {

@@ -38,34 +38,34 @@ final class NodeLoop implements AutoCloseable {
   private static final Rejection STOPPED =
       Rejection.unavailable(
           "This node is stopping. \"docker info\" shows its state after a start.");
-  private static final long END_SECONDS = 5;
+  private static final long SHUTDOWN_SECONDS = 5;
 
   private final NodeFacts facts;
   private final NodeStepper stepper;
-  private final Edge edge;
+  private final Adapters adapters;
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(1, task -> Threads.daemon("waggle-node", task));
   private final ExecutorService actions =
       Executors.newSingleThreadExecutor(task -> Threads.daemon("waggle-node-action", task));
   private final ExecutorService queries =
       Executors.newCachedThreadPool(task -> Threads.daemon("waggle-node-query", task));
-  private final AtomicLong numbers = new AtomicLong();
-  private final Map<Long, CompletableFuture<Void>> clients = new ConcurrentHashMap<>();
+  private final AtomicLong requestIds = new AtomicLong();
+  private final Map<Long, CompletableFuture<Void>> pending = new ConcurrentHashMap<>();
   private final Map<Long, Future<?>> running = new HashMap<>();
   private Optional<Future<?>> alarm = Optional.empty();
 
   /** Answers a query; may block. */
   interface Answers {
-    Object to(NodeQuery<?> query) throws InterruptedException;
+    Object handle(NodeQuery<?> query) throws InterruptedException;
   }
 
   /** The adapters that carry out the stepper's effects. */
-  record Edge(Consumer<LocalStatus> publish, Consumer<NodeAction> perform, Answers answers) {}
+  record Adapters(Consumer<LocalStatus> publish, Consumer<NodeAction> perform, Answers answers) {}
 
-  NodeLoop(NodeFacts facts, Edge edge) {
+  NodeLoop(NodeFacts facts, Adapters adapters) {
     this.facts = facts;
     this.stepper = new NodeStepper(facts);
-    this.edge = edge;
+    this.adapters = adapters;
     thread.setRemoveOnCancelPolicy(true);
   }
 
@@ -75,10 +75,10 @@ final class NodeLoop implements AutoCloseable {
   }
 
   CompletableFuture<Void> request(NodeRequest request) {
-    long client = numbers.incrementAndGet();
+    long requestId = requestIds.incrementAndGet();
     CompletableFuture<Void> answer = new CompletableFuture<>();
-    clients.put(client, answer);
-    post(new NodeEvent.Requested(client, request));
+    pending.put(requestId, answer);
+    post(new NodeEvent.Requested(requestId, request));
     if (thread.isShutdown()) {
       refuseAll();
     }
@@ -102,12 +102,12 @@ final class NodeLoop implements AutoCloseable {
       log(e);
       deadline = OptionalLong.of(facts.nanos() + TimeUnit.SECONDS.toNanos(1));
     }
-    alarm.ifPresent(set -> set.cancel(false));
+    alarm.ifPresent(timer -> timer.cancel(false));
     // Do not schedule Long.MAX_VALUE for "no deadline": it overflows and stalls the executor.
     if (deadline.isPresent()) {
-      Runnable ring = () -> step(new NodeEvent.TimePassed());
+      Runnable wakeUp = () -> step(new NodeEvent.TimePassed());
       long delay = deadline.getAsLong() - facts.nanos();
-      alarm = Optional.of(thread.schedule(ring, delay, TimeUnit.NANOSECONDS));
+      alarm = Optional.of(thread.schedule(wakeUp, delay, TimeUnit.NANOSECONDS));
     }
   }
 
@@ -127,12 +127,12 @@ final class NodeLoop implements AutoCloseable {
 
   private void carryOut(NodeEffect effect) {
     if (effect instanceof NodeEffect.Publish publish) {
-      edge.publish().accept(publish.status());
+      adapters.publish().accept(publish.status());
     } else if (effect instanceof NodeEffect.Perform perform) {
-      Runnable action = () -> edge.perform().accept(perform.action());
+      Runnable action = () -> adapters.perform().accept(perform.action());
       start(actions, perform.job(), Executors.callable(action, true));
     } else if (effect instanceof NodeEffect.Send send) {
-      start(queries, send.job(), () -> edge.answers().to(send.query()));
+      start(queries, send.job(), () -> adapters.answers().handle(send.query()));
     } else if (effect instanceof NodeEffect.Cancel cancel) {
       Optional.ofNullable(running.remove(cancel.job())).ifPresent(job -> job.cancel(true));
     } else if (effect instanceof NodeEffect.Reply reply) {
@@ -143,7 +143,7 @@ final class NodeLoop implements AutoCloseable {
     }
   }
 
-  private void start(ExecutorService where, long job, Callable<?> work) {
+  private void start(ExecutorService executor, long job, Callable<?> work) {
     Runnable report =
         () -> {
           NodeEvent end = outcome(job, work);
@@ -154,7 +154,7 @@ final class NodeLoop implements AutoCloseable {
               });
         };
     try {
-      running.put(job, where.submit(report));
+      running.put(job, executor.submit(report));
     } catch (OutOfMemoryError noThread) {
       post(failed(job, noThread));
     }
@@ -172,20 +172,22 @@ final class NodeLoop implements AutoCloseable {
   private static NodeEvent failed(long job, Throwable cause) {
     return new NodeEvent.JobFailed(
         job,
-        cause instanceof RuntimeException known
-            ? known
+        cause instanceof RuntimeException unchecked
+            ? unchecked
             : new IllegalStateException(cause.toString(), cause));
   }
 
-  private void answer(long client, Optional<RuntimeException> failure) {
-    CompletableFuture<Void> answer = clients.remove(client);
+  private void answer(long requestId, Optional<RuntimeException> failure) {
+    CompletableFuture<Void> answer = pending.remove(requestId);
     if (answer != null) {
       failure.ifPresentOrElse(answer::completeExceptionally, () -> answer.complete(null));
     }
   }
 
   private void refuseAll() {
-    clients.keySet().forEach(client -> answer(client, Optional.of(new RejectedException(STOPPED))));
+    pending
+        .keySet()
+        .forEach(requestId -> answer(requestId, Optional.of(new RejectedException(STOPPED))));
   }
 
   /** Abandons work in progress, as a crash would. */
@@ -196,7 +198,7 @@ final class NodeLoop implements AutoCloseable {
     actions.shutdownNow();
     refuseAll();
     try {
-      actions.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
+      actions.awaitTermination(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

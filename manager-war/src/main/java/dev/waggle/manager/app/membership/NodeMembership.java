@@ -42,7 +42,7 @@ import javax.net.ssl.SSLContext;
 
 /** Assembles the parts that manage this node's swarm membership, and is their facade. */
 public final class NodeMembership implements AutoCloseable {
-  private static final Duration CALL = Duration.ofSeconds(8);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(8);
   private static final Logger LOG = System.getLogger(NodeMembership.class.getName());
   private static final long UPKEEP_SECONDS = 5;
 
@@ -86,25 +86,26 @@ public final class NodeMembership implements AutoCloseable {
     this.clients =
         new RemoteClients(
             runtime.current(),
-            runtime::shown,
+            runtime::activeCertificate,
             clock,
             runtime.externalCa().signer(),
             home.directory());
     this.logs = new ManagerStart(runtime, history, options.acceptCut(), this::stateChanged);
-    JoinClient client = new JoinClient(clock, CALL);
-    this.poll = new ManagerPoll(manager -> client.epochStatus(runtime.heldTls(), manager.addr()));
+    JoinClient client = new JoinClient(clock, CALL_TIMEOUT);
+    this.poll =
+        new ManagerPoll(manager -> client.epochStatus(runtime.currentTls(), manager.addr()));
     JoinRequests joins = new JoinRequests(addresses, clock, options.join());
     this.actions = new NodeActions(runtime, logs, joins, steps);
     NodeQueries queries = new NodeQueries(runtime, addresses, joins, poll, admission);
     this.loop =
         new NodeLoop(
-            runtime.facts(), new NodeLoop.Edge(runtime::publish, actions::perform, queries));
+            runtime.facts(), new NodeLoop.Adapters(runtime::publish, actions::perform, queries));
     this.lifecycle = new NodeLifecycle(runtime, loop, new InitRequests(runtime, addresses), joins);
     this.backups =
         new Backups(
             lifecycle.restorer(new RestoreRequests(runtime, addresses, poll)),
             new Rejoin(home, new RejoinOwner()),
-            new RestoreCalls(runtime.current(), runtime::identity, runtime::heldTls));
+            new RestoreCalls(runtime.current(), runtime::identity, runtime::currentTls));
   }
 
   private List<String> restoreWarnings() {
@@ -113,13 +114,13 @@ public final class NodeMembership implements AutoCloseable {
 
   private void stateChanged() {
     loop.post(new NodeEvent.StateChanged());
-    clients.prepare();
+    clients.prefetch();
   }
 
   private final class RejoinOwner implements Rejoin.Owner {
     @Override
     public ReloadableTls tls() {
-      return runtime.heldTls();
+      return runtime.currentTls();
     }
 
     @Override
@@ -131,16 +132,17 @@ public final class NodeMembership implements AutoCloseable {
   /** Resumes the membership that the data directory holds. */
   public void start() {
     loop.post(new NodeEvent.TimePassed());
-    upkeep.scheduleWithFixedDelay(this::keepUp, UPKEEP_SECONDS, UPKEEP_SECONDS, TimeUnit.SECONDS);
+    upkeep.scheduleWithFixedDelay(
+        this::runUpkeep, UPKEEP_SECONDS, UPKEEP_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Periodic work outside the lifecycle. Must not throw, which would cancel the schedule. */
-  private void keepUp() {
+  private void runUpkeep() {
     try {
       runtime.externalCa().poll();
-      clients.prepare();
+      clients.prefetch();
       backups.poll();
-      admission.noteExpired();
+      admission.recordExpired();
     } catch (RuntimeException | Error e) {
       LOG.log(Level.WARNING, "cannot check restores and certificates, retrying: " + e);
     }
@@ -178,7 +180,7 @@ public final class NodeMembership implements AutoCloseable {
 
   /** This node's certificate; empty outside a swarm, and while the node is locked. */
   public Optional<NodeCertificate> certificate() {
-    return runtime.shown();
+    return runtime.activeCertificate();
   }
 
   /** Returns the cluster port's TLS context, which accepts any node of the swarm. */
@@ -210,7 +212,7 @@ public final class NodeMembership implements AutoCloseable {
 
   /** Returns the checks for certificates presented at the cluster port. */
   public Certificates certificates() {
-    return new ShownCertificates(runtime);
+    return new PeerCertificates(runtime);
   }
 
   /** Closes what is open; the membership stays on the disk. */
@@ -220,8 +222,8 @@ public final class NodeMembership implements AutoCloseable {
     loop.close();
     poll.close();
     if (!(runtime.status().state() instanceof LocalNodeState.Transient)) {
-      runtime.lock().fetches().allDelivered();
-      runtime.lock().follow(); // apply a last-moment change of autolock
+      runtime.lock().fetches().markAllDelivered();
+      runtime.lock().syncSetting(); // apply a last-moment change of autolock
     }
     actions.perform(new Close(false));
     logs.close();

@@ -3,29 +3,29 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AddressCheck;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentHoldsAnything;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentRole;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ConfiguredJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.HeldCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.AssignedRole;
@@ -69,73 +69,74 @@ final class NodeQueries implements NodeLoop.Answers {
   }
 
   @Override
-  public Object to(NodeQuery<?> query) throws InterruptedException {
-    if (query instanceof AgentRole ask) {
-      return ask.answer(role());
-    } else if (query instanceof AgentFence ask) {
-      return ask.answer(agent.fence());
-    } else if (query instanceof AgentNews ask) {
-      return ask.answer(report(ask.self().nodeId()));
-    } else if (query instanceof AgentHoldsAnything ask) {
-      return ask.answer(agent.holdsAnything());
-    } else if (query instanceof MachineAddresses ask) {
-      NodeIdentity self = ask.self();
-      return ask.answer(
-          new Whereabouts(
-              addresses.now(self), self.seat().isPresent() && addresses.isGone(self.listeners())));
-    } else if (query instanceof CheckDisk ask) {
-      return ask.answer(runtime.space().poll());
-    } else if (query instanceof ConfiguredJoin ask) {
-      return ask.answer(joins.configured());
+  public Object handle(NodeQuery<?> query) throws InterruptedException {
+    if (query instanceof AgentRole q) {
+      return q.answer(role());
+    } else if (query instanceof AgentFence q) {
+      return q.answer(agent.fence());
+    } else if (query instanceof ReadAgentReport q) {
+      return q.answer(report(q.self().nodeId()));
+    } else if (query instanceof AgentHoldsAnything q) {
+      return q.answer(agent.hasLeftovers());
+    } else if (query instanceof MachineAddresses q) {
+      NodeIdentity self = q.self();
+      return q.answer(
+          new AddressCheck(
+              addresses.currentListeners(self),
+              self.seat().isPresent() && addresses.isGone(self.listeners())));
+    } else if (query instanceof CheckDisk q) {
+      return q.answer(runtime.space().poll());
+    } else if (query instanceof ConfiguredJoin q) {
+      return q.answer(joins.configured());
     }
-    return ofCertificates(query);
+    return handleCertificateQuery(query);
   }
 
-  private Object ofCertificates(NodeQuery<?> query) throws InterruptedException {
-    if (query instanceof HeldCertificate ask) {
-      return ask.answer(renewals.held());
-    } else if (query instanceof NextKey ask) {
-      return ask.answer(renewals.key(ask.same()));
-    } else if (query instanceof NextCertificate ask) {
-      return ask.answer(renewals.next(ask));
-    } else if (query instanceof TryCertificate ask) {
-      return ask.answer(renewals.isAccepted(ask));
-    } else if (query instanceof AskToJoin ask) {
-      return ask.answer(joins.ask(ask.join(), ask.timeout()));
+  private Object handleCertificateQuery(NodeQuery<?> query) throws InterruptedException {
+    if (query instanceof ReadCertificate q) {
+      return q.answer(renewals.currentValidity());
+    } else if (query instanceof NextKey q) {
+      return q.answer(renewals.key(q.reuse()));
+    } else if (query instanceof NextCertificate q) {
+      return q.answer(renewals.renew(q));
+    } else if (query instanceof TryCertificate q) {
+      return q.answer(renewals.isAccepted(q));
+    } else if (query instanceof AskToJoin q) {
+      return q.answer(joins.tryJoin(q.join(), q.timeout()));
     }
-    return ofManagers(query);
+    return handleManagerQuery(query);
   }
 
-  private Object ofManagers(NodeQuery<?> query) throws InterruptedException {
-    if (query instanceof TakeSeat ask) {
-      return ask.answer(seats.take(ask.self()));
-    } else if (query instanceof LeaveSeat ask) {
-      return ask.answer(seats.leave(ask.self()));
-    } else if (query instanceof NewSeat ask) {
-      return ask.answer(seats.readmit(ask.self()));
-    } else if (query instanceof ReportAddresses ask) {
-      return ask.answer(
-          seats.moved(
-              ask.self(), new AddressChange(ask.listeners().advertise(), ask.listeners().raft())));
-    } else if (query instanceof Submit ask) {
-      runtime.current().begin(ask.command());
-      return ask.answer(true);
-    } else if (query instanceof Epochs ask) {
-      return ask.answer(poll.epochStatuses(ask.managers(), ask.beforeForce()));
-    } else if (query instanceof LockedManagers ask) {
-      return ask.answer(poll.locked(ask.managers(), ask.beforeForce()));
-    } else if (query instanceof SurveyManagers ask) {
-      List<Leaderless.Voter> found = poll.survey(ask.self(), runtime);
-      runtime.current().surveyed(found);
-      return ask.answer(found);
+  private Object handleManagerQuery(NodeQuery<?> query) throws InterruptedException {
+    if (query instanceof TakeSeat q) {
+      return q.answer(seats.becomeVoter(q.self()));
+    } else if (query instanceof LeaveSeat q) {
+      return q.answer(seats.leaveVoters(q.self()));
+    } else if (query instanceof NewSeat q) {
+      return q.answer(seats.readmit(q.self()));
+    } else if (query instanceof ReportAddresses q) {
+      return q.answer(
+          seats.reportAddresses(
+              q.self(), new AddressChange(q.listeners().advertise(), q.listeners().raft())));
+    } else if (query instanceof Submit q) {
+      runtime.current().submitInitial(q.command());
+      return q.answer(true);
+    } else if (query instanceof Epochs q) {
+      return q.answer(poll.epochStatuses(q.managers(), q.beforeForce()));
+    } else if (query instanceof LockedManagers q) {
+      return q.answer(poll.findLocked(q.managers(), q.beforeForce()));
+    } else if (query instanceof SurveyManagers q) {
+      List<Leaderless.Voter> voters = poll.survey(q.self(), runtime);
+      runtime.current().setSurvey(voters);
+      return q.answer(voters);
     }
     throw new AssertionError("unreachable: " + query);
   }
 
   private Optional<RoleHint> role() {
-    Optional<AssignedRole.Read> now = AssignedRole.read(data, cachedRole);
-    cachedRole = now;
-    return now.map(read -> new RoleHint(read.role(), read.trust(), read.stamp()));
+    Optional<AssignedRole.Read> latest = AssignedRole.read(data, cachedRole);
+    cachedRole = latest;
+    return latest.map(read -> new RoleHint(read.role(), read.trust(), read.stamp()));
   }
 
   private AgentReport report(NodeId self) {
@@ -143,7 +144,7 @@ final class NodeQueries implements NodeLoop.Answers {
     return new AgentReport(
         fence,
         agent.managers(),
-        RestoreFiles.called(data, self, fence).map(RestoredManager::manager),
+        RestoreFiles.pending(data, self, fence).map(RestoredManager::manager),
         RestoreFiles.refused(data, self).epochs(),
         agent.isRemoved(self),
         agent.isUnlisted(self));

@@ -54,12 +54,12 @@ final class NodeRuntime implements AdmittingNode {
   private final ExternalCaWatch externalCa;
   private final EventJournal events;
   private final Supplier<List<String>> restoreWarnings;
-  private final ListedCertificates listed = new ListedCertificates();
+  private final ListedCertificates certificates = new ListedCertificates();
   private final PeerHttp peers = new PeerHttp(this::clientTls);
   private volatile LocalStatus status;
   private volatile Optional<Tls> tls = Optional.empty();
 
-  private record Tls(ReloadableTls held, SSLContext server, SSLContext client) {}
+  private record Tls(ReloadableTls keys, SSLContext server, SSLContext client) {}
 
   /**
    * @param gate opens and closes the cluster port; not called during construction
@@ -82,8 +82,8 @@ final class NodeRuntime implements AdmittingNode {
     this.events = new EventJournal(clock);
     this.externalCa =
         new ExternalCaWatch(
-            () -> current().known().flatMap(ClusterState::cluster),
-            new ExternalSigner(this::shown, clock));
+            () -> current().localState().flatMap(ClusterState::cluster),
+            new ExternalSigner(this::activeCertificate, clock));
   }
 
   LocalStatus status() {
@@ -123,8 +123,8 @@ final class NodeRuntime implements AdmittingNode {
     return space;
   }
 
-  ListedCertificates listed() {
-    return listed;
+  ListedCertificates certificates() {
+    return certificates;
   }
 
   PeerHttp peers() {
@@ -152,18 +152,18 @@ final class NodeRuntime implements AdmittingNode {
   }
 
   @Override
-  public EpochStatus epochStatus(NodeIdentity self, Optional<NodeId> asking) {
-    return ManagerPoll.epochStatus(this, self, asking);
+  public EpochStatus epochStatus(NodeIdentity self, Optional<NodeId> caller) {
+    return ManagerPoll.epochStatus(this, self, caller);
   }
 
   @Override
-  public IssuedCertificates issued(Node node) {
-    return listed.issued(node);
+  public IssuedCertificates issuedTo(Node node) {
+    return certificates.issuedTo(node);
   }
 
   @Override
-  public boolean isOwn(X509Certificate presented) {
-    return shown().filter(own -> own.isSameAs(presented)).isPresent();
+  public boolean isOwnCertificate(X509Certificate presented) {
+    return activeCertificate().filter(own -> own.isSameAs(presented)).isPresent();
   }
 
   @Override
@@ -171,28 +171,28 @@ final class NodeRuntime implements AdmittingNode {
     return home.credentials();
   }
 
-  NodeCredentials heldCredentials() {
+  NodeCredentials requireCredentials() {
     return credentials()
         .orElseThrow(() -> new IllegalStateException("no certificate in " + home.directory()));
   }
 
   /** The certificate on disk. */
   NodeCertificate certificate() {
-    return NodeCertificate.of(heldCredentials());
+    return NodeCertificate.of(requireCredentials());
   }
 
   @Override
-  public ReloadableTls heldTls() {
+  public ReloadableTls currentTls() {
     return tls(certificate());
   }
 
   ReloadableTls tls(NodeCertificate shown) {
-    return new ReloadableTls(shown, clock, listed::isManagerKey);
+    return new ReloadableTls(shown, clock, certificates::isManagerKey);
   }
 
   /** Returns the certificate that the cluster port presents; empty while the port is closed. */
-  Optional<NodeCertificate> shown() {
-    return tls.map(open -> open.held().certificate());
+  Optional<NodeCertificate> activeCertificate() {
+    return tls.map(open -> open.keys().certificate());
   }
 
   /** Returns the cluster port's TLS context, which accepts any node of the swarm. */
@@ -209,19 +209,19 @@ final class NodeRuntime implements AdmittingNode {
   ReloadableTls openTls() {
     Optional<Tls> open = tls;
     if (open.isPresent()) {
-      return open.get().held();
+      return open.get().keys();
     }
-    ReloadableTls held = heldTls();
-    SSLContext server = held.context(PeerRule.MEMBER, ExpiredCertificateRule.ANYBODY);
-    tls = Optional.of(new Tls(held, server, held.context(PeerRule.MANAGER)));
-    return held;
+    ReloadableTls keys = currentTls();
+    SSLContext server = keys.context(PeerRule.MEMBER, ExpiredCertificateRule.ANYBODY);
+    tls = Optional.of(new Tls(keys, server, keys.context(PeerRule.MANAGER)));
+    return keys;
   }
 
   /** Switches to a renewed certificate. Connections stay open, but clients stop reusing them. */
-  void present(NodeCredentials renewed) {
+  void switchCertificate(NodeCredentials renewed) {
     Optional<Tls> open = tls;
-    open.ifPresent(was -> was.held().replace(NodeCertificate.of(renewed)));
-    tls = open.map(was -> new Tls(was.held(), was.server(), was.held().context(PeerRule.MANAGER)));
+    open.ifPresent(old -> old.keys().replace(NodeCertificate.of(renewed)));
+    tls = open.map(old -> new Tls(old.keys(), old.server(), old.keys().context(PeerRule.MANAGER)));
   }
 
   void openClusterPort(NodeIdentity self) {
@@ -240,14 +240,14 @@ final class NodeRuntime implements AdmittingNode {
 
   void closeLog() {
     current.close();
-    listed.update(ClusterState.empty());
+    certificates.update(ClusterState.empty());
   }
 
   void close(boolean staysManager) {
     lock.close();
     closeLog();
     if (!staysManager) {
-      events.retired();
+      events.onDemoted();
     }
     gate.get().closeCluster();
     tls = Optional.empty();

@@ -37,44 +37,45 @@ final class RenewalClient {
     this.client = new JoinClient(runtime.clock(), TIMEOUT);
   }
 
-  Validity held() {
-    NodeCredentials held = runtime.heldCredentials();
-    return NodeCertificate.of(held).validity(held.trust());
+  Validity currentValidity() {
+    NodeCredentials current = runtime.requireCredentials();
+    return NodeCertificate.of(current).validity(current.trustMark());
   }
 
-  SigningRequest key(boolean same) {
-    NodeKey key = same ? NodeKey.of(runtime.certificate()) : NodeKey.generate();
+  SigningRequest key(boolean reuse) {
+    NodeKey key = reuse ? NodeKey.of(runtime.certificate()) : NodeKey.generate();
     return new SigningRequest(key.pem(), key.request());
   }
 
-  Optional<Issued> next(NextCertificate asked) throws InterruptedException {
-    NodeKey key = new NodeKey(asked.key().key(), asked.key().request());
-    NodeIdentity self = asked.self();
+  Optional<Issued> renew(NextCertificate query) throws InterruptedException {
+    NodeKey key = new NodeKey(query.key().key(), query.key().request());
+    NodeIdentity self = query.self();
     JoinOutcome<RenewGrant> outcome =
         runtime.current().thisNodeLeads()
-            ? own(self, key)
-            : client.renew(runtime.heldTls(), asked.manager().addr(), key, self.listeners().raft());
+            ? renewLocally(self, key)
+            : client.renew(
+                runtime.currentTls(), query.manager().addr(), key, self.listeners().raft());
     if (outcome instanceof JoinOutcome.Granted<RenewGrant> granted) {
       RenewGrant grant = granted.grant();
       NodeCredentials next = new NodeCredentials(grant.certificate(), key.pem(), grant.root());
-      return Optional.of(new Issued(grant, next, granted.certificate().validity(next.trust())));
+      return Optional.of(new Issued(grant, next, granted.certificate().validity(next.trustMark())));
     }
-    LOG.log(Level.DEBUG, "no certificate from {0}: {1}", asked.manager(), outcome);
+    LOG.log(Level.DEBUG, "no certificate from {0}: {1}", query.manager(), outcome);
     return Optional.empty();
   }
 
-  private JoinOutcome<RenewGrant> own(NodeIdentity self, NodeKey key) {
-    NodeCertificate held = runtime.certificate();
+  private JoinOutcome<RenewGrant> renewLocally(NodeIdentity self, NodeKey key) {
+    NodeCertificate current = runtime.certificate();
     try {
       RenewGrant grant =
-          admission.renew(self.nodeId(), JoinClient.request(held, key, self.listeners().raft()));
-      return JoinClient.renewed(held, key, grant);
+          admission.renew(self.nodeId(), JoinClient.request(current, key, self.listeners().raft()));
+      return JoinClient.checkRenewal(current, key, grant);
     } catch (RejectedException e) {
       return new JoinOutcome.Unanswered<>(e.rejection().message());
     }
   }
 
-  boolean isAccepted(TryCertificate asked) throws InterruptedException {
-    return client.isAccepted(runtime.tls(NodeCertificate.of(asked.next())), asked.manager().addr());
+  boolean isAccepted(TryCertificate query) throws InterruptedException {
+    return client.isAccepted(runtime.tls(NodeCertificate.of(query.next())), query.manager().addr());
   }
 }

@@ -52,7 +52,7 @@ final class RestoreRequests {
   private final ManagerPoll poll;
 
   /** The request for the lifecycle, and the report to return if it succeeds. */
-  record Prepared(NodeRequest.Found request, RestoreReport report) {}
+  record Prepared(NodeRequest.CreateSwarm request, RestoreReport report) {}
 
   RestoreRequests(NodeRuntime runtime, NodeAddresses addresses, ManagerPoll poll) {
     this.runtime = runtime;
@@ -71,19 +71,19 @@ final class RestoreRequests {
     OldSwarm old =
         new OldSwarm(backup, id, new RestoreClient(runtime.tls(NodeCertificate.of(credentials))));
     refuseIf(old.refusal());
-    refuseIf(EpochRule.forbidByLocked(poll.locked(old.listening(), true).keySet()));
+    refuseIf(EpochRule.lockedRefusal(poll.findLocked(old.listening(), true).keySet()));
     refuseIf(old.whyMayBeRunning().filter(any -> !request.force()));
     Epoch epoch =
         runtime.facts().freshEpoch(restored.epoch(old.epochs(), runtime.clock().instant()));
     ClusterState state =
-        restored.with(
+        restored.withManager(
             node(backup, id, credentials, listeners),
             epoch.count(),
             old.alive(),
             context(backup, id));
     return new Prepared(
-        found(identity(state, id, epoch, listeners), credentials, state),
-        report(state, listeners, old.found()));
+        createRequest(identity(state, id, epoch, listeners), credentials, state),
+        report(state, listeners, old.nodeResults()));
   }
 
   private static void refuseIf(Optional<String> why) {
@@ -100,13 +100,13 @@ final class RestoreRequests {
     Rehearsal rehearsal =
         new Rehearsal(
             new ClusterId(LeaderContext.randomId()),
-            new Roots(runtime.clock()).first(CaConfig.DEFAULT));
+            new Roots(runtime.clock()).initialRoot(CaConfig.DEFAULT));
     RestoredState copy = rehearsal.detach(real, context);
     NodeCredentials credentials = credentials(copy.backup().cluster().orElseThrow(), id, request);
     Epoch epoch = runtime.facts().freshEpoch(copy.epoch(List.of(), context.wallClock()));
     NewNode self = node(copy.backup(), id, credentials, listeners);
     ClusterState state =
-        Rehearsal.mark(copy.with(self, epoch.count(), Set.of(), context), id, context);
+        Rehearsal.mark(copy.withManager(self, epoch.count(), Set.of(), context), id, context);
     List<RestoreReport.Found> nodes =
         real.backup().nodes().stream()
             .map(
@@ -115,18 +115,19 @@ final class RestoreRequests {
                         node.id(),
                         node.hostname(),
                         node.role() == Role.MANAGER,
-                        Optional.of(Rehearsal.NOT_CALLED)))
+                        Optional.of(Rehearsal.NODE_MESSAGE)))
             .toList();
     return new Prepared(
-        found(identity(state, id, epoch, listeners).withRehearsal(true), credentials, state),
+        createRequest(
+            identity(state, id, epoch, listeners).withRehearsal(true), credentials, state),
         report(state, listeners, nodes));
   }
 
   /** Keeps the node's configured port, so that a rehearsal can run beside a real node. */
   private Listeners onLoopback(RestoreRequest request) {
     Optional<String> advertise = request.advertiseAddr().or(() -> Optional.of(LOOPBACK));
-    Listeners asked = listeners(request.listenAddr(), advertise, request);
-    String listen = request.listenAddr().orElse(Addressing.withHost(asked.listen(), LOOPBACK));
+    Listeners initial = listeners(request.listenAddr(), advertise, request);
+    String listen = request.listenAddr().orElse(Addressing.withHost(initial.listen(), LOOPBACK));
     return listeners(Optional.of(listen), advertise, request);
   }
 
@@ -138,15 +139,16 @@ final class RestoreRequests {
       ClusterState backup, NodeId id, NodeCredentials credentials, Listeners listeners) {
     // The state lists only the leaf certificate, without intermediates.
     String certificate = credentials.certificate();
-    String own =
+    String leaf =
         certificate.substring(
             0,
-            certificate.length() - backup.cluster().orElseThrow().bookkeeping().links().length());
+            certificate.length()
+                - backup.cluster().orElseThrow().bookkeeping().intermediates().length());
     return new NewNode(
         id,
         Role.MANAGER,
         Availability.ACTIVE,
-        own,
+        leaf,
         NodeDescription.EMPTY,
         listeners.advertise(),
         Optional.of(listeners.raft()));
@@ -183,18 +185,19 @@ final class RestoreRequests {
   /** Has the CA sign a new key. A backup holds no node keys, so its age does not matter. */
   private NodeCredentials credentials(Cluster cluster, NodeId id, RestoreRequest request) {
     NodeKey key = NodeKey.generate();
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
-    ExternalRoot root = ExternalRoot.of(kept.signerCertPem(), cluster);
+    Cluster.Bookkeeping stored = cluster.bookkeeping();
+    ExternalRoot root = ExternalRoot.of(stored.signerCertPem(), cluster);
     try {
       String certificate =
           new Roots(runtime.clock())
-              .signFounder(
-                  root.at(request.externalCa().map(List::of).orElse(root.urls())),
-                  kept.signerKeyPem(),
+              .signFirstManager(
+                  root.withUrls(request.externalCa().map(List::of).orElse(root.urls())),
+                  stored.signerKeyPem(),
                   key,
                   new Identity(id, Role.MANAGER, cluster.id()),
                   cluster.spec().nodeCertExpiry());
-      return new NodeCredentials(certificate + kept.links(), key.pem(), kept.caCertPem());
+      return new NodeCredentials(
+          certificate + stored.intermediates(), key.pem(), stored.caCertPem());
     } catch (RejectedException e) {
       throw new RejectedException(
           Rejection.unavailable(
@@ -219,10 +222,10 @@ final class RestoreRequests {
         NodeIdentity.Place.NONE);
   }
 
-  private static NodeRequest.Found found(
+  private static NodeRequest.CreateSwarm createRequest(
       NodeIdentity identity, NodeCredentials credentials, ClusterState state) {
     Install install =
         new Install(identity, credentials, LockSetting.of(state.cluster().orElseThrow()));
-    return new NodeRequest.Found(install, Optional.of(state), List.of());
+    return new NodeRequest.CreateSwarm(install, Optional.of(state), List.of());
   }
 }

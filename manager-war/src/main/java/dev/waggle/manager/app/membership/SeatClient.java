@@ -29,49 +29,49 @@ final class SeatClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
   private final PeerHttp peers;
   private final BooleanSupplier leads;
-  private final Admission here;
+  private final Admission admission;
 
   /**
-   * @param here called directly while this node leads
+   * @param admission called directly while this node leads
    */
-  SeatClient(PeerHttp peers, BooleanSupplier leads, Admission here) {
+  SeatClient(PeerHttp peers, BooleanSupplier leads, Admission admission) {
     this.peers = peers;
     this.leads = leads;
-    this.here = here;
+    this.admission = admission;
   }
 
   /** Asks to become a voter, and returns whether this node is one now. */
-  boolean take(NodeIdentity self) {
-    return leads.getAsBoolean() || ask(self, Paths.TAKE_SEAT); // a leader is a voter
+  boolean becomeVoter(NodeIdentity self) {
+    return leads.getAsBoolean() || post(self, Paths.TAKE_SEAT); // a leader is a voter
   }
 
   /** Asks to be removed from the voters, and returns whether that succeeded. */
-  boolean leave(NodeIdentity self) {
+  boolean leaveVoters(NodeIdentity self) {
     if (leads.getAsBoolean()) {
-      here.leaveSeat(self.nodeId());
+      admission.leaveSeat(self.nodeId());
       return true;
     }
-    return ask(self, Paths.LEAVE_SEAT);
+    return post(self, Paths.LEAVE_SEAT);
   }
 
   /** Requests a new raft id; empty if no manager grants it. */
   Optional<RaftSeat> readmit(NodeIdentity self) {
-    return granted(self, Paths.SEAT_AGAIN).map(SeatClient::seat);
+    return postToAny(self, Paths.READMIT).map(SeatClient::parseSeat);
   }
 
   /** Reports this node's new addresses, and returns whether the leader accepted them. */
-  boolean moved(NodeIdentity self, AddressChange listeners) {
+  boolean reportAddresses(NodeIdentity self, AddressChange listeners) {
     if (leads.getAsBoolean()) {
-      return movedHere(self, listeners);
+      return reportLocally(self, listeners);
     }
     byte[] body = EngineJson.api().toJsonBytes(listeners);
-    return granted(self, Paths.SEAT_ADDRESS, HttpRequest.BodyPublishers.ofByteArray(body))
+    return postToAny(self, Paths.SEAT_ADDRESS, HttpRequest.BodyPublishers.ofByteArray(body))
         .isPresent();
   }
 
-  private boolean movedHere(NodeIdentity self, AddressChange addresses) {
+  private boolean reportLocally(NodeIdentity self, AddressChange addresses) {
     try {
-      here.moved(self.nodeId(), addresses);
+      admission.updateAddresses(self.nodeId(), addresses);
       return true;
     } catch (RejectedException e) {
       LOG.log(
@@ -80,7 +80,7 @@ final class SeatClient {
     }
   }
 
-  private static RaftSeat seat(byte[] body) {
+  private static RaftSeat parseSeat(byte[] body) {
     try {
       return EngineJson.api().fromJson(body, RaftSeat.class);
     } catch (MalformedJsonException e) {
@@ -89,37 +89,38 @@ final class SeatClient {
     }
   }
 
-  private boolean ask(NodeIdentity self, String path) {
-    return granted(self, path).isPresent();
+  private boolean post(NodeIdentity self, String path) {
+    return postToAny(self, path).isPresent();
   }
 
   /** Tries the other managers in turn, and returns the first successful response's body. */
-  private Optional<byte[]> granted(NodeIdentity self, String path) {
-    return granted(self, path, HttpRequest.BodyPublishers.noBody());
+  private Optional<byte[]> postToAny(NodeIdentity self, String path) {
+    return postToAny(self, path, HttpRequest.BodyPublishers.noBody());
   }
 
-  private Optional<byte[]> granted(NodeIdentity self, String path, HttpRequest.BodyPublisher body) {
+  private Optional<byte[]> postToAny(
+      NodeIdentity self, String path, HttpRequest.BodyPublisher body) {
     return self.otherManagers().stream()
         .takeWhile(any -> !Thread.currentThread().isInterrupted())
-        .flatMap(manager -> ask(manager, path, body).stream())
+        .flatMap(manager -> post(manager, path, body).stream())
         .findFirst();
   }
 
-  private Optional<byte[]> ask(
+  private Optional<byte[]> post(
       ManagerAddress manager, String path, HttpRequest.BodyPublisher body) {
     try {
       Optional<HttpAnswer> answer =
-          peers.ask(manager.addr(), path, TIMEOUT, HttpRequest.newBuilder().POST(body));
+          peers.send(manager.addr(), path, TIMEOUT, HttpRequest.newBuilder().POST(body));
       answer.ifPresent(
-          got ->
+          response ->
               LOG.log(
                   Level.DEBUG,
                   "{0}{1}: {2} {3}",
                   manager.addr(),
                   path,
-                  got.status(),
-                  new String(got.body(), StandardCharsets.UTF_8)));
-      return answer.filter(got -> got.status() == 200).map(HttpAnswer::body);
+                  response.status(),
+                  new String(response.body(), StandardCharsets.UTF_8)));
+      return answer.filter(response -> response.status() == 200).map(HttpAnswer::body);
     } catch (IOException e) {
       LOG.log(Level.DEBUG, "{0}{1}: {2}", manager.addr(), path, e);
       return Optional.empty();

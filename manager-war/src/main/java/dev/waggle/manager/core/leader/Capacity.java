@@ -28,8 +28,9 @@ record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
 
   /** Returns why a command is refused, given the drafts before and after it; empty if it fits. */
   Optional<Rejection> refusal(Draft before, Draft after) {
-    if (isTooMuch(before.state(), after.state()) || hasTooManyTasks(before.state(), after)) {
-      return Optional.of(Refusals.full(maxObjects));
+    if (hasTooManyObjects(before.state(), after.state())
+        || hasTooManyTasks(before.state(), after)) {
+      return Optional.of(Refusals.outOfMemory(maxObjects));
     }
     if (!fullDisks.isEmpty() && isLarge(before.state(), after)) {
       return Optional.of(
@@ -39,9 +40,9 @@ record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
   }
 
   // Refuse only growth. A swarm over the limit (smaller heap, ended tasks) must stay editable.
-  private boolean isTooMuch(ClusterState before, ClusterState after) {
-    return after.objectsWanted() > before.objectsWanted()
-        && Math.max(after.objectsWanted(), after.objectsHeld()) > maxObjects;
+  private boolean hasTooManyObjects(ClusterState before, ClusterState after) {
+    return after.desiredObjects() > before.desiredObjects()
+        && Math.max(after.desiredObjects(), after.objectCount()) > maxObjects;
   }
 
   /**
@@ -50,29 +51,29 @@ record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
    */
   private boolean hasTooManyTasks(ClusterState before, Draft draft) {
     ClusterState after = draft.state();
-    long room = maxObjects - after.objectsWanted();
-    if (after.globalWeights().isEmpty() || GlobalTasks.atMost(after) <= room) {
+    long room = maxObjects - after.desiredObjects();
+    if (after.globalWeights().isEmpty() || GlobalTasks.upperBound(after) <= room) {
       return false;
     }
     List<Node> nodes = after.nodes().stream().toList();
-    long added = after.replicasWanted() - before.replicasWanted();
-    boolean addsPlaces = false;
+    long added = after.desiredTasks() - before.desiredTasks();
+    boolean addsGlobalTasks = false;
     for (Change change : draft.unorderedChanges()) {
       if (change.ref().kind() == ObjectKind.SERVICE) {
         ServiceId id = new ServiceId(change.ref().key());
-        added += GlobalTasks.of(after, id, nodes) - GlobalTasks.of(before, id, nodes);
+        added += GlobalTasks.count(after, id, nodes) - GlobalTasks.count(before, id, nodes);
       } else if (change instanceof Change.Put put && put.object() instanceof Node node) {
-        addsPlaces |= after.objectsHeld() > maxObjects && addsPlaces(before, node);
+        addsGlobalTasks |= after.objectCount() > maxObjects && addsGlobalTasks(before, node);
       }
     }
-    return (added > 0 || addsPlaces) && GlobalTasks.on(after, nodes) > room;
+    return (added > 0 || addsGlobalTasks) && GlobalTasks.countAll(after, nodes) > room;
   }
 
   /**
    * A joining node has no description yet, so it may meet any constraint. A manager is always
    * admitted: it may be the one with a larger heap.
    */
-  private static boolean addsPlaces(ClusterState before, Node node) {
+  private static boolean addsGlobalTasks(ClusterState before, Node node) {
     return !node.mayLead()
         && before
             .nodes()
@@ -80,13 +81,13 @@ record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
             .map(
                 was ->
                     !was.spec().labelsOrEmpty().equals(node.spec().labelsOrEmpty())
-                        && GlobalTasks.on(before, List.of(node))
-                            > GlobalTasks.on(before, List.of(was)))
+                        && GlobalTasks.countAll(before, List.of(node))
+                            > GlobalTasks.countAll(before, List.of(was)))
             .orElse(true);
   }
 
   private boolean isLarge(ClusterState before, Draft after) {
-    return after.state().objectsWanted() - before.objectsWanted() > FEW_TASKS
+    return after.state().desiredObjects() - before.desiredObjects() > FEW_TASKS
         || after.toTransaction(0, 0).changes().stream().mapToLong(c -> growth(before, c)).sum()
             > SMALL_BYTES;
   }

@@ -8,37 +8,37 @@ import java.util.List;
 /** The objects that the next round must check: those changed since the last round, or all. */
 final class ChangedObjects {
   // Above this many events, checking everything is as cheap as tracking them.
-  private static final int REMEMBERED = 20_000;
+  private static final int MAX_EVENTS = 20_000;
 
   private final List<ClusterEvent> events = new ArrayList<>();
-  private boolean everything;
+  private boolean checkAll;
 
   void add(List<ClusterEvent> more) {
-    if (everything) {
+    if (checkAll) {
       return;
     }
     events.addAll(more);
-    if (events.size() > REMEMBERED) {
+    if (events.size() > MAX_EVENTS) {
       addEverything();
     }
   }
 
   void addEverything() {
-    everything = true;
+    checkAll = true;
     events.clear();
   }
 
   boolean isEmpty() {
-    return !everything && events.isEmpty();
+    return !checkAll && events.isEmpty();
   }
 
   /** Marks the objects as dirty in the draft, and clears this set. */
   void markIn(Draft draft) {
-    if (everything) {
-      draft.markEverything();
+    if (checkAll) {
+      draft.requestFullCheck();
     }
     events.forEach(draft::markDirty);
     events.clear();
-    everything = false;
+    checkAll = false;
   }
 }

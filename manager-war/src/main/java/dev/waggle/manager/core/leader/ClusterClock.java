@@ -21,7 +21,7 @@ public final class ClusterClock {
   }
 
   /** Advances the clock to an applied entry's time, if it is behind. */
-  public void notBefore(long clusterMillis) {
+  public void advanceTo(long clusterMillis) {
     long now = millis();
     if (clusterMillis > now) {
       baseMillis = clusterMillis;

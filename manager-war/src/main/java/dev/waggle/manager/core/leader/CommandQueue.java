@@ -22,7 +22,7 @@ final class CommandQueue {
   private final Deque<WaitingCommand<?>> reports = new ArrayDeque<>();
   private final Deque<WaitingCommand<?>> others = new ArrayDeque<>();
   private final List<Deque<WaitingCommand<?>>> lanes = List.of(others, sessions, reports);
-  private int turn;
+  private int nextLane;
 
   void add(Lane lane, WaitingCommand<?> waiting) {
     of(lane).addLast(waiting);
@@ -44,7 +44,7 @@ final class CommandQueue {
   void removeFirst() {
     int lane = next();
     lanes.get(lane).removeFirst();
-    turn = (lane + 1) % lanes.size();
+    nextLane = (lane + 1) % lanes.size();
   }
 
   void removeAnswered() {
@@ -57,7 +57,7 @@ final class CommandQueue {
 
   private int next() {
     for (int step = 0; step < lanes.size(); step++) {
-      int lane = (turn + step) % lanes.size();
+      int lane = (nextLane + step) % lanes.size();
       if (!lanes.get(lane).isEmpty()) {
         return lane;
       }

@@ -21,7 +21,7 @@ public record ControlLimits(
     long stepDownAfterMillis,
     long maxObjects) {
   /** Heap reserved for the server, the log and requests in progress. */
-  private static final long HEAP_BESIDE_STATE = 64L << 20;
+  private static final long RESERVED_HEAP = 64L << 20;
 
   /** A service takes 2 KB, a task less. The rest is for the copies that a snapshot makes. */
   private static final long HEAP_PER_OBJECT = 5 * 1024;
@@ -51,7 +51,7 @@ public record ControlLimits(
 
   /** Returns the production limits, with as many objects as fit into this maximum heap. */
   public static ControlLimits forHeap(long heapBytes) {
-    long max = Math.max(MIN_OBJECTS, (heapBytes - HEAP_BESIDE_STATE) / HEAP_PER_OBJECT);
+    long max = Math.max(MIN_OBJECTS, (heapBytes - RESERVED_HEAP) / HEAP_PER_OBJECT);
     return new ControlLimits(
         DEFAULT.queuedCommands,
         DEFAULT.commandsPerRound,

@@ -25,8 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * Runs commands and deciders in rounds. Confined to one thread, without clock, log or network: the
- * caller reports events ({@link #applied}, {@link #leading}, {@link #following}, {@link #enqueue},
- * {@link #proposalDone}) and then calls {@link #step}, which may return a transaction to propose.
+ * caller reports events ({@link #onApplied}, {@link #onElected}, {@link #onDeposed}, {@link
+ * #enqueue}, {@link #onProposalDone}) and then calls {@link #step}, which may return a transaction
+ * to propose.
  *
  * <p>Nothing is decided while a proposal of the term is unresolved: each round starts from a
  * committed state that holds all that this leader ever proposed. All times are cluster time in
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  */
 public final class ControlPlane {
   private final List<Decider> deciders;
-  private final SoftState soft;
+  private final SoftState softState;
   private final ControlLimits limits;
   private final ToLongFunction<Change> size;
 
@@ -56,9 +57,12 @@ public final class ControlPlane {
    * @param size bytes that a change takes in an entry of the log
    */
   public ControlPlane(
-      List<Decider> deciders, SoftState soft, ControlLimits limits, ToLongFunction<Change> size) {
+      List<Decider> deciders,
+      SoftState softState,
+      ControlLimits limits,
+      ToLongFunction<Change> size) {
     this.deciders = List.copyOf(deciders);
-    this.soft = soft;
+    this.softState = softState;
     this.limits = limits;
     this.size = size;
   }
@@ -74,37 +78,37 @@ public final class ControlPlane {
 
   /** Whether a round of several entries is on its way through the log. */
   boolean isWritingSplitRound() {
-    return ofThisTerm().filter(InFlightRound::isSplit).isPresent();
+    return currentRound().filter(InFlightRound::isSplit).isPresent();
   }
 
   /** While these managers are short of disk space, large commands are refused. */
-  public void fullDisks(List<NodeId> managers) {
+  public void setFullDisks(List<NodeId> managers) {
     fullDisks = List.copyOf(managers);
   }
 
   /** Called for each applied entry, in log order. */
-  public void applied(Applied entry) {
+  public void onApplied(Applied entry) {
     state = entry.state();
     if (isLeading()) {
       changed.add(entry.events());
-      deadlines.applied(entry.events());
+      deadlines.onApplied(entry.events());
     }
-    settleApplied();
+    completeApplied();
   }
 
   /** Called when the state was replaced by a snapshot or a log replay. */
-  public void restored(ClusterState restored) {
+  public void onRestored(ClusterState restored) {
     state = restored;
     changed.addEverything();
-    deadlines.restored(state);
-    settleApplied();
+    deadlines.rebuild(state);
+    completeApplied();
   }
 
   /**
    * Called when this node leads in {@code newTerm}, and an entry of that term is applied here.
    * Entries of earlier terms are therefore applied or will never be.
    */
-  public void leading(long newTerm, long nowMillis) {
+  public void onElected(long newTerm, long nowMillis) {
     term.filter(old -> old >= newTerm)
         .ifPresent(
             old -> {
@@ -113,15 +117,15 @@ public final class ControlPlane {
     term = Optional.of(newTerm);
     lastRoundMillis = Math.max(nowMillis, state.clusterMillis());
     changed.addEverything();
-    deadlines.restored(state);
+    deadlines.rebuild(state);
 
-    soft.newTerm(state, lastRoundMillis);
+    softState.newTerm(state, lastRoundMillis);
   }
 
   /** Called when this node no longer leads. Proposals in flight still get their outcome. */
-  public void following() {
+  public void onDeposed() {
     term = Optional.empty();
-    queue.stream().forEach(waiting -> waiting.giveUp(Undecided.LOST_LEADERSHIP));
+    queue.stream().forEach(waiting -> waiting.reject(Undecided.LOST_LEADERSHIP));
     queue.removeAnswered();
   }
 
@@ -163,26 +167,26 @@ public final class ControlPlane {
    * Starts a proposal's quorum timeout when it is handed to the log. If the time for deciding
    * counted, a slow round would make one leader after another step down.
    */
-  public void sent(long number, long nowMillis) {
-    inFlight.forEach(round -> round.sent(number, nowMillis));
+  public void onProposalSent(long number, long nowMillis) {
+    inFlight.forEach(round -> round.onSent(number, nowMillis));
   }
 
   /** Called once for each proposal, with its outcome. */
-  public void proposalDone(long number, Outcome outcome) {
+  public void onProposalDone(long number, Outcome outcome) {
     Optional<InFlightRound> found = inFlight.stream().filter(f -> f.number() == number).findFirst();
     if (found.isEmpty()) {
       return; // from a past term, and all its clients have been answered
     }
     InFlightRound round = found.get();
     if (outcome instanceof Outcome.Committed committed) {
-      round.committed(committed.index());
-      settleApplied();
+      round.onCommitted(committed.index());
+      completeApplied();
     } else if (outcome instanceof Outcome.Void) {
       drop(round, Rejection.outOfSequence());
     } else if (outcome instanceof Outcome.NotDone) {
       drop(round, Undecided.LOST_LEADERSHIP);
     } else {
-      round.lost();
+      round.onOutcomeUnknown();
       inFlight.removeIf(r -> r == round && !isOfThisTerm(r));
     }
   }
@@ -203,8 +207,8 @@ public final class ControlPlane {
     if (!isLeading()) {
       return Optional.empty();
     }
-    soft.tick(state, now);
-    Optional<InFlightRound> blocking = ofThisTerm();
+    softState.tick(state, now);
+    Optional<InFlightRound> blocking = currentRound();
     if (blocking.isEmpty() && nextRoundMillis() <= now) {
       blocking = decide(context);
     }
@@ -213,16 +217,17 @@ public final class ControlPlane {
 
   /** When to call {@link #step} at the latest, if nothing happens before; may lie in the past. */
   public long nextDeadlineMillis() {
-    long answers = waiting().mapToLong(WaitingCommand::deadlineMillis).min().orElse(Long.MAX_VALUE);
+    long clientDeadline =
+        waiting().mapToLong(WaitingCommand::deadlineMillis).min().orElse(Long.MAX_VALUE);
     if (!isLeading()) {
-      return answers;
+      return clientDeadline;
     }
-    long clocks = Math.min(answers, soft.nextDeadlineMillis());
-    Optional<InFlightRound> blocking = ofThisTerm();
+    long earliest = Math.min(clientDeadline, softState.nextDeadlineMillis());
+    Optional<InFlightRound> blocking = currentRound();
     if (blocking.isPresent()) {
-      return blocking.get().hasNext() ? 0 : Math.min(clocks, blocking.get().stepDownAt(limits));
+      return blocking.get().hasNext() ? 0 : Math.min(earliest, blocking.get().stepDownAt(limits));
     }
-    return Math.min(clocks, nextRoundMillis());
+    return Math.min(earliest, nextRoundMillis());
   }
 
   /** Returns why this leader should step down, if it should. The caller then resigns. */
@@ -230,36 +235,36 @@ public final class ControlPlane {
     if (!isLeading()) {
       return Optional.empty();
     }
-    return ofThisTerm()
+    return currentRound()
         .filter(round -> round.stepDownAt(limits) <= nowMillis)
         .map(
             round ->
-                round.isLost()
+                round.isOutcomeUnknown()
                     ? "the outcome of the last Raft proposal is unknown"
                     : "no quorum has confirmed the last Raft proposal")
-        .or(soft::reasonToStepDown);
+        .or(softState::reasonToStepDown);
   }
 
   private Optional<InFlightRound> decide(DecisionContext context) {
     long now = context.clusterMillis();
     Draft draft = new Draft(state);
     changed.markIn(draft);
-    deadlines.mark(draft, lastRoundMillis, now);
+    deadlines.markDue(draft, lastRoundMillis, now);
     lastRoundMillis = now;
     Round round = new Round(draft, context, limits, new EntrySizes(size));
     List<Transaction> parts = List.of();
     boolean done = false;
     try {
-      round.take(queue, fullDisks);
+      round.runCommands(queue, fullDisks);
       if (!queue.isEmpty()) {
-        round.draft().hurry();
+        round.draft().markBacklogged();
       }
-      parts = round.decide(deciders, term.orElseThrow());
+      parts = round.runDeciders(deciders, term.orElseThrow());
       done = true;
     } finally {
       if (!done) {
         changed.addEverything();
-        round.decided().forEach(waiting -> waiting.giveUp(Undecided.LOST_LEADERSHIP));
+        round.decided().forEach(waiting -> waiting.reject(Undecided.LOST_LEADERSHIP));
       }
     }
     if (parts.isEmpty()) {
@@ -281,25 +286,25 @@ public final class ControlPlane {
   }
 
   private boolean hasWork() {
-    return !queue.isEmpty() || !changed.isEmpty() || soft.wantsRound();
+    return !queue.isEmpty() || !changed.isEmpty() || softState.wantsRound();
   }
 
-  private void settleApplied() {
-    inFlight.removeIf(round -> round.applied(state.appliedIndex()));
+  private void completeApplied() {
+    inFlight.removeIf(round -> round.onApplied(state.appliedIndex()));
   }
 
   // Deciding again is safe: the proposal had no effect, and deciders read only the state.
   private void drop(InFlightRound round, Rejection rejection) {
     inFlight.remove(round);
     changed.addEverything();
-    round.giveUp(rejection);
+    round.rejectAll(rejection);
   }
 
   private void expire(long nowMillis) {
     waiting()
         .filter(waiting -> waiting.deadlineMillis() <= nowMillis)
         .toList()
-        .forEach(waiting -> waiting.giveUp(Undecided.DEADLINE));
+        .forEach(waiting -> waiting.reject(Undecided.DEADLINE));
     queue.removeAnswered();
     inFlight.removeIf(
         f -> !isOfThisTerm(f) && f.waiting().stream().allMatch(WaitingCommand::isAnswered));
@@ -310,7 +315,7 @@ public final class ControlPlane {
         .filter(waiting -> !waiting.isAnswered());
   }
 
-  private Optional<InFlightRound> ofThisTerm() {
+  private Optional<InFlightRound> currentRound() {
     return inFlight.stream().filter(this::isOfThisTerm).findFirst();
   }
 

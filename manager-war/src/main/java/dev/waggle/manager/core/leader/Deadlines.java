@@ -32,47 +32,47 @@ import java.util.stream.LongStream;
  * milliseconds. Confined to one thread.
  */
 public final class Deadlines {
-  private final TreeMap<Long, Set<ObjectRef>> due = new TreeMap<>();
+  private final TreeMap<Long, Set<ObjectRef>> byTime = new TreeMap<>();
   private final Map<ObjectRef, long[]> instants = new HashMap<>();
 
   /** The services whose rolling-update deadlines must be recomputed. */
   private final Set<ServiceId> changed = new HashSet<>();
 
   /** Rebuilds the index from this state. */
-  public void restored(ClusterState state) {
-    due.clear();
+  public void rebuild(ClusterState state) {
+    byTime.clear();
     instants.clear();
     changed.clear();
     state.delayedTasks().forEach(task -> put(task, instantsOf(task)));
     state.loopingTasks().forEach(task -> put(task, instantsOf(task)));
-    state.nodes().forEach(node -> put(node, Orphaning.instants(node)));
-    state.consoleSessions().forEach(session -> put(session, SessionExpiry.instants(session)));
+    state.nodes().forEach(node -> put(node, Orphaning.deadlines(node)));
+    state.consoleSessions().forEach(session -> put(session, SessionExpiry.deadlines(session)));
     changed.addAll(state.updatingServices());
   }
 
-  public void applied(List<ClusterEvent> events) {
-    events.forEach(this::take);
+  public void onApplied(List<ClusterEvent> events) {
+    events.forEach(this::update);
   }
 
-  private void take(ClusterEvent event) {
+  private void update(ClusterEvent event) {
     StoredObject object = event.after().or(event::before).orElseThrow();
     boolean exists = event.after().isPresent();
     if (object instanceof Task task) {
       put(task, exists ? instantsOf(task) : LongStream.empty());
       task.serviceId().ifPresent(changed::add);
     } else if (object instanceof Node node) {
-      put(node, exists ? Orphaning.instants(node) : LongStream.empty());
+      put(node, exists ? Orphaning.deadlines(node) : LongStream.empty());
     } else if (object instanceof Service service) {
       changed.add(service.id());
     } else if (object instanceof ConsoleSession session) {
-      put(session, exists ? SessionExpiry.instants(session) : LongStream.empty());
+      put(session, exists ? SessionExpiry.deadlines(session) : LongStream.empty());
     }
   }
 
   private static LongStream instantsOf(Task task) {
     return task.desiredState() == TaskState.READY
-        ? DelayedStart.instants(task)
-        : CrashLoop.instants(task);
+        ? DelayedStart.deadlines(task)
+        : CrashLoop.deadlines(task);
   }
 
   private void put(StoredObject subject, LongStream at) {
@@ -83,24 +83,24 @@ public final class Deadlines {
     Optional.ofNullable(at.length == 0 ? instants.remove(subject) : instants.put(subject, at))
         .ifPresent(old -> remove(subject, old));
     for (long millis : at) {
-      due.computeIfAbsent(millis, m -> new HashSet<>()).add(subject);
+      byTime.computeIfAbsent(millis, m -> new HashSet<>()).add(subject);
     }
   }
 
   private void remove(ObjectRef subject, long[] old) {
     for (long millis : old) {
-      Set<ObjectRef> subjects = due.getOrDefault(millis, new HashSet<>());
+      Set<ObjectRef> subjects = byTime.getOrDefault(millis, new HashSet<>());
       subjects.remove(subject);
       if (subjects.isEmpty()) {
-        due.remove(millis);
+        byTime.remove(millis);
       }
     }
   }
 
-  private void catchUp(ClusterState state) {
+  private void refreshServices(ClusterState state) {
     for (ServiceId id : changed) {
       LongStream at =
-          state.services().get(id).stream().flatMapToLong(s -> RollingUpdater.instants(state, s));
+          state.services().get(id).stream().flatMapToLong(s -> RollingUpdater.deadlines(state, s));
       put(new ObjectRef(ObjectKind.SERVICE, id.value()), at.toArray());
     }
     changed.clear();
@@ -108,15 +108,16 @@ public final class Deadlines {
 
   /** Returns the first deadline after {@code afterMillis}, or {@link Long#MAX_VALUE}. */
   public long next(ClusterState state, long afterMillis) {
-    catchUp(state);
-    return Optional.ofNullable(due.higherKey(afterMillis)).orElse(Long.MAX_VALUE);
+    refreshServices(state);
+    return Optional.ofNullable(byTime.higherKey(afterMillis)).orElse(Long.MAX_VALUE);
   }
 
   /** Marks as dirty the objects with a deadline in {@code (afterMillis, untilMillis]}. */
-  public void mark(Draft draft, long afterMillis, long untilMillis) {
-    catchUp(draft.state());
+  public void markDue(Draft draft, long afterMillis, long untilMillis) {
+    refreshServices(draft.state());
     if (afterMillis < untilMillis) {
-      due.subMap(afterMillis, false, untilMillis, true)
+      byTime
+          .subMap(afterMillis, false, untilMillis, true)
           .values()
           .forEach(
               subjects ->

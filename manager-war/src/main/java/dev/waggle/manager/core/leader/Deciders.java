@@ -51,15 +51,15 @@ public final class Deciders {
   public static List<Decider> inOrder(
       Dispatcher dispatcher, ControlLimits limits, Predicate<ClusterState> isSettled) {
     List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
-    List<Decider> held = new ArrayList<>(List.of(new Autoscaler(dispatcher.usage())));
-    held.addAll(
-        ofTasks(
+    List<Decider> pausable = new ArrayList<>(List.of(new Autoscaler(dispatcher.usage())));
+    pausable.addAll(
+        taskDeciders(
             new CronClock(true),
             new Allocator(dispatcher.releases()),
             dispatcher::takesTasks,
             isSettled));
-    held.add(new HistoryTrimmer(limits.maxObjects()));
-    all.add(new RestoreHold(held, dispatcher::takesTasks));
+    pausable.add(new HistoryTrimmer(limits.maxObjects()));
+    all.add(new RestoreHold(pausable, dispatcher::takesTasks));
     all.add(new StackKeeper());
     all.add(new PayloadReaper());
     all.add(new SessionExpiry());
@@ -67,7 +67,7 @@ public final class Deciders {
   }
 
   /** Returns the deciders for tasks. A {@link Forecast} runs only these. */
-  public static List<Decider> ofTasks(
+  public static List<Decider> taskDeciders(
       CronClock cron,
       Allocator allocator,
       Predicate<NodeId> takesTasks,

@@ -31,7 +31,7 @@ public final class Forecast {
   private static final double FIRST_SHARE = 0.75;
 
   private final ClusterState state;
-  private final Surroundings around;
+  private final Environment env;
 
   /**
    * What a forecast needs besides the state.
@@ -40,19 +40,19 @@ public final class Forecast {
    * @param takesTasks whether the node has a session with the leader, and its engine answers
    * @param size bytes that a change takes in an entry of the log
    * @param apiName the API's name of a record component
-   * @param spent how much of its budget the forecast has used: at 1 it must end
+   * @param budgetUsed how much of its budget the forecast has used: at 1 it must end
    */
-  public record Surroundings(
+  public record Environment(
       DecisionContext now,
       Predicate<NodeId> takesTasks,
       ControlLimits limits,
       ToLongFunction<Change> size,
       UnaryOperator<String> apiName,
-      DoubleSupplier spent) {}
+      DoubleSupplier budgetUsed) {}
 
-  public Forecast(ClusterState state, Surroundings around) {
+  public Forecast(ClusterState state, Environment env) {
     this.state = state;
-    this.around = around;
+    this.env = env;
   }
 
   /**
@@ -61,13 +61,17 @@ public final class Forecast {
    * @throws RejectedException with the refusal that the leader would give
    */
   public Plan plan(Command<?> command) {
-    Playback future = new Playback(state, around);
-    Draft asked = decided(command, future.context());
-    Changes changes = Changes.in(asked, around.apiName());
-    future.play(asked, FIRST_SHARE);
-    return effects(future, future.wasBusy())
+    Playback simulation = new Playback(state, env);
+    Draft request = decideCommand(command, simulation.context());
+    Changes changes = Changes.collect(request, env.apiName());
+    simulation.simulate(request, FIRST_SHARE);
+    return effects(simulation, simulation.wasBusy())
         .plan(
-            around.now().wallClock(), changes.title(), changes, Optional.empty(), future::answers);
+            env.now().wallClock(),
+            changes.title(),
+            changes,
+            Optional.empty(),
+            simulation::isAvailable);
   }
 
   /**
@@ -76,45 +80,44 @@ public final class Forecast {
    * @throws RejectedException if the question is faulty
    */
   public Plan whatIf(WhatIf question, LogMembers log) {
-    WhatIf.Nodes nodes = question.in(state);
+    WhatIf.Nodes nodes = question.resolve(state);
     ManagersLeft managers = ManagersLeft.after(log, nodes.lost());
-    Playback future = new Playback(state, around);
-    Draft asked = new Draft(state);
-    nodes.decide(asked, future.context()).orThrow();
+    Playback simulation = new Playback(state, env);
+    Draft request = new Draft(state);
+    nodes.decide(request, simulation.context()).orThrow();
     if (managers.quorum()) {
-      future.play(asked, FIRST_SHARE);
+      simulation.simulate(request, FIRST_SHARE);
     } else {
-      future.withoutLeader(asked);
+      simulation.applyWithoutLeader(request);
     }
-    return effects(future, managers.quorum() && future.wasBusy())
+    return effects(simulation, managers.quorum() && simulation.wasBusy())
         .plan(
-            around.now().wallClock(),
+            env.now().wallClock(),
             nodes.title(),
             Changes.none(),
             Optional.of(managers),
-            future::answers);
+            simulation::isAvailable);
   }
 
   /** Decides the command in a real {@link Round}, so that the leader's limits apply. */
-  private <R> Draft decided(Command<R> command, DecisionContext context) {
+  private <R> Draft decideCommand(Command<R> command, DecisionContext context) {
     List<Verdict<R>> answer = new ArrayList<>();
     WaitingCommand<R> waiting =
         new WaitingCommand<>(command, answer::add, Optional.empty(), Long.MAX_VALUE);
-    Round round =
-        new Round(new Draft(state), context, around.limits(), new EntrySizes(around.size()));
+    Round round = new Round(new Draft(state), context, env.limits(), new EntrySizes(env.size()));
     CommandQueue queue = new CommandQueue();
     queue.add(CommandQueue.Lane.OTHERS, waiting);
-    round.take(queue, List.of());
-    waiting.settle();
+    round.runCommands(queue, List.of());
+    waiting.complete();
     answer.forEach(Verdict::orThrow);
     return round.draft();
   }
 
-  private Effects effects(Playback future, boolean needsBaseline) {
-    Playback baseline = new Playback(state, around);
+  private Effects effects(Playback simulation, boolean needsBaseline) {
+    Playback baseline = new Playback(state, env);
     if (needsBaseline) {
-      baseline.playOnly(future.trace().tracked());
+      baseline.simulateBaseline(simulation.trace().tracked());
     }
-    return new Effects(future.trace(), baseline.trace());
+    return new Effects(simulation.trace(), baseline.trace());
   }
 }

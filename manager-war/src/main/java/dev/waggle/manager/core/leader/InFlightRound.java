@@ -27,7 +27,7 @@ final class InFlightRound {
   private long sinceMillis;
   private OptionalLong committedIndex = OptionalLong.empty();
   private boolean underWay;
-  private boolean lost;
+  private boolean outcomeUnknown;
 
   InFlightRound(long term, List<Transaction> parts, List<WaitingCommand<?>> waiting) {
     this.term = term;
@@ -57,46 +57,46 @@ final class InFlightRound {
     return !underWay && !parts.isEmpty();
   }
 
-  Proposal propose(long asNumber, long nowMillis) {
-    number = asNumber;
+  Proposal propose(long proposal, long nowMillis) {
+    number = proposal;
     sinceMillis = nowMillis;
     underWay = true;
     committedIndex = OptionalLong.empty();
-    return new Proposal(asNumber, parts.removeFirst());
+    return new Proposal(proposal, parts.removeFirst());
   }
 
   /** Restarts the timeout when the proposal reaches the log, to exclude the time to decide. */
-  void sent(long asNumber, long nowMillis) {
-    if (number == asNumber) {
+  void onSent(long proposal, long nowMillis) {
+    if (number == proposal) {
       sinceMillis = nowMillis;
     }
   }
 
-  void committed(long index) {
+  void onCommitted(long index) {
     committedIndex = OptionalLong.of(index);
   }
 
   /** Advances if the current transaction is applied. Returns whether the round is complete. */
-  boolean applied(long appliedIndex) {
+  boolean onApplied(long appliedIndex) {
     if (!underWay || committedIndex.isEmpty() || committedIndex.getAsLong() > appliedIndex) {
       return false;
     }
     underWay = false;
-    waiting.forEach(WaitingCommand::settle);
+    waiting.forEach(WaitingCommand::complete);
     return parts.isEmpty();
   }
 
-  void giveUp(Rejection rejection) {
-    waiting.forEach(one -> one.giveUp(rejection));
+  void rejectAll(Rejection rejection) {
+    waiting.forEach(one -> one.reject(rejection));
   }
 
-  void lost() {
-    lost = true;
-    giveUp(Undecided.DEADLINE);
+  void onOutcomeUnknown() {
+    outcomeUnknown = true;
+    rejectAll(Undecided.DEADLINE);
   }
 
-  boolean isLost() {
-    return lost;
+  boolean isOutcomeUnknown() {
+    return outcomeUnknown;
   }
 
   /** Returns when the leader must step down without an outcome; at once if it is unknown. */
@@ -104,6 +104,6 @@ final class InFlightRound {
     if (!underWay) {
       return Long.MAX_VALUE;
     }
-    return lost ? sinceMillis : sinceMillis + limits.stepDownAfterMillis();
+    return outcomeUnknown ? sinceMillis : sinceMillis + limits.stepDownAfterMillis();
   }
 }

@@ -58,14 +58,17 @@ public final class Leader {
   /**
    * What the driver has to do now.
    *
-   * @param probes the probes to send; their results go to {@link #probed}
+   * @param probes the probes to send; their results go to {@link #onProbeResult}
    * @param stepDown why another manager should lead
    * @param pollRaft whether to pass the reachable managers to {@link #onRaftContact}
-   * @param againAtMillis the latest time for the next turn, if nothing happens before; may lie in
+   * @param nextTurnMillis the latest time for the next turn, if nothing happens before; may lie in
    *     the past
    */
   public record Turn(
-      List<ProbeRequest> probes, Optional<String> stepDown, boolean pollRaft, long againAtMillis) {}
+      List<ProbeRequest> probes,
+      Optional<String> stepDown,
+      boolean pollRaft,
+      long nextTurnMillis) {}
 
   /** For simulation tests, which inject faulty parts. The plane must use the same dispatcher. */
   public Leader(Dispatcher dispatcher, ControlPlane plane) {
@@ -91,7 +94,7 @@ public final class Leader {
    * Runs a round if one is due, and sends the agents their changes.
    *
    * @param log gets the proposal, if any, first, so that replication overlaps with the sends. Its
-   *     outcome must be passed to {@link #proposalDone} after this call
+   *     outcome must be passed to {@link #onProposalDone} after this call
    */
   public Turn turn(DecisionContext context, Consumer<Proposal> log) {
     long now = context.clusterMillis();
@@ -99,12 +102,12 @@ public final class Leader {
     dispatcher.usage().tick(plane.state(), now);
     boolean pollRaft = now >= nextRaftPollMillis;
     if (pollRaft) {
-      nextRaftPollMillis = now + RaftContacts.EVERY_MILLIS;
+      nextRaftPollMillis = now + RaftContacts.POLL_MILLIS;
     }
     if (!plane.isLeading()) {
       feeds.closeAll();
-      long again = Math.min(plane.nextDeadlineMillis(), nextRaftPollMillis);
-      return new Turn(List.of(), Optional.empty(), pollRaft, again);
+      long nextTurn = Math.min(plane.nextDeadlineMillis(), nextRaftPollMillis);
+      return new Turn(List.of(), Optional.empty(), pollRaft, nextTurn);
     }
     if (pollRaft) {
       feeds.keepAlive();
@@ -120,47 +123,47 @@ public final class Leader {
   // --- the log
 
   /** See {@link ControlPlane#fullDisks}. */
-  public void fullDisks(List<NodeId> managers) {
-    plane.fullDisks(managers);
+  public void setFullDisks(List<NodeId> managers) {
+    plane.setFullDisks(managers);
   }
 
-  /** See {@link ControlPlane#sent}. */
-  public void sent(long number, long nowMillis) {
-    plane.sent(number, nowMillis);
+  /** See {@link ControlPlane#onProposalSent}. */
+  public void onProposalSent(long number, long nowMillis) {
+    plane.onProposalSent(number, nowMillis);
   }
 
   /** Called for each applied entry, in log order. */
-  public void applied(Applied entry) {
-    plane.applied(entry);
-    feeds.applied(entry);
+  public void onApplied(Applied entry) {
+    plane.onApplied(entry);
+    feeds.onApplied(entry);
     if (isLeading()) {
-      dispatcher.usage().applied(entry);
+      dispatcher.usage().onApplied(entry);
     }
   }
 
   /** Called when the state was replaced by a snapshot. */
-  public void restored(ClusterState state) {
-    plane.restored(state);
-    feeds.restored();
+  public void onRestored(ClusterState state) {
+    plane.onRestored(state);
+    feeds.onSnapshot();
   }
 
   /** Called when this manager leads and has applied an entry of its term. */
-  public void leading(long term, long nowMillis) {
+  public void onElected(long term, long nowMillis) {
     feeds.newTerm(term);
-    dispatcher.inTerm(term);
-    raftContacts.leading();
+    dispatcher.setTerm(term);
+    raftContacts.onElected();
     nextRaftPollMillis = nowMillis;
-    plane.leading(term, nowMillis);
+    plane.onElected(term, nowMillis);
   }
 
   /** Called when this manager no longer leads. The next turn closes the streams. */
-  public void following() {
-    plane.following();
+  public void onDeposed() {
+    plane.onDeposed();
   }
 
   /** Called once for each proposal, with its outcome. */
-  public void proposalDone(long number, Outcome outcome) {
-    plane.proposalDone(number, outcome);
+  public void onProposalDone(long number, Outcome outcome) {
+    plane.onProposalDone(number, outcome);
   }
 
   /**
@@ -169,7 +172,7 @@ public final class Leader {
    * @param processMillis a clock of the process, which unlike cluster time never jumps
    */
   public void onRaftContact(Collection<NodeId> managers, long processMillis, long nowMillis) {
-    raftContacts.polled(managers, processMillis);
+    raftContacts.onPoll(managers, processMillis);
     if (plane.isLeading()) {
       raftContacts.reportTo(dispatcher, processMillis, nowMillis);
     }
@@ -195,16 +198,16 @@ public final class Leader {
       Command<R> command,
       Consumer<Verdict<R>> answer,
       long nowMillis) {
-    if (pays(node, cost, answer, nowMillis)) {
+    if (chargeOrRefuse(node, cost, answer, nowMillis)) {
       submit(command, Optional.empty(), answer, nowMillis);
     }
   }
 
-  private <R> boolean pays(
+  private <R> boolean chargeOrRefuse(
       NodeId node, WriteBudget.Cost cost, Consumer<Verdict<R>> answer, long nowMillis) {
     boolean paid = !isLeading() || dispatcher.budget().spend(state(), node, cost, nowMillis);
     if (!paid) {
-      answer.accept(Verdict.refused(WriteBudget.SPENT));
+      answer.accept(Verdict.refused(WriteBudget.EXHAUSTED));
     }
     return paid;
   }
@@ -212,7 +215,7 @@ public final class Leader {
   /** See {@link Dispatcher#open}. */
   public void open(
       Hello hello, String address, Consumer<Verdict<ManagerMessage>> answer, long nowMillis) {
-    if (pays(hello.nodeId(), WriteBudget.Cost.SESSION, answer, nowMillis)) {
+    if (chargeOrRefuse(hello.nodeId(), WriteBudget.Cost.SESSION, answer, nowMillis)) {
       plane.enqueue(
           Lane.SESSIONS, dispatcher.open(hello, address), answer, Optional.empty(), nowMillis);
     }
@@ -226,7 +229,7 @@ public final class Leader {
       Consumer<Verdict<Integer>> answer,
       long nowMillis) {
     if (isLeading() && !dispatcher.admits(state(), node, session, statuses, nowMillis)) {
-      answer.accept(Verdict.refused(WriteBudget.SPENT));
+      answer.accept(Verdict.refused(WriteBudget.EXHAUSTED));
       return;
     }
     // If statuses exceeded the write budget, refuse the report so that the agent resends them.
@@ -236,7 +239,9 @@ public final class Leader {
         dispatcher.report(node, session, statuses, () -> postponed[0] = true),
         verdict ->
             answer.accept(
-                postponed[0] ? verdict.then(news -> Verdict.refused(WriteBudget.SPENT)) : verdict),
+                postponed[0]
+                    ? verdict.then(count -> Verdict.refused(WriteBudget.EXHAUSTED))
+                    : verdict),
         Optional.empty(),
         nowMillis);
   }
@@ -250,13 +255,13 @@ public final class Leader {
     feeds.onHeartbeat(node, beat);
     beat.usage()
         .filter(any -> dispatcher.isCurrent(node, session))
-        .ifPresent(report -> dispatcher.usage().take(state(), node, report, nowMillis));
+        .ifPresent(report -> dispatcher.usage().record(state(), node, report, nowMillis));
     beat.images()
         .filter(any -> dispatcher.isCurrent(node, session))
-        .ifPresent(question -> answer(node, question, nowMillis));
+        .ifPresent(question -> answerImageQuery(node, question, nowMillis));
     beat.volumes()
         .filter(any -> dispatcher.isCurrent(node, session))
-        .ifPresent(outcomes -> store(node, outcomes, nowMillis));
+        .ifPresent(outcomes -> storeVolumeOutcomes(node, outcomes, nowMillis));
     return dispatcher.heartbeat(node, session, beat, feeds.sequence(node, nowMillis), nowMillis);
   }
 
@@ -273,8 +278,8 @@ public final class Leader {
   }
 
   /** A failure needs no retry: each heartbeat repeats the outcomes until they are stored. */
-  private void store(NodeId node, List<VolumeOutcome> outcomes, long nowMillis) {
-    if (VolumeOutcomes.hasNews(state(), node, outcomes) && storingOutcomes.add(node)) {
+  private void storeVolumeOutcomes(NodeId node, List<VolumeOutcome> outcomes, long nowMillis) {
+    if (VolumeOutcomes.changesState(state(), node, outcomes) && storingOutcomes.add(node)) {
       submitFor(
           node,
           WriteBudget.Cost.CHANGE,
@@ -285,9 +290,9 @@ public final class Leader {
   }
 
   /** A failed write needs no retry: the next question repeats the total of removed images. */
-  private void answer(NodeId node, ImageQuestion question, long nowMillis) {
+  private void answerImageQuery(NodeId node, ImageQuestion question, long nowMillis) {
     if (feeds.answer(node, question, state())
-        && ImageCleanup.isNews(state(), node, question.removed())) {
+        && ImageCleanup.needsWrite(state(), node, question.removed())) {
       submitFor(
           node,
           WriteBudget.Cost.CHANGE,
@@ -303,9 +308,9 @@ public final class Leader {
    * @param answer called first, with whether the session is current; if not, nothing is sent
    */
   public void stream(NodeId node, SessionId session, Stream stream, Consumer<Boolean> answer) {
-    boolean known = plane.isLeading() && dispatcher.isCurrent(node, session);
-    answer.accept(known);
-    if (known) {
+    boolean isCurrent = plane.isLeading() && dispatcher.isCurrent(node, session);
+    answer.accept(isCurrent);
+    if (isCurrent) {
       feeds.open(node, session, stream, plane.state());
     }
   }
@@ -314,8 +319,8 @@ public final class Leader {
     feeds.closeAll();
   }
 
-  public void probed(ProbeResult result) {
-    dispatcher.probeResult(result);
+  public void onProbeResult(ProbeResult result) {
+    dispatcher.onProbeResult(result);
   }
 
   // --- queries
@@ -330,8 +335,8 @@ public final class Leader {
   }
 
   /** Returns the live node statuses that differ from the stored ones. */
-  public SortedMap<NodeId, ShownStatus> shown() {
-    return plane.isLeading() ? dispatcher.shown(plane.state()) : new TreeMap<>();
+  public SortedMap<NodeId, ShownStatus> liveStatuses() {
+    return plane.isLeading() ? dispatcher.liveStatuses(plane.state()) : new TreeMap<>();
   }
 
   /** The highest epoch that an agent has reported to hold; 0 if none is ahead of this swarm. */

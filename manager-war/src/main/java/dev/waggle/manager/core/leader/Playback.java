@@ -41,8 +41,8 @@ final class Playback {
   /** Below an orchestrator's tasks per round, so the round after a full batch is never skipped. */
   private static final int FEW_CHANGES = 1_000;
 
-  private final Forecast.Surroundings around;
-  private final ClusterState first;
+  private final Forecast.Environment env;
+  private final ClusterState initial;
   private final VirtualContext context;
   private final ForecastTrace trace;
   private final IdealAgents agents;
@@ -53,32 +53,34 @@ final class Playback {
   private long lastRoundMillis;
   private boolean foundWork;
 
-  Playback(ClusterState first, Forecast.Surroundings around) {
-    this.around = around;
-    this.first = first;
-    this.state = first;
+  Playback(ClusterState initial, Forecast.Environment env) {
+    this.env = env;
+    this.initial = initial;
+    this.state = initial;
     context =
-        new VirtualContext(
-            around.now(), Math.max(around.now().clusterMillis(), first.clusterMillis()));
+        new VirtualContext(env.now(), Math.max(env.now().clusterMillis(), initial.clusterMillis()));
     lastRoundMillis = context.clusterMillis();
-    trace = new ForecastTrace(first, lastRoundMillis);
-    agents = new IdealAgents(this::answers);
+    trace = new ForecastTrace(initial, lastRoundMillis);
+    agents = new IdealAgents(this::isAvailable);
     deciders = newDeciders();
   }
 
   /** Returns whether the node takes tasks. Nodes added by a what-if always do. */
-  boolean answers(NodeId node) {
-    return first
+  boolean isAvailable(NodeId node) {
+    return initial
         .nodes()
         .get(node)
-        .map(known -> known.status().state() == NodeState.READY && around.takesTasks().test(node))
+        .map(known -> known.status().state() == NodeState.READY && env.takesTasks().test(node))
         .orElse(true);
   }
 
   private List<Decider> newDeciders() {
     return Stream.concat(
-            Stream.of(VolumeOutcomes.ideal(this::answers), DataSearch.assumed(this::answers)),
-            Deciders.ofTasks(new CronClock(false), new Allocator(), this::answers, any -> true)
+            Stream.of(
+                VolumeOutcomes.simulated(this::isAvailable),
+                DataSearch.simulated(this::isAvailable)),
+            Deciders.taskDeciders(
+                new CronClock(false), new Allocator(), this::isAvailable, any -> true)
                 .stream())
         .toList();
   }
@@ -93,40 +95,40 @@ final class Playback {
 
   /** Returns whether work was pending at the start, which would continue without the request. */
   boolean wasBusy() {
-    return foundWork || !trace.beganAtRest();
+    return foundWork || !trace.beganStable();
   }
 
   /** Applies the draft without running any decider, as in a swarm that has lost its quorum. */
-  void withoutLeader(Draft asked) {
-    trace.recordRequest(asked);
-    apply(asked);
+  void applyWithoutLeader(Draft request) {
+    trace.recordRequest(request);
+    apply(request);
   }
 
   /** Simulates the draft's effects, starting rounds until {@code share} of the budget is used. */
-  void play(Draft asked, double share) {
-    trace.recordRequest(asked);
+  void simulate(Draft request, double share) {
+    trace.recordRequest(request);
     warmUp();
     Optional<Ending> ending = Optional.empty();
-    if (!decide(asked.fork())) {
-      apply(asked);
+    if (!decide(request.fork())) {
+      apply(request);
       ending = Optional.of(Ending.OUT_OF_BUDGET);
     }
     for (int round = 1; ending.isEmpty(); round++) {
-      ending = step(round < MAX_ROUNDS && around.spent().getAsDouble() < share);
+      ending = step(round < MAX_ROUNDS && env.budgetUsed().getAsDouble() < share);
     }
     trace.end(ending.get(), context.clusterMillis());
   }
 
   /** Simulates these services without any request, as the baseline. */
-  void playOnly(Set<ServiceId> services) {
-    Draft draft = new Draft(first);
+  void simulateBaseline(Set<ServiceId> services) {
+    Draft draft = new Draft(initial);
     for (ServiceId id : services) {
       if (trace.track(id)) {
         draft.markDirty(id);
-        bringIntoPlay(id);
+        unfreeze(id);
       }
     }
-    play(draft, 1);
+    simulate(draft, 1);
   }
 
   /**
@@ -134,10 +136,10 @@ final class Playback {
    * of nodes and waiting tasks, as the leader's are filled.
    */
   private void warmUp() {
-    Draft idle = new Draft(first);
-    for (Task task : first.unassignedTasks()) {
-      if (Allocator.holdsBack(task) || Scheduler.isHeld(task)) {
-        idle.markDirty(unchanged(task));
+    Draft idle = new Draft(initial);
+    for (Task task : initial.unassignedTasks()) {
+      if (Allocator.awaitsAllocation(task) || Scheduler.isHeld(task)) {
+        idle.markDirty(touchEvent(task));
       }
     }
     deciders.forEach(decider -> decider.decide(idle, context));
@@ -145,25 +147,25 @@ final class Playback {
       foundWork = true;
       deciders = newDeciders(); // their caches hold changes that were never applied
     }
-    for (Task task : first.tasks()) {
+    for (Task task : initial.tasks()) {
       if (IdealAgents.isStopping(task)) {
-        agents.assigned(first, task, context.clusterMillis());
+        agents.onAssigned(initial, task, context.clusterMillis());
       }
     }
     foundWork |= nextMillis() != Long.MAX_VALUE;
   }
 
   /** Runs a round at the time of the next event, or returns why the simulation ends. */
-  private Optional<Ending> step(boolean mayGoOn) {
+  private Optional<Ending> step(boolean hasBudget) {
     long next = nextMillis();
     if (next == Long.MAX_VALUE && events.isEmpty()) {
       return Optional.of(Ending.SETTLED);
     }
-    if (next == Long.MAX_VALUE || !mayWait()) {
+    if (next == Long.MAX_VALUE || !canSkipRecheck()) {
       next = context.clusterMillis();
     }
-    if (!mayGoOn) {
-      return Optional.of(trace.cutShort());
+    if (!hasBudget) {
+      return Optional.of(trace.endingAtBudget());
     }
     context.advanceTo(next);
     if (agents.nextMillis() <= next) {
@@ -174,14 +176,14 @@ final class Playback {
         return Optional.of(Ending.REPEATING);
       }
     }
-    return decide(new Draft(state)) ? Optional.empty() : Optional.of(trace.cutShort());
+    return decide(new Draft(state)) ? Optional.empty() : Optional.of(trace.endingAtBudget());
   }
 
   /**
    * Whether to skip the round in which the leader rechecks its own changes. That round would do
    * nothing after a few task assignments or stops, and the next round sees them anyway.
    */
-  private boolean mayWait() {
+  private boolean canSkipRecheck() {
     return events.size() < FEW_CHANGES
         && events.stream()
             .allMatch(event -> event.after().filter(after -> !needsRound(after)).isPresent());
@@ -207,10 +209,10 @@ final class Playback {
   private boolean decide(Draft draft) {
     events.forEach(draft::markDirty);
     events.clear();
-    deadlines.mark(draft, lastRoundMillis, context.clusterMillis());
+    deadlines.markDue(draft, lastRoundMillis, context.clusterMillis());
     lastRoundMillis = context.clusterMillis();
     for (Decider decider : deciders) {
-      if (around.spent().getAsDouble() >= 1) {
+      if (env.budgetUsed().getAsDouble() >= 1) {
         return false;
       }
       decider.decide(draft, context);
@@ -228,34 +230,37 @@ final class Playback {
     Applied entry =
         StateReducer.apply(state, state.appliedIndex() + 1, term, draft.toTransaction(term, now));
     state = entry.state();
-    trace.observe(entry, now).forEach(this::bringIntoPlay);
+    trace.observe(entry, now).forEach(this::unfreeze);
     for (ClusterEvent event : entry.events()) {
       StoredObject object = event.after().or(event::before).orElseThrow();
       if (!(object instanceof Task task)) {
         events.add(event);
         // Skip node deadlines: orphaning a lost node's tasks a day later is not part of a plan.
-        deadlines.applied(object instanceof Service ? List.of(event) : List.of());
+        deadlines.onApplied(object instanceof Service ? List.of(event) : List.of());
       } else if (task.serviceId().filter(trace::isTracked).isPresent()) {
         events.add(event);
-        deadlines.applied(List.of(event));
-        event.after().ifPresent(exists -> agents.assigned(state, task, now));
+        deadlines.onApplied(List.of(event));
+        event.after().ifPresent(exists -> agents.onAssigned(state, task, now));
       }
     }
   }
 
   /** Resumes the pending work of a service that was frozen. */
-  private void bringIntoPlay(ServiceId service) {
-    state.services().get(service).ifPresent(found -> deadlines.applied(List.of(unchanged(found))));
+  private void unfreeze(ServiceId service) {
+    state
+        .services()
+        .get(service)
+        .ifPresent(found -> deadlines.onApplied(List.of(touchEvent(found))));
     for (Task task : state.tasksOf(service)) {
-      agents.assigned(state, task, context.clusterMillis());
+      agents.onAssigned(state, task, context.clusterMillis());
       if (task.desiredState() == TaskState.READY) {
-        deadlines.applied(List.of(unchanged(task)));
-        events.add(unchanged(task)); // its deadline may have passed while the service stood still
+        deadlines.onApplied(List.of(touchEvent(task)));
+        events.add(touchEvent(task)); // its deadline may have passed while the service stood still
       }
     }
   }
 
-  private static ClusterEvent unchanged(StoredObject object) {
+  private static ClusterEvent touchEvent(StoredObject object) {
     return new ClusterEvent(
         0, ObjectRef.of(object), Optional.of(object), Optional.of(object), Optional.empty());
   }

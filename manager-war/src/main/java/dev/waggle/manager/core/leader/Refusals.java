@@ -26,7 +26,7 @@ final class Refusals {
         "more than " + limit + " requests are waiting for the leader; try again in a moment");
   }
 
-  static Rejection full(long limit) {
+  static Rejection outOfMemory(long limit) {
     return new Rejection.ByStore(
         StoreCode.RESOURCE_EXHAUSTED,
         "the managers have memory for "
@@ -43,7 +43,7 @@ final class Refusals {
             + ", then try again");
   }
 
-  static Rejection broken(RuntimeException fault) {
+  static Rejection internalError(RuntimeException fault) {
     return new Rejection.ByStore(StoreCode.INTERNAL, fault.toString());
   }
 }

@@ -37,38 +37,38 @@ final class Round {
    *
    * @param fullDisks see {@link Capacity}
    */
-  void take(CommandQueue queue, List<NodeId> fullDisks) {
+  void runCommands(CommandQueue queue, List<NodeId> fullDisks) {
     Capacity capacity = new Capacity(limits.maxObjects(), fullDisks, sizes);
     long bytes = 0;
     while (!queue.isEmpty() && decided.size() < limits.commandsPerRound()) {
       WaitingCommand<?> next = queue.first();
       Draft attempt = next.decide(draft, context, capacity);
-      long grown = sizes.of(attempt.unorderedChanges());
-      boolean tooLarge = grown > limits.entryLimitBytes();
+      long newBytes = sizes.of(attempt.unorderedChanges());
+      boolean tooLarge = newBytes > limits.entryLimitBytes();
       if (bytes > 0 && (tooLarge || bytes >= limits.entryTargetBytes())) {
         return; // the command stays queued for a later round
       }
       queue.removeFirst();
       decided.add(next);
       if (tooLarge) {
-        next.refuse(Refusals.TOO_LARGE);
+        next.overrideVerdict(Refusals.TOO_LARGE);
       } else {
         draft = attempt;
-        bytes = grown;
+        bytes = newBytes;
       }
     }
   }
 
   /** Runs the deciders. Returns no transaction if nothing changed and no client waits. */
-  List<Transaction> decide(List<Decider> deciders, long term) {
-    Set<ObjectRef> commanded = new LinkedHashSet<>();
-    draft.unorderedChanges().forEach(change -> commanded.add(change.ref()));
+  List<Transaction> runDeciders(List<Decider> deciders, long term) {
+    Set<ObjectRef> commandRefs = new LinkedHashSet<>();
+    draft.unorderedChanges().forEach(change -> commandRefs.add(change.ref()));
     deciders.forEach(decider -> decider.decide(draft, context));
     if (draft.isUnchanged() && decided.isEmpty()) {
       return List.of();
     }
     Transaction whole = draft.toTransaction(term, context.clusterMillis());
-    return cut(whole.withDecidedAt(context.wallClock()), commanded);
+    return split(whole.withDecidedAt(context.wallClock()), commandRefs);
   }
 
   Draft draft() {
@@ -82,19 +82,19 @@ final class Round {
 
   // If a client waits, even an empty transaction is proposed. A refusal is valid only if the state
   // was current, so a majority must confirm that this leader was not deposed.
-  private List<Transaction> cut(Transaction whole, Set<ObjectRef> commanded) {
+  private List<Transaction> split(Transaction whole, Set<ObjectRef> commandRefs) {
     List<Change> first = new ArrayList<>();
     List<Change> rest = new ArrayList<>();
     whole
         .changes()
-        .forEach(change -> (commanded.contains(change.ref()) ? first : rest).add(change));
+        .forEach(change -> (commandRefs.contains(change.ref()) ? first : rest).add(change));
     long bytes = sizes.of(first);
     List<Transaction> parts = new ArrayList<>();
     List<Change> part = first;
     for (Change change : rest) {
       // Keep nodes in the commands' entry: no later round could recompute their volume pins.
       boolean goesWithCommands =
-          parts.isEmpty() && !commanded.isEmpty() && change.ref().kind() == ObjectKind.NODE;
+          parts.isEmpty() && !commandRefs.isEmpty() && change.ref().kind() == ObjectKind.NODE;
       long max = goesWithCommands ? limits.entryLimitBytes() : limits.entryTargetBytes();
       if (bytes > 0 && bytes + sizes.of(change) > max) {
         parts.add(partOf(whole, part, parts.isEmpty()));

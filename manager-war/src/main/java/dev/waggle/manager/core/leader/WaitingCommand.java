@@ -34,7 +34,7 @@ final class WaitingCommand<R> {
   Draft decide(Draft draft, DecisionContext context, Capacity capacity) {
     Optional<AnsweredRequest> before = forwarded.flatMap(request -> draft.answered(request.id()));
     if (before.isPresent()) {
-      verdict = Optional.of(again(before.get()));
+      verdict = Optional.of(replay(before.get()));
       return draft;
     }
     Draft attempt = draft.fork();
@@ -45,13 +45,17 @@ final class WaitingCommand<R> {
     verdict = Optional.of(decided);
     if (decided instanceof Verdict.Accepted<R> accepted) {
       String result = String.valueOf(accepted.result());
-      forwarded.ifPresent(r -> attempt.answer(new AnsweredRequest(r.id(), Optional.of(result))));
+      forwarded.ifPresent(
+          r -> attempt.recordAnswer(new AnsweredRequest(r.id(), Optional.of(result))));
       return attempt;
     }
-    return forwarded.filter(ForwardedRequest::repeated).map(r -> closed(draft, r)).orElse(draft);
+    return forwarded
+        .filter(ForwardedRequest::repeated)
+        .map(r -> withRefusal(draft, r))
+        .orElse(draft);
   }
 
-  private Verdict<R> again(AnsweredRequest before) {
+  private Verdict<R> replay(AnsweredRequest before) {
     return before
         .result()
         .map(
@@ -64,10 +68,10 @@ final class WaitingCommand<R> {
   }
 
   // Record the refusal: the first attempt may still arrive, and must not be applied then.
-  private static Draft closed(Draft draft, ForwardedRequest refused) {
-    Draft closed = draft.fork();
-    closed.answer(new AnsweredRequest(refused.id(), Optional.empty()));
-    return closed;
+  private static Draft withRefusal(Draft draft, ForwardedRequest refused) {
+    Draft forked = draft.fork();
+    forked.recordAnswer(new AnsweredRequest(refused.id(), Optional.empty()));
+    return forked;
   }
 
   // A command that throws must not bring down this leader, nor the next one on a retry.
@@ -75,12 +79,12 @@ final class WaitingCommand<R> {
     try {
       return command.decide(attempt, context);
     } catch (RuntimeException fault) {
-      return Verdict.refused(Refusals.broken(fault));
+      return Verdict.refused(Refusals.internalError(fault));
     }
   }
 
   /** Replaces the verdict, for a command whose effects do not fit into a log entry. */
-  void refuse(Rejection rejection) {
+  void overrideVerdict(Rejection rejection) {
     verdict = Optional.of(Verdict.refused(rejection));
   }
 
@@ -93,19 +97,19 @@ final class WaitingCommand<R> {
   }
 
   /** Delivers the verdict, once the round is committed and applied. */
-  void settle() {
-    give(verdict.orElseThrow(() -> new AssertionError("settled before it was decided")));
+  void complete() {
+    deliver(verdict.orElseThrow(() -> new AssertionError("settled before it was decided")));
   }
 
   /** Delivers a rejection, unless the command has already been answered. */
-  void giveUp(Rejection rejection) {
-    give(Verdict.refused(rejection));
+  void reject(Rejection rejection) {
+    deliver(Verdict.refused(rejection));
   }
 
-  private void give(Verdict<R> last) {
+  private void deliver(Verdict<R> outcome) {
     if (!answered) {
       answered = true;
-      answer.accept(last);
+      answer.accept(outcome);
     }
   }
 }

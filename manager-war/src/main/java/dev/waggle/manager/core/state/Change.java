@@ -54,8 +54,8 @@ public sealed interface Change {
   }
 
   /** The {@link #priorVersion} of a change decided on this object. */
-  static long versionOf(Optional<StoredObject> seen) {
-    return seen.map(object -> object.version().index()).orElse(0L);
+  static long versionOf(Optional<StoredObject> stored) {
+    return stored.map(object -> object.version().index()).orElse(0L);
   }
 
   private static void requireVersion(long version) {

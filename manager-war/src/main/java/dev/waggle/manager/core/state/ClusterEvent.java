@@ -20,7 +20,7 @@ public record ClusterEvent(
     Optional<StoredObject> after,
     Optional<String> by) {
   /** Returns whether a user or node requested the change, not a decider or a policy. */
-  public boolean isAsked() {
-    return by.filter(who -> !Label.isKey(who)).isPresent();
+  public boolean isRequested() {
+    return by.filter(author -> !Label.isKey(author)).isPresent();
   }
 }

@@ -37,10 +37,10 @@ public final class ClusterState {
    * The bytes of secrets and configs that count as one object. They are in memory up to five times:
    * in the state, the log, and a snapshot in transit.
    */
-  private static final long PAYLOAD_OF_OBJECT = 1_024;
+  private static final long BYTES_PER_OBJECT = 1_024;
 
   /** The spec characters that count as one object. A spec is stored up to three times. */
-  private static final long TEXT_OF_OBJECT = 512;
+  private static final long CHARS_PER_OBJECT = 512;
 
   final Position position;
   final RecentRequests requests;
@@ -352,39 +352,39 @@ public final class ClusterState {
   }
 
   /** Counts user-created objects and existing tasks. A large object counts as several. */
-  public long objectsHeld() {
-    return objectsMade() + tasks().size();
+  public long objectCount() {
+    return userObjects() + tasks().size();
   }
 
   /** Counts user-created objects and the desired tasks of replicated services and jobs. */
-  public long objectsWanted() {
-    return objectsMade() + serviceIndexes.wantedTasks();
+  public long desiredObjects() {
+    return userObjects() + serviceIndexes.wantedTasks();
   }
 
   /** Counts the tasks' network attachments. Each is a copy as large as an object. */
-  public long attachmentsHeld() {
+  public long attachmentCount() {
     return taskIndexes.attachments();
   }
 
   /** Returns the weight of one task, in objects, for each global service or job. */
   public Table<ServiceId, Long> globalWeights() {
-    return serviceIndexes.onNodes();
+    return serviceIndexes.globalWeights();
   }
 
-  /** The tasks' share of {@link #objectsWanted}. */
-  public long replicasWanted() {
+  /** The tasks' share of {@link #desiredObjects}. */
+  public long desiredTasks() {
     return serviceIndexes.wantedTasks();
   }
 
-  private long objectsMade() {
+  private long userObjects() {
     return (long) services().size()
         + networks().size()
         + secrets().size()
         + configs().size()
         + volumes().size()
-        + Math.max(0, payloadBytes() / PAYLOAD_OF_OBJECT - secrets().size() - configs().size())
-        + revisionBytes() / PAYLOAD_OF_OBJECT
-        + serviceIndexes.longText() / TEXT_OF_OBJECT;
+        + Math.max(0, payloadBytes() / BYTES_PER_OBJECT - secrets().size() - configs().size())
+        + revisionBytes() / BYTES_PER_OBJECT
+        + serviceIndexes.excessText() / CHARS_PER_OBJECT;
   }
 
   private List<Service> services(Stream<ServiceId> ids) {
@@ -414,7 +414,7 @@ public final class ClusterState {
   public static ClusterState of(Snapshot snapshot) {
     StateBuilder b = new StateBuilder();
     b.position = new Position(snapshot.index(), snapshot.term(), snapshot.clusterMillis());
-    b.answer(snapshot.answered());
+    b.recordAnswers(snapshot.answered());
     SharedNetworks networks = new SharedNetworks();
     snapshot
         .objects()

@@ -43,8 +43,8 @@ public final class Draft {
   /** The events since the last round. All forks share this list. */
   private final List<ClusterEvent> events;
 
-  private boolean everything;
-  private boolean hurried;
+  private boolean fullCheck;
+  private boolean backlogged;
   private Optional<String> actor = Optional.empty();
   private Optional<String> policy = Optional.empty();
 
@@ -109,11 +109,11 @@ public final class Draft {
     next.change(before, Optional.of(after));
     changes.compute(
         ObjectRef.of(after),
-        (ref, known) -> {
-          Optional<Change> earlier = Optional.ofNullable(known);
+        (ref, existing) -> {
+          Optional<Change> earlier = Optional.ofNullable(existing);
           long version =
               earlier.map(Change::priorVersion).orElseGet(() -> Change.versionOf(before));
-          return new Change.Put(after, version, by(earlier));
+          return new Change.Put(after, version, author(earlier));
         });
   }
 
@@ -127,7 +127,7 @@ public final class Draft {
     if (base.find(ref).isPresent()) {
       Optional<Change> earlier = Optional.ofNullable(changes.get(ref));
       changes.put(
-          ref, new Change.Remove(ref.kind(), ref.key(), committedVersion(ref), by(earlier)));
+          ref, new Change.Remove(ref.kind(), ref.key(), committedVersion(ref), author(earlier)));
     } else {
       changes.remove(ref);
     }
@@ -140,9 +140,9 @@ public final class Draft {
     remove(ObjectRef.of(object));
   }
 
-  /** Runs a decision, and attributes its changes to {@code who}. */
-  public <T> T onBehalfOf(String who, Supplier<T> decision) {
-    actor = Optional.of(who);
+  /** Runs a decision, and attributes its changes to {@code caller}. */
+  public <T> T onBehalfOf(String caller, Supplier<T> decision) {
+    actor = Optional.of(caller);
     try {
       return decision.get();
     } finally {
@@ -165,7 +165,7 @@ public final class Draft {
   }
 
   // If a decider amends an object that a caller changed in this round, the caller stays the author.
-  private Optional<String> by(Optional<Change> earlier) {
+  private Optional<String> author(Optional<Change> earlier) {
     return actor
         .filter(any -> policy.isEmpty())
         .or(() -> earlier.flatMap(Change::by))
@@ -201,7 +201,7 @@ public final class Draft {
   }
 
   /** Records where a deploy found the service's data, for this round's new tasks. */
-  public void markSearched(ServiceId service, DataHint hint) {
+  public void setDataHint(ServiceId service, DataHint hint) {
     dataHints.put(service, hint);
   }
 
@@ -225,21 +225,21 @@ public final class Draft {
   }
 
   /** Marks all services and nodes, for when it is unknown what has changed. */
-  public void markEverything() {
-    everything = true;
+  public void requestFullCheck() {
+    fullCheck = true;
     working.services().keys().forEach(this::markDirty);
     working.servicesWithTasks().forEach(this::markDirty);
     working.nodes().keys().forEach(this::markDirty);
   }
 
   /** Whether a service or a node must be checked in this round. */
-  public boolean concernsDeciders() {
+  public boolean hasDirtyObjects() {
     return !marks.services.isEmpty() || !marks.dirtyNodes.isEmpty();
   }
 
   /** Whether deciders must check all objects, because the list of events is incomplete. */
-  public boolean isAboutEverything() {
-    return everything;
+  public boolean isFullCheck() {
+    return fullCheck;
   }
 
   private void touch(Optional<StoredObject> before, Optional<StoredObject> after) {
@@ -248,16 +248,16 @@ public final class Draft {
   }
 
   /** Asks the deciders to keep this round short, because commands wait for the next. */
-  public void hurry() {
-    hurried = true;
+  public void markBacklogged() {
+    backlogged = true;
   }
 
-  public boolean isHurried() {
-    return hurried;
+  public boolean isBacklogged() {
+    return backlogged;
   }
 
-  public boolean isWhollyDirty(ServiceId service) {
-    return marks.wholeServices.contains(service);
+  public boolean allSlotsDirty(ServiceId service) {
+    return marks.fullyDirty.contains(service);
   }
 
   /** The tasks whose slots must be checked, as they were before and after each change. */
@@ -266,8 +266,8 @@ public final class Draft {
   }
 
   /** Returns the tasks in the service's dirty slots, cached until the service is marked again. */
-  public List<Task> inDirtySlots(ServiceId service, Supplier<List<Task>> read) {
-    return marks.read.computeIfAbsent(service, id -> read.get());
+  public List<Task> inDirtySlots(ServiceId service, Supplier<List<Task>> loader) {
+    return marks.taskCache.computeIfAbsent(service, id -> loader.get());
   }
 
   /** Ids of services that changed since the last round or in this one, also removed ones. */
@@ -305,18 +305,18 @@ public final class Draft {
         .map(ObjectRef::key);
   }
 
-  /** What was applied since the last round, unless the draft {@link #isAboutEverything}. */
+  /** What was applied since the last round, unless the draft {@link #isFullCheck}. */
   public List<ClusterEvent> events() {
     return Collections.unmodifiableList(events);
   }
 
   /** Returns whether the object differs from its committed version. */
-  public boolean changes(StoredObject object) {
+  public boolean hasChanged(StoredObject object) {
     return !base.find(ObjectRef.of(object)).equals(Optional.of(object));
   }
 
   /** Remember a forwarded request together with its effects. */
-  public void answer(AnsweredRequest request) {
+  public void recordAnswer(AnsweredRequest request) {
     answered.add(request);
   }
 
@@ -338,8 +338,8 @@ public final class Draft {
             new ArrayList<>(answered),
             marks.copy(),
             events);
-    copy.everything = everything;
-    copy.hurried = hurried;
+    copy.fullCheck = fullCheck;
+    copy.backlogged = backlogged;
     copy.writtenServices.addAll(writtenServices);
     copy.dataHints.putAll(dataHints);
     return copy;

@@ -32,8 +32,8 @@ public record Holding(String space, long number) {
   /** The space of the machines' own addresses: a network may lie on their subnet. */
   public static final String MACHINES = "machines";
 
-  public static final String OF_STANDALONE = "/guests";
-  private static final int LENGTHS = 64;
+  public static final String STANDALONE_SUFFIX = "/guests";
+  private static final int PREFIX_LENGTHS = 64;
 
   /** The space of the addresses of tasks, services, nodes and leases. */
   public static String addresses(NetworkId network) {
@@ -47,7 +47,7 @@ public record Holding(String space, long number) {
 
   /** The space of standalone containers' addresses, which engines and users choose. */
   public static String standalone(NetworkId network) {
-    return addresses(network) + OF_STANDALONE;
+    return addresses(network) + STANDALONE_SUFFIX;
   }
 
   public static String ports(PortProtocol protocol) {
@@ -56,7 +56,7 @@ public record Holding(String space, long number) {
 
   /** Subnets are numbered in the order of their first addresses. */
   public static Holding subnet(Subnet subnet) {
-    return new Holding(SUBNETS, subnet.first() * LENGTHS + subnet.length());
+    return new Holding(SUBNETS, subnet.first() * PREFIX_LENGTHS + subnet.length());
   }
 
   /** Returns the holding for a node's share of a network: a single address or a slice. */
@@ -65,7 +65,7 @@ public record Holding(String space, long number) {
   }
 
   static Subnet subnetOf(long number) {
-    return new Subnet(number / LENGTHS, (int) (number % LENGTHS));
+    return new Subnet(number / PREFIX_LENGTHS, (int) (number % PREFIX_LENGTHS));
   }
 
   /**
@@ -82,7 +82,7 @@ public record Holding(String space, long number) {
     } else if (object instanceof Service service) {
       add(service.endpoint(), held);
     } else if (object instanceof Node node) {
-      node.bookkeeping().network().ifPresent(part -> add(part, held));
+      node.bookkeeping().network().ifPresent(nodeNet -> add(nodeNet, held));
     } else if (object instanceof Network network) {
       Overlay.of(network).ifPresent(overlay -> held.add(subnet(overlay.subnet())));
       Overlay.vniOf(network).ifPresent(vni -> held.add(new Holding(VNIS, vni)));
@@ -101,16 +101,17 @@ public record Holding(String space, long number) {
     }
   }
 
-  private static void add(NodeNetwork part, List<Holding> held) {
-    if (part.number() != 0) {
-      held.add(new Holding(NODE_NUMBERS, part.number()));
+  private static void add(NodeNetwork nodeNet, List<Holding> held) {
+    if (nodeNet.number() != 0) {
+      held.add(new Holding(NODE_NUMBERS, nodeNet.number()));
     }
-    part.shares().forEach((id, cidr) -> held.add(share(new NetworkId(id), Subnet.of(cidr))));
-    part.leases().forEach(lease -> held.add(address(lease.network(), lease.ip())));
-    Stream.concat(Stream.of(part.reported().address()), part.reported().otherAddresses().stream())
+    nodeNet.shares().forEach((id, cidr) -> held.add(share(new NetworkId(id), Subnet.of(cidr))));
+    nodeNet.leases().forEach(lease -> held.add(address(lease.network(), lease.ip())));
+    Stream.concat(
+            Stream.of(nodeNet.reported().address()), nodeNet.reported().otherAddresses().stream())
         .flatMapToLong(address -> Ipv4.parse(address).stream())
         .forEach(address -> held.add(new Holding(MACHINES, address)));
-    part.reported().guests().stream()
+    nodeNet.reported().guests().stream()
         .flatMap(container -> container.addresses().stream())
         .forEach(at -> held.add(new Holding(standalone(at.network()), Ipv4.number(at.ip()))));
   }
@@ -120,11 +121,11 @@ public record Holding(String space, long number) {
   }
 
   /** Returns whether a change leaves the object's holdings unchanged, without listing them. */
-  public static boolean isUntouched(Optional<StoredObject> before, Optional<StoredObject> after) {
-    return before.flatMap(Holding::source).equals(after.flatMap(Holding::source));
+  public static boolean isUnchanged(Optional<StoredObject> before, Optional<StoredObject> after) {
+    return before.flatMap(Holding::allocatedPart).equals(after.flatMap(Holding::allocatedPart));
   }
 
-  private static Optional<?> source(StoredObject object) {
+  private static Optional<?> allocatedPart(StoredObject object) {
     if (object instanceof Task task) {
       return task.networksAttachments();
     } else if (object instanceof Service service) {

@@ -25,50 +25,52 @@ public final class Holdings {
 
   private final Index<NetworkId, TaskId> tasks;
   private final Table<NetworkId, Network> ingress;
-  private final Table<NetworkId, Overlay> everywhere;
+  private final Table<NetworkId, Overlay> onAllNodes;
 
   private Holdings(
       Table<String, TreePMap<Long, Integer>> counts,
       Index<NetworkId, TaskId> tasks,
       Table<NetworkId, Network> ingress,
-      Table<NetworkId, Overlay> everywhere) {
+      Table<NetworkId, Overlay> onAllNodes) {
     this.counts = counts;
     this.tasks = tasks;
     this.ingress = ingress;
-    this.everywhere = everywhere;
+    this.onAllNodes = onAllNodes;
   }
 
-  Holdings moved(StoredObject either, Optional<StoredObject> before, Optional<StoredObject> after) {
-    if (Holding.isUntouched(before, after)) {
+  Holdings updated(
+      StoredObject object, Optional<StoredObject> before, Optional<StoredObject> after) {
+    if (Holding.isUnchanged(before, after)) {
       return this;
     }
-    Table<String, TreePMap<Long, Integer>> next = counted(counted(counts, before, -1), after, 1);
-    if (either instanceof Network network) {
-      Optional<Network> now = after.map(Network.class::cast);
+    Table<String, TreePMap<Long, Integer>> next = adjust(adjust(counts, before, -1), after, 1);
+    if (object instanceof Network network) {
+      Optional<Network> current = after.map(Network.class::cast);
       return new Holdings(
           next,
           tasks,
-          ingress.changed(network.id(), now.filter(n -> n.spec().isIngress())),
-          everywhere.changed(
+          ingress.changed(network.id(), current.filter(n -> n.spec().isIngress())),
+          onAllNodes.changed(
               network.id(),
-              now.filter(n -> n.spec().isIngress() || n.spec().isAttachable())
+              current
+                  .filter(n -> n.spec().isIngress() || n.spec().isAttachable())
                   .flatMap(Overlay::of)));
     }
     return new Holdings(
         next,
-        either instanceof Task task
+        object instanceof Task task
             ? tasks.movedAll(task.id(), networks(before), networks(after))
             : tasks,
         ingress,
-        everywhere);
+        onAllNodes);
   }
 
-  private static Table<String, TreePMap<Long, Integer>> counted(
-      Table<String, TreePMap<Long, Integer>> counts, Optional<StoredObject> holder, int more) {
+  private static Table<String, TreePMap<Long, Integer>> adjust(
+      Table<String, TreePMap<Long, Integer>> counts, Optional<StoredObject> holder, int delta) {
     Table<String, TreePMap<Long, Integer>> next = counts;
     for (Holding held : holder.map(Holding::of).orElse(List.of())) {
       TreePMap<Long, Integer> space = next.get(held.space()).orElseGet(TreePMap::empty);
-      int count = space.getOrDefault(held.number(), 0) + more;
+      int count = space.getOrDefault(held.number(), 0) + delta;
       space = count == 0 ? space.minus(held.number()) : space.plus(held.number(), count);
       next = space.isEmpty() ? next.without(held.space()) : next.with(held.space(), space);
     }
@@ -104,7 +106,7 @@ public final class Holdings {
 
   /** Returns whether a standalone container also uses this address. */
   public boolean isHeldByStandalone(Holding held) {
-    return isHeld(held.space() + Holding.OF_STANDALONE, held.number());
+    return isHeld(held.space() + Holding.STANDALONE_SUFFIX, held.number());
   }
 
   /** The highest number that is held in the space, up to {@code max}. */
@@ -142,18 +144,18 @@ public final class Holdings {
 
   /** Returns the ingress networks that have a subnet. */
   public List<Overlay> ingressOverlays() {
-    return ingressNetworks().flatMap(network -> everywhere.get(network.id()).stream()).toList();
+    return ingressNetworks().flatMap(network -> onAllNodes.get(network.id()).stream()).toList();
   }
 
   /** Returns the node's address on an ingress network. */
-  public Optional<Subnet> ingressShare(NodeNetwork part) {
+  public Optional<Subnet> ingressShare(NodeNetwork nodeNet) {
     return ingressOverlays().stream()
-        .flatMap(one -> part.shareOf(one.id()).filter(one.subnet()::overlaps).stream())
+        .flatMap(one -> nodeNet.shareOf(one.id()).filter(one.subnet()::overlaps).stream())
         .findFirst();
   }
 
   /** The networks that every node has: ingress and the attachable ones. */
-  public Table<NetworkId, Overlay> everywhere() {
-    return everywhere;
+  public Table<NetworkId, Overlay> onAllNodes() {
+    return onAllNodes;
   }
 }

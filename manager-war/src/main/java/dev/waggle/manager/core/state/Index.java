@@ -68,7 +68,7 @@ final class Index<K extends Comparable<K>, M extends Comparable<M>> {
   }
 
   private Index<K, M> without(K key, M member) {
-    TreePSet<Key<M>> left = members(key).minus(Key.of(member));
-    return new Index<>(left.isEmpty() ? sets.without(key) : sets.with(key, left));
+    TreePSet<Key<M>> rest = members(key).minus(Key.of(member));
+    return new Index<>(rest.isEmpty() ? sets.without(key) : sets.with(key, rest));
   }
 }

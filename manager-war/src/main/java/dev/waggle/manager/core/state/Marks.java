@@ -19,17 +19,17 @@ final class Marks {
   /** For each dirty service, its tasks as they were when they marked their slots. */
   final Map<ServiceId, PStack<Task>> services = new HashMap<>();
 
-  final Set<ServiceId> wholeServices = new HashSet<>();
+  final Set<ServiceId> fullyDirty = new HashSet<>();
   final Set<NodeId> dirtyNodes = new HashSet<>();
   final Set<NodeId> changedNodes = new HashSet<>();
 
   /** Caches the tasks in a service's dirty slots for all deciders, until its next mark. */
-  final Map<ServiceId, List<Task>> read = new HashMap<>();
+  final Map<ServiceId, List<Task>> taskCache = new HashMap<>();
 
   Marks copy() {
     Marks copy = new Marks();
     copy.services.putAll(services);
-    copy.wholeServices.addAll(wholeServices);
+    copy.fullyDirty.addAll(fullyDirty);
     copy.dirtyNodes.addAll(dirtyNodes);
     copy.changedNodes.addAll(changedNodes);
     return copy;
@@ -37,8 +37,8 @@ final class Marks {
 
   void add(ServiceId service) {
     services.putIfAbsent(service, ConsPStack.empty());
-    wholeServices.add(service);
-    read.remove(service);
+    fullyDirty.add(service);
+    taskCache.remove(service);
   }
 
   void add(NodeId node) {
@@ -49,7 +49,7 @@ final class Marks {
   void add(StoredObject object) {
     if (object instanceof Task task) {
       task.serviceId().ifPresent(id -> services.put(id, tasksOf(id).plus(task)));
-      task.serviceId().ifPresent(read::remove);
+      task.serviceId().ifPresent(taskCache::remove);
       task.nodeId().ifPresent(dirtyNodes::add);
     } else if (object instanceof Service service) {
       add(service.id());

@@ -96,8 +96,8 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
 
   /** Returns whether the CIDR address belongs to one of the network's current subnets. */
   public boolean has(String cidr) {
-    Subnet named = Subnet.of(cidr);
-    return named.equals(subnetOf(named.first()));
+    Subnet parsed = Subnet.of(cidr);
+    return parsed.equals(subnetOf(parsed.first()));
   }
 
   private Subnet subnetOf(long address) {
@@ -111,7 +111,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
   }
 
   /** Returns the error for a node whose host network overlaps the subnet. */
-  public String clash() {
+  public String overlapMessage() {
     return "network " + network.name() + ": " + subnet + " is this node's own network";
   }
 }

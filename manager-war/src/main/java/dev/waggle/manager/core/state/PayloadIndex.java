@@ -21,7 +21,7 @@ record PayloadIndex<I extends Comparable<I>>(
     return new PayloadIndex<I>(Index.empty(), Index.empty(), Index.empty(), 0);
   }
 
-  PayloadIndex<I> moved(
+  PayloadIndex<I> updated(
       I id,
       Optional<? extends PayloadObject<?>> before,
       Optional<? extends PayloadObject<?>> after) {

@@ -7,7 +7,7 @@ import dev.waggle.model.spec.PayloadSpec;
 /** The size of a secret or config, as it counts against the limit for all of them. */
 public final class PayloadSize {
   /** The overhead for id, timestamps and so on, so that empty objects count, too. */
-  private static final long OBJECT = 256;
+  private static final long OVERHEAD = 256;
 
   private PayloadSize() {}
 
@@ -17,6 +17,6 @@ public final class PayloadSize {
         spec.labelsOrEmpty().entrySet().stream()
             .mapToLong(label -> (long) label.getKey().length() + label.getValue().length())
             .sum();
-    return OBJECT + object.name().length() + labels + spec.data().map(Payload::size).orElse(0);
+    return OVERHEAD + object.name().length() + labels + spec.data().map(Payload::size).orElse(0);
   }
 }

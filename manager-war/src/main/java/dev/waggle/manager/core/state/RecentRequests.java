@@ -22,21 +22,21 @@ record RecentRequests(
     return List.copyOf(order.values());
   }
 
-  RecentRequests with(List<AnsweredRequest> more) {
+  RecentRequests with(List<AnsweredRequest> requests) {
     RecentRequests next = this;
-    for (AnsweredRequest one : more) {
-      next = next.with(one);
+    for (AnsweredRequest request : requests) {
+      next = next.with(request);
     }
     return next;
   }
 
-  private RecentRequests with(AnsweredRequest one) {
-    if (byId.containsKey(one.requestId())) {
+  private RecentRequests with(AnsweredRequest request) {
+    if (byId.containsKey(request.requestId())) {
       return this;
     }
     long number = order.isEmpty() ? 0 : order.lastKey() + 1;
     RecentRequests grown =
-        new RecentRequests(order.plus(number, one), byId.plus(one.requestId(), one));
+        new RecentRequests(order.plus(number, request), byId.plus(request.requestId(), request));
     return order.size() < LIMIT ? grown : grown.withoutOldest();
   }
 

@@ -36,23 +36,23 @@ public final class Releases {
 
   private record Release(long index, long millis, Optional<ServiceId> owner) {}
 
-  public void applied(Applied entry) {
+  public void onApplied(Applied entry) {
     ClusterState state = entry.state();
     for (ClusterEvent event : entry.events()) {
       lastEventMillis = state.clusterMillis();
-      if (event.before().isPresent() && !Holding.isUntouched(event.before(), event.after())) {
+      if (event.before().isPresent() && !Holding.isUnchanged(event.before(), event.after())) {
         StoredObject former = event.before().get();
         Holding.of(former).stream()
             .filter(held -> !state.holdings().isHeld(held.space(), held.number()))
-            .flatMap(held -> asInTables(held).stream())
+            .flatMap(held -> routable(held).stream())
             .forEach(held -> add(held, new Release(event.index(), lastEventMillis, owner(former))));
       }
     }
   }
 
   /** Keeps only VNIs and addresses, standalone ones too: only their reuse can misroute traffic. */
-  private static Optional<Holding> asInTables(Holding held) {
-    String space = held.space().replace(Holding.OF_STANDALONE, "");
+  private static Optional<Holding> routable(Holding held) {
+    String space = held.space().replace(Holding.STANDALONE_SUFFIX, "");
     return space.equals(Holding.VNIS) || Ids.isWellFormed(space)
         ? Optional.of(new Holding(space, held.number()))
         : Optional.empty();
@@ -75,7 +75,7 @@ public final class Releases {
   }
 
   /** Forgets all releases after a snapshot, whose indexes may be those of another log. */
-  public void restored() {
+  public void onRestored() {
     freed.clear();
     newestIndex = 0;
   }
@@ -93,7 +93,7 @@ public final class Releases {
     return index < newestIndex;
   }
 
-  public Stream<Holding> after(long index) {
+  public Stream<Holding> freedAfter(long index) {
     return !hasAnyAfter(index)
         ? Stream.empty()
         : freed.entrySet().stream()
@@ -102,26 +102,26 @@ public final class Releases {
   }
 
   /** Records that all responsive nodes have applied the network table up to this log index. */
-  public void confirmedUpTo(long index) {
+  public void confirmUpTo(long index) {
     confirmedIndex = index;
   }
 
   /** Whether a responsive node's network table may still contain the freed number. */
-  public boolean isUnconfirmed(Holding free) {
-    Release release = freed.get(free);
+  public boolean isUnconfirmed(Holding number) {
+    Release release = freed.get(number);
     return release != null && release.index() > confirmedIndex;
   }
 
   /** The service that had the address last; empty if that is not known. */
-  public Optional<ServiceId> ownerOf(Holding free) {
-    return Optional.ofNullable(freed.get(free)).flatMap(Release::owner);
+  public Optional<ServiceId> ownerOf(Holding number) {
+    return Optional.ofNullable(freed.get(number)).flatMap(Release::owner);
   }
 
   /** Requests a round for when the release is confirmed, because the number is needed. */
-  public void await(Holding free) {
-    Release release = freed.get(free);
+  public void await(Holding number) {
+    Release release = freed.get(number);
     if (release != null && release.index() > confirmedIndex) {
-      awaited.merge(free.space(), release.index(), Math::min);
+      awaited.merge(number.space(), release.index(), Math::min);
     }
   }
 

@@ -15,7 +15,7 @@ record RevisionIndex(Index<String, String> byPayload, long bytes) {
     return new RevisionIndex(Index.empty(), 0);
   }
 
-  RevisionIndex moved(String key, Optional<StackRevision> before, Optional<StackRevision> after) {
+  RevisionIndex updated(String key, Optional<StackRevision> before, Optional<StackRevision> after) {
     return new RevisionIndex(
         byPayload.movedAll(key, ids(before), ids(after)),
         bytes

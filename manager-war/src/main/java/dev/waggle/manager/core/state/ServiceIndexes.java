@@ -19,9 +19,9 @@ import org.pcollections.TreePSet;
  * What is derived from the services: kept up to date with each change, never stored.
  *
  * @param byPreviousPayload by the ids of the secrets and configs that the previous spec uses
- * @param onNodes the global services and jobs, each with the weight of one of its tasks
+ * @param globalWeights the global services and jobs, each with the weight of one of its tasks
  * @param wantedTasks the desired tasks of all services, each weighted by 1 + its networks
- * @param longText the total excess length of their specs; see {@link SpecText}
+ * @param excessText the total excess length of their specs; see {@link SpecText}
  */
 record ServiceIndexes(
     Index<String, ServiceId> byName,
@@ -31,9 +31,9 @@ record ServiceIndexes(
     Index<String, ServiceId> byPreviousPayload,
     TreePSet<ServiceId> updating,
     Table<ServiceId, Service> withPolicies,
-    Table<ServiceId, Long> onNodes,
+    Table<ServiceId, Long> globalWeights,
     long wantedTasks,
-    long longText) {
+    long excessText) {
   static ServiceIndexes empty() {
     return new ServiceIndexes(
         Index.empty(),
@@ -48,29 +48,29 @@ record ServiceIndexes(
         0);
   }
 
-  ServiceIndexes moved(Optional<Service> before, Optional<Service> after) {
+  ServiceIndexes updated(Optional<Service> before, Optional<Service> after) {
     Optional<ServiceId> id = after.or(() -> before).map(Service::id);
     if (id.isEmpty()) {
       return this;
     }
     ServiceId service = id.get();
-    boolean updates = after.flatMap(s -> s.bookkeeping().updateRun()).isPresent();
+    boolean isUpdating = after.flatMap(s -> s.bookkeeping().updateRun()).isPresent();
     return new ServiceIndexes(
         byName.moved(service, before.map(ServiceIndexes::name), after.map(ServiceIndexes::name)),
         byStack.moved(service, before.flatMap(Service::stack), after.flatMap(Service::stack)),
         bySecret.movedAll(service, secrets(before), secrets(after)),
         byConfig.movedAll(service, configs(before), configs(after)),
         byPreviousPayload.movedAll(service, previousPayloads(before), previousPayloads(after)),
-        updates ? updating.plus(service) : updating.minus(service),
+        isUpdating ? updating.plus(service) : updating.minus(service),
         withPolicies.changed(service, after.filter(s -> s.bookkeeping().policy().isPresent())),
-        onNodes.changed(
+        globalWeights.changed(
             service,
             after
                 .map(Service::spec)
                 .filter(spec -> spec.modeOrDefault().runsOnEachNode())
                 .map(ServiceIndexes::weight)),
-        wantedTasks + wanted(after) - wanted(before),
-        longText + longText(after) - longText(before));
+        wantedTasks + weightedTasks(after) - weightedTasks(before),
+        excessText + excessText(after) - excessText(before));
   }
 
   /** An autoscaled service counts with its maximum, because scaling up cannot be refused. */
@@ -84,19 +84,19 @@ record ServiceIndexes(
         .orElse(wanted);
   }
 
-  private static long wanted(Optional<Service> service) {
+  private static long weightedTasks(Optional<Service> service) {
     return service.map(s -> Math.min(Integer.MAX_VALUE, maxTasks(s)) * weight(s.spec())).orElse(0L);
   }
 
   /** Returns a task's size in objects: 1, plus 1 for its copy of each network. */
   private static long weight(ServiceSpec spec) {
     return 1L
-        + spec.networksInForce().size()
+        + spec.taskNetworks().size()
         + (spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent() ? 1 : 0);
   }
 
-  private static long longText(Optional<Service> service) {
-    return service.map(s -> SpecText.beyondUsual(s.spec())).orElse(0L);
+  private static long excessText(Optional<Service> service) {
+    return service.map(s -> SpecText.excessLength(s.spec())).orElse(0L);
   }
 
   private static String name(Service service) {

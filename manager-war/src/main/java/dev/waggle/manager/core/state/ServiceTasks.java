@@ -35,16 +35,16 @@ public final class ServiceTasks {
   private record Slot(TreePSet<TaskId> tasks, int wanted, int stopped) {
     static final Slot EMPTY = new Slot(TreePSet.empty(), 0, 0);
 
-    Slot counting(Counted task, int more) {
+    Slot adjust(TaskFacts task, int delta) {
       return new Slot(
-          more > 0 ? tasks.plus(task.id) : tasks.minus(task.id),
-          wanted + (task.wanted ? more : 0),
-          stopped + (task.stopped ? more : 0));
+          delta > 0 ? tasks.plus(task.id) : tasks.minus(task.id),
+          wanted + (task.wanted ? delta : 0),
+          stopped + (task.stopped ? delta : 0));
     }
   }
 
   /** The fields of a task that affect the counts. Most status reports change none of them. */
-  private record Counted(
+  private record TaskFacts(
       TaskId id,
       ServiceId service,
       long slot,
@@ -52,12 +52,12 @@ public final class ServiceTasks {
       boolean wanted,
       boolean stopped,
       Optional<NodeId> activeOn) {
-    static Optional<Counted> of(Task task) {
+    static Optional<TaskFacts> of(Task task) {
       boolean wanted = !task.desiredState().isAfter(TaskState.COMPLETE);
       return task.serviceId()
           .map(
               service ->
-                  new Counted(
+                  new TaskFacts(
                       task.id(),
                       service,
                       task.slot(),
@@ -67,8 +67,8 @@ public final class ServiceTasks {
                       wanted && !task.state().isTerminal() ? task.nodeId() : Optional.empty()));
     }
 
-    Counted on(Optional<NodeId> node) {
-      return new Counted(id, service, slot, spec, wanted, stopped, node);
+    TaskFacts withNode(Optional<NodeId> node) {
+      return new TaskFacts(id, service, slot, spec, wanted, stopped, node);
     }
   }
 
@@ -86,26 +86,29 @@ public final class ServiceTasks {
   }
 
   /** Returns the table of all services, updated for one changed task. */
-  static Table<ServiceId, ServiceTasks> moved(
+  static Table<ServiceId, ServiceTasks> updated(
       Table<ServiceId, ServiceTasks> all, Optional<Task> before, Optional<Task> after) {
-    Optional<Counted> was = before.flatMap(Counted::of);
-    Optional<Counted> is = after.flatMap(Counted::of);
-    if (was.equals(is)) {
+    Optional<TaskFacts> old = before.flatMap(TaskFacts::of);
+    Optional<TaskFacts> next = after.flatMap(TaskFacts::of);
+    if (old.equals(next)) {
       return all;
     }
-    if (was.isPresent() && is.isPresent() && was.get().on(is.get().activeOn).equals(is.get())) {
-      return changed(all, is, (its, task) -> its.onNode(was.get(), -1).onNode(task, 1));
+    if (old.isPresent()
+        && next.isPresent()
+        && old.get().withNode(next.get().activeOn).equals(next.get())) {
+      return update(
+          all, next, (index, task) -> index.adjustNode(old.get(), -1).adjustNode(task, 1));
     }
-    return changed(
-        changed(all, was, (its, task) -> its.counting(task, -1)),
-        is,
-        (its, task) -> its.counting(task, 1));
+    return update(
+        update(all, old, (index, task) -> index.adjust(task, -1)),
+        next,
+        (index, task) -> index.adjust(task, 1));
   }
 
-  private static Table<ServiceId, ServiceTasks> changed(
+  private static Table<ServiceId, ServiceTasks> update(
       Table<ServiceId, ServiceTasks> all,
-      Optional<Counted> task,
-      BiFunction<ServiceTasks, Counted, ServiceTasks> change) {
+      Optional<TaskFacts> task,
+      BiFunction<ServiceTasks, TaskFacts, ServiceTasks> change) {
     if (task.isEmpty()) {
       return all;
     }
@@ -114,28 +117,29 @@ public final class ServiceTasks {
     return next.slots.isEmpty() ? all.without(service) : all.with(service, next);
   }
 
-  private ServiceTasks counting(Counted task, int more) {
-    Slot was = slot(task.slot);
-    Slot is = was.counting(task, more);
+  private ServiceTasks adjust(TaskFacts task, int delta) {
+    Slot old = slot(task.slot);
+    Slot next = old.adjust(task, delta);
     return new ServiceTasks(
-            is.tasks.isEmpty() ? slots.minus(task.slot) : slots.plus(task.slot, is),
-            occupied + Integer.signum(is.wanted) - Integer.signum(was.wanted),
-            is.wanted == 0 && is.stopped > 0 ? vacant.plus(task.slot) : vacant.minus(task.slot),
-            added(bySpec, task.spec, more),
+            next.tasks.isEmpty() ? slots.minus(task.slot) : slots.plus(task.slot, next),
+            occupied + Integer.signum(next.wanted) - Integer.signum(old.wanted),
+            next.wanted == 0 && next.stopped > 0 ? vacant.plus(task.slot) : vacant.minus(task.slot),
+            addCount(bySpec, task.spec, delta),
             activeByNode)
-        .onNode(task, more);
+        .adjustNode(task, delta);
   }
 
-  private ServiceTasks onNode(Counted task, int more) {
+  private ServiceTasks adjustNode(TaskFacts task, int delta) {
     return task.activeOn
         .map(
             node ->
-                new ServiceTasks(slots, occupied, vacant, bySpec, added(activeByNode, node, more)))
+                new ServiceTasks(
+                    slots, occupied, vacant, bySpec, addCount(activeByNode, node, delta)))
         .orElse(this);
   }
 
-  private static <K> PMap<K, Integer> added(PMap<K, Integer> counts, K key, int more) {
-    int count = counts.getOrDefault(key, 0) + more;
+  private static <K> PMap<K, Integer> addCount(PMap<K, Integer> counts, K key, int delta) {
+    int count = counts.getOrDefault(key, 0) + delta;
     return count == 0 ? counts.minus(key) : counts.plus(key, count);
   }
 

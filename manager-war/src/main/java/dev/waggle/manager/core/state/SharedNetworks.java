@@ -26,7 +26,7 @@ final class SharedNetworks {
   private NetworkAttachment intern(NetworkAttachment on) {
     Network shared =
         last.merge(
-            on.network().id(), on.network(), (known, own) -> known.equals(own) ? known : own);
+            on.network().id(), on.network(), (first, copy) -> first.equals(copy) ? first : copy);
     return new NetworkAttachment(shared, on.addresses(), on.aliases(), on.driverOpts());
   }
 }

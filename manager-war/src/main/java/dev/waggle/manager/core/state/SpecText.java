@@ -11,12 +11,12 @@ import java.util.Optional;
 /** Measures the unbounded text fields of a service spec, in characters. */
 final class SpecText {
   /** The length that is already included in the assumed size of every object. */
-  private static final long USUAL = 2_048;
+  private static final long BASE_LENGTH = 2_048;
 
   private SpecText() {}
 
-  /** Returns by how many characters the spec's text exceeds {@link #USUAL}. */
-  static long beyondUsual(ServiceSpec spec) {
+  /** Returns by how many characters the spec's text exceeds {@link #BASE_LENGTH}. */
+  static long excessLength(ServiceSpec spec) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     ContainerSpec container = task.containerOrEmpty();
     long length =
@@ -29,7 +29,7 @@ final class SpecText {
             + ofExtra(spec.extra())
             + ofExtra(task.extra())
             + ofExtra(container.extra());
-    return Math.max(0, length - USUAL);
+    return Math.max(0, length - BASE_LENGTH);
   }
 
   private static long ofList(Optional<List<String>> texts) {

@@ -50,7 +50,7 @@ final class StateBuilder {
     position = new Position(index, term, Math.max(position.clusterMillis(), clusterMillis));
   }
 
-  void answer(List<AnsweredRequest> answered) {
+  void recordAnswers(List<AnsweredRequest> answered) {
     if (!answered.isEmpty()) {
       requests = requests.with(answered);
     }
@@ -63,30 +63,30 @@ final class StateBuilder {
    * @param after empty to remove it
    */
   void change(Optional<StoredObject> before, Optional<StoredObject> after) {
-    Optional<StoredObject> either = after.or(() -> before);
-    if (either.isPresent()) {
-      index(either.get(), before, after);
-      tables.change(either.get(), after);
+    Optional<StoredObject> changed = after.or(() -> before);
+    if (changed.isPresent()) {
+      updateIndexes(changed.get(), before, after);
+      tables.change(changed.get(), after);
     }
   }
 
-  private void index(
-      StoredObject either, Optional<StoredObject> before, Optional<StoredObject> after) {
-    holdings = holdings.moved(either, before, after);
-    if (either instanceof Task task) {
+  private void updateIndexes(
+      StoredObject changed, Optional<StoredObject> before, Optional<StoredObject> after) {
+    holdings = holdings.updated(changed, before, after);
+    if (changed instanceof Task task) {
       taskIndexes.change(task.id(), as(Task.class, before), as(Task.class, after));
-    } else if (either instanceof Service) {
-      serviceIndexes = serviceIndexes.moved(as(Service.class, before), as(Service.class, after));
-    } else if (either instanceof StackRevision) {
+    } else if (changed instanceof Service) {
+      serviceIndexes = serviceIndexes.updated(as(Service.class, before), as(Service.class, after));
+    } else if (changed instanceof StackRevision) {
       revisionIndex =
-          revisionIndex.moved(
-              either.key(), as(StackRevision.class, before), as(StackRevision.class, after));
-    } else if (either instanceof Secret secret) {
+          revisionIndex.updated(
+              changed.key(), as(StackRevision.class, before), as(StackRevision.class, after));
+    } else if (changed instanceof Secret secret) {
       secretIndex =
-          secretIndex.moved(secret.id(), as(Secret.class, before), as(Secret.class, after));
-    } else if (either instanceof Config config) {
+          secretIndex.updated(secret.id(), as(Secret.class, before), as(Secret.class, after));
+    } else if (changed instanceof Config config) {
       configIndex =
-          configIndex.moved(config.id(), as(Config.class, before), as(Config.class, after));
+          configIndex.updated(config.id(), as(Config.class, before), as(Config.class, after));
     }
   }
 

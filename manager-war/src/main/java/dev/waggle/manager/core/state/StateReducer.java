@@ -25,22 +25,22 @@ public final class StateReducer {
     if (index <= state.appliedIndex()) {
       throw new AssertionError("entry " + index + " after " + state.appliedIndex());
     }
-    List<Optional<StoredObject>> found =
-        tx.changes().stream().map(change -> changed(state, change)).toList();
-    Optional<String> reason = voidReason(found, term, tx);
+    List<Optional<StoredObject>> stored =
+        tx.changes().stream().map(change -> storedObject(state, change)).toList();
+    Optional<String> reason = voidReason(stored, term, tx);
     StateBuilder next = new StateBuilder(state);
     next.moveTo(index, term, tx.clusterMillis());
     if (reason.isPresent()) {
       return new Applied(next.build(), reason, List.of(), tx.decidedAt());
     }
-    next.answer(tx.answered());
+    next.recordAnswers(tx.answered());
     List<ClusterEvent> events = new ArrayList<>(tx.changes().size());
     Set<ObjectRef> changed = new HashSet<>();
     SharedNetworks networks = new SharedNetworks();
     for (int i = 0; i < tx.changes().size(); i++) {
       Change change = tx.changes().get(i);
       ObjectRef ref = change.ref();
-      Optional<StoredObject> before = changed.add(ref) ? found.get(i) : next.build().find(ref);
+      Optional<StoredObject> before = changed.add(ref) ? stored.get(i) : next.build().find(ref);
       Optional<StoredObject> after = after(change, index).map(networks::intern);
       next.change(before, after);
       events.add(new ClusterEvent(index, ref, before, after, change.by()));
@@ -53,7 +53,7 @@ public final class StateReducer {
     return state.movedTo(index, term, state.clusterMillis());
   }
 
-  private static Optional<StoredObject> changed(ClusterState state, Change change) {
+  private static Optional<StoredObject> storedObject(ClusterState state, Change change) {
     return change instanceof Change.Put put
         ? state.current(put.object())
         : state.find(change.ref());
@@ -66,13 +66,13 @@ public final class StateReducer {
   }
 
   private static Optional<String> voidReason(
-      List<Optional<StoredObject>> found, long term, Transaction tx) {
+      List<Optional<StoredObject>> stored, long term, Transaction tx) {
     if (tx.term() != term) {
       return Optional.of("decided in term " + tx.term() + ", committed in term " + term);
     }
-    for (int i = 0; i < found.size(); i++) {
+    for (int i = 0; i < stored.size(); i++) {
       Change change = tx.changes().get(i);
-      long version = Change.versionOf(found.get(i));
+      long version = Change.versionOf(stored.get(i));
       if (version != change.priorVersion()) {
         return Optional.of(
             change.ref() + " has version " + version + ", not " + change.priorVersion());

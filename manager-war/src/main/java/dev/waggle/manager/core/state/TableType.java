@@ -14,17 +14,17 @@ record TableType<K extends Comparable<K>, T extends StoredObject>(
     BiFunction<T, Version, T> withVersion) {
 
   Optional<StoredObject> find(Table<?, ?> table, String key) {
-    return own(table).get(idOf.apply(key)).map(StoredObject.class::cast);
+    return typed(table).get(idOf.apply(key)).map(StoredObject.class::cast);
   }
 
   /** Finds the stored object with the same id, without parsing the id from text. */
   Optional<StoredObject> current(Table<?, ?> table, StoredObject object) {
-    return own(table).get(id.apply(type.cast(object))).map(StoredObject.class::cast);
+    return typed(table).get(id.apply(type.cast(object))).map(StoredObject.class::cast);
   }
 
   /** Puts {@code after} under the key of {@code object}, or removes that key if it is empty. */
   Table<K, T> changed(Table<?, ?> table, StoredObject object, Optional<StoredObject> after) {
-    return own(table).changed(id.apply(type.cast(object)), after.map(type::cast));
+    return typed(table).changed(id.apply(type.cast(object)), after.map(type::cast));
   }
 
   StoredObject withVersion(StoredObject object, Version version) {
@@ -32,7 +32,7 @@ record TableType<K extends Comparable<K>, T extends StoredObject>(
   }
 
   @SuppressWarnings("unchecked")
-  private Table<K, T> own(Table<?, ?> table) {
+  private Table<K, T> typed(Table<?, ?> table) {
     return (Table<K, T>) table;
   }
 }

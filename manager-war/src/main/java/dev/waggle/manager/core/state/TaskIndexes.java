@@ -62,11 +62,11 @@ record TaskIndexes(
       byNode.change(before, after);
       byService =
           byService.moved(task, before.flatMap(Task::serviceId), after.flatMap(Task::serviceId));
-      bySlot = ServiceTasks.moved(bySlot, before, after);
-      unassigned = moved(unassigned, task, TaskIndexes::isUnassigned, before, after);
-      delayed = moved(delayed, task, TaskIndexes::isDelayed, before, after);
-      moving = moved(moving, task, one -> one.openMove().isPresent(), before, after);
-      looping = moved(looping, task, TaskIndexes::isLooping, before, after);
+      bySlot = ServiceTasks.updated(bySlot, before, after);
+      unassigned = updated(unassigned, task, TaskIndexes::isUnassigned, before, after);
+      delayed = updated(delayed, task, TaskIndexes::isDelayed, before, after);
+      moving = updated(moving, task, one -> one.openMove().isPresent(), before, after);
+      looping = updated(looping, task, TaskIndexes::isLooping, before, after);
       byMovedFrom = byMovedFrom.moved(task, movedFrom(before), movedFrom(after));
       attachments += attachmentsOf(after) - attachmentsOf(before);
     }
@@ -91,15 +91,15 @@ record TaskIndexes(
         && !task.desiredState().isAfter(TaskState.COMPLETE);
   }
 
-  private static Table<TaskId, Task> moved(
-      Table<TaskId, Task> some,
+  private static Table<TaskId, Task> updated(
+      Table<TaskId, Task> subset,
       TaskId task,
       Predicate<Task> belongs,
       Optional<Task> before,
       Optional<Task> after) {
-    Optional<Task> now = after.filter(belongs);
-    boolean untouched = now.isEmpty() && before.filter(belongs).isEmpty();
-    return untouched ? some : some.changed(task, now);
+    Optional<Task> member = after.filter(belongs);
+    boolean untouched = member.isEmpty() && before.filter(belongs).isEmpty();
+    return untouched ? subset : subset.changed(task, member);
   }
 
   private static boolean isUnassigned(Task task) {
@@ -111,7 +111,7 @@ record TaskIndexes(
   }
 
   private static boolean isLooping(Task task) {
-    return task.bookkeeping().failures().filter(Failures::isLoop).isPresent()
+    return task.bookkeeping().failures().filter(Failures::isCrashLoop).isPresent()
         && !task.state().isTerminal()
         && !task.desiredState().isAfter(TaskState.COMPLETE);
   }

@@ -24,12 +24,12 @@ final class TasksByNode {
   private record Row(Table<TaskId, Task> tasks, int active) {
     static final Row EMPTY = new Row(Table.empty(), 0);
 
-    Row with(Task task, int moreActive) {
-      return new Row(tasks.with(task.id(), task), active + moreActive);
+    Row with(Task task, int activeDelta) {
+      return new Row(tasks.with(task.id(), task), active + activeDelta);
     }
 
-    Row without(Task task, int moreActive) {
-      return new Row(tasks.without(task.id()), active + moreActive);
+    Row without(Task task, int activeDelta) {
+      return new Row(tasks.without(task.id()), active + activeDelta);
     }
   }
 
@@ -75,16 +75,16 @@ final class TasksByNode {
     }
 
     void change(Optional<Task> before, Optional<Task> after) {
-      Optional<NodeId> left = before.flatMap(Task::nodeId);
-      Optional<NodeId> now = after.flatMap(Task::nodeId);
+      Optional<NodeId> from = before.flatMap(Task::nodeId);
+      Optional<NodeId> to = after.flatMap(Task::nodeId);
       int wasActive = count(before);
       int nowActive = count(after);
-      if (left.isPresent() && left.equals(now)) {
-        change(now.get(), row -> row.with(after.orElseThrow(), nowActive - wasActive));
+      if (from.isPresent() && from.equals(to)) {
+        change(to.get(), row -> row.with(after.orElseThrow(), nowActive - wasActive));
         return;
       }
-      left.ifPresent(node -> change(node, row -> row.without(before.orElseThrow(), -wasActive)));
-      now.ifPresent(node -> change(node, row -> row.with(after.orElseThrow(), nowActive)));
+      from.ifPresent(node -> change(node, row -> row.without(before.orElseThrow(), -wasActive)));
+      to.ifPresent(node -> change(node, row -> row.with(after.orElseThrow(), nowActive)));
     }
 
     private void change(NodeId node, UnaryOperator<Row> change) {

@@ -130,7 +130,7 @@ class AgentEndpointTest {
 
   @Test
   void what_nobody_answers_is_answered_once_by_the_time_limit() throws Exception {
-    LateAnswer answer = LateAnswer.to(exchange.request("/session", CALLER, new byte[0]));
+    AsyncAnswer answer = AsyncAnswer.start(exchange.request("/session", CALLER, new byte[0]));
     exchange.timesOut();
     answer.send(Answers::noContent);
 

@@ -32,7 +32,7 @@ class DriverCallsTest implements Proposals, SecretDrivers {
 
   private static CompletableFuture<SecretValue> ask(DriverCalls calls, int slot, String secret) {
     CompletableFuture<SecretValue> answer = new CompletableFuture<>();
-    calls.ask(nodeId("n1"), Driven.wanted(slot, secret), answer::complete);
+    calls.fetch(nodeId("n1"), Driven.wanted(slot, secret), answer::complete);
     return answer;
   }
 
@@ -41,7 +41,7 @@ class DriverCallsTest implements Proposals, SecretDrivers {
     DriverCalls calls = new DriverCalls(this, this);
     CompletableFuture<SecretValue> first = ask(calls, 1, "slow");
     assertThat(ask(calls, 1, "slow")).isCompletedWithValue(SecretValue.BUSY);
-    for (int slot = 2; slot <= DriverCalls.MAX_OF_SECRET; slot++) {
+    for (int slot = 2; slot <= DriverCalls.MAX_PER_SECRET; slot++) {
       assertThat(ask(calls, slot, "slow")).isNotDone();
     }
     assertThat(ask(calls, 9, "slow")).isCompletedWithValue(SecretValue.BUSY);

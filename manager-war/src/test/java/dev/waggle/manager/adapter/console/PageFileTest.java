@@ -25,8 +25,8 @@ class PageFileTest {
     PageFile index = read("/").orElseThrow();
     assertThat(index.bytes()).asString().isEqualTo("/ui/index.html");
     assertThat(index.type()).isEqualTo("text/html;charset=utf-8");
-    assertThat(index.isAmong("\"x\", W/" + read("/index.html").orElseThrow().tag())).isTrue();
-    assertThat(index.isAmong(read("/app.js").orElseThrow().tag())).isFalse();
+    assertThat(index.matchesEtag("\"x\", W/" + read("/index.html").orElseThrow().tag())).isTrue();
+    assertThat(index.matchesEtag(read("/app.js").orElseThrow().tag())).isFalse();
     assertThat(PageFile.read("/app.js", name -> null)).isEmpty();
   }
 

@@ -82,7 +82,7 @@ public final class TestHandlers {
     }
 
     @Override
-    public boolean hasLeft() {
+    public boolean isDisconnected() {
       return false;
     }
 

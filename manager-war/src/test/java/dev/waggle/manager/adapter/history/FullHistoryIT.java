@@ -39,8 +39,8 @@ class FullHistoryIT {
         await()
             .until(
                 () -> {
-                  for (int n = 0; n < 50 && projector.waiting() < 1_000; n++) {
-                    feed.applied(
+                  for (int n = 0; n < 50 && projector.queueSize() < 1_000; n++) {
+                    feed.onApplied(
                         log.put(service("web").replicas(log.state().appliedIndex()).build()));
                   }
                   return projector.failures() > failures + 1;
@@ -65,7 +65,7 @@ class FullHistoryIT {
     String count = "select count(*) from history where object_type = 'service'";
     return projector.read(
         open ->
-            open.ask(em -> ((Number) em.createNativeQuery(count).getSingleResult()).longValue()),
+            open.read(em -> ((Number) em.createNativeQuery(count).getSingleResult()).longValue()),
         unreadable -> -1L);
   }
 }

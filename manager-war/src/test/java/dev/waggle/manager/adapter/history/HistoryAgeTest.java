@@ -20,7 +20,7 @@ class HistoryAgeTest {
   void rows_go_when_they_are_thirty_days_old() {
     for (int day = 0; day <= 90; day++) {
       Instant oldest = day(Math.max(0, day - 31));
-      assertThat(age.horizon(oldest, day(day), day * DAY)).isEqualTo(day(day - 30));
+      assertThat(age.cutoff(oldest, day(day), day * DAY)).isEqualTo(day(day - 30));
     }
   }
 
@@ -28,7 +28,7 @@ class HistoryAgeTest {
   void a_clock_that_is_fast_deletes_nothing_before_its_time() {
     // 30 days of history, and a clock that is a year ahead since the last start.
     for (int running = 0; running <= 30; running++) {
-      Instant horizon = age.horizon(day(running), day(30 + 365 + running), running * DAY);
+      Instant horizon = age.cutoff(day(running), day(30 + 365 + running), running * DAY);
       assertThat(horizon).as("after %d days", running).isEqualTo(day(running));
     }
   }
@@ -36,9 +36,9 @@ class HistoryAgeTest {
   @Test
   void rows_of_a_clock_that_was_far_behind_do_not_keep_the_others() {
     Instant withoutClock = Instant.EPOCH;
-    assertThat(age.horizon(withoutClock, day(40), 0)).isEqualTo(withoutClock);
-    assertThat(age.horizon(withoutClock, day(40), DAY)).isAfter(withoutClock);
-    assertThat(age.horizon(day(0), day(41), DAY)).isEqualTo(day(0));
-    assertThat(age.horizon(day(0), day(42), 2 * DAY)).isEqualTo(day(1));
+    assertThat(age.cutoff(withoutClock, day(40), 0)).isEqualTo(withoutClock);
+    assertThat(age.cutoff(withoutClock, day(40), DAY)).isAfter(withoutClock);
+    assertThat(age.cutoff(day(0), day(41), DAY)).isEqualTo(day(0));
+    assertThat(age.cutoff(day(0), day(42), 2 * DAY)).isEqualTo(day(1));
   }
 }

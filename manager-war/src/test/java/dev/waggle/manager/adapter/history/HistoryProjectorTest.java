@@ -122,17 +122,17 @@ class HistoryProjectorTest {
   void backwards_has_each_row_once_through_large_entries_and_earlier_logs() {
     HistoryProjector projector = projector("file:", 100_000, 100_000);
     HistoryFeed first = projector.feed(LINE);
-    first.applied(log.put(web(1)));
-    first.applied(
+    first.onApplied(log.put(web(1)));
+    first.onApplied(
         log.put(
             IntStream.rangeClosed(1, 4_100)
                 .mapToObj(slot -> Clusters.task("web", slot).named("t" + slot + "x").build())
                 .toArray(StoredObject[]::new)));
-    IntStream.range(2, 300).forEach(replicas -> first.applied(log.put(web(replicas))));
+    IntStream.range(2, 300).forEach(replicas -> first.onApplied(log.put(web(replicas))));
     HistoryFeed forced = projector.feed(new HistoryLine(LINE.swarm(), new Epoch(2, "a")));
-    forced.restored(log.state());
-    forced.applied(log.put(web(1)));
-    forced.applied(log.put(web(2)));
+    forced.onRestored(log.state());
+    forced.onApplied(log.put(web(1)));
+    forced.onApplied(log.put(web(2)));
 
     // A read waits only some seconds for rows that are still being written.
     List<HistoryRow> all =
@@ -169,10 +169,10 @@ class HistoryProjectorTest {
   void who_reads_finds_all_that_was_applied_before() {
     HistoryProjector projector = projector();
     HistoryFeed feed = projector.feed(LINE);
-    feed.applied(log.putBy("uid 0 @ n1", web(2)));
+    feed.onApplied(log.putBy("uid 0 @ n1", web(2)));
     assertThat(rows(projector)).extracting(HistoryRow::action).containsExactly("create");
-    feed.applied(log.put(web(5)));
-    feed.applied(log.nothing());
+    feed.onApplied(log.put(web(5)));
+    feed.onApplied(log.nothing());
     assertThat(rows(projector)).extracting(HistoryRow::action).containsExactly("update", "create");
   }
 
@@ -180,9 +180,9 @@ class HistoryProjectorTest {
   void what_the_log_applies_can_be_read_newest_first() {
     HistoryProjector projector = projector();
     HistoryFeed feed = projector.feed(LINE);
-    feed.applied(log.putBy("uid 0 @ n1", web(2)));
-    feed.applied(log.nothing());
-    feed.applied(log.put(web(5)));
+    feed.onApplied(log.putBy("uid 0 @ n1", web(2)));
+    feed.onApplied(log.nothing());
+    feed.onApplied(log.put(web(5)));
     List<HistoryRow> rows = awaitRows(projector, 2);
     assertThat(rows).extracting(HistoryRow::action).containsExactly("update", "create");
     assertThat(rows.get(0).facts().changed()).contains("replicas 2 to 5");
@@ -195,14 +195,14 @@ class HistoryProjectorTest {
     HistoryProjector first = projector();
     List<Applied> entries = List.of(log.put(web(1)), log.put(web(2)), log.nothing());
     HistoryFeed feed = first.feed(LINE);
-    entries.forEach(feed::applied);
+    entries.forEach(feed::onApplied);
     awaitRows(first, 2);
     first.close();
 
     HistoryProjector second = projector();
     HistoryFeed replayed = second.feed(LINE);
-    entries.forEach(replayed::applied);
-    replayed.applied(log.put(web(3)));
+    entries.forEach(replayed::onApplied);
+    replayed.onApplied(log.put(web(3)));
     awaitRows(second, 3);
     assertThat(rows(second)).extracting(row -> row.key().index()).containsExactly(4L, 2L, 1L);
   }
@@ -211,11 +211,11 @@ class HistoryProjectorTest {
   void what_came_as_a_snapshot_is_one_row_that_says_so() {
     HistoryProjector projector = projector();
     HistoryFeed feed = projector.feed(LINE);
-    feed.applied(log.put(web(1)));
+    feed.onApplied(log.put(web(1)));
     log.put(web(2));
     log.put(web(3));
-    feed.restored(log.state());
-    feed.applied(log.put(web(4)));
+    feed.onRestored(log.state());
+    feed.onApplied(log.put(web(4)));
     List<HistoryRow> rows = awaitRows(projector, 3);
     assertThat(rows).extracting(HistoryRow::action).containsExactly("update", "gap", "create");
     assertThat(rows.get(1).facts().message())
@@ -226,15 +226,15 @@ class HistoryProjectorTest {
   void a_snapshot_of_what_is_written_down_already_is_no_gap() {
     HistoryProjector first = projector();
     HistoryFeed feed = first.feed(LINE);
-    feed.applied(log.put(web(1)));
-    feed.applied(log.nothing());
+    feed.onApplied(log.put(web(1)));
+    feed.onApplied(log.nothing());
     awaitRows(first, 1);
     first.close();
 
     HistoryProjector second = projector();
     HistoryFeed restarted = second.feed(LINE);
-    restarted.restored(log.state());
-    restarted.applied(log.put(web(2)));
+    restarted.onRestored(log.state());
+    restarted.onApplied(log.put(web(2)));
     assertThat(awaitRows(second, 2))
         .extracting(HistoryRow::action)
         .containsExactly("update", "create");
@@ -244,8 +244,8 @@ class HistoryProjectorTest {
   void rows_are_found_by_what_they_are_of() {
     HistoryProjector projector = projector();
     HistoryFeed feed = projector.feed(LINE);
-    feed.applied(log.put(service("a").build(), service("b").build(), node("n1").build()));
-    feed.applied(log.put(service("b").replicas(4).build()));
+    feed.onApplied(log.put(service("a").build(), service("b").build(), node("n1").build()));
+    feed.onApplied(log.put(service("b").replicas(4).build()));
     awaitRows(projector, 4);
     assertThat(page(projector, Query.of("type=node")).rows()).hasSize(1);
     assertThat(page(projector, Query.of("name=b")).rows()).hasSize(2);
@@ -262,7 +262,7 @@ class HistoryProjectorTest {
     HistoryProjector projector = projector();
     HistoryFeed feed = projector.feed(LINE);
     for (int n = 1; n <= 25; n++) {
-      feed.applied(log.put(service("a" + n).build(), service("b" + n).build()));
+      feed.onApplied(log.put(service("a" + n).build(), service("b" + n).build()));
     }
     List<HistoryRow> all = awaitRows(projector, 50);
     List<HistoryRow> paged = new ArrayList<>();
@@ -280,9 +280,9 @@ class HistoryProjectorTest {
     HistoryProjector first = projector("file:", 10, 1_000);
     HistoryFeed feed = first.feed(LINE);
     for (int n = 1; n <= 40; n++) {
-      feed.applied(log.put(web(n)));
+      feed.onApplied(log.put(web(n)));
     }
-    feed.applied(log.put(web(99)));
+    feed.onApplied(log.put(web(99)));
     await()
         .atMost(TIMEOUT)
         .until(
@@ -294,7 +294,7 @@ class HistoryProjectorTest {
   @Test
   void rows_that_are_too_old_go() {
     HistoryProjector first = projector();
-    first.feed(LINE).applied(log.put(web(1)));
+    first.feed(LINE).onApplied(log.put(web(1)));
     awaitRows(first, 1);
     first.close();
 
@@ -314,7 +314,7 @@ class HistoryProjectorTest {
             () -> {
               // Keep advancing the clock, since the first retention check only sets the baseline.
               running.addAndGet(Duration.ofHours(1).toNanos());
-              later.feed(LINE).applied(log.nothing());
+              later.feed(LINE).onApplied(log.nothing());
               return rows(later).isEmpty();
             });
   }
@@ -322,11 +322,11 @@ class HistoryProjectorTest {
   @Test
   void two_swarms_are_told_apart_and_the_last_one_is_meant_where_none_is_named() {
     HistoryProjector projector = projector();
-    projector.feed(LINE).applied(log.put(web(1)));
+    projector.feed(LINE).onApplied(log.put(web(1)));
     awaitRows(projector, 1);
     HistoryLine other =
         new HistoryLine(new ClusterId("other00000000000000000000"), new Epoch(1, "abc"));
-    projector.feed(other).applied(new EntryLog().put(node("n1").build()));
+    projector.feed(other).onApplied(new EntryLog().put(node("n1").build()));
     await().atMost(TIMEOUT).until(() -> page(projector, Query.of("type=node")).rows().size() == 1);
     assertThat(page(projector, Query.of("").swarm(LINE.swarm().value())).rows())
         .extracting(HistoryRow::type)
@@ -336,14 +336,14 @@ class HistoryProjectorTest {
   @Test
   void a_damaged_database_is_set_aside_and_a_new_one_begun() throws IOException {
     HistoryProjector first = projector();
-    first.feed(LINE).applied(log.put(web(1)));
+    first.feed(LINE).onApplied(log.put(web(1)));
     awaitRows(first, 1);
     first.close();
     byte[] garbage = "this is no database ".repeat(4_000).getBytes(StandardCharsets.UTF_8);
     Files.write(file(), garbage);
 
     HistoryProjector second = projector();
-    second.feed(LINE).applied(log.put(web(2)));
+    second.feed(LINE).onApplied(log.put(web(2)));
     List<HistoryRow> rows = awaitRows(second, 2);
     assertThat(rows).extracting(HistoryRow::action).containsExactly("update", "gap");
     assertThat(second.failures()).isZero();
@@ -356,13 +356,13 @@ class HistoryProjectorTest {
   @ValueSource(ints = {1, 4096, 8191})
   void a_database_that_was_cut_short_is_set_aside(int size) throws IOException {
     HistoryProjector first = projector();
-    first.feed(LINE).applied(log.put(web(1)));
+    first.feed(LINE).onApplied(log.put(web(1)));
     awaitRows(first, 1);
     first.close();
     Files.write(file(), Arrays.copyOf(Files.readAllBytes(file()), size));
 
     HistoryProjector second = projector();
-    second.feed(LINE).applied(log.put(web(2)));
+    second.feed(LINE).onApplied(log.put(web(2)));
     awaitRows(second, 2);
     assertThat(setAside()).hasSize(1);
     assertThat(setAside().get(0)).hasSize(size);
@@ -399,7 +399,7 @@ class HistoryProjectorTest {
       statement.execute("create table history_progress (line varchar(100) primary key)");
     }
     HistoryProjector projector = projector();
-    projector.feed(LINE).applied(log.put(web(1)));
+    projector.feed(LINE).onApplied(log.put(web(1)));
     assertThat(awaitRows(projector, 1)).hasSize(1);
   }
 
@@ -408,7 +408,7 @@ class HistoryProjectorTest {
     FailingDisk.register();
     HistoryProjector projector = projector(FailingDisk.SCHEME, 1_000, 20);
     HistoryFeed feed = projector.feed(LINE);
-    feed.applied(log.put(web(1)));
+    feed.onApplied(log.put(web(1)));
     awaitRows(projector, 1);
 
     FailingDisk.FULL.set(true);
@@ -416,21 +416,21 @@ class HistoryProjectorTest {
         .atMost(TIMEOUT)
         .until(
             () -> {
-              feed.applied(log.put(web(100 + log.state().appliedIndex())));
+              feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
               return projector.failures() > 2;
             });
     for (int n = 1; n <= 100; n++) {
-      feed.applied(log.put(web(100 + log.state().appliedIndex())));
+      feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
     }
     assertThat(projector.isWriting()).isFalse();
-    assertThat(projector.waiting()).isLessThanOrEqualTo(20);
+    assertThat(projector.queueSize()).isLessThanOrEqualTo(20);
 
     FailingDisk.FULL.set(false);
     await()
         .atMost(TIMEOUT)
         .until(
             () -> {
-              feed.applied(log.put(web(100 + log.state().appliedIndex())));
+              feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
               return projector.isWriting();
             });
     long last = log.state().appliedIndex();
@@ -439,7 +439,7 @@ class HistoryProjectorTest {
             .atMost(TIMEOUT)
             .until(
                 () -> {
-                  feed.applied(log.put(web(100 + log.state().appliedIndex())));
+                  feed.onApplied(log.put(web(100 + log.state().appliedIndex())));
                   return found(projector);
                 },
                 found -> !found.isEmpty() && found.get(0).key().index() > last);
@@ -454,14 +454,14 @@ class HistoryProjectorTest {
     FailingDisk.register();
     HistoryProjector projector = projector(FailingDisk.SCHEME, 1_000, 1_000);
     HistoryFeed feed = projector.feed(LINE);
-    feed.applied(log.put(web(1)));
+    feed.onApplied(log.put(web(1)));
     awaitRows(projector, 1);
 
     FailingDisk.FULL.set(true);
-    feed.applied(log.put(web(2)));
+    feed.onApplied(log.put(web(2)));
     found(projector); // H2 has the row in memory, and fails to store it later
     await().atMost(TIMEOUT).until(() -> projector.failures() > 0);
-    feed.applied(log.put(web(3)));
+    feed.onApplied(log.put(web(3)));
     await().atMost(TIMEOUT).until(() -> projector.failures() > 12);
     FailingDisk.FULL.set(false);
 
@@ -476,7 +476,7 @@ class HistoryProjectorTest {
       throws IOException {
     Files.writeString(home(), "a file where the directory should be");
     HistoryProjector projector = projector();
-    projector.feed(LINE).applied(log.put(web(1)));
+    projector.feed(LINE).onApplied(log.put(web(1)));
     await().atMost(TIMEOUT).until(() -> projector.failures() > 0);
     Verdict<HistoryPage> refused = projector.page(Query.of("").build());
     Rejection why = ((Verdict.Refused<HistoryPage>) refused).rejection();
@@ -515,8 +515,8 @@ class HistoryProjectorTest {
             EntryLog.START,
             EntryLog.START,
             spec);
-    feed.applied(log.put(service, secret));
-    feed.applied(log.put(web(2)));
+    feed.onApplied(log.put(service, secret));
+    feed.onApplied(log.put(web(2)));
     assertThat(awaitRows(projector, 3)).extracting(HistoryRow::type).contains("secret");
     projector.close();
 
@@ -535,12 +535,12 @@ class HistoryProjectorTest {
   void what_an_earlier_version_copied_from_errors_leaves_the_rows_and_the_file(
       String type, String stored, String cleaned) throws IOException {
     HistoryProjector earlier = projector();
-    earlier.feed(LINE).applied(log.put(Clusters.task("web", 1).on("n1").build()));
+    earlier.feed(LINE).onApplied(log.put(Clusters.task("web", 1).on("n1").build()));
     awaitRows(earlier, 1);
     earlier.close();
     try (HistoryDatabase database =
         new HistoryFile(home(), "file:", InstantSource.system()).open()) {
-      database.change(
+      database.update(
           em ->
               em.createNativeQuery("update history set object_type = ?, message = ?")
                   .setParameter(1, type)
@@ -560,7 +560,7 @@ class HistoryProjectorTest {
   @Test
   void only_its_owner_can_look_into_the_directory() throws IOException {
     HistoryProjector projector = projector();
-    projector.feed(LINE).applied(log.put(web(1)));
+    projector.feed(LINE).onApplied(log.put(web(1)));
     awaitRows(projector, 1);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home())))
         .isEqualTo("rwx------");
@@ -577,9 +577,9 @@ class HistoryProjectorTest {
   void what_was_brought_before_the_end_is_written_at_the_end() {
     HistoryProjector first = projector();
     HistoryFeed feed = first.feed(LINE);
-    feed.applied(log.put(web(1)));
+    feed.onApplied(log.put(web(1)));
     awaitRows(first, 1);
-    feed.applied(log.put(web(2)));
+    feed.onApplied(log.put(web(2)));
     first.close();
     assertThat(rows(projector())).hasSize(2);
   }

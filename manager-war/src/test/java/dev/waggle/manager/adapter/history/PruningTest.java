@@ -24,9 +24,9 @@ class PruningTest {
             InstantSource.system(),
             nanos::get);
 
-    assertThatThrownBy(() -> pruning.ifDue(failing)).hasMessageContaining("closed");
-    assertThatCode(() -> pruning.ifDue(failing)).doesNotThrowAnyException();
-    nanos.addAndGet(Pruning.EVERY.toNanos());
-    assertThatThrownBy(() -> pruning.ifDue(failing)).hasMessageContaining("closed");
+    assertThatThrownBy(() -> pruning.pruneIfDue(failing)).hasMessageContaining("closed");
+    assertThatCode(() -> pruning.pruneIfDue(failing)).doesNotThrowAnyException();
+    nanos.addAndGet(Pruning.INTERVAL.toNanos());
+    assertThatThrownBy(() -> pruning.pruneIfDue(failing)).hasMessageContaining("closed");
   }
 }

@@ -147,7 +147,7 @@ class SharedHistoryIT {
     String[] names = IntStream.range(0, 2_100).mapToObj("s%04d"::formatted).toArray(String[]::new);
     for (int from = 0; from < names.length; from += 700) {
       Applied entry = entry(Arrays.copyOfRange(names, from, from + 700));
-      feeds.forEach(feed -> feed.applied(entry));
+      feeds.forEach(feed -> feed.onApplied(entry));
     }
 
     awaitShared(names);
@@ -162,12 +162,12 @@ class SharedHistoryIT {
   @Test
   void what_happens_while_the_database_is_stopped_is_readable_and_follows() throws IOException {
     HistoryFeed feed = manager(100);
-    feed.applied(entry("a"));
+    feed.onApplied(entry("a"));
     awaitShared("a");
 
     postgres.close();
     try {
-      feed.applied(entry("b"));
+      feed.onApplied(entry("b"));
       eventually(() -> assertThat(answer(0)).containsExactly("b", "a"));
       assertThat(managers.get(0).isCopying()).isFalse();
     } finally {
@@ -190,14 +190,14 @@ class SharedHistoryIT {
     Applied b = entry("b");
     Applied c = entry("c");
     HistoryFeed newcomer = manager(100);
-    newcomer.restored(log.state());
-    newcomer.applied(entry("d"));
+    newcomer.onRestored(log.state());
+    newcomer.onApplied(entry("d"));
     awaitShared("entries 1 to 3", "d");
 
-    manager(100).applied(b);
+    manager(100).onApplied(b);
     awaitShared("entries 1 to 1", "b", "entries 3 to 3", "d");
 
-    List.of(a, b, c).forEach(manager(100)::applied);
+    List.of(a, b, c).forEach(manager(100)::onApplied);
     awaitShared("a", "b", "c", "d");
     eventually(() -> assertThat(answer(0)).containsExactly("d", "c", "b", "a"));
   }
@@ -205,19 +205,19 @@ class SharedHistoryIT {
   @Test
   void what_a_manager_had_to_delete_meanwhile_is_a_gap() throws IOException {
     HistoryFeed feed = manager(2);
-    feed.applied(entry("a"));
+    feed.onApplied(entry("a"));
     awaitShared("a");
 
     postgres.close();
     try {
-      Stream.of("b", "c", "d", "e").map(this::entry).forEach(feed::applied);
+      Stream.of("b", "c", "d", "e").map(this::entry).forEach(feed::onApplied);
       eventually(() -> assertThat(answer(0)).containsExactly("e", "d"));
     } finally {
       postgres.launch();
     }
 
     awaitShared("a", "entries 2 to 3", "d", "e");
-    nanos.addAndGet(Pruning.EVERY.toNanos());
+    nanos.addAndGet(Pruning.INTERVAL.toNanos());
     awaitShared("entries 2 to 3", "e");
   }
 
@@ -245,7 +245,7 @@ class SharedHistoryIT {
   @Test
   void a_text_that_postgresql_refuses_holds_nothing_up() {
     HistoryFeed feed = manager(100);
-    feed.applied(log.putBy("a\0b", service("a").build()));
+    feed.onApplied(log.putBy("a\0b", service("a").build()));
     awaitShared("a");
   }
 
@@ -259,7 +259,7 @@ class SharedHistoryIT {
 
   @Test
   void rows_that_an_earlier_version_has_copied_are_cleaned() throws IOException {
-    manager(100_000).applied(entry("a"));
+    manager(100_000).onApplied(entry("a"));
     awaitShared("a");
     postgres.sql(
         database,
@@ -270,7 +270,7 @@ class SharedHistoryIT {
           'starting: mount a:/v, data: password=hush: no such device'
         from history, generate_series(1, 6000) n""");
 
-    manager(100_000).applied(entry("b"));
+    manager(100_000).onApplied(entry("b"));
 
     eventually(
         () ->

@@ -58,26 +58,27 @@ class TailReadTest {
     new Projection(database).write(List.of(arrival), EntryLog.START);
   }
 
-  private HistoryTail.Found read(
+  private HistoryTail.ReadResult read(
       Optional<HistoryCursor> cursor, OptionalLong index, boolean reached) {
     Optional<String> any = Optional.empty();
     HistoryQuery two =
         new HistoryQuery(
             any, Optional.empty(), Optional.empty(), any, any, name, any, any, Optional.empty(), 2);
-    return new TailRead(database, LINE).of(new HistoryTail.Wanted(cursor, index, two, reached));
+    return new TailRead(database, LINE)
+        .read(new HistoryTail.ReadRequest(cursor, index, two, reached));
   }
 
-  private HistoryTail.Found since(long index) {
+  private HistoryTail.ReadResult since(long index) {
     return read(Optional.empty(), OptionalLong.of(index), false);
   }
 
   /** Returns the names on this page and the next five. */
-  private List<String> all(HistoryTail.Found first) {
+  private List<String> all(HistoryTail.ReadResult first) {
     return Stream.iterate(
             (HistoryTail.Rows) first,
             page ->
                 (HistoryTail.Rows)
-                    read(Optional.of(page.next()), OptionalLong.empty(), page.reached()))
+                    read(Optional.of(page.next()), OptionalLong.empty(), page.caughtUp()))
         .limit(6)
         .flatMap(page -> page.rows().stream())
         .map(row -> row.facts().name().orElse(row.action()))
@@ -87,8 +88,8 @@ class TailReadTest {
   @Test
   void each_row_comes_once_wherever_the_client_begins() {
     entry("a", "b", "c");
-    HistoryTail.Found fromNow = read(Optional.empty(), OptionalLong.empty(), false);
-    HistoryTail.Found ahead = since(2);
+    HistoryTail.ReadResult fromNow = read(Optional.empty(), OptionalLong.empty(), false);
+    HistoryTail.ReadResult ahead = since(2);
     entry("d");
     entry("e");
     assertThat(all(since(0))).containsExactly("a", "b", "c", "d", "e");
@@ -101,7 +102,7 @@ class TailReadTest {
   @Test
   void a_gap_passes_filters_and_is_told_to_who_begins_within_it() {
     entry("a");
-    HistoryTail.Found within = since(2);
+    HistoryTail.ReadResult within = since(2);
     log.nothing();
     log.nothing();
     entry("b", "c");
@@ -119,7 +120,7 @@ class TailReadTest {
     assertThat(since(1)).isInstanceOf(HistoryTail.Gone.class);
     assertThat(all(since(2))).containsExactly("c");
 
-    database.change(em -> em.createNativeQuery("drop table history_deleted").executeUpdate());
+    database.update(em -> em.createNativeQuery("drop table history_deleted").executeUpdate());
     close();
     open();
     assertThat(since(1)).isInstanceOf(HistoryTail.Gone.class);
@@ -148,7 +149,7 @@ class TailReadTest {
     assertThat(database.page(HistoryQuery.allBefore(swarm, end)).rows())
         .map(row -> row.facts().name().orElseThrow())
         .containsExactlyInAnyOrder("b", "c", "f", "g");
-    assertThat(Backwards.from(database, LINE, 99)).toIterable().hasSize(2);
+    assertThat(ReverseRows.from(database, LINE, 99)).toIterable().hasSize(2);
   }
 
   @Test

@@ -85,7 +85,7 @@ class SecretPluginsTest {
     try (ServerSocketChannel hung = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       hung.bind(UnixDomainSocketAddress.of(directory.resolve("plugin")));
       assertThat(asked(Duration.ofMillis(50)))
-          .isEqualTo(SecretValue.later("no answer in time: check the plugin on m1"));
+          .isEqualTo(SecretValue.retryLater("no answer in time: check the plugin on m1"));
     }
   }
 }

@@ -76,7 +76,7 @@ class DamagedHomeTest {
     damage.accept(file);
     assertThat(hasEnded()).as("the agent, which may be first, sees a leave in %s", file).isFalse();
     try (NodeHome home = open()) {
-      assertThat(home.lost()).as("without %s", file).isEmpty();
+      assertThat(home.identityLoss()).as("without %s", file).isEmpty();
       assertThat(home.identity().map(i -> i.withPlace(Place.NONE))).contains(Homes.IDENTITY);
       assertThat(home.credentials()).contains(Homes.CREDENTIALS);
       assertThat(home.pendingJoin()).contains(Homes.JOIN);
@@ -101,7 +101,7 @@ class DamagedHomeTest {
     requireLost("are missing");
     try (NodeHome home = open()) {
       home.wipe();
-      assertThat(home.lost()).isEmpty();
+      assertThat(home.identityLoss()).isEmpty();
       assertThat(hasEnded()).isTrue();
       home.install(Homes.IDENTITY, Homes.CREDENTIALS);
       assertThat(hasEnded()).isFalse();
@@ -110,7 +110,7 @@ class DamagedHomeTest {
 
   private void requireLost(String why) {
     try (NodeHome home = open()) {
-      assertThat(home.lost()).get().asString().contains(why, "docker swarm leave --force");
+      assertThat(home.identityLoss()).get().asString().contains(why, "docker swarm leave --force");
       assertThat(home.identity()).isEmpty();
       assertThatThrownBy(() -> home.save(Homes.IDENTITY)).isInstanceOf(UncheckedIOException.class);
       assertThat(hasEnded()).isFalse();
@@ -186,7 +186,7 @@ class DamagedHomeTest {
     write(temp.resolve("format"), "waggle 1\n".getBytes(StandardCharsets.UTF_8));
     Files.createDirectory(temp.resolve("node"));
     try (NodeHome home = open()) {
-      assertThat(home.lost()).isEmpty();
+      assertThat(home.identityLoss()).isEmpty();
       assertThat(hasEnded()).isTrue();
     }
   }

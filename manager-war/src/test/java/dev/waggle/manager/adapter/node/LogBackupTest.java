@@ -23,11 +23,11 @@ class LogBackupTest {
 
   @Test
   void what_was_kept_is_put_back_whole_also_twice() throws IOException {
-    backup.keep(Homes.IDENTITY);
+    backup.save(Homes.IDENTITY);
     Files.writeString(log.resolve("entries"), "one two three");
     Files.writeString(log.resolve("snapshot"), "new");
     Files.delete(log.resolve("meta"));
-    backup.keep(
+    backup.save(
         Homes.RENEWED.withStage(Stage.FORCING)); // a retry after a kill must keep the first copy
 
     for (int i = 0; i < 2; i++) {
@@ -44,10 +44,10 @@ class LogBackupTest {
   /** The node was killed before storing the new epoch, so the old epoch's log kept growing. */
   @Test
   void a_copy_that_was_forgotten_is_not_put_back() throws IOException {
-    backup.keep(Homes.IDENTITY);
+    backup.save(Homes.IDENTITY);
     Files.writeString(log.resolve("entries"), "one two three");
 
-    backup.keep(Homes.RENEWED);
+    backup.save(Homes.RENEWED);
 
     assertThat(backup.restore()).contains(Homes.RENEWED);
     assertThat(log.resolve("entries")).hasContent("one two three");
@@ -62,12 +62,12 @@ class LogBackupTest {
       backup.drop();
       Files.writeString(log.resolve("entries"), "one two");
       Files.writeString(log.resolve("meta"), "term 3");
-      backup.keep(Homes.IDENTITY);
+      backup.save(Homes.IDENTITY);
       Files.writeString(log.resolve("entries"), "one two three");
 
       killed = isKilledBefore(kills++);
 
-      assertThat(backup.isBeingPutBack() || isWhole()).as("killed before step " + kills).isTrue();
+      assertThat(backup.isRestoring() || isWhole()).as("killed before step " + kills).isTrue();
       assertThat(backup.restore()).contains(Homes.IDENTITY);
       assertThat(log.resolve("entries")).hasContent("one two");
       assertThat(log.resolve("meta")).hasContent("term 3");
@@ -97,7 +97,7 @@ class LogBackupTest {
     Files.writeString(half.resolve("entries"), "one");
 
     assertThat(backup.restore()).isEmpty();
-    backup.keep(Homes.IDENTITY);
+    backup.save(Homes.IDENTITY);
     assertThat(half.resolve("entries")).hasContent("one two");
   }
 }

@@ -165,7 +165,7 @@ class NodeHomeTest {
 
   @Test
   void a_path_too_long_for_its_socket_is_refused() {
-    int room = HomeCheck.LONGEST_SOCKET - "/waggle.sock".length();
+    int room = HomeCheck.MAX_SOCKET_PATH - "/waggle.sock".length();
     Path longest = Path.of("/" + "a".repeat(room - 1));
     HomeCheck.requireShortPath(longest.resolve("waggle.sock"));
     Path tooLong = Path.of("/" + "a".repeat(room - 3) + "\u00e9\u00e9");

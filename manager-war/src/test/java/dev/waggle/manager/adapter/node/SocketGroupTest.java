@@ -15,7 +15,7 @@ class SocketGroupTest {
   void the_group_passes_the_directory_until_a_start_without_it(@TempDir Path data)
       throws IOException {
     try (NodeHome home = NodeHome.open(data, false)) {
-      home.admit(SocketGroup.named(Files.getAttribute(data, "unix:gid").toString()));
+      home.setSocketGroup(SocketGroup.named(Files.getAttribute(data, "unix:gid").toString()));
       assertThat(mode(data)).isEqualTo("rwx--x---");
       assertThat(mode(home.raftDirectory())).isEqualTo("rwx------");
     }

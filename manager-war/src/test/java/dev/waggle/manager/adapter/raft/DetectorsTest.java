@@ -39,12 +39,12 @@ class DetectorsTest {
 
   private void sees(Address... members) {
     splits.setDownProtocol(below).setValue("view", View.create(A, 1, members));
-    assertThat(searches()).as("in a new view").isEqualTo(SplitDetector.TURNS);
+    assertThat(searches()).as("in a new view").isEqualTo(SplitDetector.SEARCH_TICKS);
   }
 
   private int searches() {
     sent.clear();
-    IntStream.range(0, SplitDetector.TURNS).forEach(i -> splits.turn());
+    IntStream.range(0, SplitDetector.SEARCH_TICKS).forEach(i -> splits.tick());
     return sent.size();
   }
 
@@ -61,7 +61,7 @@ class DetectorsTest {
   void a_view_without_a_voter_searches_in_each_turn() {
     sees(A, B);
 
-    assertThat(searches()).isEqualTo(SplitDetector.TURNS);
+    assertThat(searches()).isEqualTo(SplitDetector.SEARCH_TICKS);
   }
 
   @Test
@@ -72,7 +72,7 @@ class DetectorsTest {
     splits.addInfo(C, new ViewId(B, 2), null, null);
 
     assertThat(sent).hasSize(1);
-    assertThat(searches()).isEqualTo(SplitDetector.TURNS);
+    assertThat(searches()).isEqualTo(SplitDetector.SEARCH_TICKS);
   }
 
   @Test

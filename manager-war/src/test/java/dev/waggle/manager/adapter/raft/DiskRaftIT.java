@@ -192,8 +192,8 @@ class DiskRaftIT {
     }
 
     @Override
-    public void adopt(String name) throws IOException {
-      files.adopt(name);
+    public void commitStaged(String name) throws IOException {
+      files.commitStaged(name);
     }
 
     @Override

@@ -94,7 +94,7 @@ class EntryCodecTest {
   void a_session_survives_a_snapshot() {
     ConsoleSession session =
         new LinkTerms("anna", ConsoleRole.OPERATOR, Duration.ofHours(1))
-            .link(new ConsoleSessionId("s".repeat(25)), "code", "uid 0", Instant.EPOCH, 5)
+            .newLink(new ConsoleSessionId("s".repeat(25)), "code", "uid 0", Instant.EPOCH, 5)
             .withProofHash(Optional.of("proof"));
     Snapshot snapshot = new Snapshot(1, 1, 1, List.of(), List.of(session));
 

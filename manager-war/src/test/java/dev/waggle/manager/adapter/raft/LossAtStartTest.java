@@ -35,7 +35,7 @@ class LossAtStartTest {
   }
 
   private static String name(ChecksummedLog log) {
-    return log.lost().orElseThrow().name();
+    return log.lostRecord().orElseThrow().name();
   }
 
   @Test
@@ -43,18 +43,18 @@ class LossAtStartTest {
     ChecksummedLog log = damaged(THREE);
     for (String other : List.of("", RaftConfig.ANY_CUT, "k7q2x")) {
       LossAtStart.check(given(other), log, false);
-      assertThat(log.lost()).as("with %s", other).isPresent();
+      assertThat(log.lostRecord()).as("with %s", other).isPresent();
     }
     String name = name(log);
     LossAtStart.check(given(name), log, false);
-    assertThat(log.lost()).isEmpty();
+    assertThat(log.lostRecord()).isEmpty();
 
     log.append(2, List.of(new LogEntry(1, new byte[9])));
     disk.flip("entries", -2);
     ChecksummedLog again = ChecksummedLog.open(disk, SimulatedDisk.CIPHER);
     assertThat(name(again)).isNotEqualTo(name);
     LossAtStart.check(given(name), again, false);
-    assertThat(again.lost()).as("the next one").isPresent();
+    assertThat(again.lostRecord()).as("the next one").isPresent();
   }
 
   @Test
@@ -64,7 +64,7 @@ class LossAtStartTest {
         .isExactlyInstanceOf(RaftStartException.class)
         .hasMessageContaining("--accept-cut=" + name(log));
     LossAtStart.check(given(RaftConfig.ANY_CUT), log, false);
-    assertThat(log.lost()).isEmpty();
+    assertThat(log.lostRecord()).isEmpty();
   }
 
   /** The other members may have the lost record, but a forced new cluster excludes them. */
@@ -77,6 +77,6 @@ class LossAtStartTest {
           .hasMessageContaining("--accept-cut=" + name(log));
     }
     LossAtStart.check(given(name(log)), log, true);
-    assertThat(log.lost()).isEmpty();
+    assertThat(log.lostRecord()).isEmpty();
   }
 }

@@ -52,7 +52,7 @@ class NewerFormatTest {
 
   @BeforeEach
   void it_is_connected() {
-    learner.view(0, Set.of("b.1"), false);
+    learner.onView(0, Set.of("b.1"), false);
   }
 
   private static LogEntry entry(int format) {

@@ -199,7 +199,7 @@ class RaftPortTest {
 
   private static WeakReference<Socket> greeted(Manager by) throws Exception {
     Socket unauthenticated = new Socket();
-    assertThat(by.port.within(unauthenticated, unauthenticated::isClosed)).isFalse();
+    assertThat(by.port.runWithTimeout(unauthenticated, unauthenticated::isClosed)).isFalse();
     return new WeakReference<>(unauthenticated);
   }
 

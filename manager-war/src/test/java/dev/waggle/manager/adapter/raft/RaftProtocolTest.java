@@ -62,7 +62,7 @@ class RaftProtocolTest {
     running = new RunningRaft(replica, (to, message) -> {}, false, why -> {});
     raft = new RaftProtocol(running, new LowDiskMembers("a.1", () -> false));
     election = new ElectionProtocol(running, raft);
-    raft.election(election);
+    raft.setElection(election);
     running.start();
   }
 

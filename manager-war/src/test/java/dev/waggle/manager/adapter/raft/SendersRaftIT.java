@@ -104,7 +104,7 @@ class SendersRaftIT {
           new Protocol() {
             @Override
             public Object up(Message message) {
-              if (RaftProtocol.carries(message)) {
+              if (RaftProtocol.isReplication(message)) {
                 readers.add(Thread.currentThread().getName());
               }
               return super.up(message);
@@ -117,7 +117,7 @@ class SendersRaftIT {
       assertThat(readers).anyMatch(name -> name.startsWith("Connection.Receiver"));
 
       Message toNobody = new EmptyMessage(UUID.randomUUID());
-      assertThat(((RaftTransport) stack.getTransport()).sendAtOnce(toNobody))
+      assertThat(((RaftTransport) stack.getTransport()).trySendDirect(toNobody))
           .as("without a connection it is left to a sender, which may dial")
           .isFalse();
     }

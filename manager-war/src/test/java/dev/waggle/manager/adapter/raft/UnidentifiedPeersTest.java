@@ -36,7 +36,7 @@ class UnidentifiedPeersTest {
 
   private Socket enters(InetAddress address) {
     Socket socket = new From(address);
-    peers.enter(socket);
+    peers.add(socket);
     return socket;
   }
 

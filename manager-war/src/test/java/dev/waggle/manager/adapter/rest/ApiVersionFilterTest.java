@@ -18,8 +18,8 @@ class ApiVersionFilterTest {
 
   @Test
   void the_path_without_its_version_stays_below_the_context_root() {
-    assertThat(ApiVersionFilter.below(URI.create("http://x/"), "/nodes")).isEqualTo("/nodes");
-    assertThat(ApiVersionFilter.below(URI.create("http://x/waggle/"), "/nodes"))
+    assertThat(ApiVersionFilter.resolve(URI.create("http://x/"), "/nodes")).isEqualTo("/nodes");
+    assertThat(ApiVersionFilter.resolve(URI.create("http://x/waggle/"), "/nodes"))
         .isEqualTo("/waggle/nodes");
   }
 

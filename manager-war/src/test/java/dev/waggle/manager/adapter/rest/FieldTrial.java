@@ -6,8 +6,8 @@ import dev.waggle.manager.adapter.rest.network.NetworkForms;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.NodeWrite;
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
-import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.manager.adapter.rest.write.ServiceWrite;
+import dev.waggle.manager.adapter.rest.write.WriteInput;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.ReplicatedState;
@@ -198,7 +198,7 @@ final class FieldTrial {
     long version = cluster().version().index();
     warnings.addAll(ObjectWarnings.swarm(spec, cluster().spec()));
     swarm.done(
-        RootCommands.rotating(
+        RootCommands.withRotation(
             ClusterCommands.update(version, spec, TokenRotation.NONE),
             cluster(),
             version,
@@ -281,9 +281,9 @@ final class FieldTrial {
     return SpecFields.request(SecretSpec.class, "Name", "'x'");
   }
 
-  private static Sent sent(String json) {
+  private static WriteInput sent(String json) {
     ApiVersion newest = ApiVersion.parse("1.56").orElseThrow();
-    return new Sent(Payload.of(bytes(json)), newest, true, Optional.empty(), false);
+    return new WriteInput(Payload.of(bytes(json)), newest, true, Optional.empty(), false);
   }
 
   private static byte[] bytes(String json) {

@@ -12,12 +12,12 @@ class InfoFormTest {
   void old_fields_are_added_for_old_versions_and_never_taken_away() {
     Map<String, Object> newest = Map.of("RuncCommit", Map.of("ID", "a"));
     Map<String, Object> info = new HashMap<>(newest);
-    InfoForm.fit(info, new ApiVersion("1.50"));
+    InfoForm.addLegacyFields(info, new ApiVersion("1.50"));
     assertThat(info).isEqualTo(newest);
-    InfoForm.fit(info, new ApiVersion("1.49"));
+    InfoForm.addLegacyFields(info, new ApiVersion("1.49"));
     assertThat(info).containsAllEntriesOf(newest).containsEntry("BridgeNfIptables", true);
-    InfoForm.fit(info, new ApiVersion("1.48"));
-    InfoForm.fit(info, ApiVersion.HIGHEST);
+    InfoForm.addLegacyFields(info, new ApiVersion("1.48"));
+    InfoForm.addLegacyFields(info, ApiVersion.HIGHEST);
     assertThat(info)
         .containsEntry("RuncCommit", Map.of("ID", "a", "Expected", "a"))
         .containsKey("BridgeNfIptables");

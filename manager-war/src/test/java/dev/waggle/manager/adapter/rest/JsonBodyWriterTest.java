@@ -85,7 +85,7 @@ class JsonBodyWriterTest {
           }
         };
 
-    for (int i = 0; i < 2 * JsonBodyWriter.AT_ONCE; i++) {
+    for (int i = 0; i < 2 * JsonBodyWriter.MAX_RUNNING; i++) {
       assertThatThrownBy(() -> write(Collections.nCopies(1_000, Map.of("T", LONG)), gone))
           .isInstanceOf(IOException.class);
     }

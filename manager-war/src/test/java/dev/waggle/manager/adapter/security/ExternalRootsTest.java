@@ -39,7 +39,7 @@ class ExternalRootsTest {
   }
 
   private static Command<Admitted> admit(NodeId id, long format) {
-    return OlderNodes.admitting(
+    return OlderNodes.withFormatCheck(
         Role.WORKER, OptionalLong.of(format), ClusterCommands.admit(RotatingSwarm.joining(id)));
   }
 
@@ -68,13 +68,13 @@ class ExternalRootsTest {
     Cluster.Bookkeeping kept = swarm.cluster().bookkeeping();
     NodeKey key = NodeKey.generate();
     String signed =
-        RotatingSwarm.ROOTS.signFounder(
+        RotatingSwarm.ROOTS.signFirstManager(
             ExternalRoot.of(kept.signerCertPem(), swarm.cluster()),
             kept.signerKeyPem(),
             key,
             WHO,
             Duration.ofDays(90));
-    return NodeCertificate.of(key.pem(), signed + kept.links(), kept.caCertPem());
+    return NodeCertificate.of(key.pem(), signed + kept.intermediates(), kept.caCertPem());
   }
 
   /** Rotates the root, and checks that nodes at consecutive steps trust each other. */
@@ -90,7 +90,8 @@ class ExternalRootsTest {
           new Dispatcher(RotatingSwarm.FOUNDER)
               .open(
                   RotatingSwarm.hello(
-                      RotatingSwarm.FOUNDER, Optional.of(swarm.cluster().bookkeeping().trust())),
+                      RotatingSwarm.FOUNDER,
+                      Optional.of(swarm.cluster().bookkeeping().trustMark())),
                   "a"));
       swarm.decide();
     }
@@ -142,7 +143,7 @@ class ExternalRootsTest {
 
   @Test
   void a_new_swarm_may_have_no_key() {
-    NewCluster.Authority first = RotatingSwarm.ROOTS.first(to(ca));
+    NewCluster.Authority first = RotatingSwarm.ROOTS.initialRoot(to(ca));
     assertThat(List.of(first.certPem(), first.keyPem())).containsExactly(ca.pem(), "");
   }
 

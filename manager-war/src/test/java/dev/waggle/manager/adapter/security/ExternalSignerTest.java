@@ -88,7 +88,7 @@ class ExternalSignerTest {
   @Test
   void a_server_of_another_root_is_not_asked_and_the_next_one_signs() throws Exception {
     try (FakeCfssl other = new FakeCfssl()) {
-      ExternalRoot both = ca.root().at(List.of(other.url(), ca.url()));
+      ExternalRoot both = ca.root().withUrls(List.of(other.url(), ca.url()));
       assertThat(NodeCertificate.of(key.pem(), sign(both), ca.pem()).identity()).isEqualTo(WHO);
       assertThat(other.asked).hasValue(0);
       assertThat(signer.faults(both)).singleElement().asString().contains("not signed by the root");
@@ -119,7 +119,7 @@ class ExternalSignerTest {
       await().atMost(TIMEOUT).until(() -> ca.asked.get() == 2);
       assertThatThrownBy(() -> sign(ca.root())).hasMessageContaining("CA certificate");
       assertThatThrownBy(
-              () -> signer(Duration.ofMillis(100)).sign(ca.root(), CaOrder.trial(Swarm.CLUSTER)))
+              () -> signer(Duration.ofMillis(100)).sign(ca.root(), CaOrder.forProbe(Swarm.CLUSTER)))
           .hasMessageContaining("no answer within");
     } finally {
       back.countDown();

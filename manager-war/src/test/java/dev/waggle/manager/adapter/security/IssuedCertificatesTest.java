@@ -27,7 +27,7 @@ class IssuedCertificatesTest {
   }
 
   private static boolean includes(String known, NodeCertificate certificate) {
-    return IssuedCertificates.of(known).include(certificate.chain().get(0).getPublicKey());
+    return IssuedCertificates.of(known).containsKey(certificate.chain().get(0).getPublicKey());
   }
 
   @Test
@@ -73,13 +73,13 @@ class IssuedCertificatesTest {
   void the_newest_tells_the_end_and_comes_first_for_older_versions() {
     String two = add(second, first.pem(), Optional.empty());
     assertThat(two).startsWith(second.pem());
-    assertThat(IssuedCertificates.of(two).end()).contains(second.validUntil());
+    assertThat(IssuedCertificates.of(two).expiry()).contains(second.validUntil());
   }
 
   @Test
   void what_cannot_be_read_is_nobodys() {
     assertThat(includes("x", first)).isFalse();
-    assertThat(IssuedCertificates.of("x").end()).isEmpty();
+    assertThat(IssuedCertificates.of("x").expiry()).isEmpty();
     assertThat(add(first, "x", Optional.of("y"))).isEqualTo(first.pem());
   }
 }

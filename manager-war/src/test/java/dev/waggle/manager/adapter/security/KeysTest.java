@@ -22,6 +22,6 @@ class KeysTest {
 
     assertThat(ClientCertificates.key(Base64.getEncoder().encodeToString(key)).isPresent())
         .isEqualTo(ofClient);
-    assertThat(Keys.isCommon(SubjectPublicKeyInfo.getInstance(key))).isEqualTo(ofRoot);
+    assertThat(Keys.isPortable(SubjectPublicKeyInfo.getInstance(key))).isEqualTo(ofRoot);
   }
 }

@@ -125,7 +125,8 @@ class RootRotationPropertyTest {
     betweenSigningAndAdmission.run();
     try {
       swarm.runner.done(
-          RootCommands.signedBy(signer, ClusterCommands.admit(RotatingSwarm.joining(fresh.id))));
+          RootCommands.ifCaUnchanged(
+              signer, ClusterCommands.admit(RotatingSwarm.joining(fresh.id))));
       members.add(fresh);
       fresh.meetAll();
     } catch (RejectedException e) {
@@ -140,7 +141,7 @@ class RootRotationPropertyTest {
 
   private void lead() {
     swarm.decide();
-    feeds.restored();
+    feeds.onSnapshot();
     feeds.send(swarm.runner.state(), false, 0);
   }
 
@@ -185,7 +186,7 @@ class RootRotationPropertyTest {
       ManagerMessage.SessionStarted started =
           (ManagerMessage.SessionStarted)
               swarm.runner.done(
-                  dispatcher.open(RotatingSwarm.hello(id, Optional.of(held.trust())), "a"));
+                  dispatcher.open(RotatingSwarm.hello(id, Optional.of(held.trustMark())), "a"));
       feeds.open(id, started.sessionId(), this, swarm.runner.state());
     }
 
@@ -204,7 +205,7 @@ class RootRotationPropertyTest {
     public boolean offer(ManagerMessage message) {
       told |=
           message instanceof ManagerMessage.RoleAssigned assigned
-              && assigned.trust().filter(mark -> !mark.equals(held.trust())).isPresent();
+              && assigned.trust().filter(mark -> !mark.equals(held.trustMark())).isPresent();
       return true;
     }
 

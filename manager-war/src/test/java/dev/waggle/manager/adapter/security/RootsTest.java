@@ -73,7 +73,7 @@ class RootsTest {
 
   private void follow() throws Exception {
     for (int step = 1; step <= 3; step++) {
-      report(Optional.of(swarm.issue(RotatingSwarm.FOUNDER).trust()));
+      report(Optional.of(swarm.issue(RotatingSwarm.FOUNDER).trustMark()));
     }
   }
 
@@ -96,7 +96,7 @@ class RootsTest {
     assertThat(swarm.cluster().rootRotationInProgress()).isFalse();
     assertThat(swarm.cluster().tlsInfo().trustRoot()).isEqualTo(asked.signingCaCert());
     assertThat(swarm.cluster().joinTokens()).isNotEqualTo(before.joinTokens());
-    assertThat(asked.signingCaCert()).contains(RotatingSwarm.ROOTS.first(asked).certPem());
+    assertThat(asked.signingCaCert()).contains(RotatingSwarm.ROOTS.initialRoot(asked).certPem());
   }
 
   @ParameterizedTest
@@ -161,7 +161,7 @@ class RootsTest {
 
   @Test
   void a_node_that_seems_ready_is_named_when_a_step_takes_long() {
-    report(Optional.of(swarm.cluster().bookkeeping().trust()));
+    report(Optional.of(swarm.cluster().bookkeeping().trustMark()));
     swarm.runner.done(swarm.update(swarm.forced()));
     Instant begun = swarm.cluster().updatedAt();
 

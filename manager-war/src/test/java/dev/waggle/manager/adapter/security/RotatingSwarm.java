@@ -34,9 +34,9 @@ final class RotatingSwarm {
   final CommandRunner runner = new CommandRunner();
 
   RotatingSwarm() {
-    NewCluster.Authority authority = ROOTS.first(CaConfig.DEFAULT);
+    NewCluster.Authority authority = ROOTS.initialRoot(CaConfig.DEFAULT);
     runner.done(
-        ClusterCommands.found(
+        ClusterCommands.create(
             new NewCluster(
                 Swarm.CLUSTER,
                 Optional.empty(),
@@ -76,7 +76,7 @@ final class RotatingSwarm {
   Command<ClusterId> update(CaConfig asked) {
     ClusterSpec spec = cluster().spec().withCaConfig(asked);
     long version = cluster().version().index();
-    return RootCommands.rotating(
+    return RootCommands.withRotation(
         ClusterCommands.update(version, spec, TokenRotation.NONE), cluster(), version, spec, ROOTS);
   }
 
@@ -95,6 +95,6 @@ final class RotatingSwarm {
     String signed =
         CertificateAuthority.of(kept.signerCertPem(), kept.signerKeyPem(), Swarm.CLOCK)
             .sign(key.request(), new Identity(id, Role.WORKER, Swarm.CLUSTER), Duration.ofDays(90));
-    return new NodeCredentials(signed + kept.links(), key.pem(), kept.caCertPem());
+    return new NodeCredentials(signed + kept.intermediates(), key.pem(), kept.caCertPem());
   }
 }

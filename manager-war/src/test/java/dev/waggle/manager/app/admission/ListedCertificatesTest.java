@@ -72,7 +72,7 @@ class ListedCertificatesTest {
     String pem = signed(to);
     write(
         draft ->
-            LeaderCertificates.listing(to, pem, held, own -> false, Optional.empty())
+            LeaderCertificates.recordRenewal(to, pem, held, own -> false, Optional.empty())
                 .decide(draft, at(1))
                 .orThrow());
     return IssuedCertificates.of(pem).newest().orElseThrow();
@@ -212,7 +212,7 @@ class ListedCertificatesTest {
   void a_ca_that_is_away_lets_in_no_node_that_is_too_late_or_removed() throws Exception {
     X509Certificate shown = issued(nodeId("w1"));
     Instant later = now.plus(Duration.ofDays(31));
-    write(draft -> LateRenewal.note(Set.of(nodeId("w1"))).decide(draft, at(1)).orThrow());
+    write(draft -> LateRenewal.recordExpired(Set.of(nodeId("w1"))).decide(draft, at(1)).orThrow());
     assertThat(known.classifyWithoutCa(shown, later)).isEqualTo(CertificateStatus.VALID);
 
     known.update(Clusters.committed(new Draft(state), at(Duration.ofDays(31).toMillis())));

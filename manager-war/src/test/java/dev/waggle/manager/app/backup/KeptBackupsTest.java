@@ -50,7 +50,7 @@ class KeptBackupsTest {
     assertThat(state.secrets().stream().map(secret -> secret.spec().data().orElseThrow()))
         .containsExactly(Payload.of("s3cret".getBytes(UTF_8)));
     assertThat(state.configs().stream().map(Config::name)).containsExactly("page");
-    assertThat(state.nodes().stream().filter(NodeStanding::isAwaited)).hasSize(3);
+    assertThat(state.nodes().stream().filter(NodeStanding::mustRejoin)).hasSize(3);
     assertThat(state.cluster().orElseThrow().bookkeeping().signerKeyPem()).contains("PRIVATE KEY");
   }
 
@@ -74,7 +74,7 @@ class KeptBackupsTest {
     assertThat(state.cluster().orElseThrow().bookkeeping().clients())
         .map(RemoteClient::name)
         .containsExactlyInAnyOrder("laptop", "gone");
-    assertThat(state.nodes().stream().filter(NodeStanding::isAwaited)).hasSize(3);
+    assertThat(state.nodes().stream().filter(NodeStanding::mustRejoin)).hasSize(3);
   }
 
   /** One manager with an enlarged ingress and three standalone containers. */
@@ -127,6 +127,6 @@ class KeptBackupsTest {
             NodeDescription.EMPTY,
             "new:1",
             Optional.of("new:2"));
-    return read.with(self, 9, Set.of(), Clusters.at(read.backup().clusterMillis()));
+    return read.withManager(self, 9, Set.of(), Clusters.at(read.backup().clusterMillis()));
   }
 }

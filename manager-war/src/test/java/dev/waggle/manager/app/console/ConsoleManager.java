@@ -104,7 +104,8 @@ final class ConsoleManager implements AutoCloseable {
 
   LinkGrant link(ConsoleRole role) {
     return logins(ROOT)
-        .link(new LinkRequest(Optional.of("anna"), Optional.of(role.apiName()), Optional.empty()));
+        .createLink(
+            new LinkRequest(Optional.of("anna"), Optional.of(role.apiName()), Optional.empty()));
   }
 
   Browser signIn(ConsoleRole role) {

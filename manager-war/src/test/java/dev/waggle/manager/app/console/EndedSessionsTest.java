@@ -56,7 +56,7 @@ class EndedSessionsTest {
   private String link(String name, Asker by) {
     return manager
         .logins(by)
-        .link(new LinkRequest(Optional.of(name), Optional.empty(), Optional.empty()))
+        .createLink(new LinkRequest(Optional.of(name), Optional.empty(), Optional.empty()))
         .code();
   }
 

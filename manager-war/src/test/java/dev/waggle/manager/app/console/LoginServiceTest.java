@@ -220,10 +220,11 @@ class LoginServiceTest {
     ConsoleLogins logins =
         manager.logins(new Asker("anna @ host1", Optional.of(new ConsoleSessionId(anna.id()))));
 
-    assertThat(logins.own().role()).isEqualTo(ConsoleRole.ADMINISTRATOR);
+    assertThat(logins.callerSession().role()).isEqualTo(ConsoleRole.ADMINISTRATOR);
     assertThatThrownBy(
             () ->
-                logins.link(new LinkRequest(Optional.empty(), Optional.empty(), Optional.empty())))
+                logins.createLink(
+                    new LinkRequest(Optional.empty(), Optional.empty(), Optional.empty())))
         .hasMessageContaining("does not have a leader");
     assertThatThrownBy(() -> logins.end("nobody", false)).hasMessage("session nobody not found");
   }
@@ -241,12 +242,12 @@ class LoginServiceTest {
     for (Rejection refusal :
         List.of(
             SessionCommands.NO_LINK,
-            SessionCommands.full(),
+            SessionCommands.limitReached(),
             Rejection.failedPrecondition("older"))) {
       int status =
           refusal.equals(SessionCommands.NO_LINK)
               ? 401
-              : refusal.equals(SessionCommands.full()) ? 409 : 400;
+              : refusal.equals(SessionCommands.limitReached()) ? 409 : 400;
       byte[] body =
           DockerAnswer.error(status, refusal.message()).body().getBytes(StandardCharsets.UTF_8);
       assertThat(LeaderStore.refusal(status, body)).isEqualTo(refusal);

@@ -195,7 +195,7 @@ class SessionSharesTest {
             return views.rebalance();
           }
         };
-    manager.node.gate.streamViewsOf(() -> moment, MINUTE);
+    manager.node.gate.setViewSource(() -> moment, MINUTE);
     String nodes = "/waggle/v1/view/nodes";
 
     assertShare(nodes, 25);
@@ -235,7 +235,7 @@ class SessionSharesTest {
   void viewers_leave_streams_of_logs_to_the_others() throws IOException {
     ClusterState state =
         Clusters.clusterWith(service("web"), node("w"), task("web", 1).named("t").on("w"));
-    manager.node.gate.callNodesOf(() -> Optional.of(state));
+    manager.node.gate.setStateSource(() -> Optional.of(state));
     LogSelection selection = new LogSelection(true, true, true, 0, LogSelection.ALL);
     LogOrder order =
         new LogOrder(Clusters.serviceId("web"), Optional.empty(), selection, false, false, true, 1);

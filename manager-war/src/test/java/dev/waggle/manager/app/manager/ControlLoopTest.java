@@ -11,7 +11,7 @@ import dev.waggle.manager.app.manager.LeadingControl.RecordingStream;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
-import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
@@ -114,19 +114,19 @@ class ControlLoopTest {
     SessionId over = leader.session(W2);
     leader.session(W2);
 
-    leader.control().note(W2, over, beat, false);
-    leader.control().note(W1, leader.session(W1), beat, false);
+    leader.control().queueHeartbeat(W2, over, beat, false);
+    leader.control().queueHeartbeat(W1, leader.session(W1), beat, false);
 
     ShownStatus said = new ShownStatus(NodeState.UNKNOWN, "no engine");
-    await().atMost(BUDGET).until(() -> said.equals(leader.control().shown().get(W1)));
-    assertThat(leader.control().shown().get(W2)).isNotEqualTo(said);
+    await().atMost(BUDGET).until(() -> said.equals(leader.control().liveStatuses().get(W1)));
+    assertThat(leader.control().liveStatuses().get(W2)).isNotEqualTo(said);
   }
 
   private void growLarge() {
     leader.run(
         (draft, context) -> {
           Node model = draft.state().nodes().get(LeadingControl.W2).orElseThrow();
-          IntStream.range(0, Pace.FEW_NODES)
+          IntStream.range(0, SwarmThrottle.SMALL_SWARM)
               .forEach(i -> draft.put(model.withId(Clusters.nodeId("x" + i + "x"))));
           return Verdict.accepted("");
         });
@@ -161,7 +161,7 @@ class ControlLoopTest {
     TaskStatus running = TaskStatus.of(Instant.now(), TaskState.RUNNING, "started");
     return leader
         .control()
-        .statuses(W1, session, new Statuses(false, List.of(new TaskStatusUpdate(task, running))));
+        .report(W1, session, new Statuses(false, List.of(new TaskStatusUpdate(task, running))));
   }
 
   private TaskState stateOf(TaskId task) {
@@ -245,7 +245,7 @@ class ControlLoopTest {
     RecordingStream told = leader.stream(W1, leader.session(W1));
     told.next(Complete.class);
     leader.run(
-        RoleCommands.forced(
+        RoleCommands.forceNewEpoch(
             M1, 7, "192.0.2.1:2377", new RaftSeat.Voter(M1 + ".1", "192.0.2.1:2378")));
     assertThat(told.next(Complete.class).set().fence().epoch()).isEqualTo(7);
   }
@@ -254,7 +254,7 @@ class ControlLoopTest {
   void who_does_not_lead_any_more_closes_the_streams_and_opens_none() {
     SessionId session = leader.session(W1);
     RecordingStream told = leader.stream(W1, session);
-    leader.control().following();
+    leader.control().onFollowing();
 
     got(told.closed);
     assertThat(leader.streams(W1, session, new RecordingStream())).isFalse();

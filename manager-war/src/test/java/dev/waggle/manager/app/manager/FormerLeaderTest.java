@@ -73,7 +73,7 @@ class FormerLeaderTest {
   private void commit(Transaction tx, Consumer<Outcome> whenDone) {
     Applied applied = StateReducer.apply(state, state.appliedIndex() + 1, TERM, tx);
     state = applied.state();
-    control.applied(applied);
+    control.onApplied(applied);
     whenDone.accept(new Outcome.Committed(state.appliedIndex()));
   }
 
@@ -90,7 +90,7 @@ class FormerLeaderTest {
   }
 
   private void leads() {
-    control.leading(TERM);
+    control.onLeading(TERM);
     CompletableFuture<Void> leads = new CompletableFuture<>();
     control.post(() -> leads.complete(null));
     LeadingControl.got(leads);
@@ -99,7 +99,7 @@ class FormerLeaderTest {
   /** A probe needs three seconds without a heartbeat, and this manager has led for only two. */
   @Test
   void the_silence_of_the_former_leader_counts_from_before_this_one_led() throws Exception {
-    control.restored(state);
+    control.onRestored(state);
     control.start();
     second();
     answering = Set.of(M1);

@@ -59,8 +59,8 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
       clusterWith(cluster(), node("m1").drained(), node("w1"), node("w2").in(NodeState.UNKNOWN));
 
   LeadingControl() {
-    control.restored(state);
-    control.leading(TERM);
+    control.onRestored(state);
+    control.onLeading(TERM);
     control.start();
   }
 
@@ -89,7 +89,7 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
   private void commit(Transaction tx, Consumer<Outcome> whenDone) {
     Applied applied = StateReducer.apply(state, state.appliedIndex() + 1, TERM, tx);
     state = applied.state();
-    control.applied(applied);
+    control.onApplied(applied);
     whenDone.accept(new Outcome.Committed(state.appliedIndex()));
   }
 
@@ -123,7 +123,7 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
                 .get(node)
                 .map(known -> known.description())
                 .orElse(NodeDescription.EMPTY));
-    Verdict<ManagerMessage> opened = got(control.open(hello, "192.0.2.1"));
+    Verdict<ManagerMessage> opened = got(control.openSession(hello, "192.0.2.1"));
     return ((SessionStarted) opened.orThrow()).sessionId();
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class RoleManagerTest {
   /** Simulates a class loading failure. */
-  private static final class Broken implements RoleManager.Seats {
+  private static final class Broken implements RoleManager.Group {
     private final CountDownLatch checks = new CountDownLatch(2);
 
     @Override

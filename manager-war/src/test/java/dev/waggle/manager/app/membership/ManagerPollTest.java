@@ -51,7 +51,7 @@ class ManagerPollTest {
 
   private static Optional<String> forbidForce(List<ManagerAddress> others) {
     try (ManagerPoll poll = new ManagerPoll(manager -> Optional.empty())) {
-      return EpochRule.forbidByLocked(poll.locked(others, true).keySet());
+      return EpochRule.lockedRefusal(poll.findLocked(others, true).keySet());
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

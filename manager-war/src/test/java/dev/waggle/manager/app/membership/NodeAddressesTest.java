@@ -20,7 +20,7 @@ class NodeAddressesTest {
       new NodeAddresses(Optional.of(NOT_HERE + ":2377"), Optional.empty(), Optional.of(HERE));
 
   private Listeners now(Listeners kept) {
-    return addresses.now(
+    return addresses.currentListeners(
         Identities.WORKER
             .withManagers(
                 List.of(

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
 import dev.waggle.manager.core.membership.lifecycle.NodeEvent;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentHoldsAnything;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ class NodeLoopTest {
           before.accept(query);
           return node.answer(query);
         };
-    return new NodeLoop(node, new NodeLoop.Edge(status -> {}, perform, answers));
+    return new NodeLoop(node, new NodeLoop.Adapters(status -> {}, perform, answers));
   }
 
   private static void error() {
@@ -91,7 +91,7 @@ class NodeLoopTest {
 
   @Test
   void a_hanging_query_does_not_hold_up_a_leave() {
-    try (NodeLoop loop = loop(AgentNews.class, this::hang)) {
+    try (NodeLoop loop = loop(ReadAgentReport.class, this::hang)) {
       loop.post(new NodeEvent.TimePassed());
       assertThat(hanging).succeedsWithin(BUDGET);
 

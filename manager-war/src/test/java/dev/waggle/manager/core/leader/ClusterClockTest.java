@@ -11,7 +11,7 @@ class ClusterClockTest {
 
   @Test
   void it_goes_on_from_the_newest_applied_value() {
-    clock.notBefore(10_000);
+    clock.advanceTo(10_000);
     nanos.addAndGet(250_000_000L);
 
     assertThat(clock.millis()).isEqualTo(10_250);
@@ -19,9 +19,9 @@ class ClusterClockTest {
 
   @Test
   void an_older_applied_value_does_not_put_it_back() {
-    clock.notBefore(10_000);
+    clock.advanceTo(10_000);
     nanos.addAndGet(250_000_000L);
-    clock.notBefore(10_100);
+    clock.advanceTo(10_100);
 
     assertThat(clock.millis()).isEqualTo(10_250);
   }

@@ -37,7 +37,7 @@ class ControlPlaneTest {
     Proposal proposal = world.proposal();
     assertThat(answer.isOpen()).isTrue();
 
-    world.plane().proposalDone(proposal.number(), new Outcome.Committed(world.index + 1));
+    world.plane().onProposalDone(proposal.number(), new Outcome.Committed(world.index + 1));
     assertThat(answer.isOpen()).as("committed, not applied here").isTrue();
     world.apply(proposal);
 
@@ -111,7 +111,7 @@ class ControlPlaneTest {
     Answer<String> answer = world.submit(create("a"));
     Proposal lost = world.proposal();
     assertThat(world.plane().reasonToStepDown(world.now)).isEmpty();
-    world.plane().proposalDone(lost.number(), new Outcome.Unknown("no majority answers"));
+    world.plane().onProposalDone(lost.number(), new Outcome.Unknown("no majority answers"));
 
     assertThat(answer.refusal()).contains("DeadlineExceeded");
     world.submit(create("b"));
@@ -141,7 +141,7 @@ class ControlPlaneTest {
     world.deciders.add(creating("decided"));
     Answer<String> answer = world.submit(create("commanded"));
     Proposal proposal = world.proposal();
-    world.plane().proposalDone(proposal.number(), new Outcome.NotDone("not leading"));
+    world.plane().onProposalDone(proposal.number(), new Outcome.NotDone("not leading"));
 
     assertThat(answer.refusal()).contains("node lost leader status");
     world.settle();
@@ -154,7 +154,7 @@ class ControlPlaneTest {
     world.deciders.add(creating("decided"));
     Answer<String> answer = world.submit(create("commanded"));
     Proposal proposal = world.proposal();
-    world.plane().proposalDone(proposal.number(), new Outcome.Void(11, "prior version"));
+    world.plane().onProposalDone(proposal.number(), new Outcome.Void(11, "prior version"));
 
     assertThat(answer.refusal()).contains("update out of sequence");
     world.settle();
@@ -165,7 +165,7 @@ class ControlPlaneTest {
   void the_outcome_of_an_old_term_still_reaches_its_client() {
     Answer<String> done = world.submit(create("a"));
     Proposal proposal = world.proposal();
-    world.plane().following();
+    world.plane().onDeposed();
     assertThat(done.isOpen()).isTrue();
 
     world.commit(proposal);
@@ -175,7 +175,7 @@ class ControlPlaneTest {
   @Test
   void commands_that_only_waited_are_not_done_when_leadership_is_lost() {
     Answer<String> waiting = world.submit(create("a"));
-    world.plane().following();
+    world.plane().onDeposed();
 
     assertThat(waiting.refusal()).contains("node lost leader status");
     assertThat(world.submit(create("b")).refusal()).contains("does not have a leader");
@@ -284,7 +284,7 @@ class ControlPlaneTest {
     Proposal slow = world.proposal();
     world.now += limit;
 
-    world.plane().sent(slow.number(), world.now);
+    world.plane().onProposalSent(slow.number(), world.now);
 
     assertThat(world.plane().reasonToStepDown(world.now + limit - 1)).isEmpty();
     assertThat(world.plane().reasonToStepDown(world.now + limit)).isPresent();
@@ -325,7 +325,7 @@ class ControlPlaneTest {
     world.submit(counting(), FIRST);
     world.settle();
     world.newTerm();
-    Answer<String> again = world.submit(counting(), FIRST.again());
+    Answer<String> again = world.submit(counting(), FIRST.asRetry());
     world.settle();
 
     assertThat(again.result()).isEqualTo("1 secrets");
@@ -335,7 +335,7 @@ class ControlPlaneTest {
   @Test
   void a_request_that_comes_again_within_one_round_is_done_once() {
     Answer<String> first = world.submit(counting(), FIRST);
-    Answer<String> again = world.submit(counting(), FIRST.again());
+    Answer<String> again = world.submit(counting(), FIRST.asRetry());
     world.settle();
 
     assertThat(first.result()).isEqualTo("1 secrets");
@@ -346,9 +346,9 @@ class ControlPlaneTest {
   @Test
   void a_request_whose_first_proposal_was_lost_is_done_when_it_comes_again() {
     world.submit(counting(), FIRST);
-    world.plane().proposalDone(world.proposal().number(), new Outcome.NotDone("deposed"));
+    world.plane().onProposalDone(world.proposal().number(), new Outcome.NotDone("deposed"));
     world.newTerm();
-    Answer<String> again = world.submit(counting(), FIRST.again());
+    Answer<String> again = world.submit(counting(), FIRST.asRetry());
     world.settle();
 
     assertThat(again.result()).isEqualTo("1 secrets");
@@ -358,7 +358,7 @@ class ControlPlaneTest {
   void a_result_that_cannot_be_told_again_is_said_to_be_lost() {
     world.submit(create("a"), FIRST);
     world.settle();
-    Answer<String> again = world.submit(create("a"), FIRST.again());
+    Answer<String> again = world.submit(create("a"), FIRST.asRetry());
     world.settle();
 
     assertThat(again.refusal()).contains("was carried out");
@@ -369,7 +369,7 @@ class ControlPlaneTest {
     boolean[] refuses = {true};
     Command<String> once =
         (draft, context) -> (refuses[0] ? REFUSING : create("a")).decide(draft, context);
-    world.submit(once, FIRST.again());
+    world.submit(once, FIRST.asRetry());
     world.settle();
     refuses[0] = false;
     Answer<String> late = world.submit(once, FIRST);
@@ -446,7 +446,7 @@ class ControlPlaneTest {
     world.settle();
     List<Integer> dirty = new ArrayList<>();
     world.deciders.add((draft, context) -> dirty.add(draft.dirtyNodes().size()));
-    world.plane().restored(world.plane().state());
+    world.plane().onRestored(world.plane().state());
     world.settle();
 
     assertThat(dirty).containsExactly(1);
@@ -495,7 +495,7 @@ class ControlPlaneTest {
   @Test
   void a_round_is_hurried_while_commands_are_left_in_the_queue() {
     List<Boolean> hurried = new ArrayList<>();
-    world.deciders.add((draft, context) -> hurried.add(draft.isHurried()));
+    world.deciders.add((draft, context) -> hurried.add(draft.isBacklogged()));
     for (int i = 0; i <= ControlLimits.DEFAULT.commandsPerRound(); i++) {
       world.submit(create("s" + i + "x"));
     }

@@ -62,7 +62,7 @@ class FullStateTest {
     answer(service(replicas(3))).result();
 
     assertThat(answer(scale(replicas(4))).refusal()).contains(FULL);
-    assertThat(state().objectsWanted()).isEqualTo(4);
+    assertThat(state().desiredObjects()).isEqualTo(4);
     answer(scale(replicas(2))).result();
     answer(create("a")).result();
     assertThat(answer(create("b")).refusal()).contains(FULL);
@@ -73,7 +73,7 @@ class FullStateTest {
     assertThat(answer(service(job(4))).refusal()).contains(FULL);
     answer(service(job(3))).result();
     answer(ServiceCommands.remove("web")).result();
-    assertThat(state().objectsWanted()).isZero();
+    assertThat(state().desiredObjects()).isZero();
   }
 
   @Test
@@ -82,7 +82,7 @@ class FullStateTest {
     for (long slot = 1; slot <= 5; slot++) {
       answer(task(slot)).result();
     }
-    assertThat(state().objectsHeld()).isEqualTo(6);
+    assertThat(state().objectCount()).isEqualTo(6);
 
     assertThat(answer(scale(replicas(3))).refusal()).contains(FULL);
     assertThat(answer(scale(replicas(2))).result()).isNotNull();
@@ -92,13 +92,13 @@ class FullStateTest {
   @Test
   void what_is_large_counts_as_several() {
     assertThat(answer(service(replicas(1), 2_000)).result()).isNotNull();
-    assertThat(state().objectsWanted()).isEqualTo(2);
+    assertThat(state().desiredObjects()).isEqualTo(2);
     answer(ServiceCommands.remove("web")).result();
 
     assertThat(answer(service(replicas(1), 2_048 + 3 * 512)).refusal()).contains(FULL);
     answer(service(replicas(1), 2_048 + 2 * 512)).result();
-    assertThat(state().objectsWanted()).isEqualTo(4);
-    assertThat(ClusterState.of(state().snapshot()).objectsWanted()).isEqualTo(4);
+    assertThat(state().desiredObjects()).isEqualTo(4);
+    assertThat(ClusterState.of(state().snapshot()).desiredObjects()).isEqualTo(4);
   }
 
   @Test
@@ -107,7 +107,7 @@ class FullStateTest {
       answer(create(name));
     }
     ForwardedRequest first = new ForwardedRequest("r1", false);
-    Answer<String> refused = world.submit(create("e"), first.again());
+    Answer<String> refused = world.submit(create("e"), first.asRetry());
     world.settle();
     answer(remove("a")).result();
     Answer<String> late = world.submit(create("e"), first);
@@ -122,7 +122,7 @@ class FullStateTest {
   void on_full_disks_a_large_service_can_be_scaled_and_removed_but_not_created() {
     world.with(ControlLimits.DEFAULT, change -> change.toString().length());
     answer(service(replicas(3), 40_000)).result();
-    world.plane().fullDisks(List.of(Clusters.nodeId("n1")));
+    world.plane().setFullDisks(List.of(Clusters.nodeId("n1")));
 
     assertThat(answer(scale(replicas(1_000))).refusal()).contains("out of disk space");
     Service web = only(state());
@@ -136,7 +136,7 @@ class FullStateTest {
     answer(ServiceCommands.remove("web")).result();
     assertThat(answer(service(replicas(3), 40_000)).refusal()).contains("out of disk space");
 
-    world.plane().fullDisks(List.of());
+    world.plane().setFullDisks(List.of());
     answer(service(replicas(3), 40_000)).result();
   }
 

@@ -41,7 +41,7 @@ final class PlaneHarness {
 
   PlaneHarness() {
     noOp();
-    leader.leading(term, now);
+    leader.onElected(term, now);
   }
 
   /** Starts again with these limits, each change counting {@code bytesPerChange}. */
@@ -53,7 +53,7 @@ final class PlaneHarness {
     plane = plane(limits, size);
     leader = leaderOf(plane);
     noOp();
-    leader.leading(term, now);
+    leader.onElected(term, now);
     return this;
   }
 
@@ -105,25 +105,25 @@ final class PlaneHarness {
   /** Commits and applies the proposal. */
   void commit(Proposal proposal) {
     apply(proposal);
-    leader.proposalDone(proposal.number(), new Outcome.Committed(index));
+    leader.onProposalDone(proposal.number(), new Outcome.Committed(index));
   }
 
   /** Applies the proposal's entry without reporting its outcome. */
   void apply(Proposal proposal) {
     Applied applied = StateReducer.apply(plane.state(), ++index, term, proposal.transaction());
-    leader.applied(applied);
+    leader.onApplied(applied);
   }
 
   void newTerm() {
-    leader.following();
+    leader.onDeposed();
     term++;
     noOp();
-    leader.leading(term, now);
+    leader.onElected(term, now);
   }
 
   private void noOp() {
     ClusterState skipped = StateReducer.skip(plane.state(), ++index, term);
-    leader.applied(new Applied(skipped, Optional.empty(), List.of()));
+    leader.onApplied(new Applied(skipped, Optional.empty(), List.of()));
   }
 
   /** Commits whatever the plane proposes until it has nothing more to propose. */

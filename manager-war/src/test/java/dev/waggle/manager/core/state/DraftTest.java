@@ -81,7 +81,7 @@ class DraftTest {
     Draft draft = new Draft(ClusterState.empty());
     Draft attempt = draft.fork();
     attempt.put(SECRET);
-    attempt.answer(new AnsweredRequest("r1", Optional.empty()));
+    attempt.recordAnswer(new AnsweredRequest("r1", Optional.empty()));
 
     assertThat(draft.isUnchanged()).isTrue();
     assertThat(draft.state().secrets().isEmpty()).isTrue();

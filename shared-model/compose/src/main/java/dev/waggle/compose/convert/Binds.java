@@ -11,25 +11,25 @@ import java.util.stream.Collectors;
 
 /** Collects the bind mounts of all services, as written in the Compose files. */
 final class Binds {
-  private final Set<String> written;
+  private final Set<String> writablePaths;
   private final List<WrittenBind> all = new ArrayList<>();
 
   /**
-   * @param bound the relative paths that earlier deploys bind-mounted
+   * @param priorBinds the relative paths that earlier deploys bind-mounted
    */
-  Binds(Conversion stack, Set<String> bound) {
-    written =
+  Binds(Conversion stack, Set<String> priorBinds) {
+    writablePaths =
         stack.root.get("services").entries().values().stream()
             .flatMap(service -> service.get("volumes").items().stream())
             .filter(mount -> mount.text("type").equals("bind") && !mount.get("read_only").is(true))
             .map(mount -> ProjectPaths.resolve("", mount.text("source")))
-            .filter(bound::contains)
+            .filter(priorBinds::contains)
             .collect(Collectors.toSet());
   }
 
   /** Whether tasks may have written to the path, which must then stay a writable bind mount. */
-  boolean isWritten(String path) {
-    return written.contains(path);
+  boolean staysWritable(String path) {
+    return writablePaths.contains(path);
   }
 
   void add(String service, Value mount, Optional<String> relative) {

@@ -21,16 +21,16 @@ final class Body {
     }
     String[] steps = path.split("\\.", 2);
     Object added = steps.length == 1 ? value : of(steps[1], value);
-    if (fields.get(steps[0]) instanceof Body old && added instanceof Body more) {
-      old.with(more);
+    if (fields.get(steps[0]) instanceof Body old && added instanceof Body other) {
+      old.merge(other);
     } else {
       fields.put(steps[0], added);
     }
     return this;
   }
 
-  Body with(Body more) {
-    more.fields.forEach(this::put);
+  Body merge(Body other) {
+    other.fields.forEach(this::put);
     return this;
   }
 
@@ -43,15 +43,15 @@ final class Body {
   }
 
   <T> T as(Class<T> type) {
-    return EngineJson.api().fromJson(EngineJson.api().toJsonBytes(plain(this)), type);
+    return EngineJson.api().fromJson(EngineJson.api().toJsonBytes(unwrap(this)), type);
   }
 
-  private static Object plain(Object value) {
+  private static Object unwrap(Object value) {
     if (value instanceof Body body) {
-      Map<String, Object> plain = new HashMap<>();
-      body.fields.forEach((name, field) -> plain.put(name, plain(field)));
-      return plain;
+      Map<String, Object> map = new HashMap<>();
+      body.fields.forEach((name, field) -> map.put(name, unwrap(field)));
+      return map;
     }
-    return value instanceof List<?> list ? list.stream().map(Body::plain).toList() : value;
+    return value instanceof List<?> list ? list.stream().map(Body::unwrap).toList() : value;
   }
 }

@@ -14,16 +14,16 @@ final class CommandWords {
   private final StringBuilder word = new StringBuilder();
   private final String line;
   private final boolean compose;
-  private int at;
-  private boolean begun;
-  private boolean broken;
-  private boolean cut;
+  private int pos;
+  private boolean inWord;
+  private boolean malformed;
+  private boolean truncated;
 
   CommandWords(String line, Dialect dialect) {
     this.line = line;
     compose = dialect == Dialect.COMPOSE;
-    while (at < line.length() && !cut) {
-      take(line.charAt(at++));
+    while (pos < line.length() && !truncated) {
+      consume(line.charAt(pos++));
     }
     endWord();
   }
@@ -32,58 +32,58 @@ final class CommandWords {
     return words;
   }
 
-  boolean isBroken() {
-    return broken;
+  boolean isMalformed() {
+    return malformed;
   }
 
-  boolean isCut() {
-    return cut;
+  boolean isTruncated() {
+    return truncated;
   }
 
-  private void take(char c) {
+  private void consume(char c) {
     if (" \t\r\n".indexOf(c) >= 0) {
       endWord();
-    } else if (!compose && c == '#' && !begun) {
-      int end = line.indexOf('\n', at);
-      at = end < 0 ? line.length() : end;
+    } else if (!compose && c == '#' && !inWord) {
+      int end = line.indexOf('\n', pos);
+      pos = end < 0 ? line.length() : end;
     } else if (compose && ";&|<>".indexOf(c) >= 0) {
-      cut = true;
-      begun &= !(c == '>' && word.toString().matches("\\d+"));
+      truncated = true;
+      inWord &= !(c == '>' && word.toString().matches("\\d+"));
     } else if (c == '"' || c == '\'') {
-      until(c);
-    } else if (compose && (c == '`' || line.startsWith("$(", at - 1))) {
+      readUntil(c);
+    } else if (compose && (c == '`' || line.startsWith("$(", pos - 1))) {
       char end = c == '`' ? c : ')';
       word.append(c);
-      until(end);
+      readUntil(end);
       word.append(end);
     } else {
-      broken |= compose && (c == '(' || c == ')');
+      malformed |= compose && (c == '(' || c == ')');
       append(c, true);
     }
   }
 
-  private void until(char end) {
-    while (at < line.length() && line.charAt(at) != end) {
-      append(line.charAt(at++), end == '"');
+  private void readUntil(char end) {
+    while (pos < line.length() && line.charAt(pos) != end) {
+      append(line.charAt(pos++), end == '"');
     }
-    broken |= at++ >= line.length();
-    begun = true;
+    malformed |= pos++ >= line.length();
+    inWord = true;
   }
 
   private void append(char c, boolean escapes) {
     boolean escaped = escapes && c == '\\';
-    broken |= escaped && at == line.length();
-    char next = escaped && at < line.length() ? line.charAt(at++) : c;
+    malformed |= escaped && pos == line.length();
+    char next = escaped && pos < line.length() ? line.charAt(pos++) : c;
     int control = escaped && compose ? "nt".indexOf(next) : -1;
     word.append(control < 0 ? next : "\n\t".charAt(control));
-    begun = true;
+    inWord = true;
   }
 
   private void endWord() {
-    if (begun) {
+    if (inWord) {
       words.add(word.toString());
     }
     word.setLength(0);
-    begun = false;
+    inWord = false;
   }
 }

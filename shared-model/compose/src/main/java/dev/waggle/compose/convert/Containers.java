@@ -25,7 +25,7 @@ record Containers(Conversion stack) {
           service.get("entrypoint"), "in a swarm if it is empty: move the command here");
     }
     Body credentials = service.get("credential_spec").body();
-    Map<String, String> filled =
+    Map<String, String> credentialSpec =
         Map.of(
             "Config",
             "",
@@ -40,15 +40,15 @@ record Containers(Conversion stack) {
         .put("Labels", stack.labels(service))
         .put("Command", entrypoint)
         .put("Args", words(service.get("command")))
-        .put("Env", each(service.get("environment"), Containers::variable).sorted().toList())
+        .put("Env", mapEntries(service.get("environment"), Containers::variable).sorted().toList())
         .put("DNSConfig", hasDns ? new Body() : null)
         .put("Hosts", hosts(service.get("extra_hosts")))
         .put("Healthcheck", health(service.get("healthcheck")))
-        .put("Ulimits", each(service.get("ulimits"), Containers::ulimit).toList())
+        .put("Ulimits", mapEntries(service.get("ulimits"), Containers::ulimit).toList())
         .put("CapabilityAdd", added)
         .put("CapabilityDrop", List.copyOf(dropped))
         .put("Privileges.NoNewPrivileges", false)
-        .put("Privileges.CredentialSpec", credentials.isEmpty() ? null : filled);
+        .put("Privileges.CredentialSpec", credentials.isEmpty() ? null : credentialSpec);
   }
 
   private String image(Value service) {
@@ -69,9 +69,9 @@ record Containers(Conversion stack) {
       return command.texts();
     }
     CommandWords words = new CommandWords(command.text(), stack.project.dialect());
-    if (words.isBroken()) {
+    if (words.isMalformed()) {
       stack.error(command, "has an open quote or a stray bracket: close it, or write a list");
-    } else if (words.isCut()) {
+    } else if (words.isTruncated()) {
       stack.warning(command, "ends at the first ; & | < or >, as in Compose: use sh -c '...'");
     } else if (stack.isDocker()
         && !words.all().equals(new CommandWords(command.text(), Dialect.COMPOSE).all())) {
@@ -136,7 +136,7 @@ record Containers(Conversion stack) {
     return check.isPresent() ? check.body().put("Test", words) : null;
   }
 
-  private static <T> Stream<T> each(Value mapping, BiFunction<String, Value, T> convert) {
+  private static <T> Stream<T> mapEntries(Value mapping, BiFunction<String, Value, T> convert) {
     return mapping.entries().entrySet().stream().map(e -> convert.apply(e.getKey(), e.getValue()));
   }
 }

@@ -14,15 +14,15 @@ final class Conversion {
 
   private static final int MAX_OBJECTS = 500;
   private static final long MAX_STEPS = 1_000_000;
-  private static final int BYTES_OF_A_VALUE = 32;
+  private static final int BYTES_PER_VALUE = 32;
 
   /** A list item costs more, because it can be the short form of a mapping. */
-  private static final int BYTES_OF_AN_ITEM = 128;
+  private static final int BYTES_PER_ITEM = 128;
 
   final Project project;
   final ValueReader reader;
   final Value root;
-  private long spent;
+  private long spentBytes;
   private int objects;
   private long steps;
 
@@ -59,10 +59,10 @@ final class Conversion {
   }
 
   /** Returns the top-level definition that a service uses, or reports that it is missing. */
-  Value definition(String kinds, String key, Value use) {
-    Value found = root.get(kinds).entries().get(key);
+  Value definition(String section, String key, Value use) {
+    Value found = root.get(section).entries().get(key);
     if (found == null) {
-      error(use, "is not defined: correct the name, or add it to the top-level " + kinds);
+      error(use, "is not defined: correct the name, or add it to the top-level " + section);
     }
     return found == null ? Value.absent(use.node()) : found;
   }
@@ -71,7 +71,7 @@ final class Conversion {
   void spend(Node tree) {
     spend(tree, tree.name());
     spend(tree, tree.raw());
-    spend(tree, BYTES_OF_A_VALUE + (long) BYTES_OF_AN_ITEM * tree.items().size());
+    spend(tree, BYTES_PER_VALUE + (long) BYTES_PER_ITEM * tree.items().size());
     tree.children().forEach(this::spend);
   }
 
@@ -82,8 +82,8 @@ final class Conversion {
 
   /** Charges the budget for a step that expands its input: a port range, file or repeated name. */
   void spend(Node at, long bytes) {
-    spent += bytes;
-    if (spent > MAX_BYTES) {
+    spentBytes += bytes;
+    if (spentBytes > MAX_BYTES) {
       throw new LoadException(
           at,
           "makes the stack too large for one deploy: split it, or use fewer ports, mounts or files");
@@ -91,7 +91,7 @@ final class Conversion {
   }
 
   /** Counts a network, secret or config: each takes time on the leader's control thread. */
-  void count(Value definition) {
+  void countObject(Value definition) {
     if (++objects > MAX_OBJECTS) {
       throw new LoadException(
           definition.node(),

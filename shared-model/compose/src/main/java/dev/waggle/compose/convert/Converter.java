@@ -34,30 +34,30 @@ public final class Converter {
   private final Dependencies dependencies;
   private final Binds binds;
 
-  private Converter(Project project, Set<String> bound) {
+  private Converter(Project project, Set<String> priorBinds) {
     stack = new Conversion(project);
     networks = new Networks(stack);
     payloads = new Payloads(stack);
     dependencies = new Dependencies(stack);
-    binds = new Binds(stack, bound);
+    binds = new Binds(stack, priorBinds);
   }
 
   /** Converts without changing the tree. Errors become notes; only an exceeded limit throws. */
-  public static Converted convert(Project project, Set<String> bound) {
-    return new Converter(project, bound).all();
+  public static Converted convert(Project project, Set<String> priorBinds) {
+    return new Converter(project, priorBinds).convertAll();
   }
 
-  private Converted all() {
+  private Converted convertAll() {
     List<ServiceSpec> services = new ArrayList<>();
     Map<String, Note> places = new TreeMap<>();
     for (var entry : stack.root.get("services").entries().entrySet()) {
       ServiceSpec spec = service(entry.getKey(), entry.getValue()).as(ServiceSpec.class);
-      new Refusals(stack).service(entry.getValue(), spec);
+      new Refusals(stack).checkService(entry.getValue(), spec);
       services.add(spec);
       places.put(spec.nameOrEmpty(), entry.getValue().node().note(Note.Level.INFO, ""));
     }
     Stream.of("networks", "volumes", "secrets", "configs")
-        .flatMap(kinds -> stack.root.get(kinds).entries().values().stream())
+        .flatMap(section -> stack.root.get(section).entries().values().stream())
         .filter(Conversion::isExternal)
         .flatMap(definition -> definition.entries().values().stream())
         .filter(value -> !List.of("name", "external").contains(value.node().name()))
@@ -73,8 +73,8 @@ public final class Converter {
   private Body service(String key, Value service) {
     Map<String, String> labels = stack.labels(service.get("deploy"));
     labels.put(Labels.STACK_IMAGE, service.text("image"));
-    dependencies.label(key, labels);
-    new RunLabel(stack).label(service, labels);
+    dependencies.addLabel(key, labels);
+    new RunLabel(stack).addLabel(service, labels);
     List<Body> files = new ArrayList<>();
     Body container =
         new Containers(stack)

@@ -13,13 +13,13 @@ import java.util.TreeSet;
 final class Dependencies {
   private final Conversion stack;
   private final Map<String, Value> services;
-  private final Map<String, Set<String>> awaited = new TreeMap<>();
+  private final Map<String, Set<String>> dependsOn = new TreeMap<>();
   private final Set<String> jobs = new HashSet<>();
 
   Dependencies(Conversion stack) {
     this.stack = stack;
     services = stack.root.get("services").entries();
-    services.forEach((key, service) -> awaited.put(key, read(service.get("depends_on"))));
+    services.forEach((key, service) -> dependsOn.put(key, read(service.get("depends_on"))));
     refuseCycle();
   }
 
@@ -28,9 +28,9 @@ final class Dependencies {
   }
 
   /** Adds the service's dependencies to the label, keeping names that the file put there. */
-  void label(String key, Map<String, String> labels) {
+  void addLabel(String key, Map<String, String> labels) {
     String label = Label.DEPENDS_ON.key();
-    Set<String> names = new TreeSet<>(awaited.getOrDefault(key, Set.of()));
+    Set<String> names = new TreeSet<>(dependsOn.getOrDefault(key, Set.of()));
     List.of(labels.getOrDefault(label, "").split("[,\\s]+")).forEach(names::remove);
     if (!names.isEmpty()) {
       labels.merge(label, String.join(",", names), (own, added) -> own + "," + added);
@@ -82,11 +82,11 @@ final class Dependencies {
   private void visit(String key, List<String> path, Set<String> seen) {
     Value service = services.get(key);
     if (service != null && path.contains(key)) {
-      String circle = String.join(", ", path.subList(path.indexOf(key), path.size()));
-      stack.error(service.get("depends_on"), "is a circle of " + circle + ": remove a dependency");
+      String cycle = String.join(", ", path.subList(path.indexOf(key), path.size()));
+      stack.error(service.get("depends_on"), "is a circle of " + cycle + ": remove a dependency");
     } else if (seen.add(key)) {
       path.add(key);
-      awaited.getOrDefault(key, Set.of()).forEach(next -> visit(next, path, seen));
+      dependsOn.getOrDefault(key, Set.of()).forEach(next -> visit(next, path, seen));
       path.remove(key);
     }
   }

@@ -17,7 +17,7 @@ record Deployment(Conversion stack, Value service) {
             .put("Limits.MemoryBytes", service.get("mem_limit").json())
             .put("Limits.Pids", service.get("pids_limit").json())
             .put("Reservations.MemoryBytes", service.get("mem_reservation").json())
-            .with(deploy.get("resources").body());
+            .merge(deploy.get("resources").body());
     boolean isJob = deploy.text("mode").endsWith("job");
     boolean becomesJob = mustComplete && !isJob;
     if (becomesJob) {
@@ -50,7 +50,7 @@ record Deployment(Conversion stack, Value service) {
   }
 
   private static @Nullable Body update(Value config) {
-    return config.isPresent() ? Body.of("Parallelism", 1L).with(config.body()) : null;
+    return config.isPresent() ? Body.of("Parallelism", 1L).merge(config.body()) : null;
   }
 
   private @Nullable Body restart(Value policy) {

@@ -79,7 +79,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
       stack.spend(volume.node());
       Map<String, String> labels = mount.get("volume.labels").pairs();
       labels.putAll(stack.labels(volume));
-      options.with(volume.body()).put("Labels", labels);
+      options.merge(volume.body()).put("Labels", labels);
     }
     return mount.body().put("Source", stack.name(key, volume)).put("VolumeOptions", options);
   }
@@ -109,8 +109,8 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     }
     String path = ProjectPaths.resolve("", mount.text("source"));
     boolean mayBeConfig =
-        !stack.isDocker() && ProjectPaths.isInside(path) && !binds.isWritten(path);
-    if (mayBeConfig && payloads.mounted(path, mount).map(files::add).isPresent()) {
+        !stack.isDocker() && ProjectPaths.isInside(path) && !binds.staysWritable(path);
+    if (mayBeConfig && payloads.bindAsConfig(path, mount).map(files::add).isPresent()) {
       return Optional.empty();
     }
     String directory = stack.project.directory().orElse("");

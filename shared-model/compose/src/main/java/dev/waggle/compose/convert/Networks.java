@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** Converts the network attachments of services. Only networks in use are created. */
 final class Networks {
-  private static final Set<String> OF_HOSTS = Set.of("host", "bridge", "none");
+  private static final Set<String> PREDEFINED = Set.of("host", "bridge", "none");
 
   private final Conversion stack;
   private final Map<String, Value> used = new TreeMap<>();
@@ -20,13 +20,13 @@ final class Networks {
   }
 
   List<Body> attachments(String key, Value service) {
-    Map<String, Value> named = service.get("networks").entries();
+    Map<String, Value> networks = service.get("networks").entries();
     Value mode = service.get("network_mode");
     Value alias = service.get("container_name");
     if (mode.isPresent()) {
-      if (!OF_HOSTS.contains(mode.text())) {
+      if (!PREDEFINED.contains(mode.text())) {
         stack.error(mode, "must be host, bridge or none: join other services through networks");
-      } else if (!named.isEmpty()) {
+      } else if (!networks.isEmpty()) {
         stack.error(mode, "cannot be combined with networks: remove one of them");
       }
       stack.warnNoEffect(alias, "with network_mode");
@@ -36,7 +36,7 @@ final class Networks {
       stack.info(alias, "becomes a network alias; the swarm names the containers");
     }
     List<Body> attachments = new ArrayList<>();
-    (named.isEmpty() ? Map.of("default", Value.absent(service.node())) : named)
+    (networks.isEmpty() ? Map.of("default", Value.absent(service.node())) : networks)
         .forEach((network, use) -> attachments.add(attachment(network, use, key, alias)));
     attachments.sort(Comparator.comparing(one -> one.text("Target")));
     return attachments;
@@ -53,7 +53,7 @@ final class Networks {
     }
     List<String> aliases = new ArrayList<>(use.get("aliases").texts());
     stack.spend(use.node(), service + alias.text());
-    if (!OF_HOSTS.contains(name) && !name.equals("default")) {
+    if (!PREDEFINED.contains(name) && !name.equals("default")) {
       aliases.add(service);
       if (alias.isPresent() && !aliases.contains(alias.text())) {
         aliases.add(alias.text());
@@ -67,9 +67,9 @@ final class Networks {
   }
 
   private NetworkCreateRequest request(String name, Value network) {
-    stack.count(network);
+    stack.countObject(network);
     Body body = Body.of("Name", name).put("Labels", stack.labels(network)).put("Driver", "overlay");
-    body.with(network.body());
+    body.merge(network.body());
     Value driver = network.get("driver");
     if (driver.is("bridge") && stack.isDocker()) {
       stack.warning(driver, "a bridge does not connect nodes: use overlay, or --dialect compose");
@@ -82,7 +82,7 @@ final class Networks {
     if (network.get("enable_ipv4").is(false)) {
       stack.warnNoEffect(network.get("enable_ipv4"), "in a swarm, which needs IPv4");
     }
-    new Refusals(stack).network(name, network, pools);
+    new Refusals(stack).checkNetwork(name, network, pools);
     return body.put("IPAM.Driver", network.text("ipam.driver"))
         .put("IPAM.Config", pools.stream().map(Value::body).toList())
         .as(NetworkCreateRequest.class);

@@ -33,7 +33,7 @@ final class Payloads {
   static final int MAX_CONFIG_BYTES = SpecValidator.CONFIG_LIMIT - 1;
 
   /** Leaves room for a dash and 12 hash digits within the 64 characters of a name. */
-  private static final int LONGEST_STEM = 51;
+  private static final int MAX_STEM_LENGTH = 51;
 
   private final Conversion stack;
   private final Map<String, SecretSpec> secrets = new TreeMap<>();
@@ -65,31 +65,31 @@ final class Payloads {
 
   /** Returns a service's references of one kind: {@code Secret} or {@code Config}. */
   List<Body> references(String kind, Value service, List<Body> mounted) {
-    String kinds = kind.toLowerCase(Locale.ROOT) + "s";
+    String section = kind.toLowerCase(Locale.ROOT) + "s";
     List<Body> references = new ArrayList<>(mounted);
-    for (Value use : service.get(kinds).items()) {
+    for (Value use : service.get(section).items()) {
       String key = use.text("source");
       references.add(
-          Body.of(kind + "Name", stack.name(key, stack.definition(kinds, key, use)))
-              .put("File", file(key, 0444).with(use.body())));
+          Body.of(kind + "Name", stack.name(key, stack.definition(section, key, use)))
+              .put("File", file(key, 0444).merge(use.body())));
     }
     references.sort(Comparator.comparing(one -> one.text(kind + "Name")));
     return references;
   }
 
   /** Returns the config reference that replaces a bind mount, if the file fits into a config. */
-  Optional<Body> mounted(String path, Value mount) {
+  Optional<Body> bindAsConfig(String path, Value mount) {
     String name = configName(path);
     if (!modes.containsKey(path)) {
       Payload bytes =
-          stack.project.reader().fileIfThere(mount.node(), path, MAX_CONFIG_BYTES).orElse(null);
+          stack.project.reader().bindSource(mount.node(), path, MAX_CONFIG_BYTES).orElse(null);
       if (bytes == null || bytes.size() == 0) {
         return Optional.empty();
       }
       stack.spend(mount.node(), bytes.size());
       add(mount, Body.of("Name", name).put("Data", bytes), false);
       supplies.add(new Supply(new Input(Input.Kind.FILE, path), false, name));
-      modes.put(path, isProgram(path, bytes) ? 0555L : 0444L);
+      modes.put(path, isExecutable(path, bytes) ? 0555L : 0444L);
     }
     if (mount.get("read_only").is(true)) {
       stack.info(mount, "becomes a config, so that it reaches every node");
@@ -102,7 +102,7 @@ final class Payloads {
   }
 
   /** Guesses whether a file is executable: requests, Windows and browsers have no file modes. */
-  private static boolean isProgram(String path, Payload bytes) {
+  private static boolean isExecutable(String path, Payload bytes) {
     String start = new String(bytes.bytes(), 0, Math.min(4, bytes.size()), ISO_8859_1);
     return start.startsWith("#!") || start.equals("\177ELF") || path.endsWith(".sh");
   }
@@ -113,7 +113,8 @@ final class Payloads {
         Normalizer.normalize(path.substring(path.lastIndexOf('/') + 1), Normalizer.Form.NFD);
     String stem = stack.scoped(file).replaceAll("\\p{M}", "").replaceAll("[^\\w.-]+", "-");
     UUID hash = UUID.nameUUIDFromBytes((stack.project.name() + "/" + path).getBytes(UTF_8));
-    return stem.substring(0, Math.min(stem.length(), LONGEST_STEM)) + hash.toString().substring(23);
+    return stem.substring(0, Math.min(stem.length(), MAX_STEM_LENGTH))
+        + hash.toString().substring(23);
   }
 
   private static Body file(String target, long mode) {
@@ -127,14 +128,15 @@ final class Payloads {
     String name = stack.name(key, definition);
     Body body = definition.body().put("Name", name);
     List<String> origins = List.of("file", "environment", secret ? "driver" : "content");
-    List<Value> given = origins.stream().map(definition::get).filter(Value::isPresent).toList();
-    if (given.size() != 1) {
+    List<Value> setOrigins =
+        origins.stream().map(definition::get).filter(Value::isPresent).toList();
+    if (setOrigins.size() != 1) {
       stack.error(definition, "needs exactly one of external, " + Words.names(origins));
     } else if (definition.get("driver").isPresent()) {
       add(definition, body.put("Driver.Options", definition.get("driver_opts").json()), secret);
     } else {
       stack.warnNoEffect(definition.get("driver_opts"), "without driver");
-      bytes(given.get(0).node(), secret, name)
+      bytes(setOrigins.get(0).node(), secret, name)
           .ifPresent(
               bytes -> {
                 stack.spend(definition.node(), bytes.size());
@@ -158,7 +160,7 @@ final class Payloads {
   }
 
   private void add(Value definition, Body body, boolean secret) {
-    stack.count(definition);
+    stack.countObject(definition);
     body.put("Labels", stack.labels(definition));
     if (secret) {
       add(definition, body.as(SecretSpec.class), secrets, SpecValidator::secret);
@@ -173,6 +175,6 @@ final class Payloads {
     if (other != null && !other.equals(spec)) {
       stack.error(definition, "has the name of another one: rename it");
     }
-    new Refusals(stack).payload(definition, spec, validator.apply(spec));
+    new Refusals(stack).checkPayload(definition, spec, validator.apply(spec));
   }
 }

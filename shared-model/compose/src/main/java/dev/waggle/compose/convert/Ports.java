@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /** The ports of a service, one for each number of a range. */
 record Ports(Conversion stack) {
-  private static final Set<String> EVERYWHERE = Set.of("", "0.0.0.0", "::", "[::]");
-  private static final long BYTES_OF_A_PORT = 300;
+  private static final Set<String> ANY_ADDRESS = Set.of("", "0.0.0.0", "::", "[::]");
+  private static final long BYTES_PER_PORT = 300;
 
   private record Port(long published, long target, String protocol, String mode, String name) {
     Body body() {
@@ -28,7 +28,7 @@ record Ports(Conversion stack) {
     }
     return service.get("ports").items().stream()
         .filter(this::isPublished)
-        .flatMap(this::expanded)
+        .flatMap(this::expandRange)
         .distinct()
         .sorted(Comparator.comparingLong(Port::published))
         .map(Port::body)
@@ -36,28 +36,28 @@ record Ports(Conversion stack) {
   }
 
   private boolean isPublished(Value port) {
-    if (EVERYWHERE.contains(port.text("host_ip"))) {
+    if (ANY_ADDRESS.contains(port.text("host_ip"))) {
       return true;
     }
     // Docker ignores the host address in the short syntax, and rejects it in the long one.
-    boolean opened = stack.isDocker() && port.node().isScalar();
+    boolean ignoresAddress = stack.isDocker() && port.node().isScalar();
     stack.warning(
         port,
-        opened
+        ignoresAddress
             ? "is open on all addresses, as with docker stack deploy: remove it if it is private"
             : "is not published, because a swarm cannot bind one address. Other services still"
                 + " reach it. Remove the address to open it to everybody");
-    return opened;
+    return ignoresAddress;
   }
 
-  private Stream<Port> expanded(Value port) {
+  private Stream<Port> expandRange(Value port) {
     Scalar.Range target = Scalar.range(port.text("target")).orElseThrow();
     Scalar.Range published =
         Scalar.range(port.text("published")).orElse(new Scalar.Range(0, target.size()));
     if (target.size() > 1 && target.size() != published.size()) {
       stack.error(port, "must have as many published ports as targets");
     }
-    stack.spend(port.node(), BYTES_OF_A_PORT * published.size());
+    stack.spend(port.node(), BYTES_PER_PORT * published.size());
     stack.spend(port.node(), port.text("name").length() * published.size());
     return LongStream.range(0, published.size())
         .mapToObj(

@@ -48,12 +48,12 @@ record Refusals(Conversion stack) {
       ipam|ipam.config|each item needs a subnet such as 10.1.0.0/24, which holds its gateway and ip_range
       """;
 
-  void service(Value service, ServiceSpec spec) {
+  void checkService(Value service, ServiceSpec spec) {
     stack.countSteps(service, SpecValidator.templateSteps(spec));
     ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
     // Use placeholders: the image is already checked, and the manager fills in the ids later.
     Optional<String> id = Optional.of("id");
-    ContainerSpec whole =
+    ContainerSpec withIds =
         container
             .withImage("image")
             .withSecrets(
@@ -67,25 +67,25 @@ record Refusals(Conversion stack) {
                             new ConfigReference(
                                 one.file(), one.runtime(), id, one.configName(), Extra.NONE))
                     .toList());
-    TaskSpec task = spec.taskTemplateOrEmpty().withContainerSpec(whole);
-    SpecValidator.service(spec.withTaskTemplate(task)).ifPresent(fault -> note(service, fault));
-    labels(service, Labels.faults(spec));
+    TaskSpec task = spec.taskTemplateOrEmpty().withContainerSpec(withIds);
+    SpecValidator.service(spec.withTaskTemplate(task)).ifPresent(fault -> report(service, fault));
+    reportLabels(service, Labels.faults(spec));
   }
 
-  void network(String name, Value network, List<Value> pools) {
+  void checkNetwork(String name, Value network, List<Value> pools) {
     List<Body> configs =
         pools.stream().map(one -> one.body().put("Range", one.text("ip_range"))).toList();
     Body spec = Body.of("Name", name).put("Labels", stack.labels(network));
     SpecValidator.network(spec.put("IPAMOptions.Configs", configs).as(NetworkSpec.class))
-        .ifPresent(fault -> note(network, fault));
+        .ifPresent(fault -> report(network, fault));
   }
 
-  void payload(Value definition, PayloadSpec spec, Optional<Violation> violation) {
-    violation.ifPresent(fault -> note(definition, fault));
-    labels(definition, Labels.faults(spec));
+  void checkPayload(Value definition, PayloadSpec spec, Optional<Violation> violation) {
+    violation.ifPresent(fault -> report(definition, fault));
+    reportLabels(definition, Labels.faults(spec));
   }
 
-  private void labels(Value owner, List<LabelFault> faults) {
+  private void reportLabels(Value owner, List<LabelFault> faults) {
     for (LabelFault fault : faults) {
       Value at =
           Stream.of("labels", "deploy.labels")
@@ -97,7 +97,7 @@ record Refusals(Conversion stack) {
     }
   }
 
-  private void note(Value owner, Violation fault) {
+  private void report(Value owner, Violation fault) {
     String[] row =
         TABLE
             .lines()

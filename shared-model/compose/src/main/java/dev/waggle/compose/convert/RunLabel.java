@@ -32,7 +32,7 @@ final class RunLabel {
   }
 
   /** Adds the options to the label. Options that the label already has come last, and so win. */
-  void label(Value service, Map<String, String> labels) {
+  void addLabel(Value service, Map<String, String> labels) {
     if (service.get("privileged").is(true)) {
       add(service.get("privileged"), "--privileged", "");
     }
@@ -42,8 +42,8 @@ final class RunLabel {
         add(item, row.split(" ")[1], item.scalar() == null ? device(item) : item.text());
       }
     }
-    service.get("gpus").items().forEach(this::gpu);
-    service.get("deploy.resources.reservations.devices").items().forEach(this::gpu);
+    service.get("gpus").items().forEach(this::addGpu);
+    service.get("deploy.resources.reservations.devices").items().forEach(this::addGpu);
     if (!options.isEmpty()) {
       labels.merge(
           Label.RUN.key(),
@@ -59,7 +59,7 @@ final class RunLabel {
         .collect(Collectors.joining(":"));
   }
 
-  private void gpu(Value request) {
+  private void addGpu(Value request) {
     List<Value> ids = request.get("device_ids").items();
     Value driver = request.get("driver");
     Value count = request.get("count");
@@ -91,12 +91,14 @@ final class RunLabel {
       stack.info(at, "is left to the engine, whose default it is");
       return;
     }
-    ServiceSpec alone = Body.of("Labels", Map.of(Label.RUN.key(), option)).as(ServiceSpec.class);
-    Labels.faults(alone).forEach(fault -> stack.error(at, "is not supported: " + fault.reason()));
-    Optional<RunOptions> parsed = Labels.policies(alone).run();
-    parsed.ifPresent(right -> options.add(option));
-    if (parsed.filter(RunOptions::needConsent).isPresent()) {
-      stack.info(at, "runs only on nodes with the label " + RunOptions.CONSENT);
+    ServiceSpec probeSpec =
+        Body.of("Labels", Map.of(Label.RUN.key(), option)).as(ServiceSpec.class);
+    Labels.faults(probeSpec)
+        .forEach(fault -> stack.error(at, "is not supported: " + fault.reason()));
+    Optional<RunOptions> parsed = Labels.policies(probeSpec).run();
+    parsed.ifPresent(valid -> options.add(option));
+    if (parsed.filter(RunOptions::needOptIn).isPresent()) {
+      stack.info(at, "runs only on nodes with the label " + RunOptions.OPT_IN_LABEL);
     }
   }
 }

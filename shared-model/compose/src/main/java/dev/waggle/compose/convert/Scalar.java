@@ -26,7 +26,7 @@ enum Scalar {
   MODE("a file mode such as 0440"),
   PORTS("a port up to 65535, or a range such as 8000-8009");
 
-  static final int LONGEST_NAME = 255;
+  static final int MAX_NAME_LENGTH = 255;
 
   private static final String NUMBER = "(\\d+\\.?\\d*|\\.\\d+)";
   private static final Pattern DECIMAL = Pattern.compile("[-+]?" + NUMBER + "(e[-+]?\\d\\d?)?");
@@ -34,26 +34,27 @@ enum Scalar {
   private static final Pattern TIME = Pattern.compile(NUMBER + "([nuµμm]?s|m|h)");
   private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
-  final String wanted;
+  final String expected;
 
-  Scalar(String wanted) {
-    this.wanted = wanted;
+  Scalar(String expected) {
+    this.expected = expected;
   }
 
   /** Returns the value in the API's representation, or empty if it is invalid. */
   Optional<?> parse(Node node) {
-    String text = node.text().length() > LONGEST_NAME ? "" : node.text().toLowerCase(Locale.ROOT);
+    String text =
+        node.text().length() > MAX_NAME_LENGTH ? "" : node.text().toLowerCase(Locale.ROOT);
     Optional<String> raw = Optional.of(node.raw());
     return switch (this) {
       case TEXT -> raw;
-      case NAME -> raw.filter(name -> name.length() <= LONGEST_NAME);
+      case NAME -> raw.filter(name -> name.length() <= MAX_NAME_LENGTH);
       case IMAGE -> raw.filter(ImageReference::isWellFormed);
       case CONSTRAINT -> raw.filter(one -> ConstraintParser.fault(one).isEmpty());
       case FLAG ->
           Optional.of(text.matches("true|yes|y|on"))
               .filter(on -> on || text.matches("false|no|n|off"));
-      case INTEGER -> decimal(text).flatMap(Scalar::whole);
-      case COUNT -> decimal(text).flatMap(Scalar::whole).filter(count -> count >= 0);
+      case INTEGER -> decimal(text).flatMap(Scalar::toLong);
+      case COUNT -> decimal(text).flatMap(Scalar::toLong).filter(count -> count >= 0);
       // Docker stores the ratio as a 32-bit float.
       case RATIO ->
           decimal(text)
@@ -61,13 +62,13 @@ enum Scalar {
               .filter(ratio -> ratio >= 0 && ratio <= 1);
       case CPUS ->
           decimal(text)
-              .flatMap(cpus -> whole(cpus.movePointRight(9)))
+              .flatMap(cpus -> toLong(cpus.movePointRight(9)))
               .filter(nanos -> nanos == 0 || nanos >= 1_000_000);
       case BYTES -> bytes(text);
       case MEMORY -> bytes(text).filter(bytes -> bytes == 0 || bytes >= 4 << 20);
       case DURATION -> nanos(text);
       case MODE ->
-          (node.kind() == Node.Kind.TEXT ? octal(text) : decimal(text).flatMap(Scalar::whole))
+          (node.kind() == Node.Kind.TEXT ? octal(text) : decimal(text).flatMap(Scalar::toLong))
               .filter(mode -> mode >= 0 && mode < 1L << 32);
       case PORTS -> raw.filter(ports -> range(ports).isPresent());
     };
@@ -96,9 +97,8 @@ enum Scalar {
     return Optional.of(text).filter(DECIMAL.asMatchPredicate()).map(BigDecimal::new);
   }
 
-  private static Optional<Long> whole(BigDecimal number) {
-    return Optional.of(number.longValue())
-        .filter(cut -> number.compareTo(new BigDecimal(cut)) == 0);
+  private static Optional<Long> toLong(BigDecimal number) {
+    return Optional.of(number.longValue()).filter(n -> number.compareTo(new BigDecimal(n)) == 0);
   }
 
   private static Optional<Long> bytes(String text) {
@@ -126,7 +126,7 @@ enum Scalar {
           };
       sum = sum.add(new BigDecimal(part.group(1)).multiply(new BigDecimal(unit)));
     }
-    boolean right = text.equals("0") || (!text.isEmpty() && part.replaceAll("").isEmpty());
-    return right ? whole(sum) : Optional.empty();
+    boolean valid = text.equals("0") || (!text.isEmpty() && part.replaceAll("").isEmpty());
+    return valid ? toLong(sum) : Optional.empty();
   }
 }

@@ -23,7 +23,7 @@ final class ShortForms {
 
   private ShortForms() {}
 
-  static String wanted(String section) {
+  static String expectedSyntax(String section) {
     return switch (section) {
       case "port" -> "[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL], such as 8080:80";
       case "mount" -> "[SOURCE:]TARGET[:OPTIONS] without an empty part, such as data:/data:ro";
@@ -43,7 +43,7 @@ final class ShortForms {
 
   private static Node port(Node text) {
     Matcher parts = PORT.matcher(text.text());
-    if (text.text().length() > Scalar.LONGEST_NAME || !parts.matches()) {
+    if (text.text().length() > Scalar.MAX_NAME_LENGTH || !parts.matches()) {
       return text;
     }
     Node port = set(text.empty(Node.Kind.MAP), "mode", "ingress");

@@ -36,11 +36,11 @@ record ValueReader(Notes notes, Dialect dialect) {
     } else if (type.endsWith("#")) {
       return names(node, item);
     } else if (type.endsWith("*") && !node.isList()) {
-      return wrong(node, "a list: start each item with a dash and a space");
+      return reject(node, "a list: start each item with a dash and a space");
     } else if (type.endsWith("*") || type.endsWith("+")) {
       Stream<Node> items = node.isList() ? node.items().stream() : Stream.of(node);
-      List<Value> right = items.map(one -> read(one, item)).filter(Value::isPresent).toList();
-      return new Value(node, "list", null, right, Map.of());
+      List<Value> valid = items.map(one -> read(one, item)).filter(Value::isPresent).toList();
+      return new Value(node, "list", null, valid, Map.of());
     } else if (type.contains("/")) {
       return read(node, type.split("/")[node.isMap() ? 1 : 0]);
     }
@@ -57,7 +57,7 @@ record ValueReader(Notes notes, Dialect dialect) {
       String word = node.text().toLowerCase(Locale.ROOT);
       return word.matches(type)
           ? Value.of(node, word)
-          : wrong(node, "one of " + type.replace("|", ", "));
+          : reject(node, "one of " + type.replace("|", ", "));
     }
     if (type.equals("mode")
         && dialect == Dialect.DOCKER
@@ -71,19 +71,19 @@ record ValueReader(Notes notes, Dialect dialect) {
         .filter(Node::isScalar)
         .flatMap(scalar::parse)
         .map(parsed -> Value.of(node, parsed))
-        .orElseGet(() -> wrong(node, scalar.wanted));
+        .orElseGet(() -> reject(node, scalar.expected));
   }
 
   private Value section(Node written, String type) {
     Node node = written.isScalar() ? ShortForms.expand(written, type, notes) : written;
     if (!node.isMap() && !node.isNull()) {
-      return wrong(node, ShortForms.wanted(type));
+      return reject(node, ShortForms.expectedSyntax(type));
     }
     Map<String, Value> entries = new HashMap<>();
     for (Node entry : node.entries()) {
       Keys.Key key = Keys.of(type).get(entry.name());
       if (key == null) {
-        unknown(entry, type);
+        reportUnknownKey(entry, type);
       } else if (!isUnset(entry, key.type()) && hasEffect(entry, key)) {
         entries.put(entry.name(), read(entry, key.type()));
       }
@@ -93,8 +93,8 @@ record ValueReader(Notes notes, Dialect dialect) {
     if (!entries.keySet().containsAll(required)) {
       notes.error(node, "needs " + Words.names(required));
     }
-    boolean whole = required.stream().allMatch(key -> section.get(key).isPresent());
-    return whole ? section : Value.absent(node);
+    boolean complete = required.stream().allMatch(key -> section.get(key).isPresent());
+    return complete ? section : Value.absent(node);
   }
 
   /**
@@ -119,30 +119,31 @@ record ValueReader(Notes notes, Dialect dialect) {
     return false;
   }
 
-  private void unknown(Node entry, String type) {
+  private void reportUnknownKey(Node entry, String type) {
     if (entry.name().startsWith("x-") || notes.isFull(Note.Level.ERROR)) {
       return;
     }
     String nearest = Spelling.nearest(entry.name(), Keys.of(type).keySet());
     String advice =
         Stream.of("service", "deploy")
-            .filter(home -> Keys.of(home).containsKey(entry.name()))
-            .map(home -> "; or check the indentation, since it is a key of " + home)
+            .filter(section -> Keys.of(section).containsKey(entry.name()))
+            .map(section -> "; or check the indentation, since it is a key of " + section)
             .findFirst()
             .orElse("");
     notes.error(entry, "unknown key: the nearest is " + nearest + advice);
   }
 
   private Value names(Node node, String type) {
-    boolean listed = node.isList() && (type.equals("attachment") || type.equals("dependency"));
-    if (!listed && !node.isMap()) {
-      return wrong(node, "a mapping of names");
+    boolean isNameList = node.isList() && (type.equals("attachment") || type.equals("dependency"));
+    if (!isNameList && !node.isMap()) {
+      return reject(node, "a mapping of names");
     }
     Map<String, Value> entries = new TreeMap<>();
     for (Node child : node.children()) {
-      Value name = read(listed ? child : child.withText(child.name()), "name");
+      Value name = read(isNameList ? child : child.withText(child.name()), "name");
       if (name.isPresent()) {
-        entries.put(name.text(), listed ? Value.mapping(child, type, Map.of()) : read(child, type));
+        entries.put(
+            name.text(), isNameList ? Value.mapping(child, type, Map.of()) : read(child, type));
       }
     }
     return Value.mapping(node, "names", entries);
@@ -150,14 +151,14 @@ record ValueReader(Notes notes, Dialect dialect) {
 
   private Value pairs(Node node) {
     if (node.isScalar()) {
-      return wrong(node, "a mapping, or a list of KEY=VALUE");
+      return reject(node, "a mapping, or a list of KEY=VALUE");
     }
     Map<String, Value> entries = new TreeMap<>();
     for (Node child : node.children()) {
       if (node.isMap() && child.isNull()) {
         entries.put(child.name(), Value.absent(child));
       } else if (!child.isScalar()) {
-        wrong(child, Scalar.TEXT.wanted);
+        reject(child, Scalar.TEXT.expected);
       } else if (node.isMap()) {
         entries.put(child.name(), Value.of(child, child.text()));
       } else {
@@ -168,8 +169,8 @@ record ValueReader(Notes notes, Dialect dialect) {
     return Value.mapping(node, "pairs", entries);
   }
 
-  private Value wrong(Node node, String wanted) {
-    notes.error(node, "must be " + wanted);
+  private Value reject(Node node, String expected) {
+    notes.error(node, "must be " + expected);
     return Value.absent(node);
   }
 }

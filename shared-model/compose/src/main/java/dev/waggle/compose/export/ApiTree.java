@@ -32,20 +32,20 @@ final class ApiTree {
   }
 
   /** Removes the fields that are null, false or empty. */
-  static Object sparse(Object tree) {
+  static Object prune(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Set<Object> empty = Set.of(false, "", List.of(), Map.of());
-      map.values().removeIf(value -> value == null || empty.contains(sparse(value)));
+      map.values().removeIf(value -> value == null || empty.contains(prune(value)));
     }
     return tree;
   }
 
   /** Removes the empty fields of all list entries, and sorts the lists. */
-  static Object unordered(Object tree) {
+  static Object sortLists(Object tree) {
     if (tree instanceof Map<?, ?> map) {
-      map.values().forEach(ApiTree::unordered);
+      map.values().forEach(ApiTree::sortLists);
     } else if (tree instanceof List<?> list) {
-      list.forEach(ApiTree::sparse);
+      list.forEach(ApiTree::prune);
       list.sort(Comparator.comparing(String::valueOf));
     }
     return tree;

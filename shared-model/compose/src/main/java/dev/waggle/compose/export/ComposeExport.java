@@ -31,7 +31,7 @@ public final class ComposeExport {
   private static final String FILE = "compose.yaml";
 
   /** The fields that the manager fills in at each deploy. */
-  private static final Pattern SUPPLIED =
+  private static final Pattern SET_BY_MANAGER =
       Pattern.compile(
           ".*\\.TaskTemplate\\.(ForceUpdate|Placement\\.Platforms|ContainerSpec\\.(Image|.*\\.(Secret|Config)ID))");
 
@@ -51,8 +51,8 @@ public final class ComposeExport {
     // docker stack deploy refuses this key.
     String name = dialect == Dialect.COMPOSE ? YamlText.of(Map.of("name", stack)) : "";
     String yaml = name + YamlText.of(ComposeWriter.tree(stack, dialect, running));
-    Loaded again = load(stack, dialect, yaml);
-    return head(dialect, again, lost(running, again)) + yaml;
+    Loaded reloaded = load(stack, dialect, yaml);
+    return header(dialect, reloaded, lostFields(running, reloaded)) + yaml;
   }
 
   /**
@@ -68,21 +68,23 @@ public final class ComposeExport {
     ServiceSpec scoped =
         isScoped ? spec : spec.withName(Optional.of(scope + "_" + spec.nameOrEmpty()));
     Object tree = ComposeWriter.tree(scope, dialect, running.withServices(List.of(scoped)));
-    ((Map<?, ?>) ApiTree.at(tree, "services").orElseThrow()).values().forEach(ComposeExport::tidy);
+    ((Map<?, ?>) ApiTree.at(tree, "services").orElseThrow())
+        .values()
+        .forEach(ComposeExport::removeEmpty);
     String yaml = YamlText.of(tree);
-    Loaded again = load(scope, dialect, yaml);
-    Stream<String> lost =
-        again.specs().services().stream()
-            .flatMap(loaded -> ApiTree.differences("", effective(scoped), effective(loaded)))
-            .filter(SUPPLIED.asMatchPredicate().negate())
+    Loaded reloaded = load(scope, dialect, yaml);
+    Stream<String> lostFields =
+        reloaded.specs().services().stream()
+            .flatMap(loaded -> ApiTree.differences("", canonical(scoped), canonical(loaded)))
+            .filter(SET_BY_MANAGER.asMatchPredicate().negate())
             .map(path -> path.substring(1).replaceAll("\\[\\d+]", ""))
             .distinct()
             .filter(FROM_STACK.asMatchPredicate().negate());
-    return head(dialect, again, lost) + yaml;
+    return header(dialect, reloaded, lostFields) + yaml;
   }
 
-  private static void tidy(Object service) {
-    ApiTree.at(service, "deploy.resources").ifPresent(ApiTree::sparse);
+  private static void removeEmpty(Object service) {
+    ApiTree.at(service, "deploy.resources").ifPresent(ApiTree::prune);
     for (String path : List.of("deploy", ".")) {
       ApiTree.at(service, path)
           .ifPresent(keys -> ((Map<?, ?>) keys).values().removeIf(Map.of()::equals));
@@ -90,9 +92,9 @@ public final class ComposeExport {
   }
 
   /** Makes specs comparable: fills in defaults, drops empty objects and sorts lists. */
-  private static Object effective(ServiceSpec spec) {
+  private static Object canonical(ServiceSpec spec) {
     ServiceSpec filled = SpecDefaults.service(SpecNormalizer.service(spec, () -> ""));
-    return ApiTree.unordered(ApiTree.sparse(ApiTree.of(filled)));
+    return ApiTree.sortLists(ApiTree.prune(ApiTree.of(filled)));
   }
 
   private static Loaded load(String stack, Dialect dialect, String yaml) {
@@ -102,25 +104,25 @@ public final class ComposeExport {
     return ComposeLoader.load(Optional.of(stack), dialect, source, Sources.of(source));
   }
 
-  private static String head(Dialect dialect, Loaded again, Stream<String> lost) {
+  private static String header(Dialect dialect, Loaded reloaded, Stream<String> lostFields) {
     return "# Dialect: %s. Secrets and configs are external.\n".formatted(dialect.apiName())
         + comment(
             "Mend these keys before you deploy this file:",
-            again.notes().stream()
+            reloaded.notes().stream()
                 .filter(Note::isError)
                 .map(note -> note.key() + ": " + note.text()))
-        + comment("This file cannot say these fields as they are now:", lost);
+        + comment("This file cannot say these fields as they are now:", lostFields);
   }
 
-  private static Stream<String> lost(StackSpecs running, Loaded again) {
-    Map<String, Object> loaded = trees(again.specs());
+  private static Stream<String> lostFields(StackSpecs running, Loaded reloaded) {
+    Map<String, Object> loaded = trees(reloaded.specs());
     return trees(running).entrySet().stream()
         .flatMap(
-            now ->
-                loaded.containsKey(now.getKey())
-                    ? ApiTree.differences(now.getKey(), now.getValue(), loaded.get(now.getKey()))
-                    : Stream.of(now.getKey() + ".Name").filter(any -> !again.isRefused()))
-        .filter(SUPPLIED.asMatchPredicate().negate());
+            live ->
+                loaded.containsKey(live.getKey())
+                    ? ApiTree.differences(live.getKey(), live.getValue(), loaded.get(live.getKey()))
+                    : Stream.of(live.getKey() + ".Name").filter(any -> !reloaded.isRefused()))
+        .filter(SET_BY_MANAGER.asMatchPredicate().negate());
   }
 
   /** The services, and the networks that they use. */
@@ -130,14 +132,14 @@ public final class ComposeExport {
     for (ServiceSpec spec : specs.services()) {
       trees.put(
           "service " + spec.nameOrEmpty(), ApiTree.of(SpecNormalizer.service(spec, () -> "")));
-      spec.networksInForce().forEach(attachment -> used.add(attachment.target()));
+      spec.taskNetworks().forEach(attachment -> used.add(attachment.target()));
     }
     specs.networks().stream()
         .filter(network -> used.contains(network.name()))
         .forEach(
             network ->
                 trees.put(
-                    "network " + network.name().orElse(""), ApiTree.sparse(ApiTree.of(network))));
+                    "network " + network.name().orElse(""), ApiTree.prune(ApiTree.of(network))));
     return trees;
   }
 

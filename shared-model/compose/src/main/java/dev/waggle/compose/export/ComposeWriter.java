@@ -56,7 +56,7 @@ final class ComposeWriter {
                     "services",
                     spec.nameOrEmpty(),
                     key -> writer.keys("service", ApiTree.of(spec))));
-    return escaped(writer.sections);
+    return escapeDollars(writer.sections);
   }
 
   private Map<Object, Object> keys(String form, Object tree) {
@@ -64,7 +64,7 @@ final class ComposeWriter {
     for (KeyTable.Row row : KeyTable.rows(form)) {
       at(tree, row.path())
           .map(value -> write(row.form(), value))
-          .filter(value -> row.implied().filter(value.toString()::equals).isEmpty())
+          .filter(value -> row.defaultText().filter(value.toString()::equals).isEmpty())
           .map(value -> row.key().equals("<<") ? (Map<?, ?>) value : Map.of(row.key(), value))
           .ifPresent(keys::putAll);
     }
@@ -93,7 +93,7 @@ final class ComposeWriter {
       case "mounts" -> mounts((List<?>) value);
       case "recursion" ->
           RECURSION.entrySet().stream()
-              .filter(way -> at(value, way.getKey()).isPresent())
+              .filter(mode -> at(value, mode.getKey()).isPresent())
               .map(Map.Entry::getValue)
               .sorted()
               .findFirst()
@@ -118,11 +118,11 @@ final class ComposeWriter {
   /** Returns the image as written in the file, unless it changed since. A deploy pins it again. */
   private static String image(Object service) {
     String running = text(service, "TaskTemplate.ContainerSpec.Image");
-    List<String> same =
+    List<String> runningKeys =
         Stream.of(running, running.replaceFirst("@.*", "")).map(ImageReference::key).toList();
     return at(service, "Labels")
         .map(labels -> (String) ((Map<?, ?>) labels).get(Labels.STACK_IMAGE))
-        .filter(written -> same.contains(ImageReference.key(written)))
+        .filter(written -> runningKeys.contains(ImageReference.key(written)))
         .orElse(running);
   }
 
@@ -222,9 +222,9 @@ final class ComposeWriter {
   /** Returns the first key for that name that is free, or has the same definition. */
   private String add(String section, String name, Function<String, Object> definition) {
     Map<String, Object> entries = sections.computeIfAbsent(section, any -> new TreeMap<>());
-    String first = unscoped(name).replaceAll("[^\\w.-]+", "_");
+    String baseKey = unscoped(name).replaceAll("[^\\w.-]+", "_");
     for (int n = 1; ; n++) {
-      String key = n == 1 ? first : first + "-" + n;
+      String key = n == 1 ? baseKey : baseKey + "-" + n;
       Object wanted = definition.apply(key);
       if (entries.computeIfAbsent(key, any -> wanted).equals(wanted)) {
         return key;
@@ -237,14 +237,14 @@ final class ComposeWriter {
   }
 
   /** Escapes {@code $} in values only, because Compose does not interpolate keys. */
-  private static Object escaped(Object tree) {
+  private static Object escapeDollars(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       Map<Object, Object> copy = new LinkedHashMap<>(map);
-      copy.replaceAll((key, value) -> escaped(value));
+      copy.replaceAll((key, value) -> escapeDollars(value));
       return copy;
     }
     if (tree instanceof List<?> list) {
-      return list.stream().map(ComposeWriter::escaped).toList();
+      return list.stream().map(ComposeWriter::escapeDollars).toList();
     }
     return tree instanceof String text ? text.replace("$", "$$") : tree;
   }

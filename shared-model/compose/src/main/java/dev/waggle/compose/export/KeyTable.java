@@ -130,7 +130,7 @@ final class KeyTable {
               Collectors.toUnmodifiableMap(
                   rows -> rows.get(0), rows -> rows.stream().skip(1).map(Row::parse).toList()));
 
-  record Row(String key, String path, String form, Optional<String> implied) {
+  record Row(String key, String path, String form, Optional<String> defaultText) {
     private static Row parse(String text) {
       String[] sides = text.split(" =", -1);
       String[] words = (sides[0] + " plain").split(" ", -1);

@@ -13,9 +13,9 @@ import java.nio.charset.Charset;
 /**
  * A file's text, decoded from any encoding, without byte order marks and with LF line ends.
  *
- * @param guessedAt the first line that is not Unicode, so that Windows-1252 was assumed; else 0
+ * @param invalidLine the first line that is not Unicode, so that Windows-1252 was assumed; else 0
  */
-record Decoded(String text, int guessedAt) {
+record Decoded(String text, int invalidLine) {
   static Decoded of(Payload file) {
     byte[] bytes = file.bytes();
     CharBuffer chars = CharBuffer.allocate(bytes.length);

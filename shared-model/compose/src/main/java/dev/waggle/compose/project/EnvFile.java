@@ -46,25 +46,25 @@ final class EnvFile {
       } else {
         Node at = Node.at(file, line);
         budget.spend(at, 1, 0);
-        if (!key.region(position, text.length()).lookingAt() || !entry(at, key, raw)) {
+        if (!key.region(position, text.length()).lookingAt() || !parseEntry(at, key, raw)) {
           return;
         }
       }
     }
   }
 
-  Optional<Node> mistake() {
+  Optional<Node> firstError() {
     return position < text.length() ? Optional.of(Node.at(file, line)) : Optional.empty();
   }
 
   /** Returns a file's text with only the named variables' entries, at their line numbers. */
-  static String only(Collection<EnvFile> readings, Predicate<String> names) {
+  static String filter(Collection<EnvFile> versions, Predicate<String> names) {
     BitSet used = new BitSet();
-    readings.stream()
+    versions.stream()
         .flatMap(file -> file.entries.stream())
         .filter(entry -> names.test(entry.name()))
         .forEach(entry -> used.set(entry.start(), entry.end()));
-    String text = readings.iterator().next().text;
+    String text = versions.iterator().next().text;
     StringBuilder kept = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
       if (used.get(i) || text.charAt(i) == '\n') {
@@ -74,12 +74,12 @@ final class EnvFile {
     return kept.toString();
   }
 
-  private boolean entry(Node at, Matcher key, boolean raw) {
+  private boolean parseEntry(Node at, Matcher key, boolean raw) {
     int start = key.end();
     boolean quoted = !raw && (text.startsWith("\"", start) || text.startsWith("'", start));
-    char last = quoted ? text.charAt(start) : '\n';
+    char terminator = quoted ? text.charAt(start) : '\n';
     int end = quoted ? start + 1 : start;
-    while (end < text.length() && text.charAt(end) != last) {
+    while (end < text.length() && text.charAt(end) != terminator) {
       end += quoted && text.charAt(end) == '\\' ? 2 : 1;
     }
     String value;
@@ -87,7 +87,7 @@ final class EnvFile {
       String rest = text.substring(start, end);
       value = raw ? rest.replace("$", "$$") : rest.split(" #", 2)[0].stripTrailing();
     } else if (end < text.length()) {
-      value = unquote(text.substring(start + 1, end++), last);
+      value = unquote(text.substring(start + 1, end++), terminator);
     } else {
       return false;
     }
@@ -110,9 +110,9 @@ final class EnvFile {
     if (code.length() == 4) {
       return Character.toString(Integer.parseInt(code, 8));
     }
-    int known = "abfnrtv\"\\".indexOf(code);
-    if (known >= 0) {
-      return "\007\b\f\n\r\t\013\"\\".substring(known, known + 1);
+    int index = "abfnrtv\"\\".indexOf(code);
+    if (index >= 0) {
+      return "\007\b\f\n\r\t\013\"\\".substring(index, index + 1);
     }
     return code.equals("$") ? "$$" : "\\" + code;
   }

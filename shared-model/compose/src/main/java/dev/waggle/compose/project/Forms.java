@@ -41,17 +41,17 @@ final class Forms {
   }
 
   static Node list(Node place, Collection<Node> items) {
-    Node list = place.empty(Node.Kind.LIST).tagged(place.tag());
+    Node list = place.empty(Node.Kind.LIST).setTag(place.tag());
     items.forEach(list::add);
     return list;
   }
 
   /** Returns a short form itself, or the long form's {@code keys[0]}. Rejects unknown keys. */
-  static Node subject(Node node, String... keys) {
-    List<String> known = List.of(keys);
+  static Node mainValue(Node node, String... keys) {
+    List<String> allowed = List.of(keys);
     for (Node entry : node.entries()) {
-      if (!known.contains(entry.name()) && !entry.name().startsWith("x-")) {
-        throw new LoadException(entry, "is an unknown key; use " + String.join(", ", known));
+      if (!allowed.contains(entry.name()) && !entry.name().startsWith("x-")) {
+        throw new LoadException(entry, "is an unknown key; use " + String.join(", ", allowed));
       }
     }
     return node.isMap()
@@ -64,7 +64,7 @@ final class Forms {
     if (!node.isList() && !node.isNull()) {
       return mapping(node);
     }
-    Node map = node.empty(Node.Kind.MAP).tagged(node.tag());
+    Node map = node.empty(Node.Kind.MAP).setTag(node.tag());
     for (Node item : node.items()) {
       if (!item.isScalar()) {
         throw new LoadException(item, "must be a text; write KEY=VALUE, quoted if it has ': '");
@@ -82,16 +82,16 @@ final class Forms {
   }
 
   /** After merging, removes the values tagged {@code !reset}, and all tags. */
-  static Node settled(Node node) {
+  static Node applyResets(Node node) {
     for (Node entry : node.entries()) {
       if (isReset(entry)) {
         node.remove(entry.name());
       } else {
-        node.put(entry.name(), settled(entry));
+        node.put(entry.name(), applyResets(entry));
       }
     }
     List<Node> items =
-        node.items().stream().filter(item -> !isReset(item)).map(Forms::settled).toList();
-    return (node.isList() ? list(node, items) : node).tagged("");
+        node.items().stream().filter(item -> !isReset(item)).map(Forms::applyResets).toList();
+    return (node.isList() ? list(node, items) : node).setTag("");
   }
 }

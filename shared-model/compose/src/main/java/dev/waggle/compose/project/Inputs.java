@@ -24,7 +24,7 @@ public interface Inputs {
   Optional<Payload> secret(Input.Kind kind, String name);
 
   /** Reads a bind mount's source file, unless it links out of the project. Reports no error. */
-  Optional<Payload> mounted(Node at, String path, int maxBytes);
+  Optional<Payload> bindSource(Node at, String path, int maxBytes);
 
   void missingVariable(Node at, String name, String advice);
 }

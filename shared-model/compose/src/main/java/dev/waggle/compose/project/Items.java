@@ -57,17 +57,17 @@ final class Items {
     if (!range.matches()) {
       return List.of(item);
     }
-    int[] ends = IntStream.of(2, 3, 4, 5).map(i -> Integer.parseInt(range.group(i))).toArray();
-    int more = ends[1] - ends[0];
-    if (more < 0 || more != ends[3] - ends[2]) {
+    int[] bounds = IntStream.of(2, 3, 4, 5).map(i -> Integer.parseInt(range.group(i))).toArray();
+    int span = bounds[1] - bounds[0];
+    if (span < 0 || span != bounds[3] - bounds[2]) {
       return List.of(item);
     }
-    budget.spend(item, more, 0);
-    return IntStream.rangeClosed(0, more)
+    budget.spend(item, span, 0);
+    return IntStream.rangeClosed(0, span)
         .mapToObj(
             i ->
                 item.withText(
-                    range.replaceFirst("$1\\" + (ends[0] + i) + ":" + (ends[2] + i) + "$6")))
+                    range.replaceFirst("$1\\" + (bounds[0] + i) + ":" + (bounds[2] + i) + "$6")))
         .toList();
   }
 

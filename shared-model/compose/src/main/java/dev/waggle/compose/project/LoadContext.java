@@ -18,9 +18,9 @@ import java.util.function.Function;
 
 /** The shared state of one load. It reads files and reports interpolation errors. */
 final class LoadContext {
-  static final int LARGEST_FILE = 1 << 20;
-  private static final int LONGEST_PATH = 4096;
-  static final Node NOWHERE = Node.at("", 0);
+  static final int MAX_FILE_BYTES = 1 << 20;
+  private static final int MAX_PATH_LENGTH = 4096;
+  static final Node NO_POSITION = Node.at("", 0);
 
   /** The minimum cost of a file: repeated includes read even tiny files exponentially often. */
   private static final int COST_PER_FILE = 100;
@@ -49,7 +49,7 @@ final class LoadContext {
 
   /** The documents of a Compose file; empty after an error. */
   List<Node> yaml(Node at, String path) {
-    Optional<Payload> bytes = inputs.file(at, path, LARGEST_FILE, Need.REQUIRED);
+    Optional<Payload> bytes = inputs.file(at, path, MAX_FILE_BYTES, Need.REQUIRED);
     if (bytes.isEmpty()) {
       usage.incomplete = true;
       return List.of();
@@ -67,7 +67,7 @@ final class LoadContext {
 
   Optional<EnvFile> envFile(Node at, String path, Need need, boolean raw) {
     return inputs
-        .file(at, path, LARGEST_FILE, need)
+        .file(at, path, MAX_FILE_BYTES, need)
         .map(
             bytes ->
                 usage
@@ -80,7 +80,7 @@ final class LoadContext {
   /** Returns an env file's entries, and charges them to the budget. */
   List<EnvFile.Entry> entries(EnvFile file, Need need) {
     if (need != Need.PROBE) {
-      file.mistake()
+      file.firstError()
           .ifPresent(
               at ->
                   notes.error(
@@ -95,9 +95,9 @@ final class LoadContext {
   /** Resolves a path against {@code directory}, to a project-relative or absolute path. */
   String path(Node at, String directory, String path) {
     int length = directory.length() + path.length();
-    if (length > LONGEST_PATH) {
+    if (length > MAX_PATH_LENGTH) {
       throw new LoadException(
-          at, "a path has more than " + LONGEST_PATH + " characters; shorten it");
+          at, "a path has more than " + MAX_PATH_LENGTH + " characters; shorten it");
     }
     budget.spend(at, 1, length);
     return ProjectPaths.resolve(directory, path);
@@ -129,9 +129,9 @@ final class LoadContext {
 
   private String text(String path, Payload bytes, Need need) {
     Decoded decoded = Decoded.of(bytes);
-    if (decoded.guessedAt() > 0 && need != Need.PROBE) {
+    if (decoded.invalidLine() > 0 && need != Need.PROBE) {
       notes.warning(
-          Node.at(path, decoded.guessedAt()),
+          Node.at(path, decoded.invalidLine()),
           "is not UTF-8 and is read as Windows-1252; save the file as UTF-8");
     }
     return decoded.text();

@@ -19,63 +19,65 @@ import java.util.stream.Stream;
 
 /**
  * Merges an override into a base tree, mutating both. Mappings merge, lists append and scalars
- * replace, except at the paths listed below. A {@code !reset} stays until {@link Forms#settled},
- * because it applies both to what a service extends and to earlier files.
+ * replace, except at the paths listed below. A {@code !reset} stays until {@link
+ * Forms#applyResets}, because it applies both to what a service extends and to earlier files.
  */
 final class Merger {
   /** The path of each service. */
   static final String SERVICE = "/services/*";
 
-  private static final Pattern NAMED = Pattern.compile("/\\w+|/services/\\*/(networks|ulimits)");
+  private static final Pattern KEYED_BY_NAME =
+      Pattern.compile("/\\w+|/services/\\*/(networks|ulimits)");
   private static final Pattern PAIRS =
       Pattern.compile(
           "/\\w+/\\*/(environment|(deploy/|build/)?labels|build/args|annotations|sysctls)");
-  private static final Pattern NAMES = ofService("networks|depends_on|models");
+  private static final Pattern NAME_LISTS = servicePath("networks|depends_on|models");
   private static final Pattern LISTS =
-      ofService("dns|dns_opt|dns_search|env_file|label_file|tmpfs");
+      servicePath("dns|dns_opt|dns_search|env_file|label_file|tmpfs");
   private static final Pattern REPLACED =
-      ofService("command|entrypoint|healthcheck/test|ulimits/\\*");
+      servicePath("command|entrypoint|healthcheck/test|ulimits/\\*");
 
   /** Docker merges Go structs, in which a zero means "not set", except at these paths. */
-  private static final Pattern ZERO_COUNTS =
-      ofService(".*/(replicas|parallelism|retries|max_attempts|cpus)|(ulimits|logging/options)/.*");
+  private static final Pattern ZERO_OVERRIDES =
+      servicePath(
+          ".*/(replicas|parallelism|retries|max_attempts|cpus)|(ulimits|logging/options)/.*");
 
   private static final Pattern ZERO = Pattern.compile("|false|0[smh]?");
 
-  private final LoadContext reading;
+  private final LoadContext context;
   private final Dialect rules;
 
-  Merger(LoadContext reading, Dialect rules) {
-    this.reading = reading;
+  Merger(LoadContext context, Dialect rules) {
+    this.context = context;
     this.rules = rules;
   }
 
-  private static Pattern ofService(String keys) {
+  private static Pattern servicePath(String keys) {
     return Pattern.compile(Pattern.quote(SERVICE) + "/(" + keys + ")");
   }
 
   /** Merges two mappings into the first. The root's path is empty. */
-  Node into(Node base, Node over, String path) {
-    boolean named = NAMED.matcher(path).matches();
-    for (Node entry : over.entries()) {
+  Node mergeInto(Node base, Node override, String path) {
+    boolean named = KEYED_BY_NAME.matcher(path).matches();
+    for (Node entry : override.entries()) {
       String name = entry.name();
-      String below = path + "/" + (named || name.length() > 30 ? "*" : name);
+      String childPath = path + "/" + (named || name.length() > 30 ? "*" : name);
       base.put(
           name,
           base.get(name)
               .filter(old -> !Forms.isReset(old))
-              .map(old -> merge(old, entry, below))
+              .map(old -> merge(old, entry, childPath))
               .orElse(entry));
     }
     return base;
   }
 
-  void distinct(Node service) {
+  void removeDuplicates(Node service) {
     for (Node list : service.entries()) {
       if (list.isList() && Items.identity(list.name(), rules).isPresent()) {
-        Node distinct = joined(list, list.items(), List.of());
+        Node distinct = concat(list, list.items(), List.of());
         if (rules == Dialect.COMPOSE && distinct.items().size() < list.items().size()) {
-          reading.notes.warning(
+          context.notes.warning(
               list, "has an item or a target twice, and the later counts; remove one");
         }
         service.put(list.name(), distinct);
@@ -83,118 +85,121 @@ final class Merger {
     }
   }
 
-  private Node merge(Node base, Node over, String path) {
-    if (Forms.isReset(over) || over.tag().equals(Node.OVERRIDE)) {
-      if (rules == Dialect.COMPOSE || over.isScalar()) {
-        return over;
+  private Node merge(Node base, Node override, String path) {
+    if (Forms.isReset(override) || override.tag().equals(Node.OVERRIDE)) {
+      if (rules == Dialect.COMPOSE || override.isScalar()) {
+        return override;
       }
-      reading.warnDialectsDiffer(over, over.tag() + " is ignored", "drops the earlier value");
+      context.warnDialectsDiffer(
+          override, override.tag() + " is ignored", "drops the earlier value");
     }
     Optional<Node> special =
-        rules == Dialect.DOCKER ? asDocker(base, over.tagged(""), path) : Optional.empty();
-    return special.orElseGet(() -> byPath(base, over, path));
+        rules == Dialect.DOCKER ? mergeAsDocker(base, override.setTag(""), path) : Optional.empty();
+    return special.orElseGet(() -> mergeByPath(base, override, path));
   }
 
-  private Node byPath(Node base, Node over, String path) {
-    if (REPLACED.matcher(path).matches() || changesLogDriver(base, over, path)) {
-      return over;
-    } else if (over.isNull()) {
+  private Node mergeByPath(Node base, Node override, String path) {
+    if (REPLACED.matcher(path).matches() || changesLogDriver(base, override, path)) {
+      return override;
+    } else if (override.isNull()) {
       return base;
     } else if (PAIRS.matcher(path).matches()) {
       Node pairs = Forms.pairs(base);
-      Forms.pairs(over).entries().forEach(entry -> pairs.put(entry.name(), entry));
+      Forms.pairs(override).entries().forEach(entry -> pairs.put(entry.name(), entry));
       return pairs;
-    } else if (reading.isDocker()
+    } else if (context.isDocker()
         && path.equals(SERVICE + "/depends_on")
         && base.isList()
-        && over.isList()) {
+        && override.isList()) {
       // Keep it a list, because Docker ignores depends_on only in the list syntax.
-      return joined(over, base.items(), over.items());
-    } else if (NAMES.matcher(path).matches()) {
-      return into(names(base), names(over), path);
+      return concat(override, base.items(), override.items());
+    } else if (NAME_LISTS.matcher(path).matches()) {
+      return mergeInto(namesAsMap(base), namesAsMap(override), path);
     } else if (path.equals(SERVICE + "/extra_hosts")) {
-      return joined(over, Items.hosts(base, reading.budget), Items.hosts(over, reading.budget));
-    } else if (path.equals("/networks/*/ipam/config") && over.isList()) {
-      return pools(base, over);
-    } else if (LISTS.matcher(path).matches() || (base.isList() && over.isList())) {
-      return joined(over, single(base), single(over));
-    } else if (base.isMap() && over.isMap()) {
-      return into(base, over, path);
+      return concat(
+          override, Items.hosts(base, context.budget), Items.hosts(override, context.budget));
+    } else if (path.equals("/networks/*/ipam/config") && override.isList()) {
+      return mergePools(base, override);
+    } else if (LISTS.matcher(path).matches() || (base.isList() && override.isList())) {
+      return concat(override, expandItems(base), expandItems(override));
+    } else if (base.isMap() && override.isMap()) {
+      return mergeInto(base, override, path);
     } else if (base.isScalar() || path.contains("/build") || path.contains("/x-")) {
-      return over;
+      return override;
     }
     throw new LoadException(
-        over,
+        override,
         "must be a %s, as in %s:%s; or tag it !override"
             .formatted(base.isMap() ? "mapping" : "list", base.file(), base.line()));
   }
 
-  private Optional<Node> asDocker(Node base, Node over, String path) {
+  private Optional<Node> mergeAsDocker(Node base, Node override, String path) {
     if (path.equals(SERVICE)) {
-      distinct(base);
+      removeDuplicates(base);
     } else if (path.equals(SERVICE + "/environment")) {
-      for (Node entry : over.entries()) {
+      for (Node entry : override.entries()) {
         if (entry.text().isEmpty() && !Forms.isReset(entry) && base.get(entry.name()).isPresent()) {
-          over.put(entry.name(), ignoring(entry, base.get(entry.name()).orElseThrow()));
+          override.put(entry.name(), ignoreZero(entry, base.get(entry.name()).orElseThrow()));
         }
       }
-    } else if (path.equals(SERVICE + "/networks/*") && over.isMap()) {
+    } else if (path.equals(SERVICE + "/networks/*") && override.isMap()) {
       base.remove("aliases")
           .ifPresent(
-              old -> reading.warnDialectsDiffer(old, "a later file drops these", "keeps them"));
+              old -> context.warnDialectsDiffer(old, "a later file drops these", "keeps them"));
     } else if (path.equals(SERVICE + "/logging")
         && !base.has("options")
-        && !changesLogDriver(base, over, path)) {
-      over.remove("options")
+        && !changesLogDriver(base, override, path)) {
+      override
+          .remove("options")
           .ifPresent(
               lost ->
-                  reading.warnDialectsDiffer(
+                  context.warnDialectsDiffer(
                       lost,
                       "these are dropped, because the earlier file has none",
                       "applies them"));
     } else if (path.matches("/(networks|volumes|secrets|configs)/\\*")) {
-      if (base.entries().stream().anyMatch(old -> !old.isScalar() || !over.has(old.name()))) {
-        reading.warnDialectsDiffer(over, "the earlier definition is replaced", "merges both");
+      if (base.entries().stream().anyMatch(old -> !old.isScalar() || !override.has(old.name()))) {
+        context.warnDialectsDiffer(override, "the earlier definition is replaced", "merges both");
       }
-      return Optional.of(over);
+      return Optional.of(override);
     } else if (path.equals(SERVICE + "/healthcheck/test")) {
-      reading.warnDialectsDiffer(over, "this is appended to the earlier test", "replaces it");
-      return Optional.of(joined(over, test(base), test(over)));
-    } else if (isZero(over)
+      context.warnDialectsDiffer(override, "this is appended to the earlier test", "replaces it");
+      return Optional.of(concat(override, healthTest(base), healthTest(override)));
+    } else if (isZero(override)
         && (base.isScalar() || REPLACED.matcher(path).matches())
-        && !ZERO_COUNTS.matcher(path).matches()) {
-      return Optional.of(ignoring(over, base));
+        && !ZERO_OVERRIDES.matcher(path).matches()) {
+      return Optional.of(ignoreZero(override, base));
     }
     return Optional.empty();
   }
 
-  private Node ignoring(Node zero, Node base) {
+  private Node ignoreZero(Node zero, Node base) {
     if (!base.text().equals(zero.text()) || !base.children().isEmpty()) {
-      reading.warnDialectsDiffer(zero, "an empty, false or zero override is ignored", "applies it");
+      context.warnDialectsDiffer(zero, "an empty, false or zero override is ignored", "applies it");
     }
     return base;
   }
 
   private static boolean isZero(Node node) {
-    boolean word =
+    boolean isLiteral =
         !node.text().isEmpty() && Set.of("user", "command", "entrypoint").contains(node.name());
-    return !word && node.children().isEmpty() && ZERO.matcher(node.text()).matches();
+    return !isLiteral && node.children().isEmpty() && ZERO.matcher(node.text()).matches();
   }
 
-  private static List<Node> test(Node test) {
+  private static List<Node> healthTest(Node test) {
     return test.isScalar()
         ? List.of(test.withText("CMD-SHELL"), test.withText(test.text()))
         : test.items();
   }
 
-  private static boolean changesLogDriver(Node base, Node over, String path) {
+  private static boolean changesLogDriver(Node base, Node override, String path) {
     return path.equals(SERVICE + "/logging")
         && base.has("driver")
-        && over.has("driver")
-        && !Forms.text(base, "driver").equals(Forms.text(over, "driver"));
+        && override.has("driver")
+        && !Forms.text(base, "driver").equals(Forms.text(override, "driver"));
   }
 
-  private static Node names(Node node) {
+  private static Node namesAsMap(Node node) {
     Node map = Forms.pairs(node);
     if (node.isList() && node.name().equals("depends_on")) {
       for (Node name : map.entries()) {
@@ -207,29 +212,29 @@ final class Merger {
   }
 
   /** Keeps only the override's pools. Each inherits from the base pool with the same subnet. */
-  private Node pools(Node base, Node over) {
+  private Node mergePools(Node base, Node override) {
     Map<String, Node> earlier = new HashMap<>();
     base.items().forEach(pool -> earlier.put(Forms.text(pool, "subnet"), Forms.mapping(pool)));
-    Node pools = over.empty(Node.Kind.LIST);
-    for (Node pool : over.items()) {
+    Node pools = override.empty(Node.Kind.LIST);
+    for (Node pool : override.items()) {
       Node old = earlier.remove(Forms.text(pool, "subnet"));
-      pools.add(old == null ? pool : into(old, pool, "pool"));
+      pools.add(old == null ? pool : mergeInto(old, pool, "pool"));
     }
     return pools;
   }
 
-  private List<Node> single(Node list) {
+  private List<Node> expandItems(Node list) {
     return list.name().equals("ports")
         ? list.items().stream()
-            .flatMap(item -> Items.singlePorts(item, reading.budget).stream())
+            .flatMap(item -> Items.singlePorts(item, context.budget).stream())
             .toList()
         : Forms.items(list);
   }
 
-  private Node joined(Node place, List<Node> first, List<Node> second) {
+  private Node concat(Node place, List<Node> first, List<Node> second) {
     List<Node> all =
         Stream.concat(first.stream(), second.stream())
-            .map(item -> reading.budget.copy(item, 0))
+            .map(item -> context.budget.copy(item, 0))
             .collect(Collectors.toCollection(ArrayList::new));
     Optional<Function<Node, String>> identity = Items.identity(place.name(), rules);
     if (identity.isEmpty()) {
@@ -239,12 +244,12 @@ final class Merger {
       }
       return Forms.list(place, all);
     }
-    Function<Node, String> asCompose = Items.identity(place.name(), Dialect.COMPOSE).orElseThrow();
+    Function<Node, String> composeKey = Items.identity(place.name(), Dialect.COMPOSE).orElseThrow();
     Map<String, Node> items = rules == Dialect.DOCKER ? new TreeMap<>() : new LinkedHashMap<>();
     for (Node item : all) {
       Node old = items.put(identity.get().apply(item), item);
-      if (old != null && !asCompose.apply(old).equals(asCompose.apply(item))) {
-        reading.warnDialectsDiffer(
+      if (old != null && !composeKey.apply(old).equals(composeKey.apply(item))) {
+        context.warnDialectsDiffer(
             place, "the item at " + old.file() + ":" + old.line() + " is replaced", "keeps both");
       }
     }

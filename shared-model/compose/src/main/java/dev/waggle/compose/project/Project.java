@@ -49,6 +49,6 @@ public record Project(
      * Reads the source of a bind mount, if it is a file. Reports no error, because a manager cannot
      * distinguish a directory from a file that was not sent.
      */
-    Optional<Payload> fileIfThere(Node bind, String path, int maxBytes);
+    Optional<Payload> bindSource(Node bind, String path, int maxBytes);
   }
 }

@@ -1,6 +1,6 @@
 package dev.waggle.compose.project;
 
-import static dev.waggle.compose.project.LoadContext.NOWHERE;
+import static dev.waggle.compose.project.LoadContext.NO_POSITION;
 
 import dev.waggle.compose.project.Inputs.Need;
 import dev.waggle.compose.tree.LoadException;
@@ -37,7 +37,7 @@ public final class ProjectLoader implements Project.Reader {
           "docker-compose.override.yaml");
 
   private final StackSource request;
-  private final LoadContext reading;
+  private final LoadContext context;
   private final Assembly assembly;
   private final Variables variables;
   private List<String> files = List.of();
@@ -45,9 +45,9 @@ public final class ProjectLoader implements Project.Reader {
 
   public ProjectLoader(StackSource request, Dialect dialect, Inputs inputs, Notes notes) {
     this.request = request;
-    reading = new LoadContext(dialect, inputs, notes);
-    assembly = new Assembly(reading);
-    variables = new Variables(reading, inputs::variable);
+    context = new LoadContext(dialect, inputs, notes);
+    assembly = new Assembly(context);
+    variables = new Variables(context, inputs::variable);
   }
 
   /**
@@ -57,37 +57,37 @@ public final class ProjectLoader implements Project.Reader {
    */
   public Optional<Project> load(Optional<String> givenName) {
     // Only the request's size limits these values, so charge them to the budget.
-    request.directory().ifPresent(this::normal);
-    reading.budget.spend(NOWHERE, request.profiles().size(), 0);
-    request.envFiles().forEach(file -> variables.read(NOWHERE, normal(file), Need.REQUIRED));
+    request.directory().ifPresent(this::normalize);
+    context.budget.spend(NO_POSITION, request.profiles().size(), 0);
+    request.envFiles().forEach(file -> variables.read(NO_POSITION, normalize(file), Need.REQUIRED));
     readDotEnv(".");
-    files = findFiles().stream().map(this::normal).toList();
+    files = findFiles().stream().map(this::normalize).toList();
     String directory = ProjectPaths.parent(files.get(0));
     if (!directory.equals(".")) {
       readDotEnv(directory);
     }
     List<Node> documents = new ArrayList<>();
-    files.forEach(file -> documents.addAll(reading.yaml(NOWHERE, file)));
+    files.forEach(file -> documents.addAll(context.yaml(NO_POSITION, file)));
     name = givenName.orElseGet(() -> defaultName(documents, directory));
-    variables.nameStack(name);
+    variables.setStackName(name);
     Node root =
-        assembly.merge(documents, new Scope(reading, directory, variables), reading.dialect);
-    if (reading.usage.incomplete) {
+        assembly.merge(documents, new Scope(context, directory, variables), context.dialect);
+    if (context.usage.incomplete) {
       return Optional.empty();
     }
     Optional<String> fault = StackName.fault(name);
     if (fault.isPresent()) {
-      throw new LoadException(NOWHERE, fault.get());
+      throw new LoadException(NO_POSITION, fault.get());
     }
     root.put("services", root.get("services").orElseGet(() -> Node.at(files.get(0), 0)));
     Set<Node> unused = payloadsInUse(root);
-    finish(root.get("services").orElseThrow());
-    if (!reading.isDocker()) {
+    finishServices(root.get("services").orElseThrow());
+    if (!context.isDocker()) {
       unused.removeAll(payloadsInUse(root));
       unused.forEach(Node::detach);
     }
     return Optional.of(
-        new Project(name, reading.dialect, request.directory(), root, reading.notes, this));
+        new Project(name, context.dialect, request.directory(), root, context.notes, this));
   }
 
   /** The stack's name; empty if the load ended before it was known. */
@@ -96,19 +96,19 @@ public final class ProjectLoader implements Project.Reader {
   }
 
   /** Returns the inputs that a stack revision stores. */
-  public KeptSource kept(
-      Map<String, Payload> read, Map<String, String> set, List<Supply> supplies) {
-    return reading.usage.kept(
-        request.withCompose(files).withFiles(read).withVariables(set), supplies);
+  public KeptSource keptSource(
+      Map<String, Payload> contents, Map<String, String> values, List<Supply> supplies) {
+    return context.usage.keptSource(
+        request.withCompose(files).withFiles(contents).withVariables(values), supplies);
   }
 
   @Override
   public Optional<Payload> file(Node path, int maxBytes, boolean secret) {
-    return reading
+    return context
         .inputs
         .secret(Input.Kind.FILE, path.text())
         .filter(unused -> secret)
-        .or(() -> reading.inputs.file(path, path.text(), maxBytes, Need.REQUIRED));
+        .or(() -> context.inputs.file(path, path.text(), maxBytes, Need.REQUIRED));
   }
 
   @Override
@@ -117,73 +117,73 @@ public final class ProjectLoader implements Project.Reader {
     Optional<String> value = secret ? scope.secret(name.text()) : scope.get(name.text());
     if (value.isPresent()) {
 
-      reading
+      context
           .usage
-          .supplied
+          .suppliedValues
           .computeIfAbsent(name.text(), unused -> new HashSet<>())
           .add(value.get());
     } else if (name.text().matches("[A-Za-z_][\\w.-]*") && name.template().isEmpty()) {
-      reading.inputs.missingVariable(name, name.text(), "");
+      context.inputs.missingVariable(name, name.text(), "");
     } else {
       // "environment: ${PASSWORD}" is a common mistake, and makes the password the name.
-      reading.notes.error(name, "names no variable that is set; write its name, without $");
+      context.notes.error(name, "names no variable that is set; write its name, without $");
     }
     return value;
   }
 
   @Override
-  public Optional<Payload> fileIfThere(Node bind, String path, int maxBytes) {
-    return reading.inputs.mounted(bind, path, maxBytes);
+  public Optional<Payload> bindSource(Node bind, String path, int maxBytes) {
+    return context.inputs.bindSource(bind, path, maxBytes);
   }
 
-  private String normal(String path) {
-    return reading.path(NOWHERE, ".", path);
+  private String normalize(String path) {
+    return context.path(NO_POSITION, ".", path);
   }
 
   private void readDotEnv(String directory) {
     if (request.envFiles().isEmpty()
-        && !reading.isDocker()
+        && !context.isDocker()
         && !variables.get("COMPOSE_DISABLE_ENV_FILE").orElse("").matches("(?i)1|true")) {
-      variables.read(NOWHERE, ProjectPaths.resolve(directory, ".env"), Need.OPTIONAL);
+      variables.read(NO_POSITION, ProjectPaths.resolve(directory, ".env"), Need.OPTIONAL);
     }
   }
 
   private List<String> findFiles() {
-    List<String> named =
+    List<String> explicit =
         request.compose().isEmpty()
-            ? listed(
+            ? splitVariable(
                 "COMPOSE_FILE",
                 variables
                     .get("COMPOSE_PATH_SEPARATOR")
                     .filter(text -> text.length() == 1)
                     .orElse(":"))
             : request.compose();
-    if (!named.isEmpty()) {
-      return named;
+    if (!explicit.isEmpty()) {
+      return explicit;
     }
-    String main = firstOf(DEFAULT_FILES).orElse(DEFAULT_FILES.get(0));
-    return Stream.concat(Stream.of(main), firstOf(OVERRIDE_FILES).stream()).toList();
+    String main = firstExisting(DEFAULT_FILES).orElse(DEFAULT_FILES.get(0));
+    return Stream.concat(Stream.of(main), firstExisting(OVERRIDE_FILES).stream()).toList();
   }
 
-  private Optional<String> firstOf(List<String> names) {
+  private Optional<String> firstExisting(List<String> names) {
     return names.stream()
         .filter(
             name ->
-                reading
+                context
                     .inputs
-                    .file(NOWHERE, name, LoadContext.LARGEST_FILE, Need.OPTIONAL)
+                    .file(NO_POSITION, name, LoadContext.MAX_FILE_BYTES, Need.OPTIONAL)
                     .isPresent())
         .findFirst();
   }
 
-  private List<String> listed(String variable, String separator) {
+  private List<String> splitVariable(String variable, String separator) {
     List<String> words = new ArrayList<>();
     Pattern.compile(separator, Pattern.LITERAL)
         .splitAsStream(variables.get(variable).orElse(""))
         .filter(word -> !word.isBlank())
         .forEach(
             word -> {
-              reading.budget.spend(NOWHERE, 1, 0);
+              context.budget.spend(NO_POSITION, 1, 0);
               words.add(word.strip());
             });
     return words;
@@ -195,12 +195,12 @@ public final class ProjectLoader implements Project.Reader {
     for (Node document : documents) {
       document
           .get("name")
-          .ifPresent(name -> names.add(reading.template(name, variables::get).text()));
+          .ifPresent(name -> names.add(context.template(name, variables::get).text()));
     }
     variables.get(Variables.PROJECT_NAME).ifPresent(names::add);
     return names.stream()
         .map(name -> name.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", ""))
-        .reduce("", (weaker, name) -> name.isEmpty() ? weaker : name);
+        .reduce("", (fallback, name) -> name.isEmpty() ? fallback : name);
   }
 
   /** The definitions of the secrets and configs that a service names. */
@@ -220,10 +220,12 @@ public final class ProjectLoader implements Project.Reader {
     return used;
   }
 
-  private void finish(Node services) {
+  private void finishServices(Node services) {
     Set<String> active =
         new HashSet<>(
-            request.profiles().isEmpty() ? listed("COMPOSE_PROFILES", ",") : request.profiles());
+            request.profiles().isEmpty()
+                ? splitVariable("COMPOSE_PROFILES", ",")
+                : request.profiles());
     for (Node service : services.entries()) {
       List<Node> profiles = Forms.items(service, "profiles");
       service.remove("profiles");
@@ -232,7 +234,7 @@ public final class ProjectLoader implements Project.Reader {
           && profiles.stream()
               .map(Node::text)
               .noneMatch(name -> name.isEmpty() || active.contains(name))) {
-        reading.notes.info(service, "is left out, because none of its profiles is active");
+        context.notes.info(service, "is left out, because none of its profiles is active");
         services.remove(service.name());
       }
     }
@@ -240,13 +242,13 @@ public final class ProjectLoader implements Project.Reader {
       throw new LoadException(services, "has more than " + MAX_SERVICES + "; split the stack");
     }
     if (services.entries().isEmpty()) {
-      reading.notes.error(services, "the stack has no service; add one, or activate a profile");
+      context.notes.error(services, "the stack has no service; add one, or activate a profile");
     }
     for (Node service : services.entries()) {
-      if (!reading.isDocker()) {
-        new Merger(reading, Dialect.COMPOSE).distinct(service);
+      if (!context.isDocker()) {
+        new Merger(context, Dialect.COMPOSE).removeDuplicates(service);
       }
-      new ServiceFiles(reading, assembly.variablesOf(service)).fold(service);
+      new ServiceFiles(context, assembly.variablesOf(service)).inline(service);
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The directory and variables of a Compose file. Resolves its paths and interpolates it. */
-record Scope(LoadContext reading, String directory, Variables variables) {
+record Scope(LoadContext context, String directory, Variables variables) {
   private static final List<String> SECTIONS =
       List.of("services", "networks", "volumes", "secrets", "configs");
   private static final Pattern URL = Pattern.compile("[a-z]+://|git@|github\\.com/");
@@ -31,11 +31,11 @@ record Scope(LoadContext reading, String directory, Variables variables) {
       service
           .get("extends")
           .flatMap(base -> base.get("file"))
-          .ifPresent(file -> file.rewrite(local(file)));
+          .ifPresent(file -> file.rewrite(localPath(file)));
     }
     for (Node secret : Forms.entries(document, "secrets")) {
       secret.get("file").ifPresent(this::rebase);
-      secret.get("environment").ifPresent(name -> reading.usage.secret.add(name.text()));
+      secret.get("environment").ifPresent(name -> context.usage.secretVariables.add(name.text()));
     }
     Forms.entries(document, "configs")
         .forEach(config -> config.get("file").ifPresent(this::rebase));
@@ -43,7 +43,7 @@ record Scope(LoadContext reading, String directory, Variables variables) {
   }
 
   /** Resolves the path of an included or extended file. Rejects URLs. */
-  String local(Node path) {
+  String localPath(Node path) {
     if (URL.matcher(Forms.text(path)).lookingAt()) {
       throw new LoadException(path, "a URL is not loaded; download the file and name its path");
     }
@@ -52,7 +52,7 @@ record Scope(LoadContext reading, String directory, Variables variables) {
 
   private static Node mapping(Node node) {
     return node.isNull() || Forms.isReset(node)
-        ? node.empty(Node.Kind.MAP).tagged(node.tag())
+        ? node.empty(Node.Kind.MAP).setTag(node.tag())
         : Forms.mapping(node);
   }
 
@@ -74,24 +74,24 @@ record Scope(LoadContext reading, String directory, Variables variables) {
 
   /** Resolves a bind source. An absolute one stays as written, or a deploy would restart tasks. */
   private String source(Node at, String path) {
-    String written = reading.isDocker() ? withHome(at, path) : path;
+    String written = context.isDocker() ? expandHome(at, path) : path;
     String source = ProjectPaths.isAbsolute(written) ? written : resolve(at, written);
     return ProjectPaths.isInside(source) ? "./" + source : source;
   }
 
   private String resolve(Node at, String path) {
-    return reading.path(at, directory, withHome(at, path));
+    return context.path(at, directory, expandHome(at, path));
   }
 
-  private String withHome(Node at, String path) {
+  private String expandHome(Node at, String path) {
     if (!path.startsWith("~")) {
       return path;
     }
     Optional<String> home = variables.get("HOME");
     if (home.isEmpty()) {
-      reading.inputs.missingVariable(at, "HOME", "set it, or write the path without ~");
+      context.inputs.missingVariable(at, "HOME", "set it, or write the path without ~");
     }
-    reading.budget.spend(at, 0, home.orElse("").length());
+    context.budget.spend(at, 0, home.orElse("").length());
     return home.orElse("/") + path.substring(1);
   }
 }

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Folds a service's {@code env_file} and {@code label_file} into its environment and labels. */
-record ServiceFiles(LoadContext reading, Variables variables) {
-  void fold(Node service) {
+record ServiceFiles(LoadContext context, Variables variables) {
+  void inline(Node service) {
     if (service.has("environment") || service.has("env_file")) {
       Node own = pairs(service, "environment");
-      own.entries().forEach(entry -> own.put(entry.name(), resolved(entry)));
+      own.entries().forEach(entry -> own.put(entry.name(), resolve(entry)));
       Node all =
           read(service, "env_file", own, name -> variables.get(name).or(() -> valueOf(own, name)));
-      all.entries().forEach(entry -> all.put(entry.name(), resolved(entry)));
+      all.entries().forEach(entry -> all.put(entry.name(), resolve(entry)));
       own.entries().forEach(entry -> all.put(entry.name(), entry));
       service.put("environment", all);
     }
@@ -31,7 +31,7 @@ record ServiceFiles(LoadContext reading, Variables variables) {
   private static Node pairs(Node service, String key) {
     Node value = service.get(key).orElseGet(() -> service.empty(Node.Kind.MAP));
     return Forms.isReset(value)
-        ? value.empty(Node.Kind.MAP).tagged(Node.OVERRIDE)
+        ? value.empty(Node.Kind.MAP).setTag(Node.OVERRIDE)
         : Forms.pairs(value);
   }
 
@@ -39,35 +39,35 @@ record ServiceFiles(LoadContext reading, Variables variables) {
     return map.get(name).map(Node::text);
   }
 
-  private Node resolved(Node entry) {
+  private Node resolve(Node entry) {
     if (entry.isMap() || entry.isList()) {
-      reading.notes.error(entry, "must be a text or a number; quote it");
+      context.notes.error(entry, "must be a text or a number; quote it");
       return entry.withText("");
     }
     if (entry.isScalar() && !entry.text().equals(entry.raw())) {
-      reading.notes.warning(
+      context.notes.warning(
           entry,
           "is read as a number, date or boolean and reaches the container changed; quote it");
     }
-    if (!entry.isNull() && !(reading.isDocker() && entry.text().isEmpty())) {
+    if (!entry.isNull() && !(context.isDocker() && entry.text().isEmpty())) {
       return entry;
     }
     Optional<String> value = variables.get(entry.name());
-    reading.budget.spend(entry, 0, value.orElse("").length());
+    context.budget.spend(entry, 0, value.orElse("").length());
     if (!entry.isNull() && !value.orElse("").isEmpty()) {
-      reading.warnDialectsDiffer(
+      context.warnDialectsDiffer(
           entry, "the empty value is replaced with the shell's", "leaves it empty");
-    } else if (reading.isDocker()
+    } else if (context.isDocker()
         && entry.isNull()
         && !variables.asCompose(entry.name()).equals(value)) {
-      variables.ignoredDotEnv(entry);
+      variables.warnDotEnvIgnored(entry);
     }
     return value.map(entry::withText).orElse(entry);
   }
 
   private Node read(Node service, String key, Node own, Function<String, Optional<String>> outer) {
-    Node all = own.empty(Node.Kind.MAP).tagged(own.tag());
-    Function<String, Optional<String>> known =
+    Node all = own.empty(Node.Kind.MAP).setTag(own.tag());
+    Function<String, Optional<String>> lookup =
         name -> outer.apply(name).or(() -> valueOf(all, name));
     for (Node item : service.remove(key).map(Forms::items).orElse(List.of())) {
       for (EnvFile.Entry entry : entries(item, key.equals("env_file"))) {
@@ -75,50 +75,50 @@ record ServiceFiles(LoadContext reading, Variables variables) {
         Optional<String> value =
             at.isNull()
                 ? outer.apply(entry.name())
-                : Optional.of(reading.report(at, reading.template(at, known)));
-        reading.budget.spend(at, 0, at.isNull() ? value.orElse("").length() : 0);
+                : Optional.of(context.report(at, context.template(at, lookup)));
+        context.budget.spend(at, 0, at.isNull() ? value.orElse("").length() : 0);
         value.ifPresent(text -> all.put(entry.name(), at.withText(text)));
       }
     }
     return all;
   }
 
-  private List<EnvFile.Entry> entries(Node item, boolean dockerKnowsIt) {
-    Node file = Forms.subject(item, "path", "required", "format");
+  private List<EnvFile.Entry> entries(Node item, boolean isEnvFile) {
+    Node file = Forms.mainValue(item, "path", "required", "format");
     String path = Forms.text(file);
     Need need =
         Forms.text(item, "required").matches("(?i)false|no?|off") ? Need.OPTIONAL : Need.REQUIRED;
     String format = Forms.text(item, "format");
     if (!format.matches("|raw")) {
-      reading.notes.error(item, "has an unknown format; write raw, or leave the key out");
+      context.notes.error(item, "has an unknown format; write raw, or leave the key out");
     }
-    Optional<EnvFile> parsed = reading.envFile(file, path, need, !format.isEmpty());
+    Optional<EnvFile> parsed = context.envFile(file, path, need, !format.isEmpty());
     if (parsed.isEmpty()) {
       return List.of();
     }
-    reading.usage.serviceFiles.add(path);
-    if (reading.isDocker() && dockerKnowsIt) {
-      EnvFile raw = reading.envFile(file, path, need, true).orElseThrow();
+    context.usage.serviceFiles.add(path);
+    if (context.isDocker() && isEnvFile) {
+      EnvFile raw = context.envFile(file, path, need, true).orElseThrow();
       // What Docker refuses, such as "export A=b", is read as Compose reads it.
-      if (raw.mistake().isEmpty()) {
-        compare(raw, parsed.get());
-        return reading.entries(raw, need);
+      if (raw.firstError().isEmpty()) {
+        warnIfDifferent(raw, parsed.get());
+        return context.entries(raw, need);
       }
     }
-    return reading.entries(parsed.get(), need);
+    return context.entries(parsed.get(), need);
   }
 
-  private void compare(EnvFile raw, EnvFile compose) {
+  private void warnIfDifferent(EnvFile raw, EnvFile compose) {
     Map<Integer, String> byStart = new HashMap<>();
-    for (EnvFile.Entry entry : reading.entries(compose, Need.PROBE)) {
+    for (EnvFile.Entry entry : context.entries(compose, Need.PROBE)) {
       byStart.put(
-          entry.start(), reading.template(entry.value(), unused -> Optional.of("\n")).text());
+          entry.start(), context.template(entry.value(), unused -> Optional.of("\n")).text());
     }
     for (EnvFile.Entry entry : raw.entries) {
       boolean compared =
-          compose.mistake().map(at -> entry.value().line() <= at.line()).orElse(true);
+          compose.firstError().map(at -> entry.value().line() <= at.line()).orElse(true);
       if (compared && !entry.value().text().replace("$$", "$").equals(byStart.get(entry.start()))) {
-        reading.warnDialectsDiffer(
+        context.warnDialectsDiffer(
             entry.value(),
             "quotes, spaces, comments and $ are kept in the value",
             "interprets them");

@@ -42,9 +42,9 @@ final class Template {
         };
     this.budget = budget;
     if (dialect == Dialect.DOCKER) {
-      docker(at.text());
+      expandDocker(at.text());
     } else {
-      compose(at.text(), 0);
+      expandCompose(at.text(), 0);
     }
   }
 
@@ -56,7 +56,7 @@ final class Template {
     return malformed;
   }
 
-  private void compose(String text, int depth) {
+  private void expandCompose(String text, int depth) {
     Budget.checkDepth(at, depth);
     Matcher match = COMPOSE.matcher(text);
     int from = 0;
@@ -66,13 +66,13 @@ final class Template {
       if (match.group(1) != null) {
         out.append('$');
       } else if (match.group(2) != null || "}".equals(match.group(4))) {
-        plain(match.group(match.group(2) != null ? 2 : 3), text, match.start());
+        substitute(match.group(match.group(2) != null ? 2 : 3), text, match.start());
       } else {
         int end = match.group(3) == null ? -1 : closingBrace(text, from);
         malformed = end < 0;
         if (!malformed) {
-          operate(match.group(3), match.group(4), text.substring(from, end))
-              .ifPresent(word -> compose(word, depth + 1));
+          applyOperator(match.group(3), match.group(4), text.substring(from, end))
+              .ifPresent(word -> expandCompose(word, depth + 1));
           from = end + 1;
         }
       }
@@ -99,7 +99,7 @@ final class Template {
   }
 
   /** Docker does not nest, tries operators in a fixed order, and keeps only the last error. */
-  private void docker(String text) {
+  private void expandDocker(String text) {
     Matcher match = DOCKER.matcher(text);
     int from = 0;
     while (match.find(from)) {
@@ -121,9 +121,9 @@ final class Template {
             Stream.of(":-", "-", ":?", "?").filter(body::contains).findFirst().orElse("");
         int cut = body.indexOf(operator);
         if (operator.isEmpty()) {
-          plain(body, text, match.start());
+          substitute(body, text, match.start());
         } else {
-          operate(body.substring(0, cut), operator, body.substring(cut + operator.length()))
+          applyOperator(body.substring(0, cut), operator, body.substring(cut + operator.length()))
               .ifPresent(out::append);
           // Without braces this may be part of a password, so fall back to Compose's syntax.
           malformed = !braced && !required.isEmpty();
@@ -134,7 +134,7 @@ final class Template {
   }
 
   /** Appends the variable's value, or returns the default or alternative if that applies. */
-  private Optional<String> operate(String name, String operator, String word) {
+  private Optional<String> applyOperator(String name, String operator, String word) {
     Optional<String> value =
         variables.apply(name).filter(text -> !text.isEmpty() || !operator.startsWith(":"));
     if (operator.endsWith("+")) {
@@ -148,12 +148,12 @@ final class Template {
   }
 
   /** Hides the name of an unset variable if it may be part of a password: {@code pa$sword}. */
-  private void plain(String name, String text, int dollar) {
+  private void substitute(String name, String text, int dollar) {
     boolean startsWord = dollar == 0 || " \n\"'=:/".indexOf(text.charAt(dollar - 1)) >= 0;
-    boolean meant =
+    boolean safeToShow =
         text.charAt(dollar + 1) == '{'
             || (startsWord && name.chars().noneMatch(Character::isLowerCase));
-    variables.apply(name).ifPresentOrElse(this::append, () -> unset.add(meant ? name : ""));
+    variables.apply(name).ifPresentOrElse(this::append, () -> unset.add(safeToShow ? name : ""));
   }
 
   private void append(String value) {

@@ -31,30 +31,30 @@ final class Usage {
   final Set<String> serviceFiles = new HashSet<>();
 
   /** Variables whose values may end up in a spec. */
-  final Set<String> open = new HashSet<>();
+  final Set<String> specVariables = new HashSet<>();
 
   /** Variables from which a secret takes its data. */
-  final Set<String> secret = new HashSet<>();
+  final Set<String> secretVariables = new HashSet<>();
 
   /** The values that each variable gave to secrets or configs. Included projects can differ. */
-  final Map<String, Set<String>> supplied = new HashMap<>();
+  final Map<String, Set<String>> suppliedValues = new HashMap<>();
 
   /** For each variable of an env file, the variables that its value refers to. */
-  final Map<String, Set<String>> madeOf = new HashMap<>();
+  final Map<String, Set<String>> references = new HashMap<>();
 
   /** Variables in {@code x-} extensions. Those are dropped, but can still require a variable. */
-  final Set<String> checked = new HashSet<>();
+  final Set<String> extensionVariables = new HashSet<>();
 
   /** Whether a Compose file could not be read. */
   boolean incomplete;
 
-  KeptSource kept(StackSource touched, List<Supply> supplies) {
-    Set<String> hidden = withParts(secret);
-    hidden.removeAll(withParts(open));
-    Set<String> used = withParts(checked);
-    used.addAll(withParts(open));
-    used.removeAll(hidden);
-    Map<String, String> variables = new TreeMap<>(touched.variables());
+  KeptSource keptSource(StackSource source, List<Supply> supplies) {
+    Set<String> secretOnly = withReferences(secretVariables);
+    secretOnly.removeAll(withReferences(specVariables));
+    Set<String> used = withReferences(extensionVariables);
+    used.addAll(withReferences(specVariables));
+    used.removeAll(secretOnly);
+    Map<String, String> variables = new TreeMap<>(source.variables());
     variables.keySet().retainAll(used);
     Set<Input> restored =
         supplies.stream()
@@ -62,46 +62,46 @@ final class Usage {
             .map(Supply::input)
             .collect(Collectors.toSet());
     Map<String, Payload> files = new TreeMap<>();
-    touched
+    source
         .files()
         .forEach(
             (path, bytes) -> {
               boolean needed = !restored.contains(new Input(Input.Kind.FILE, path));
-              boolean whole = serviceFiles.contains(path);
+              boolean keepAll = serviceFiles.contains(path);
               if (composeFiles.contains(path)) {
                 files.put(path, bytes);
-              } else if (needed && (whole || variableFiles.contains(path))) {
+              } else if (needed && (keepAll || variableFiles.contains(path))) {
                 files.put(
                     path,
                     encode(
-                        EnvFile.only(
+                        EnvFile.filter(
                             envFiles.getOrDefault(path, Map.of()).values(),
-                            name -> whole || used.contains(name))));
+                            name -> keepAll || used.contains(name))));
               }
             });
     return new KeptSource(
-        touched.withFiles(files).withVariables(variables),
+        source.withFiles(files).withVariables(variables),
         List.copyOf(composeFiles),
-        supplies.stream().filter(supply -> restores(supply.input(), hidden)).toList());
+        supplies.stream().filter(supply -> isRestorable(supply.input(), secretOnly)).toList());
   }
 
   /**
    * Whether a later load may recover the input from its secret or config. A recovered variable
    * overrides all env files, so only secrets may use it, and all with the same value.
    */
-  private boolean restores(Input input, Set<String> hidden) {
+  private boolean isRestorable(Input input, Set<String> secretOnly) {
     return input.kind() == Input.Kind.FILE
-        || (hidden.contains(input.name())
-            && supplied.getOrDefault(input.name(), Set.of()).size() == 1);
+        || (secretOnly.contains(input.name())
+            && suppliedValues.getOrDefault(input.name(), Set.of()).size() == 1);
   }
 
-  private Set<String> withParts(Set<String> names) {
+  private Set<String> withReferences(Set<String> names) {
     Set<String> all = new HashSet<>();
-    Deque<String> waiting = new ArrayDeque<>(names);
-    while (!waiting.isEmpty()) {
-      String name = waiting.remove();
+    Deque<String> queue = new ArrayDeque<>(names);
+    while (!queue.isEmpty()) {
+      String name = queue.remove();
       if (all.add(name)) {
-        waiting.addAll(madeOf.getOrDefault(name, Set.of()));
+        queue.addAll(references.getOrDefault(name, Set.of()));
       }
     }
     return all;

@@ -15,30 +15,30 @@ import org.jspecify.annotations.Nullable;
 final class Variables {
   static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
 
-  private final LoadContext reading;
+  private final LoadContext context;
   private final Function<String, Optional<String>> outer;
-  private final Map<String, String> own = new HashMap<>();
+  private final Map<String, String> fileValues = new HashMap<>();
   private Optional<String> stack = Optional.empty();
   private @Nullable Variables withDotEnv;
 
-  Variables(LoadContext reading, Function<String, Optional<String>> outer) {
-    this.reading = reading;
+  Variables(LoadContext context, Function<String, Optional<String>> outer) {
+    this.context = context;
     this.outer = outer;
   }
 
   /** Returns a new scope for an included project. */
-  Variables inner() {
-    return new Variables(reading, this::peek);
+  Variables child() {
+    return new Variables(context, this::peek);
   }
 
-  void nameStack(String name) {
+  void setStackName(String name) {
     stack = Optional.of(name);
   }
 
   /** Returns a variable's value, and records that it may end up in a spec. */
   Optional<String> get(String name) {
-    reading.usage.open.add(name);
-    return unsealed(name);
+    context.usage.specVariables.add(name);
+    return getNonSecret(name);
   }
 
   /** Returns a value for a secret. Only this method returns values restored from secrets. */
@@ -47,64 +47,65 @@ final class Variables {
     return peek(name)
         .or(
             () ->
-                reading
+                context
                     .inputs
                     .secret(Input.Kind.VARIABLE, name)
                     .map(bytes -> new String(bytes.bytes(), StandardCharsets.UTF_8)));
   }
 
   /** Looks up a variable of an {@code x-} extension, where it only matters whether it is set. */
-  private Optional<String> checked(String name) {
-    reading.usage.checked.add(name);
+  private Optional<String> getForExtension(String name) {
+    context.usage.extensionVariables.add(name);
     return peek(name)
-        .or(() -> reading.inputs.secret(Input.Kind.VARIABLE, name).map(unused -> "set"));
+        .or(() -> context.inputs.secret(Input.Kind.VARIABLE, name).map(unused -> "set"));
   }
 
   /** Reports a variable that is stored only in a secret: it must not silently get a default. */
-  private Optional<String> unsealed(String name) {
+  private Optional<String> getNonSecret(String name) {
     Optional<String> value = peek(name);
-    if (value.isEmpty() && reading.inputs.secret(Input.Kind.VARIABLE, name).isPresent()) {
-      reading.inputs.missingVariable(
-          LoadContext.NOWHERE, name, "it is kept only for secrets, so enter it again");
+    if (value.isEmpty() && context.inputs.secret(Input.Kind.VARIABLE, name).isPresent()) {
+      context.inputs.missingVariable(
+          LoadContext.NO_POSITION, name, "it is kept only for secrets, so enter it again");
     }
     return value;
   }
 
   /** Looks up a variable without recording its use. */
   private Optional<String> peek(String name) {
-    if (name.equals(PROJECT_NAME) && stack.isPresent() && !reading.isDocker()) {
+    if (name.equals(PROJECT_NAME) && stack.isPresent() && !context.isDocker()) {
       return stack;
     }
-    return outer.apply(name).or(() -> Optional.ofNullable(own.get(name)));
+    return outer.apply(name).or(() -> Optional.ofNullable(fileValues.get(name)));
   }
 
   /** Looks up a variable as the compose dialect would. Reads {@code .env} only if it is unset. */
   Optional<String> asCompose(String name) {
     Optional<String> value = stack.filter(unused -> name.equals(PROJECT_NAME)).or(() -> peek(name));
-    if (value.isPresent() || !reading.usage.variableFiles.isEmpty()) {
+    if (value.isPresent() || !context.usage.variableFiles.isEmpty()) {
       return value;
     }
     if (withDotEnv == null) {
-      withDotEnv = inner();
-      withDotEnv.read(LoadContext.NOWHERE, ".env", Need.PROBE);
+      withDotEnv = child();
+      withDotEnv.read(LoadContext.NO_POSITION, ".env", Need.PROBE);
     }
     return withDotEnv.peek(name);
   }
 
   /** Loads an env file. With {@code PROBE}, reports no errors and does not record its use. */
   void read(Node at, String path, Need need) {
-    Optional<EnvFile> file = reading.envFile(at, path, need, false);
+    Optional<EnvFile> file = context.envFile(at, path, need, false);
     if (file.isEmpty()) {
       return;
     }
     if (need != Need.PROBE) {
-      reading.usage.variableFiles.add(path);
+      context.usage.variableFiles.add(path);
     }
-    for (EnvFile.Entry entry : reading.entries(file.get(), need)) {
+    for (EnvFile.Entry entry : context.entries(file.get(), need)) {
       if (!entry.value().isNull()) {
-        Template value = reading.template(entry.value(), part -> partOf(entry.name(), part));
-        own.put(
-            entry.name(), need == Need.PROBE ? value.text() : reading.report(entry.value(), value));
+        Template value =
+            context.template(entry.value(), ref -> resolveReference(entry.name(), ref));
+        fileValues.put(
+            entry.name(), need == Need.PROBE ? value.text() : context.report(entry.value(), value));
       }
     }
   }
@@ -112,41 +113,41 @@ final class Variables {
   /**
    * Replaces the variables in all values. Keys stay.
    *
-   * @param open whether the values may reach a spec
+   * @param forSpec whether the values may reach a spec
    */
-  void interpolate(Node node, boolean open) {
-    node.children().forEach(child -> interpolate(child, open));
+  void interpolate(Node node, boolean forSpec) {
+    node.children().forEach(child -> interpolate(child, forSpec));
     if (!node.text().contains("$")) {
       return;
     }
-    Function<String, Optional<String>> values = open ? this::get : this::checked;
-    Template template = new Template(node, reading.dialect, values, reading.budget);
-    if (reading.isDocker()) {
-      template = template.isMalformed() ? reading.template(node, values) : template;
-      if (open) {
-        compare(node, template);
+    Function<String, Optional<String>> values = forSpec ? this::get : this::getForExtension;
+    Template template = new Template(node, context.dialect, values, context.budget);
+    if (context.isDocker()) {
+      template = template.isMalformed() ? context.template(node, values) : template;
+      if (forSpec) {
+        warnIfDifferent(node, template);
       }
     }
-    node.interpolate(reading.report(node, template));
+    node.interpolate(context.report(node, template));
   }
 
-  private void compare(Node node, Template docker) {
-    Template compose = reading.template(node, this::peek);
+  private void warnIfDifferent(Node node, Template docker) {
+    Template compose = context.template(node, this::peek);
     if (!compose.text().equals(docker.text()) || compose.required.size() > docker.required.size()) {
-      reading.warnDialectsDiffer(
+      context.warnDialectsDiffer(
           node, "variables are replaced by older rules", "gives another result");
-    } else if (!reading.template(node, this::asCompose).text().equals(docker.text())) {
-      ignoredDotEnv(node);
+    } else if (!context.template(node, this::asCompose).text().equals(docker.text())) {
+      warnDotEnvIgnored(node);
     }
   }
 
-  void ignoredDotEnv(Node at) {
-    reading.warnDialectsDiffer(
+  void warnDotEnvIgnored(Node at) {
+    context.warnDialectsDiffer(
         at, "only the shell's variables are used", "has a value from .env or the stack's name");
   }
 
-  private Optional<String> partOf(String name, String part) {
-    reading.usage.madeOf.computeIfAbsent(name, unused -> new HashSet<>()).add(part);
-    return unsealed(part);
+  private Optional<String> resolveReference(String name, String ref) {
+    context.usage.references.computeIfAbsent(name, unused -> new HashSet<>()).add(ref);
+    return getNonSecret(ref);
   }
 }

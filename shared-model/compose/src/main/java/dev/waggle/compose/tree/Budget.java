@@ -5,10 +5,10 @@ public final class Budget {
   /** The nesting limit of values, variable defaults, {@code extends} and {@code include}. */
   private static final int MAX_DEPTH = 50;
 
-  private static final int LONGEST_VALUE = 1 << 20;
+  private static final int MAX_VALUE_LENGTH = 1 << 20;
 
-  private long values = 200_000;
-  private long characters = 16_000_000;
+  private long valuesLeft = 200_000;
+  private long charactersLeft = 16_000_000;
 
   public static void checkDepth(Node at, int depth) {
     if (depth > MAX_DEPTH) {
@@ -18,19 +18,19 @@ public final class Budget {
 
   /** Limits a value's length: later steps split it, which multiplies its memory use. */
   public static void checkLength(Node at, String what, int length) {
-    if (length > LONGEST_VALUE) {
+    if (length > MAX_VALUE_LENGTH) {
       throw new LoadException(at, what + " is longer than 1 MB; shorten it");
     }
   }
 
   public void spend(Node at, int moreValues, long moreCharacters) {
-    values -= moreValues;
-    characters -= moreCharacters;
-    if (values < 0 || characters < 0) {
+    valuesLeft -= moreValues;
+    charactersLeft -= moreCharacters;
+    if (valuesLeft < 0 || charactersLeft < 0) {
       throw new LoadException(
           at,
           "aliases, variables, extends and include expand to more than "
-              + (values < 0 ? "200,000 values" : "16 million characters")
+              + (valuesLeft < 0 ? "200,000 values" : "16 million characters")
               + "; use fewer, or split the stack");
     }
   }
@@ -48,6 +48,6 @@ public final class Budget {
         copy.add(copy(child, depth + 1));
       }
     }
-    return copy.tagged(node.tag());
+    return copy.setTag(node.tag());
   }
 }

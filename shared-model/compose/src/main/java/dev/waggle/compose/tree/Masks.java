@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * noncharacter for parsing, and restored in each value. So needless masking is harmless.
  */
 final class Masks {
-  private static final Pattern SPOT =
+  private static final Pattern SPECIAL =
       Pattern.compile("\\\\[\\\\']|-(?=[,\\]}])|(?<=[\\[, ]):(?=[\\w$])|[&*][\\w.-]++");
   private static final char DASH = 0xfdd0;
   private static final char COLON = 0xfdd1;
@@ -23,7 +23,7 @@ final class Masks {
   }
 
   static String mask(String text) {
-    return SPOT.matcher(text).replaceAll(spot -> Matcher.quoteReplacement(masked(spot.group())));
+    return SPECIAL.matcher(text).replaceAll(hit -> Matcher.quoteReplacement(masked(hit.group())));
   }
 
   static String unmask(String value, boolean doubleQuoted) {
@@ -34,12 +34,12 @@ final class Masks {
         .replace(String.valueOf(BACKSLASH), doubleQuoted ? "" : "\\");
   }
 
-  private static String masked(String spot) {
-    return switch (spot) {
+  private static String masked(String hit) {
+    return switch (hit) {
       case "-" -> String.valueOf(DASH);
       case ":" -> String.valueOf(COLON);
       case "\\'" -> BACKSLASH + "'";
-      default -> spot.replace('.', DOT);
+      default -> hit.replace('.', DOT);
     };
   }
 }

@@ -111,11 +111,11 @@ public final class Node {
     if (parent == null) {
       return "";
     }
-    String above = parent.key();
+    String parentKey = parent.key();
     if (parent.isList()) {
-      return above + "[" + name + "]";
+      return parentKey + "[" + name + "]";
     }
-    return (above.isEmpty() ? "" : above + ".") + Notes.name(name);
+    return (parentKey.isEmpty() ? "" : parentKey + ".") + Notes.name(name);
   }
 
   public Note note(Note.Level level, String message) {
@@ -147,12 +147,12 @@ public final class Node {
 
   /** A new empty mapping, list or null with this node's position. */
   public Node empty(Kind newKind) {
-    return placed(new Node(newKind, "", "", file, line));
+    return copyPosition(new Node(newKind, "", "", file, line));
   }
 
   /** A new text node with this node's position. */
   public Node withText(String newText) {
-    return placed(new Node(Kind.TEXT, newText, newText, file, line));
+    return copyPosition(new Node(Kind.TEXT, newText, newText, file, line));
   }
 
   /** Changes a text in place. */
@@ -205,16 +205,16 @@ public final class Node {
     }
   }
 
-  public Node tagged(String newTag) {
+  public Node setTag(String newTag) {
     tag = newTag;
     return this;
   }
 
-  void moveTo(int newLine) {
+  void setLine(int newLine) {
     line = newLine;
   }
 
-  private Node placed(Node other) {
+  private Node copyPosition(Node other) {
     other.parent = parent;
     other.name = name;
     other.inheritOrigin(this);

@@ -16,7 +16,7 @@ public final class Notes {
   /** The limit on notes per level, so that warnings never hide an error. */
   public static final int MAX_PER_LEVEL = 200;
 
-  private static final int LONGEST = 600;
+  private static final int MAX_LENGTH = 600;
   private static final Pattern NAME = Pattern.compile("[^=:@\\s]{0,100}");
   private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -43,7 +43,7 @@ public final class Notes {
   public void add(Level level, Node at, String text) {
     Set<Note> notes = byLevel.computeIfAbsent(level, unused -> new LinkedHashSet<>());
     if (notes.size() < MAX_PER_LEVEL) {
-      notes.add(new Note(level, shown(at.file()), at.line(), shown(at.key()), shown(text)));
+      notes.add(new Note(level, clean(at.file()), at.line(), clean(at.key()), clean(text)));
     } else if (notes.size() == MAX_PER_LEVEL) {
       notes.add(
           new Note(level, "", 0, "", "only " + MAX_PER_LEVEL + " notes of this level are shown"));
@@ -64,8 +64,8 @@ public final class Notes {
   }
 
   /** Truncates the text and replaces control characters, because notes are shown in terminals. */
-  private static String shown(String text) {
-    String cut = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
+  private static String clean(String text) {
+    String cut = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text;
     return CONTROL.matcher(cut).replaceAll("?");
   }
 }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** Infers the type of an unquoted YAML value and formats it, both as Go's YAML library does. */
 final class Scalars {
   /** A longer number overflows a float, so it is read as text. */
-  private static final int LONGEST = 400;
+  private static final int MAX_DIGITS = 400;
 
   private static final Pattern INTEGER =
       Pattern.compile("(?i)([-+]?)(?:0x([0-9a-f]+)|0o?([0-7]+)|0b([01]+)|(0|[1-9]\\d*))");
@@ -46,7 +46,7 @@ final class Scalars {
   }
 
   private static Optional<Typed> numeric(String raw) {
-    if (raw.length() > LONGEST || "+-.0123456789".indexOf(raw.charAt(0)) < 0) {
+    if (raw.length() > MAX_DIGITS || "+-.0123456789".indexOf(raw.charAt(0)) < 0) {
       return Optional.empty();
     }
     String digits = raw.replace("_", "");

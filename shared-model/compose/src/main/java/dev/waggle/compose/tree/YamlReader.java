@@ -139,7 +139,7 @@ public final class YamlReader {
           default -> false;
         };
     Scalars.Typed value = typed ? Scalars.of(raw) : new Scalars.Typed(Kind.TEXT, raw);
-    return new Node(value.kind(), raw, value.text(), file, line).tagged(tag);
+    return new Node(value.kind(), raw, value.text(), file, line).setTag(tag);
   }
 
   private Node collection(CollectionStartEvent start, int depth) {
@@ -155,7 +155,7 @@ public final class YamlReader {
     }
     parser.next();
     node.remove("<<").ifPresent(merged -> inherit(node, merged));
-    return node.tagged(start.getTag().orElse(""));
+    return node.setTag(start.getTag().orElse(""));
   }
 
   private void entry(Node map, int depth) {
@@ -172,7 +172,7 @@ public final class YamlReader {
           key, "the key " + Notes.name(key.raw()) + " is there twice; " + advice);
     }
     Node value = node(depth);
-    value.moveTo(key.line());
+    value.setLine(key.line());
     map.put(key.raw(), value);
   }
 

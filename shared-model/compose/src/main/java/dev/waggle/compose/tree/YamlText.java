@@ -43,18 +43,18 @@ public final class YamlText {
       String indent,
       String beforeBlock,
       String beforeScalar) {
-    String before = beforeBlock;
-    String deeper = indent + "  ";
+    String separator = beforeBlock;
+    String childIndent = indent + "  ";
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        out.append(before).append(quoted(String.valueOf(entry.getKey()))).append(':');
-        write(out, entry.getValue(), deeper, "\n" + deeper, " ");
-        before = "\n" + indent;
+        out.append(separator).append(quoted(String.valueOf(entry.getKey()))).append(':');
+        write(out, entry.getValue(), childIndent, "\n" + childIndent, " ");
+        separator = "\n" + indent;
       }
     } else if (value instanceof Collection<?> list && !list.isEmpty()) {
       for (Object item : list) {
-        write(out.append(before).append('-'), item, deeper, " ", " ");
-        before = "\n" + indent;
+        write(out.append(separator).append('-'), item, childIndent, " ", " ");
+        separator = "\n" + indent;
       }
     } else if (value instanceof String text) {
       out.append(beforeScalar).append(quoted(text));

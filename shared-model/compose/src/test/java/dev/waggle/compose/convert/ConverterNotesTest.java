@@ -104,7 +104,7 @@ class ConverterNotesTest {
         .filteredOn(note -> note.level() != Note.Level.INFO)
         .extracting(Note::level)
         .containsExactly(level);
-    assertThat(notes.get(0).located())
+    assertThat(notes.get(0).format())
         .startsWith("compose.yaml:5: ")
         .contains(key + ": ", text)
         .doesNotContain("hunter2");

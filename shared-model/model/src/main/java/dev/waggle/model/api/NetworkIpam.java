@@ -20,6 +20,6 @@ public record NetworkIpam(
 
   public OverlayPools pools() {
     return new OverlayPools(
-        config.orElse(List.of()).stream().map(NetworkIpamConfig::stored).toList());
+        config.orElse(List.of()).stream().map(NetworkIpamConfig::toSpec).toList());
   }
 }

@@ -23,7 +23,7 @@ public record NetworkIpamConfig(
   }
 
   /** Converts to the spec's representation, dropping empty values. */
-  public IpamConfig stored() {
+  public IpamConfig toSpec() {
     return new IpamConfig(
         subnet,
         ipRange.filter(text -> !text.isEmpty()),

@@ -11,7 +11,7 @@ public final class RegistryAuth {
    *
    * @throws IllegalArgumentException if it is not Base64
    */
-  public static byte[] decode(String sent) {
-    return Base64.getUrlDecoder().decode(sent.strip().replace('+', '-').replace('/', '_'));
+  public static byte[] decode(String header) {
+    return Base64.getUrlDecoder().decode(header.strip().replace('+', '-').replace('/', '_'));
   }
 }

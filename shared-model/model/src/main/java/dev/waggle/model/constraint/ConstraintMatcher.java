@@ -23,7 +23,7 @@ public final class ConstraintMatcher {
   private static boolean matches(Node node, Constraint constraint) {
     return isAddress(constraint)
         ? AddressRange.accepts(constraint, node.status().addr().orElse(""))
-        : actual(node, constraint).filter(constraint::accepts).isPresent();
+        : attribute(node, constraint).filter(constraint::accepts).isPresent();
   }
 
   private static boolean isAddress(Constraint constraint) {
@@ -31,7 +31,7 @@ public final class ConstraintMatcher {
   }
 
   /** Returns the node attribute that the key names: "" if unset, empty for an unknown key. */
-  public static Optional<String> actual(Node node, Constraint constraint) {
+  public static Optional<String> attribute(Node node, Constraint constraint) {
     String key = constraint.key().toLowerCase(Locale.ROOT);
     return switch (key) {
       case "node.id" -> Optional.of(node.id().value());

@@ -8,11 +8,11 @@ public final class Printable {
   public static final Pattern CONTROL =
       Pattern.compile("[\\p{Cc}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069]");
 
-  public static final String MORE = "…";
+  public static final String ELLIPSIS = "…";
 
   private Printable() {}
 
-  public static boolean is(String text) {
+  public static boolean isSafe(String text) {
     return !CONTROL.matcher(text).find();
   }
 
@@ -27,13 +27,13 @@ public final class Printable {
     return text;
   }
 
-  /** Truncates the text to at most {@code longest} chars, never splitting a surrogate pair. */
-  public static String cut(String text, int longest) {
-    if (text.length() <= longest) {
+  /** Truncates the text to at most {@code maxLength} chars, never splitting a surrogate pair. */
+  public static String cut(String text, int maxLength) {
+    if (text.length() <= maxLength) {
       return text;
     }
-    int end = longest - MORE.length();
+    int end = maxLength - ELLIPSIS.length();
     return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end)
-        + MORE;
+        + ELLIPSIS;
   }
 }

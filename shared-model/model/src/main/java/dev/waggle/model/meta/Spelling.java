@@ -8,18 +8,18 @@ import java.util.stream.IntStream;
 
 /** Suggests corrections for mistyped names. */
 public final class Spelling {
-  private static final int LONGEST = 40;
+  private static final int MAX_LENGTH = 40;
 
   private Spelling() {}
 
   /** Returns the closest known name, ignoring case. {@code known} must not be empty. */
   public static String nearest(String typed, Collection<String> known) {
-    String start = Printable.cut(typed, LONGEST).toLowerCase(Locale.ROOT);
-    return Collections.min(known, Comparator.comparingInt(name -> edits(start, name)));
+    String start = Printable.cut(typed, MAX_LENGTH).toLowerCase(Locale.ROOT);
+    return Collections.min(known, Comparator.comparingInt(name -> distance(start, name)));
   }
 
   /** The Levenshtein distance. */
-  public static int edits(String one, String other) {
+  public static int distance(String one, String other) {
     int[] row = IntStream.rangeClosed(0, other.length()).toArray();
     for (int i = 0; i < one.length(); i++) {
       int diagonal = row[0]++;

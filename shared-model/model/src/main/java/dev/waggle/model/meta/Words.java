@@ -24,24 +24,24 @@ public final class Words {
 
   public static String bytes(long bytes, DoubleUnaryOperator rounding) {
     int unit = unitOf(bytes);
-    return in(unit, bytes, rounding) + " " + BYTES.get(unit);
+    return inUnit(unit, bytes, rounding) + " " + BYTES.get(unit);
   }
 
   /** "3.1 of 8 GB", or "64 MB of 8 GB". */
   public static String bytesOf(long part, long whole) {
     int unit = unitOf(whole);
-    boolean alike = part == 0 || unitOf(part) == unit;
-    return (alike ? in(unit, part, Math::rint) : bytes(part)) + " of " + bytes(whole);
+    boolean sameUnit = part == 0 || unitOf(part) == unit;
+    return (sameUnit ? inUnit(unit, part, Math::rint) : bytes(part)) + " of " + bytes(whole);
   }
 
   /** "2.4", "0.25". */
   public static String cpus(long nanoCpus) {
-    return plain(nanoCpus / NANO, 1_000, Math::rint);
+    return round(nanoCpus / NANO, 1_000, Math::rint);
   }
 
   /** "0.15 of 0.67". */
   public static String cpusOf(long part, long whole) {
-    return plain(part / NANO, 100, Math::rint) + " of " + plain(whole / NANO, 100, Math::rint);
+    return round(part / NANO, 100, Math::rint) + " of " + round(whole / NANO, 100, Math::rint);
   }
 
   /** "1 task", "3 tasks". */
@@ -103,13 +103,13 @@ public final class Words {
     return bytes <= 0 ? 0 : (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes)) / SHIFT;
   }
 
-  private static String in(int unit, long bytes, DoubleUnaryOperator rounding) {
+  private static String inUnit(int unit, long bytes, DoubleUnaryOperator rounding) {
     double number = (double) bytes / (1L << (SHIFT * unit));
-    return plain(number, number < 100 ? 10 : 1, rounding);
+    return round(number, number < 100 ? 10 : 1, rounding);
   }
 
   /** Rounds to a multiple of {@code 1/parts}, and drops trailing zeros. */
-  private static String plain(double number, int parts, DoubleUnaryOperator rounding) {
+  private static String round(double number, int parts, DoubleUnaryOperator rounding) {
     return String.format(Locale.ROOT, "%.3f", rounding.applyAsDouble(number * parts) / parts)
         .replaceFirst("\\.?0*$", "");
   }

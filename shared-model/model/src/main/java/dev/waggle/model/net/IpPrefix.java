@@ -25,7 +25,7 @@ public record IpPrefix(String text, BigInteger bits, int width, int length) {
 
   /** Parses a single address as a prefix of full length. */
   public static Optional<IpPrefix> parseAddress(String text) {
-    return Ipv6.is(text) ? parseV6(text) : parseV4(text);
+    return Ipv6.isIpv6(text) ? parseV6(text) : parseV4(text);
   }
 
   private static Optional<IpPrefix> parseV4(String text) {

@@ -64,7 +64,7 @@ public final class Ipv6 {
     return host.indexOf(':') < 0 ? host : parse(host).map(Ipv6::text).orElse(host);
   }
 
-  public static boolean is(String text) {
+  public static boolean isIpv6(String text) {
     return text.indexOf(':') >= 0;
   }
 

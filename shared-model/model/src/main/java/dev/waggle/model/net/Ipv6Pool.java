@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public record Ipv6Pool(
     IpPrefix prefix, IpPrefix range, Optional<String> chosenGateway, Subnet span) {
-  private static final int MORE_BITS = 128 - 32;
+  private static final int EXTRA_BITS = 128 - 32;
 
   /** The smallest MTU that IPv6 allows. */
   public static final int MIN_MTU = 1_280;
@@ -34,7 +34,7 @@ public record Ipv6Pool(
 
   /** Maps an IPv4 subnet of the span to its IPv6 prefix. */
   public String addresses(Subnet part) {
-    return address(Ipv4.text(part.first())) + "/" + (part.length() + MORE_BITS);
+    return address(Ipv4.text(part.first())) + "/" + (part.length() + EXTRA_BITS);
   }
 
   /** Maps an IPv6 address back to its IPv4 address, if it has one. */
@@ -48,11 +48,11 @@ public record Ipv6Pool(
 
   /** Returns an error if the range is too small to map every IPv4 address. */
   public Optional<String> sizeError() {
-    int longest = span.length() + MORE_BITS;
-    return range.length() <= longest
+    int maxLength = span.length() + EXTRA_BITS;
+    return range.length() <= maxLength
         ? Optional.empty()
         : Optional.of(
             "%s has fewer addresses than %s: specify a /%s or larger"
-                .formatted(range.text(), span, longest));
+                .formatted(range.text(), span, maxLength));
   }
 }

@@ -59,7 +59,7 @@ public record OverlayPools(List<IpamConfig> configs) {
   /** The IPv6 pool; empty unless the network has both IPv4 and IPv6 subnets. */
   public Optional<Ipv6Pool> ipv6() {
     for (IpamConfig config : configs) {
-      Optional<IpPrefix> prefix = config.subnet().filter(Ipv6::is).flatMap(IpPrefix::parse);
+      Optional<IpPrefix> prefix = config.subnet().filter(Ipv6::isIpv6).flatMap(IpPrefix::parse);
       if (prefix.isPresent()) {
         IpPrefix range = config.range().flatMap(IpPrefix::parse).orElse(prefix.get());
         return span().map(span -> new Ipv6Pool(prefix.get(), range, config.gateway(), span));

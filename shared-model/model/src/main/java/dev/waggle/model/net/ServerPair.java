@@ -17,21 +17,21 @@ public record ServerPair(String second, String third) {
   private static final int ADDRESSES = 8_192;
 
   /** Returns the pair from a user's nameservers, or empty if there are fewer than three. */
-  public static Optional<ServerPair> of(List<String> named) {
-    return named.size() < 3
+  public static Optional<ServerPair> of(List<String> servers) {
+    return servers.size() < 3
         ? Optional.empty()
-        : Optional.of(new ServerPair(named.get(1), named.get(2)));
+        : Optional.of(new ServerPair(servers.get(1), servers.get(2)));
   }
 
   /** The pair whose relay is in the {@code Dns} of a container. */
-  public static Optional<ServerPair> in(List<String> dns) {
+  public static Optional<ServerPair> fromDns(List<String> dns) {
     return of(dns.stream().skip(2).toList())
         .filter(pair -> pair.relay().equals(dns.get(2)) && pair.canBeRelayed(List.of()));
   }
 
   public static List<String> withoutRelay(List<String> dns) {
     List<String> others = new ArrayList<>(dns);
-    in(dns).ifPresent(pair -> others.remove(pair.relay()));
+    fromDns(dns).ifPresent(pair -> others.remove(pair.relay()));
     return others;
   }
 

@@ -51,7 +51,7 @@ public record Cluster(
   }
 
   /** Whether this swarm is a test restore, made by {@code waggle restore --rehearse}. */
-  public boolean rehearses() {
+  public boolean isRehearsal() {
     return bookkeeping.restoration().filter(Restoration::rehearsal).isPresent();
   }
 
@@ -134,12 +134,12 @@ public record Cluster(
     }
 
     /** The cross-signed certificates (PEM) from the signer to each trusted root; usually empty. */
-    public String links() {
+    public String intermediates() {
       return rootRotation.map(next -> next.crossSignedCertPem() + next.bridgeCertPem()).orElse("");
     }
 
-    public String trust() {
-      return TrustMark.of(caCertPem, links());
+    public String trustMark() {
+      return TrustMark.of(caCertPem, intermediates());
     }
 
     @Override

@@ -35,7 +35,7 @@ public record Config(
   }
 
   @Override
-  public Config labelled(Map<String, String> labels, Instant updatedAt) {
+  public Config withLabels(Map<String, String> labels, Instant updatedAt) {
     return withSpec(spec.withLabels(labels)).withUpdatedAt(updatedAt);
   }
 
@@ -45,7 +45,7 @@ public record Config(
   }
 
   @Override
-  public Config revived() {
+  public Config asCurrent() {
     return withBookkeeping(Optional.empty());
   }
 }

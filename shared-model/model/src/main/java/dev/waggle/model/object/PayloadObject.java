@@ -23,11 +23,11 @@ public sealed interface PayloadObject<T extends PayloadObject<T>> permits Secret
     return spec().nameOrEmpty();
   }
 
-  T labelled(Map<String, String> labels, Instant updatedAt);
+  T withLabels(Map<String, String> labels, Instant updatedAt);
 
   /** Returns a copy whose name the object with the id {@code successor} has taken over. */
   T supersededBy(String successor, Instant at);
 
   /** Returns a copy that is no longer superseded. */
-  T revived();
+  T asCurrent();
 }

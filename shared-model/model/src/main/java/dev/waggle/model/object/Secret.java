@@ -41,7 +41,7 @@ public record Secret(
   }
 
   @Override
-  public Secret labelled(Map<String, String> labels, Instant updatedAt) {
+  public Secret withLabels(Map<String, String> labels, Instant updatedAt) {
     return withSpec(spec.withLabels(labels)).withUpdatedAt(updatedAt);
   }
 
@@ -51,7 +51,7 @@ public record Secret(
   }
 
   @Override
-  public Secret revived() {
+  public Secret asCurrent() {
     return withBookkeeping(Optional.empty());
   }
 }

@@ -86,7 +86,7 @@ public record Service(
           + previousSpecVersion
           + ", registryAuth=***, updateRun="
           + updateRun
-          + policy.map(kept -> ", policy=" + kept).orElse("")
+          + policy.map(state -> ", policy=" + state).orElse("")
           + "]";
     }
   }
@@ -108,7 +108,7 @@ public record Service(
     long index = jobStatus.map(last -> last.jobIteration().index() + 1).orElse(0L);
     return withJobStatus(new JobStatus(new JobIteration(index), Optional.of(now)))
         .withBookkeeping(
-            bookkeeping.withPolicy(bookkeeping.policy().map(kept -> kept.withRunClosed(false))));
+            bookkeeping.withPolicy(bookkeeping.policy().map(state -> state.withRunClosed(false))));
   }
 
   public Policies policies() {
@@ -146,9 +146,9 @@ public record Service(
 
   /** Updates the policy state. Creating it requires the feature {@code POLICIES}. */
   public Service withPolicyState(UnaryOperator<PolicyState> change) {
-    PolicyState kept =
-        bookkeeping.policy().orElseGet(() -> PolicyState.over(Math.max(0, version.index() - 1)));
-    return withBookkeeping(bookkeeping.withPolicy(Optional.of(change.apply(kept))));
+    PolicyState state =
+        bookkeeping.policy().orElseGet(() -> PolicyState.initial(Math.max(0, version.index() - 1)));
+    return withBookkeeping(bookkeeping.withPolicy(Optional.of(change.apply(state))));
   }
 
   /**
@@ -157,7 +157,7 @@ public record Service(
    */
   public boolean hasSpecOfVersion(long seen) {
     return seen <= version.index()
-        && bookkeeping.policy().filter(kept -> kept.writtenOver() < seen).isPresent();
+        && bookkeeping.policy().filter(state -> state.writtenOver() < seen).isPresent();
   }
 
   public boolean isRollingBack() {

@@ -13,10 +13,10 @@ public final class TrustMark {
   private TrustMark() {}
 
   /**
-   * @param links the intermediates of the node's chain, as PEM text; usually empty
+   * @param intermediates the intermediates of the node's chain, as PEM text; usually empty
    */
-  public static String of(String rootPem, String links) {
-    byte[] both = (rootPem.strip() + links.strip()).getBytes(StandardCharsets.UTF_8);
+  public static String of(String rootPem, String intermediates) {
+    byte[] both = (rootPem.strip() + intermediates.strip()).getBytes(StandardCharsets.UTF_8);
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(both));
     } catch (NoSuchAlgorithmException e) {

@@ -53,18 +53,18 @@ public record Volume(
     return bookkeeping.publications();
   }
 
-  public Optional<Publication> on(NodeId node) {
+  public Optional<Publication> publicationOn(NodeId node) {
     return publications().stream().filter(one -> one.node().equals(node)).findFirst();
   }
 
   public Volume withPublication(Publication next) {
     return withPublications(
-        Stream.concat(without(next.node()).publications().stream(), Stream.of(next))
+        Stream.concat(withoutNode(next.node()).publications().stream(), Stream.of(next))
             .sorted(Comparator.comparing(Publication::node))
             .toList());
   }
 
-  public Volume without(NodeId node) {
+  public Volume withoutNode(NodeId node) {
     return withPublications(
         publications().stream().filter(one -> !one.node().equals(node)).toList());
   }

@@ -18,15 +18,15 @@ public record Autoscale(long min, long max, Use target, Duration downAfter) {
   /** A service scales up once its usage exceeds the target by this factor. */
   public static final double TOLERANCE = 1.1;
 
-  public long within(long replicas) {
+  public long clamp(long replicas) {
     return Math.max(min, Math.min(max, replicas));
   }
 
   /** Keeps the autoscaler's replica count in a client's spec, unless it scales to or from 0. */
-  public ServiceSpec written(ServiceSpec sent, long present) {
-    return sent.replicas() == 0
-        ? sent
-        : sent.withReplicas(within(present == 0 ? sent.replicas() : present));
+  public ServiceSpec specToStore(ServiceSpec spec, long current) {
+    return spec.replicas() == 0
+        ? spec
+        : spec.withReplicas(clamp(current == 0 ? spec.replicas() : current));
   }
 
   public List<Measure> measures() {

@@ -75,10 +75,10 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
         percent >= 1 && percent <= MAX_PERCENT, "it must be a whole percentage from 1% to 1000%");
     TaskSpec task = spec.taskTemplateOrEmpty();
     BadValue.unless(
-        measure.share(task) > 0,
+        measure.base(task) > 0,
         "it is a share of a task's reservation or limit, and the service has neither: set deploy.resources, or --reserve-"
             + measure.word());
-    long amount = Math.max(1, Math.round(measure.share(task) / 100.0 * percent));
+    long amount = Math.max(1, Math.round(measure.base(task) / 100.0 * percent));
     long limit = measure.limit(task);
     BadValue.unless(
         limit == 0 || amount * Autoscale.TOLERANCE < limit,

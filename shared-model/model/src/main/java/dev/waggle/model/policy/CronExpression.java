@@ -26,7 +26,7 @@ record CronExpression(
     long weekdays,
     boolean eitherDay,
     boolean followsRealTime) {
-  private static final Map<String, String> WORDS =
+  private static final Map<String, String> MACROS =
       Map.of(
           "@hourly",
           "0 * * * *",
@@ -47,7 +47,7 @@ record CronExpression(
    * @param text in lower case, with single blanks
    */
   static CronExpression parse(String text) {
-    String[] fields = WORDS.getOrDefault(text, text).split(" ", -1);
+    String[] fields = MACROS.getOrDefault(text, text).split(" ", -1);
     BadValue.unless(
         !fields[0].contains("tz="), "name the zone in the label " + Label.CRON_ZONE.key());
     BadValue.unless(fields.length != 6, "it has six fields: leave out the seconds");
@@ -83,14 +83,14 @@ record CronExpression(
 
   /** Returns the first match after {@code after}. Searches one UTC offset period at a time. */
   Instant next(Instant after, ZoneRules zone) {
-    Instant stretch = after;
+    Instant periodStart = after;
     LocalDateTime from =
         LocalDateTime.ofInstant(after, zone.getOffset(after))
             .truncatedTo(ChronoUnit.MINUTES)
             .plusMinutes(1);
     while (true) {
-      ZoneOffset offset = zone.getOffset(stretch);
-      ZoneOffsetTransition end = zone.nextTransition(stretch);
+      ZoneOffset offset = zone.getOffset(periodStart);
+      ZoneOffsetTransition end = zone.nextTransition(periodStart);
       LocalDateTime found = firstFrom(from);
       if (end == null || found.isBefore(end.getDateTimeBefore())) {
         if (followsRealTime || zone.getOffset(found).equals(offset)) {
@@ -100,7 +100,7 @@ record CronExpression(
       } else if (!followsRealTime && found.isBefore(end.getDateTimeAfter())) {
         return end.getInstant();
       } else {
-        stretch = end.getInstant();
+        periodStart = end.getInstant();
         from = end.getDateTimeAfter();
       }
     }
@@ -109,7 +109,7 @@ record CronExpression(
   private LocalDateTime firstFrom(LocalDateTime from) {
     LocalDateTime time = from;
     while (true) {
-      if (!isOn(time.toLocalDate())) {
+      if (!matchesDate(time.toLocalDate())) {
         time = time.toLocalDate().plusDays(1).atStartOfDay();
       } else if (!has(hours, time.getHour())) {
         time = time.truncatedTo(ChronoUnit.HOURS).plusHours(1);
@@ -121,7 +121,7 @@ record CronExpression(
     }
   }
 
-  private boolean isOn(LocalDate date) {
+  private boolean matchesDate(LocalDate date) {
     boolean day = has(days, date.getDayOfMonth());
     boolean weekday = has(weekdays, date.getDayOfWeek().getValue());
     return has(months, date.getMonthValue()) && (eitherDay ? day || weekday : day && weekday);

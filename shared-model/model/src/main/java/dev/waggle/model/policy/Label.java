@@ -84,14 +84,14 @@ public enum Label {
     return shownKey() + "=" + (example.contains(" ") ? GoText.quoted(example) : example);
   }
 
-  static Optional<Label> named(String key) {
+  static Optional<Label> byKey(String key) {
     return Arrays.stream(values())
         .filter(label -> label == PIN ? key.startsWith(label.key) : key.equals(label.key))
         .findFirst();
   }
 
   /** The nearest label within two edits, whatever the case. */
-  static Optional<Label> meantBy(String key) {
+  static Optional<Label> nearest(String key) {
     String lower = key.toLowerCase(Locale.ROOT);
     // Fast path: two edits leave at least one third of the prefix intact.
     if (!lower.contains("dev") && !lower.contains(".wag") && !lower.contains("gle.")) {
@@ -109,6 +109,6 @@ public enum Label {
             : typed;
     return Math.abs(name.length() - key.length()) > MAX_EDITS
         ? Integer.MAX_VALUE
-        : Spelling.edits(name, key);
+        : Spelling.distance(name, key);
   }
 }

@@ -4,7 +4,7 @@ import dev.waggle.model.meta.Printable;
 
 /** An error in one label. {@code value} is never shown; it reveals whether an error is new. */
 public record LabelFault(String key, String value, String reason, Label meant) {
-  private static final int LONGEST_KEY = 100;
+  private static final int MAX_KEY_LENGTH = 100;
 
   /** Creates an error that depends on the swarm's state, not on the label's value alone. */
   public static LabelFault of(Label label, String reason) {
@@ -17,6 +17,6 @@ public record LabelFault(String key, String value, String reason, Label meant) {
   }
 
   public static String shown(String key) {
-    return Printable.line(Printable.cut(key, LONGEST_KEY));
+    return Printable.line(Printable.cut(key, MAX_KEY_LENGTH));
   }
 }

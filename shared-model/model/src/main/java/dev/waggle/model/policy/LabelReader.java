@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /** Reads the labels of one object, and collects their faults. A faulty label counts as absent. */
 final class LabelReader {
-  static final int LONGEST_VALUE = 1_000;
+  static final int MAX_LENGTH = 1_000;
 
   private final Map<String, String> labels;
   private final List<LabelFault> faults = new ArrayList<>();
@@ -20,16 +20,16 @@ final class LabelReader {
   }
 
   private void checkName(String key, Label.Owner owner) {
-    Optional<Label> known = Label.named(key);
-    if (known.isEmpty()) {
-      Label.meantBy(key)
-          .ifPresent(meant -> fault(key, "it looks like a misspelt " + meant.shownKey(), meant));
-    } else if (!known.get().belongsOn(owner)) {
-      fault(key, rightPlace(known.get()), known.get());
+    Optional<Label> label = Label.byKey(key);
+    if (label.isEmpty()) {
+      Label.nearest(key)
+          .ifPresent(meant -> addFault(key, "it looks like a misspelt " + meant.shownKey(), meant));
+    } else if (!label.get().belongsOn(owner)) {
+      addFault(key, ownerHint(label.get()), label.get());
     }
   }
 
-  private static String rightPlace(Label label) {
+  private static String ownerHint(Label label) {
     return switch (label.owner()) {
       case SERVICE, CONTAINER ->
           "it belongs on the service: move it to deploy.labels, or use \"docker service update --label-add\"";
@@ -52,24 +52,24 @@ final class LabelReader {
       return Optional.empty();
     }
     try {
-      BadValue.unless(value.length() <= LONGEST_VALUE, "it has more than 1,000 characters");
+      BadValue.unless(value.length() <= MAX_LENGTH, "it has more than 1,000 characters");
       return Optional.of(parser.apply(value.strip()));
     } catch (BadValue bad) {
-      fault(key, String.valueOf(bad.getMessage()), label);
+      addFault(key, String.valueOf(bad.getMessage()), label);
       return Optional.empty();
     }
   }
 
   /** Requires the exact value, for labels that older versions compare literally. */
-  void exactly(Label label, String word) {
+  void requireExact(Label label, String word) {
     if (has(label) && !word.equals(labels.get(label.key()))) {
-      fault(label.key(), "it must have the value " + word, label);
+      addFault(label.key(), "it must have the value " + word, label);
     }
   }
 
   void forbid(Label label, String reason) {
     if (has(label)) {
-      fault(label.key(), reason, label);
+      addFault(label.key(), reason, label);
     }
   }
 
@@ -85,7 +85,7 @@ final class LabelReader {
     return word;
   }
 
-  private void fault(String key, String reason, Label meant) {
+  private void addFault(String key, String reason, Label meant) {
     faults.add(new LabelFault(key, labels.getOrDefault(key, ""), reason, meant));
   }
 

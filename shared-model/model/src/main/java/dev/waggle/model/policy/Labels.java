@@ -61,7 +61,7 @@ public final class Labels {
         new LabelReader(
             spec.labelsOrEmpty(),
             spec instanceof SecretSpec ? Label.Owner.SECRET : Label.Owner.CONFIG);
-    reader.exactly(Label.ON_CHANGE, "replace");
+    reader.requireExact(Label.ON_CHANGE, "replace");
     if (spec instanceof SecretSpec) {
       reader.read(Label.REGISTRY, value -> registryPrefix(spec, value));
     }
@@ -105,14 +105,14 @@ public final class Labels {
   public static boolean addsToNode(Map<String, String> before, Map<String, String> after) {
     return after.entrySet().stream()
         .filter(label -> !label.getValue().equals(before.get(label.getKey())))
-        .anyMatch(label -> Label.named(label.getKey()).isPresent());
+        .anyMatch(label -> Label.byKey(label.getKey()).isPresent());
   }
 
   /** The names under {@value Label#PREFIX} that are stored and have no effect. */
   public static List<String> unknown(Map<String, String> labels) {
     return labels.keySet().stream()
         .filter(key -> key.startsWith(Label.PREFIX) && !key.startsWith(IMPORT))
-        .filter(key -> Label.meantBy(key).isEmpty())
+        .filter(key -> Label.nearest(key).isEmpty())
         .toList();
   }
 }

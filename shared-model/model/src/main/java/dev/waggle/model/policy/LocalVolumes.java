@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The volumes whose data lies on the disk of a task's node. */
 public final class LocalVolumes {
-  private static final Pattern ELSEWHERE =
+  private static final Pattern NON_LOCAL_TYPES =
       Pattern.compile("nfs4?|cifs|smb3?|ceph|glusterfs|fuse\\..*|tmpfs");
   private static final Pattern SLOT = Pattern.compile("\\{\\{-?\\s*\\.Task\\.Slot\\s*-?}}");
   private static final Pattern SERVICE = Pattern.compile("\\{\\{-?\\s*\\.Service\\.Name\\s*-?}}");
@@ -26,15 +26,15 @@ public final class LocalVolumes {
   /** Whether the mount is a local volume, even an anonymous one or one on a host path or disk. */
   public static boolean isLocal(Mount mount) {
     String type = driver(mount).flatMap(Driver::options).orElse(Map.of()).getOrDefault("type", "");
-    return isVolume(mount) && !isOfPlugin(mount) && isLocalType(type);
+    return isVolume(mount) && !usesPlugin(mount) && isLocalType(type);
   }
 
   /** Whether this {@code type} option of the {@code local} driver means the node's own disk. */
   public static boolean isLocalType(String type) {
-    return !ELSEWHERE.matcher(type).matches();
+    return !NON_LOCAL_TYPES.matcher(type).matches();
   }
 
-  public static boolean isOfPlugin(Mount mount) {
+  public static boolean usesPlugin(Mount mount) {
     return isVolume(mount)
         && !List.of("", "local").contains(driver(mount).flatMap(Driver::name).orElse(""));
   }

@@ -32,8 +32,8 @@ public final class RegistryAccount {
     BadValue.unless(data.size() <= MAX_BYTES, "the secret must hold USER:PASSWORD in 8 KB at most");
     byte[] bytes = data.bytes();
     // Windows PowerShell writes UTF-16. Its BOM bytes never occur in UTF-8.
-    boolean wide = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
-    Matcher login = LOGIN.matcher(new String(bytes, wide ? UTF_16 : UTF_8));
+    boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
+    Matcher login = LOGIN.matcher(new String(bytes, utf16 ? UTF_16 : UTF_8));
     BadValue.unless(login.matches(), "the secret must hold USER:PASSWORD");
     return new RegistryAccount(login.group(1), login.group(2));
   }

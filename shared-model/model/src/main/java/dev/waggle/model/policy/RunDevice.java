@@ -25,12 +25,12 @@ public sealed interface RunDevice {
    *
    * @throws IllegalArgumentException if no valid device results
    */
-  static List<RunDevice> of(String text, List<GenericResource> given) {
+  static List<RunDevice> of(String text, List<GenericResource> assigned) {
     String kind = kind(text).orElse(null);
     if (kind == null) {
       return List.of(parse(text));
     }
-    List<String> names = names(kind, given);
+    List<String> names = names(kind, assigned);
     BadValue.unless(!names.isEmpty(), "the task was given no named generic resource " + kind);
     return names.stream().map(name -> parse(text.replace("{" + kind + "}", name))).toList();
   }

@@ -22,7 +22,7 @@ public record RunOptions(
     List<String> hostNamespaces,
     List<String> securityOpts) {
   /** The node label that allows privileged options. */
-  public static final String CONSENT = Label.PRIVILEGED.example();
+  public static final String OPT_IN_LABEL = Label.PRIVILEGED.example();
 
   static final String NO_NEW_PRIVILEGES = "no-new-privileges";
 
@@ -34,18 +34,18 @@ public record RunOptions(
   }
 
   /** Whether the options can give root on the node: all but shm-size and no-new-privileges. */
-  public boolean needConsent() {
+  public boolean needOptIn() {
     return !equals(
-        harmless(shmBytes, securityOpts.stream().filter(NO_NEW_PRIVILEGES::equals).toList()));
+        unprivileged(shmBytes, securityOpts.stream().filter(NO_NEW_PRIVILEGES::equals).toList()));
   }
 
-  static RunOptions harmless(long shmBytes, List<String> securityOpts) {
+  static RunOptions unprivileged(long shmBytes, List<String> securityOpts) {
     return new RunOptions(
         shmBytes, false, List.of(), List.of(), false, Optional.empty(), List.of(), securityOpts);
   }
 
   public boolean areAllowedBy(NodeSpec node) {
-    return !needConsent() || Label.PRIVILEGED.is(node.labelsOrEmpty(), "allow");
+    return !needOptIn() || Label.PRIVILEGED.is(node.labelsOrEmpty(), "allow");
   }
 
   /** The generic resource kinds that the devices use as {@code {KIND}}. */

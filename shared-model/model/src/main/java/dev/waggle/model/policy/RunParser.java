@@ -41,7 +41,7 @@ final class RunParser {
   /** Returns empty if the text sets no option, as after an empty variable in a stack file. */
   static Optional<RunOptions> parse(String text, Resources reserved) {
     return Optional.of(new RunParser(reserved).read(text))
-        .filter(options -> !options.equals(RunOptions.harmless(0, List.of())));
+        .filter(options -> !options.equals(RunOptions.unprivileged(0, List.of())));
   }
 
   private RunOptions read(String text) {
@@ -58,11 +58,11 @@ final class RunParser {
       BadValue.unless(
           option.matches(),
           "it takes only options, without image or command; quote a value that has blanks");
-      boolean joined = option.group(2).startsWith("=");
-      if (joined) {
+      boolean hasValue = option.group(2).startsWith("=");
+      if (hasValue) {
         words.push(option.group(2).substring(1));
       }
-      take(option.group(1), joined);
+      applyOption(option.group(1), hasValue);
     }
     return new RunOptions(
         shmBytes,
@@ -79,12 +79,12 @@ final class RunParser {
     return QUOTED.matcher(word).replaceAll("$1$2");
   }
 
-  private void take(String name, boolean joined) {
+  private void applyOption(String name, boolean hasValue) {
     switch (name) {
       case "--shm-size" -> shmBytes = size(next());
       case "--privileged" ->
           privileged =
-              !joined || value(name, "true|false", "true, false or no value").equals("true");
+              !hasValue || value(name, "true|false", "true, false or no value").equals("true");
       case "--device" -> devices.add(device(next()));
       case "--device-cgroup-rule" ->
           rules.add(
@@ -118,9 +118,9 @@ final class RunParser {
     return words.isEmpty() ? "" : words.remove();
   }
 
-  private String value(String name, String form, String wanted) {
+  private String value(String name, String regex, String expected) {
     String value = next();
-    BadValue.unless(value.matches(form), name + " takes " + wanted);
+    BadValue.unless(value.matches(regex), name + " takes " + expected);
     return value;
   }
 

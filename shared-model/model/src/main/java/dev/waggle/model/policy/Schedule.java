@@ -36,7 +36,7 @@ public record Schedule(String expression, String zone, boolean replaces, Duratio
     return Stream.iterate(instant, last -> cron.next(last, rules.get())).skip(1);
   }
 
-  public boolean hasSameInstants(Schedule other) {
+  public boolean hasSameTimes(Schedule other) {
     return expression.equals(other.expression) && zone.equals(other.zone);
   }
 

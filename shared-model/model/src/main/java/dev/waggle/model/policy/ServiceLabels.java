@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 /** Turns the labels of a service into its {@link Policies}. */
 final class ServiceLabels {
   private static final int MAX_DEPENDENCIES = 20;
-  private static final Pattern BETWEEN_NAMES = Pattern.compile("[,\\s]+");
+  private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
   private static final Pattern SERVICE = Pattern.compile("/?[a-zA-Z0-9][\\w-]{0,62}");
-  private static final Duration LATE = Duration.ofHours(1);
+  private static final Duration DEFAULT_LATE = Duration.ofHours(1);
   private static final Duration MIN_LATE = Duration.ofMinutes(1);
   private static final Duration MAX_LATE = Duration.ofDays(7);
 
@@ -46,7 +46,7 @@ final class ServiceLabels {
 
   List<LabelFault> faults() {
     read();
-    reader.exactly(Label.CLIENT_ADDRESS, "node");
+    reader.requireExact(Label.CLIENT_ADDRESS, "node");
     return reader.faults();
   }
 
@@ -61,10 +61,10 @@ final class ServiceLabels {
 
   private List<String> dependencies(String value) {
     List<String> names =
-        BETWEEN_NAMES
+        SEPARATOR
             .splitAsStream(value)
             .filter(name -> !name.isEmpty())
-            .map(this::wholeName)
+            .map(this::fullName)
             .distinct()
             .toList();
     BadValue.unless(
@@ -75,7 +75,7 @@ final class ServiceLabels {
     return names;
   }
 
-  private String wholeName(String name) {
+  private String fullName(String name) {
     BadValue.unless(
         SERVICE.matcher(name).matches(),
         GoText.quoted(name) + " is not the name of a service; list only names, without conditions");
@@ -103,7 +103,7 @@ final class ServiceLabels {
         reader
             .read(Label.CRON_OVERLAP, value -> LabelReader.oneOf(value, "skip", "replace"))
             .orElse("skip");
-    Duration late = reader.read(Label.CRON_LATE, ServiceLabels::late).orElse(LATE);
+    Duration late = reader.read(Label.CRON_LATE, ServiceLabels::late).orElse(DEFAULT_LATE);
     return expression
         .filter(any -> reader.faults().size() == faults)
         .map(text -> new Schedule(text, zone, overlap.equals("replace"), late));

@@ -11,27 +11,27 @@ final class VolumeLabels {
   private final ServiceSpec spec;
   private final Optional<String> anonymous;
   private final List<String> binds;
-  private final String word;
+  private final String mode;
 
   VolumeLabels(ServiceSpec spec, LabelReader reader) {
     this.spec = spec;
-    anonymous = reader.read(Label.VOLUMES_ANONYMOUS, this::anonymous);
+    anonymous = reader.read(Label.VOLUMES_ANONYMOUS, this::parseAnonymous);
     binds =
         reader
             .read(Label.VOLUMES_BINDS, VolumeLabels::targets)
             .orElseGet(() -> reader.has(Label.VOLUMES) ? impliedBinds() : List.of());
-    word = reader.read(Label.VOLUMES, this::word).orElse("");
+    mode = reader.read(Label.VOLUMES, this::parseMode).orElse("");
   }
 
   boolean pinned() {
-    return word.startsWith(VolumeRules.PINNED);
+    return mode.startsWith(VolumeRules.PINNED);
   }
 
   Optional<VolumeRules> rules() {
     return Optional.of(
             new VolumeRules(
-                word.equals(VolumeRules.OVERLAP),
-                word.equals(VolumeRules.PER_NODE),
+                mode.equals(VolumeRules.OVERLAP),
+                mode.equals(VolumeRules.PER_NODE),
                 keepsAnonymous(),
                 anonymous.equals(Optional.of(VolumeRules.SHARED)),
                 pinned() ? binds : List.of()))
@@ -39,10 +39,10 @@ final class VolumeLabels {
   }
 
   private Optional<Boolean> keepsAnonymous() {
-    return anonymous.map(said -> !said.equals(VolumeRules.RENEW));
+    return anonymous.map(choice -> !choice.equals(VolumeRules.RENEW));
   }
 
-  private String anonymous(String value) {
+  private String parseAnonymous(String value) {
     BadValue.unless(spec.isReplicated(), ServiceLabels.needsMode(spec, "replicated"));
     return LabelReader.oneOf(value, VolumeRules.KEEP, VolumeRules.SHARED, VolumeRules.RENEW);
   }
@@ -67,18 +67,18 @@ final class VolumeLabels {
         : List.of();
   }
 
-  private String word(String value) {
-    String said =
+  private String parseMode(String value) {
+    String choice =
         LabelReader.oneOf(value, VolumeRules.PINNED, VolumeRules.OVERLAP, VolumeRules.PER_NODE);
-    if (!said.equals(VolumeRules.PER_NODE)) {
+    if (!choice.equals(VolumeRules.PER_NODE)) {
       BadValue.unless(
           spec.isReplicated() || spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob,
           ServiceLabels.needsMode(spec, "replicated or replicated-job"));
       // pinned-overlap needs no mount: it may refer to the image's VOLUMEs, unknown to managers.
       LocalVolumes.check(
           spec,
-          !binds.isEmpty() || keepsAnonymous().orElse(false) || said.equals(VolumeRules.OVERLAP));
+          !binds.isEmpty() || keepsAnonymous().orElse(false) || choice.equals(VolumeRules.OVERLAP));
     }
-    return said;
+    return choice;
   }
 }

@@ -42,7 +42,7 @@ public record VolumeRules(
   public static String listOf(List<String> targets) {
     String list = String.join(",", targets);
     boolean fits =
-        list.length() <= LabelReader.LONGEST_VALUE
+        list.length() <= LabelReader.MAX_LENGTH
             && targets.stream().allMatch(target -> target.matches("/[^,]*(?<!\\s)"));
     return fits ? list : ALL_BINDS;
   }

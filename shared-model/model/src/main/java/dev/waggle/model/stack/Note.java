@@ -30,8 +30,8 @@ public record Note(Level level, String file, int line, String key, String text) 
   }
 
   /** Returns a note at the same position, with another level and text. */
-  public Note withMessage(Level other, String words) {
-    return new Note(other, file, line, key, words);
+  public Note withMessage(Level other, String message) {
+    return new Note(other, file, line, key, message);
   }
 
   public boolean isError() {
@@ -44,7 +44,7 @@ public record Note(Level level, String file, int line, String key, String text) 
   }
 
   /** Formats the note as {@code compose.yaml:7: services.web.build: TEXT}. */
-  public String located() {
+  public String format() {
     String place = file.isEmpty() ? "" : file + (line > 0 ? ":" + line : "") + ": ";
     return place + (key.isEmpty() ? "" : key + ": ") + text;
   }

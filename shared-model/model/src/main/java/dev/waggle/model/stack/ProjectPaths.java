@@ -22,10 +22,10 @@ public final class ProjectPaths {
 
   /** The normalized path. The project's own directory is {@code "."}. */
   public static String resolve(String directory, String path) {
-    String whole = isAbsolute(path) || directory.isEmpty() ? path : directory + "/" + path;
-    boolean rooted = whole.startsWith("/");
+    String fullPath = isAbsolute(path) || directory.isEmpty() ? path : directory + "/" + path;
+    boolean rooted = fullPath.startsWith("/");
     Deque<String> parts = new ArrayDeque<>();
-    for (String part : whole.split("/", -1)) {
+    for (String part : fullPath.split("/", -1)) {
       if (part.equals("..") && (rooted || !(parts.isEmpty() || parts.getLast().equals("..")))) {
         parts.pollLast();
       } else if (!part.isEmpty() && !part.equals(".")) {

@@ -10,7 +10,7 @@ public final class CheckOutput {
   private CheckOutput() {}
 
   /** The error with the output at its end; the error alone if the check printed nothing. */
-  public static String appended(String err, String output) {
+  public static String append(String err, String output) {
     return output.isEmpty() ? err : err + MARK + output;
   }
 
@@ -21,7 +21,7 @@ public final class CheckOutput {
   }
 
   /** Returns the error without the output, which makes it safe to show to viewers. */
-  public static String without(String err) {
+  public static String strip(String err) {
     int mark = err.indexOf(MARK);
     return mark < 0 ? err : err.substring(0, mark);
   }

@@ -22,12 +22,12 @@ public final class Credentials {
   private Credentials() {}
 
   /** The error without mount options, a URL's login, and values of password-like keys. */
-  public static String without(String error) {
-    return PASSWORD.matcher(withoutUnnamed(error)).replaceAll("$1=" + Printable.MORE);
+  public static String redact(String error) {
+    return PASSWORD.matcher(redactMountAndUrl(error)).replaceAll("$1=" + Printable.ELLIPSIS);
   }
 
-  public static String withoutUnnamed(String error) {
-    String text = MOUNT_DATA.matcher(error).replaceFirst("$1" + Printable.MORE + "$2");
-    return URL_USER.matcher(text).replaceAll("$1" + Printable.MORE + "$2");
+  public static String redactMountAndUrl(String error) {
+    String text = MOUNT_DATA.matcher(error).replaceFirst("$1" + Printable.ELLIPSIS + "$2");
+    return URL_USER.matcher(text).replaceAll("$1" + Printable.ELLIPSIS + "$2");
   }
 }

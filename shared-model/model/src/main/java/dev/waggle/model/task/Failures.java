@@ -13,17 +13,17 @@ import java.time.Instant;
  */
 public record Failures(
     long count, Instant since, String error, long steadyMillis, boolean recovered) {
-  public static final long SHORTEST_STEADY_MILLIS = 30_000;
+  public static final long MIN_STEADY_MILLIS = 30_000;
 
   /** A task that fails after running this long starts a new count. */
-  public static final long LONGEST_STEADY_MILLIS = 600_000;
+  public static final long MAX_STEADY_MILLIS = 600_000;
 
   public static Failures first(Instant at, String error) {
-    return new Failures(1, at, error, SHORTEST_STEADY_MILLIS, false);
+    return new Failures(1, at, error, MIN_STEADY_MILLIS, false);
   }
 
   /** Whether the slot has failed more than once, and has not recovered since. */
-  public boolean isLoop() {
+  public boolean isCrashLoop() {
     return count > 1 && !recovered;
   }
 

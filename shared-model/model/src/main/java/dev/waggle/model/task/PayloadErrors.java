@@ -39,16 +39,16 @@ public final class PayloadErrors {
 
   /** The error without the bytes of any secret or config. A second call changes nothing. */
   public static String withoutContent(String err) {
-    Matcher failed = FAILED.matcher(err);
-    if (!failed.find()) {
+    Matcher prefix = FAILED.matcher(err);
+    if (!prefix.find()) {
       return err;
     }
-    String own = err.substring(failed.end());
-    if (REASONS.stream().anyMatch(reason -> reason.sentence().equals(own))) {
+    String detail = err.substring(prefix.end());
+    if (REASONS.stream().anyMatch(reason -> reason.sentence().equals(detail))) {
       return err;
     }
     Reason reason =
-        REASONS.stream().filter(one -> own.contains(one.words())).findFirst().orElseThrow();
-    return err.substring(0, failed.end()) + reason.sentence();
+        REASONS.stream().filter(one -> detail.contains(one.words())).findFirst().orElseThrow();
+    return err.substring(0, prefix.end()) + reason.sentence();
   }
 }

@@ -1,13 +1,13 @@
 package dev.waggle.model.template;
 
 import dev.waggle.model.template.Value.Complex;
-import dev.waggle.model.template.Value.Flag;
+import dev.waggle.model.template.Value.GoBool;
+import dev.waggle.model.template.Value.GoInt;
 import dev.waggle.model.template.Value.Labels;
 import dev.waggle.model.template.Value.Nil;
 import dev.waggle.model.template.Value.Real;
 import dev.waggle.model.template.Value.Struct;
 import dev.waggle.model.template.Value.Text;
-import dev.waggle.model.template.Value.Whole;
 import java.util.List;
 
 /** Compares values. Where Go refuses, this throws an {@link IllegalArgumentException}. */
@@ -16,7 +16,7 @@ final class Comparisons {
 
   private Comparisons() {}
 
-  static boolean isAmong(Value value, List<Value> others, Work work) {
+  static boolean equalsAny(Value value, List<Value> others, Work work) {
     if (others.isEmpty()) {
       throw new IllegalArgumentException("missing argument for comparison");
     }
@@ -30,11 +30,11 @@ final class Comparisons {
     if (!isScalar(a) && !isScalar(b)) {
       return areSame(a, b, work);
     }
-    requireOneKind(a, b);
+    requireSameKind(a, b);
     if (a instanceof Complex x && b instanceof Complex y) {
       return x.real() == y.real() && x.imaginary() == y.imaginary();
     }
-    return a instanceof Flag ? a.equals(b) : order(a, b) == 0;
+    return a instanceof GoBool ? a.equals(b) : order(a, b) == 0;
   }
 
   private static boolean areSame(Value a, Value b, Work work) {
@@ -53,8 +53,8 @@ final class Comparisons {
     if (!isScalar(a) || !isScalar(b)) {
       throw new IllegalArgumentException(INVALID);
     }
-    requireOneKind(a, b);
-    if (a instanceof Whole x && b instanceof Whole y) {
+    requireSameKind(a, b);
+    if (a instanceof GoInt x && b instanceof GoInt y) {
       return Long.compare(x.number(), y.number());
     }
     if (a instanceof Real x && b instanceof Real y) {
@@ -66,7 +66,7 @@ final class Comparisons {
     throw new IllegalArgumentException(INVALID);
   }
 
-  private static void requireOneKind(Value a, Value b) {
+  private static void requireSameKind(Value a, Value b) {
     if (a.getClass() != b.getClass()) {
       throw new IllegalArgumentException(
           "incompatible types for comparison: " + a.goType() + " and " + b.goType());

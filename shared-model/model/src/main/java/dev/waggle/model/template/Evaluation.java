@@ -5,27 +5,27 @@ import dev.waggle.model.template.TemplatePart.Branch;
 import dev.waggle.model.template.TemplatePart.Include;
 import dev.waggle.model.template.TemplatePart.Jump;
 import dev.waggle.model.template.TemplatePart.Plain;
+import dev.waggle.model.template.Value.GoInt;
 import dev.waggle.model.template.Value.Labels;
 import dev.waggle.model.template.Value.Nil;
 import dev.waggle.model.template.Value.Text;
-import dev.waggle.model.template.Value.Whole;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Executes the blocks of a template, and collects the result. */
 final class Evaluation {
-  private final Map<String, List<TemplatePart>> defined;
+  private final Map<String, List<TemplatePart>> templates;
   private final Work work;
   private final StringBuilder out = new StringBuilder();
 
-  Evaluation(Map<String, List<TemplatePart>> defined, Work work) {
-    this.defined = defined;
+  Evaluation(Map<String, List<TemplatePart>> templates, Work work) {
+    this.templates = templates;
     this.work = work;
   }
 
-  String of(Frame frame) {
-    walk(defined.getOrDefault(Template.NAME, List.of()), frame, frame.variable("$"));
+  String run(Frame frame) {
+    walk(templates.getOrDefault(Template.NAME, List.of()), frame, frame.variable("$"));
     return out.toString();
   }
 
@@ -41,7 +41,7 @@ final class Evaluation {
       } else if (part instanceof Action action) {
         Value value = frame.value(action.pipeline(), dot);
         if (action.pipeline().targets().names().isEmpty()) {
-          new Printer(out, work).value(value.shown(), Verb.PLAIN);
+          new Printer(out, work).value(value.printable(), Verb.PLAIN);
         }
       } else if (part instanceof Include include) {
         include(include, frame, dot);
@@ -57,16 +57,16 @@ final class Evaluation {
 
   private void include(Include include, Frame frame, Value dot) {
     work.step(include.name().length());
-    List<TemplatePart> body = defined.get(include.name());
+    List<TemplatePart> body = templates.get(include.name());
     if (body == null) {
       throw frame.fault(include, "template " + Escapes.quoted(include.name()) + " not defined");
     }
-    Value data = include.data().map(given -> frame.value(given, dot)).orElse(Value.NIL);
-    walk(body, frame.calling(include.name(), data), data);
+    Value data = include.data().map(arg -> frame.value(arg, dot)).orElse(Value.NIL);
+    walk(body, frame.forTemplate(include.name(), data), data);
   }
 
   private Optional<Jump> branch(Branch branch, Frame frame, Value dot) {
-    int entered = frame.variables().enter();
+    int scopeMark = frame.variables().enter();
     Value value = frame.value(branch.pipeline(), dot);
     Optional<Jump> jump = Optional.empty();
     if (!branch.word().equals("range")) {
@@ -76,36 +76,36 @@ final class Evaluation {
       // In Go a break in the else ends this loop, and a continue belongs to the outer one.
       jump = walk(branch.otherwise(), frame, dot).filter(Jump.CONTINUE::equals);
     }
-    frame.variables().leave(entered);
+    frame.variables().leave(scopeMark);
     return jump;
   }
 
   /** Runs a range loop. Returns false if there was nothing to iterate over. */
-  private boolean range(Branch loop, Frame frame, Value over) {
-    if (over instanceof Labels labels) {
+  private boolean range(Branch loop, Frame frame, Value source) {
+    if (source instanceof Labels labels) {
       for (Map.Entry<String, String> label : labels.labels().entrySet()) {
-        work.bytes((long) label.getKey().length() + label.getValue().length());
+        work.charge((long) label.getKey().length() + label.getValue().length());
         if (!iterate(loop, frame, Text.of(label.getKey()), Text.of(label.getValue()))) {
           break;
         }
       }
       return labels.isTrue();
     }
-    if (over instanceof Whole count) {
+    if (source instanceof GoInt count) {
       if (loop.pipeline().targets().names().size() > 1) {
         throw frame.fault(
             "can't use " + count.number() + " to iterate over more than one variable");
       }
       long n = 0;
-      while (n < count.number() && iterate(loop, frame, count, new Whole(n, count.isByte()))) {
+      while (n < count.number() && iterate(loop, frame, count, new GoInt(n, count.isByte()))) {
         n++;
       }
       return count.number() > 0;
     }
-    if (over instanceof Nil) {
+    if (source instanceof Nil) {
       return false;
     }
-    throw frame.fault("range can't iterate over " + Printer.print(List.of(over), work));
+    throw frame.fault("range can't iterate over " + Printer.print(List.of(source), work));
   }
 
   /** Runs one iteration. Returns false after a {@code break}. */
@@ -115,9 +115,9 @@ final class Evaluation {
     for (int i = 0; i < names.size(); i++) {
       frame.assign(names.get(i), i == names.size() - 1 ? element : key);
     }
-    int entered = frame.variables().enter();
+    int scopeMark = frame.variables().enter();
     Optional<Jump> jump = walk(loop.then(), frame, element);
-    frame.variables().leave(entered);
+    frame.variables().leave(scopeMark);
     return !jump.equals(Optional.of(Jump.BREAK));
   }
 }

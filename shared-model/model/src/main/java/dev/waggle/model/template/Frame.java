@@ -53,7 +53,7 @@ final class Frame {
     this.variables = new Variables(data);
   }
 
-  Frame calling(String other, Value data) {
+  Frame forTemplate(String other, Value data) {
     return new Frame(input, other, scope, work, data);
   }
 
@@ -63,7 +63,7 @@ final class Frame {
 
   /** The parser accepts some undefined variables, such as one from the other {@code if} branch. */
   Value variable(String name) {
-    work.bytes(name.length());
+    work.charge(name.length());
     return variables.get(name).orElseThrow(() -> fault("undefined variable: " + name));
   }
 
@@ -90,7 +90,7 @@ final class Frame {
     Value value = piped.orElseThrow();
     for (String name : pipeline.targets().names()) {
       if (pipeline.targets().declares()) {
-        work.bytes(name.length());
+        work.charge(name.length());
         variables.declare(name, value);
       } else {
         assign(name, value);
@@ -101,18 +101,18 @@ final class Frame {
   }
 
   /**
-   * @param whole the node that the error points to if a function fails
+   * @param site the node that the error points to if a function fails
    */
-  private Value operand(Operand operand, Located whole, Arguments given, Value dot) {
+  private Value operand(Operand operand, Located site, Arguments actuals, Value dot) {
     work.step(0);
     last = operand instanceof Pipeline ? last : operand;
     if (operand instanceof FunctionName function) {
-      return call(function.shown(), whole, given, dot);
+      return call(function.shown(), site, actuals, dot);
     }
     if (operand instanceof Fields fields) {
-      return fields(fields, given, dot);
+      return fields(fields, actuals, dot);
     }
-    if (given.count() > 0) {
+    if (actuals.count() > 0) {
       throw fault("can't give argument to non-function " + operand.shown());
     }
     if (operand instanceof Pipeline pipeline) {
@@ -124,7 +124,7 @@ final class Frame {
     return operand instanceof Variable ? variable(operand.shown()) : dot;
   }
 
-  private Value fields(Fields fields, Arguments given, Value dot) {
+  private Value fields(Fields fields, Arguments actuals, Value dot) {
     Operand owner = fields.owner();
     Value value = dot;
     if (owner instanceof Variable) {
@@ -134,12 +134,12 @@ final class Frame {
     }
     for (int i = 0; i < fields.names().size(); i++) {
       String name = fields.names().get(i);
-      work.bytes(name.length());
-      Arguments own = i == fields.names().size() - 1 ? given : Arguments.NONE;
+      work.charge(name.length());
+      Arguments fieldArgs = i == fields.names().size() - 1 ? actuals : Arguments.NONE;
       value =
           name.equals(EXPAND) && value.goType().endsWith("Context")
-              ? call(EXPAND, fields, own, dot)
-              : field(value, name, own.count() > 0);
+              ? call(EXPAND, fields, fieldArgs, dot)
+              : field(value, name, fieldArgs.count() > 0);
     }
     return value;
   }
@@ -165,45 +165,45 @@ final class Frame {
         () -> fault("can't evaluate field " + name + " in type " + owner.goType()));
   }
 
-  private Value call(String name, Located whole, Arguments given, Value dot) {
+  private Value call(String name, Located site, Arguments actuals, Value dot) {
     Functions.Signature signature = Functions.signature(name).orElse(Functions.ONE_STRING);
-    if (given.count() < signature.minArguments()
-        || (given.count() > signature.minArguments() && !signature.variadic())) {
+    if (actuals.count() < signature.minArguments()
+        || (actuals.count() > signature.minArguments() && !signature.variadic())) {
       String wanted = (signature.variadic() ? "at least " : "") + signature.minArguments();
       throw fault(
-          "wrong number of args for " + name + ": want " + wanted + " got " + given.count());
+          "wrong number of args for " + name + ": want " + wanted + " got " + actuals.count());
     }
     List<Value> args = new ArrayList<>();
-    for (int i = 0; i < given.count(); i++) {
-      Operand written = i < given.written().size() ? given.written().get(i) : null;
+    for (int i = 0; i < actuals.count(); i++) {
+      Operand written = i < actuals.written().size() ? actuals.written().get(i) : null;
       Value value =
           written == null
-              ? given.piped().orElseThrow()
+              ? actuals.piped().orElseThrow()
               : operand(written, written, Arguments.NONE, dot);
       if (i < signature.strings() && !(value instanceof Text)) {
-        throw noString(value, written instanceof Constant);
+        throw notAString(value, written instanceof Constant);
       }
       if (name.equals(value.isTrue() ? "or" : "and")) {
         return value; // the rest is not evaluated
       }
-      work.bytes(value instanceof Text text ? text.bytes().length() : 0);
+      work.charge(value instanceof Text text ? text.bytes().length() : 0);
       args.add(value);
     }
     try {
       return switch (name) {
-        case EXPAND -> expanded((Text) args.get(0));
-        case "call" -> throw noFunction(args.get(0), given);
+        case EXPAND -> expand((Text) args.get(0));
+        case "call" -> throw notAFunction(args.get(0), actuals);
         default ->
             scope.functions().containsKey(name)
-                ? ofScope(name, (Text) args.get(0))
+                ? callScoped(name, (Text) args.get(0))
                 : Functions.call(name, args, work);
       };
     } catch (IllegalArgumentException e) {
-      throw fault(whole, "error calling " + name + ": " + e.getMessage());
+      throw fault(site, "error calling " + name + ": " + e.getMessage());
     }
   }
 
-  private TemplateException noString(Value value, boolean constant) {
+  private TemplateException notAString(Value value, boolean constant) {
     if (value instanceof Nil) {
       return fault(constant ? "cannot assign nil to string" : "invalid value; expected string");
     }
@@ -214,25 +214,25 @@ final class Frame {
   }
 
   /** {@code call} always fails, because no value in Docker's context is a function. */
-  private static IllegalArgumentException noFunction(Value value, Arguments given) {
+  private static IllegalArgumentException notAFunction(Value value, Arguments actuals) {
     String piped = value instanceof Text text ? text.bytes() : "<" + value.goType() + " Value>";
-    String shown = given.written().isEmpty() ? piped : given.written().get(0).shown();
+    String shown = actuals.written().isEmpty() ? piped : actuals.written().get(0).shown();
     return new IllegalArgumentException(
         value instanceof Nil
             ? "call of nil"
             : "non-function " + shown + " of type " + value.goType());
   }
 
-  private Value expanded(Text inner) {
+  private Value expand(Text inner) {
     try {
       return new Text(Template.expandBytes(inner.bytes(), scope, work));
     } catch (TemplateException e) {
-      work.bytes(e.text().length()); // each nesting level copies the message
+      work.charge(e.text().length()); // each nesting level copies the message
       throw e.isLimit() ? e : new IllegalArgumentException(Utf8.bytes(e.text()), e);
     }
   }
 
-  private Value ofScope(String name, Text argument) {
+  private Value callScoped(String name, Text argument) {
     byte[] result =
         Objects.requireNonNull(scope.functions().get(name)).apply(Utf8.text(argument.bytes()));
     work.step(result.length);

@@ -1,10 +1,10 @@
 package dev.waggle.model.template;
 
-import dev.waggle.model.template.Value.Flag;
+import dev.waggle.model.template.Value.GoBool;
+import dev.waggle.model.template.Value.GoInt;
 import dev.waggle.model.template.Value.Labels;
 import dev.waggle.model.template.Value.Nil;
 import dev.waggle.model.template.Value.Text;
-import dev.waggle.model.template.Value.Whole;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,15 +43,15 @@ final class Functions {
       case "index" -> index(args.get(0), rest, work);
       case "slice" -> slice(args.get(0), rest);
       case "join" -> join(args, work);
-      case "len" -> new Whole(length(args.get(0)));
-      case "not" -> new Flag(!args.get(0).isTrue());
+      case "len" -> new GoInt(length(args.get(0)));
+      case "not" -> new GoBool(!args.get(0).isTrue());
       case "and", "or" -> args.get(args.size() - 1); // no short circuit
-      case "eq" -> new Flag(Comparisons.isAmong(args.get(0), rest, work));
-      case "ne" -> new Flag(!Comparisons.isAmong(args.get(0), rest, work));
-      case "lt" -> new Flag(Comparisons.order(args.get(0), args.get(1)) < 0);
-      case "le" -> new Flag(Comparisons.order(args.get(0), args.get(1)) <= 0);
-      case "gt" -> new Flag(Comparisons.order(args.get(0), args.get(1)) > 0);
-      case "ge" -> new Flag(Comparisons.order(args.get(0), args.get(1)) >= 0);
+      case "eq" -> new GoBool(Comparisons.equalsAny(args.get(0), rest, work));
+      case "ne" -> new GoBool(!Comparisons.equalsAny(args.get(0), rest, work));
+      case "lt" -> new GoBool(Comparisons.order(args.get(0), args.get(1)) < 0);
+      case "le" -> new GoBool(Comparisons.order(args.get(0), args.get(1)) <= 0);
+      case "gt" -> new GoBool(Comparisons.order(args.get(0), args.get(1)) > 0);
+      case "ge" -> new GoBool(Comparisons.order(args.get(0), args.get(1)) >= 0);
       case "print" -> new Text(Printer.print(args, work));
       case "println" -> new Text(Printer.println(args, work));
       case "printf" -> new Text(Printf.of(((Text) args.get(0)).bytes(), rest, work));
@@ -63,7 +63,7 @@ final class Functions {
   }
 
   private static String toEscape(List<Value> args, Work work) {
-    String bytes = Printer.print(args.stream().map(Value::shown).toList(), work);
+    String bytes = Printer.print(args.stream().map(Value::printable).toList(), work);
     work.step((long) ESCAPED_BYTES * bytes.length());
     return bytes;
   }
@@ -87,7 +87,7 @@ final class Functions {
         if (index == text.bytes().length()) {
           throw new IllegalArgumentException("reflect: string index out of range");
         }
-        item = new Whole(text.bytes().charAt(index), true);
+        item = new GoInt(text.bytes().charAt(index), true);
       } else {
         throw new IllegalArgumentException("can't index item of type " + item.target().goType());
       }
@@ -117,7 +117,7 @@ final class Functions {
   }
 
   private static int position(Value key, Text in) {
-    if (!(key instanceof Whole whole)) {
+    if (!(key instanceof GoInt whole)) {
       throw new IllegalArgumentException(
           "cannot index slice/array with " + (key instanceof Nil ? "nil" : "type " + key.goType()));
     }

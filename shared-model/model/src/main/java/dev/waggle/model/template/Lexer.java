@@ -25,7 +25,7 @@ final class Lexer {
   private final String input;
   private final Work work;
   private final List<Token> tokens = new ArrayList<>();
-  private int at;
+  private int pos;
   private int parens;
   private boolean trimNext;
 
@@ -39,24 +39,24 @@ final class Lexer {
     work.step(input.length());
     Lexer lexer = new Lexer(input, work);
     try {
-      lexer.all();
+      lexer.lexAll();
     } catch (IllegalArgumentException e) {
-      lexer.tokens.add(new Token(Kind.FAULT, String.valueOf(e.getMessage()), lexer.at));
+      lexer.tokens.add(new Token(Kind.FAULT, String.valueOf(e.getMessage()), lexer.pos));
     }
     return lexer.tokens;
   }
 
-  private void all() {
+  private void lexAll() {
     while (true) {
-      int open = input.indexOf(OPEN, at);
+      int open = input.indexOf(OPEN, pos);
       text(open < 0 ? input.length() : open, open >= 0 && trimsBefore(open));
       if (open < 0) {
         tokens.add(new Token(Kind.END, "", input.length()));
         return;
       }
-      at = open + OPEN.length();
+      pos = open + OPEN.length();
       if (trimsBefore(open)) {
-        at += 2;
+        pos += 2;
       }
       action(open);
     }
@@ -69,33 +69,33 @@ final class Lexer {
 
   private void text(int end, boolean trimmed) {
     work.step(0);
-    while (trimNext && isSpace(at)) {
-      at++;
+    while (trimNext && isSpace(pos)) {
+      pos++;
     }
     int last = end;
-    while (trimmed && last > at && isSpace(last - 1)) {
+    while (trimmed && last > pos && isSpace(last - 1)) {
       last--;
     }
-    if (last > at) {
+    if (last > pos) {
       add(Kind.TEXT, last);
     }
-    at = end;
+    pos = end;
   }
 
   private void action(int open) {
-    if (input.startsWith("/*", at)) {
+    if (input.startsWith("/*", pos)) {
       comment();
       return;
     }
     tokens.add(new Token(Kind.OPEN, OPEN, open));
     parens = 0;
-    while (!closes()) {
-      inside();
+    while (!acceptClose()) {
+      lexInsideAction();
     }
   }
 
   private void comment() {
-    int end = input.indexOf("*/", at + 2);
+    int end = input.indexOf("*/", pos + 2);
     if (end < 0) {
       throw fault("unclosed comment");
     }
@@ -104,29 +104,29 @@ final class Lexer {
     if (!input.startsWith(CLOSE, end)) {
       throw fault("comment ends before closing delimiter");
     }
-    at = end + CLOSE.length();
+    pos = end + CLOSE.length();
   }
 
-  private boolean closes() {
-    boolean trims = isSpace(at) && input.startsWith("-" + CLOSE, at + 1);
-    if (!trims && !input.startsWith(CLOSE, at)) {
+  private boolean acceptClose() {
+    boolean trims = isSpace(pos) && input.startsWith("-" + CLOSE, pos + 1);
+    if (!trims && !input.startsWith(CLOSE, pos)) {
       return false;
     }
     if (parens > 0) {
       throw fault("unclosed left paren");
     }
-    at += trims ? 2 : 0;
-    add(Kind.CLOSE, at + CLOSE.length());
+    pos += trims ? 2 : 0;
+    add(Kind.CLOSE, pos + CLOSE.length());
     trimNext = trims;
     return true;
   }
 
-  private void inside() {
-    if (at >= input.length()) {
+  private void lexInsideAction() {
+    if (pos >= input.length()) {
       throw fault("unclosed action");
     }
-    char c = input.charAt(at);
-    if (isSpace(at)) {
+    char c = input.charAt(pos);
+    if (isSpace(pos)) {
       space();
     } else if (c == '"') {
       quoted(Kind.STRING, "quoted string");
@@ -135,24 +135,24 @@ final class Lexer {
     } else if (c == '\'') {
       quoted(Kind.CHARACTER, "character constant");
     } else if (c == '$') {
-      requireTerminated(wordEnd(at + 1));
-      add(Kind.VARIABLE, wordEnd(at + 1));
-    } else if (input.startsWith(":=", at)) {
-      add(Kind.OTHER, at + 2);
+      requireTerminated(wordEnd(pos + 1));
+      add(Kind.VARIABLE, wordEnd(pos + 1));
+    } else if (input.startsWith(":=", pos)) {
+      add(Kind.OTHER, pos + 2);
     } else if (c == ':') {
       throw fault("expected :=");
-    } else if (c == '.' && !isDigit(at + 1)) {
+    } else if (c == '.' && !isDigit(pos + 1)) {
       field();
-    } else if (c == '.' || c == '+' || c == '-' || isDigit(at)) {
+    } else if (c == '.' || c == '+' || c == '-' || isDigit(pos)) {
       number();
-    } else if (isWord(at)) {
+    } else if (isWord(pos)) {
       name();
     } else {
-      sign(c);
+      punctuation(c);
     }
   }
 
-  private void sign(char c) {
+  private void punctuation(char c) {
     Kind kind =
         switch (c) {
           case '|' -> Kind.PIPE;
@@ -165,26 +165,26 @@ final class Lexer {
       throw fault("unexpected right paren");
     }
     if (kind == Kind.OTHER && (c > '~' || c < ' ')) {
-      throw fault("unrecognized character in action: " + shown(at));
+      throw fault("unrecognized character in action: " + describe(pos));
     }
-    add(kind, at + 1);
+    add(kind, pos + 1);
   }
 
   private void space() {
-    int end = at;
-    while (isSpace(end) && !(input.startsWith("-" + CLOSE, end + 1) && end > at)) {
+    int end = pos;
+    while (isSpace(end) && !(input.startsWith("-" + CLOSE, end + 1) && end > pos)) {
       end++;
     }
     add(Kind.SPACE, end);
   }
 
   private void quoted(Kind kind, String what) {
-    int end = at + 1;
+    int end = pos + 1;
     while (true) {
       if (end >= input.length() || input.charAt(end) == '\n') {
         throw fault("unterminated " + what);
       }
-      if (input.charAt(end) == input.charAt(at)) {
+      if (input.charAt(end) == input.charAt(pos)) {
         break;
       }
       end += input.charAt(end) == '\\' && !input.startsWith("\n", end + 1) ? 2 : 1;
@@ -193,7 +193,7 @@ final class Lexer {
   }
 
   private void raw() {
-    int end = input.indexOf('`', at + 1);
+    int end = input.indexOf('`', pos + 1);
     if (end < 0) {
       throw fault("unterminated raw quoted string");
     }
@@ -201,15 +201,15 @@ final class Lexer {
   }
 
   private void field() {
-    int end = wordEnd(at + 1);
+    int end = wordEnd(pos + 1);
     requireTerminated(end);
-    add(end == at + 1 ? Kind.DOT : Kind.FIELD, end);
+    add(end == pos + 1 ? Kind.DOT : Kind.FIELD, end);
   }
 
   private void name() {
-    int end = wordEnd(at);
+    int end = wordEnd(pos);
     requireTerminated(end);
-    String word = input.substring(at, end);
+    String word = input.substring(pos, end);
     Kind kind =
         switch (word) {
           case "true", "false" -> Kind.BOOL;
@@ -220,7 +220,7 @@ final class Lexer {
   }
 
   private void number() {
-    int end = numberEnd(at);
+    int end = numberEnd(pos);
     if (input.startsWith("+", end) || input.startsWith("-", end)) {
       end = numberEnd(end);
       if (input.charAt(end - 1) != 'i') {
@@ -240,17 +240,17 @@ final class Lexer {
   }
 
   private IllegalArgumentException badNumber(int end) {
-    return fault("bad number syntax: " + Escapes.quoted(input.substring(at, end)));
+    return fault("bad number syntax: " + Escapes.quoted(input.substring(pos, end)));
   }
 
   private void requireTerminated(int end) {
-    boolean fine =
+    boolean terminated =
         end >= input.length()
             || isSpace(end)
             || ".,|:)(".indexOf(input.charAt(end)) >= 0
             || input.startsWith(CLOSE, end);
-    if (!fine) {
-      throw fault("bad character " + shown(end));
+    if (!terminated) {
+      throw fault("bad character " + describe(end));
     }
   }
 
@@ -277,11 +277,11 @@ final class Lexer {
 
   private void add(Kind kind, int end) {
     work.step(0);
-    tokens.add(new Token(kind, input.substring(at, end), at));
-    at = end;
+    tokens.add(new Token(kind, input.substring(pos, end), pos));
+    pos = end;
   }
 
-  private String shown(int index) {
+  private String describe(int index) {
     int rune = Utf8.runeAt(input, index);
     return Escapes.codePoint(rune == Utf8.INVALID ? 0xfffd : rune, 4, true);
   }

@@ -1,8 +1,8 @@
 package dev.waggle.model.template;
 
 import dev.waggle.model.template.Value.Complex;
+import dev.waggle.model.template.Value.GoInt;
 import dev.waggle.model.template.Value.Real;
-import dev.waggle.model.template.Value.Whole;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -17,27 +17,27 @@ final class Literals {
   private static final Pattern STRAY_HEX_UNDERSCORE =
       Pattern.compile("(?<![\\da-fx])_|_(?![\\da-f])");
 
-  private final String written;
+  private final String literal;
   private int at = 1;
 
-  private Literals(String written) {
-    this.written = written;
+  private Literals(String literal) {
+    this.literal = literal;
   }
 
   /**
-   * @param written with its quotes
+   * @param literal with its quotes
    */
-  static String string(String written) {
-    int end = written.length() - 1;
-    if (written.startsWith("`")) {
-      return written.substring(1, end).replace("\r", "");
+  static String string(String literal) {
+    int end = literal.length() - 1;
+    if (literal.startsWith("`")) {
+      return literal.substring(1, end).replace("\r", "");
     }
-    Literals reader = new Literals(written);
+    Literals reader = new Literals(literal);
     StringBuilder bytes = new StringBuilder();
     while (reader.at < end) {
       boolean isByte =
-          written.charAt(reader.at) == '\\'
-              && Character.toLowerCase(written.charAt(reader.at + 1)) != 'u';
+          literal.charAt(reader.at) == '\\'
+              && Character.toLowerCase(literal.charAt(reader.at + 1)) != 'u';
       int next = reader.next();
       if (isByte || next < 0x80) {
         bytes.append((char) next);
@@ -48,23 +48,23 @@ final class Literals {
     return bytes.toString();
   }
 
-  static Value character(String written) {
-    require(written.length() > 2);
-    Literals reader = new Literals(written);
+  static Value character(String literal) {
+    require(literal.length() > 2);
+    Literals reader = new Literals(literal);
     int rune = reader.next();
-    if (reader.at != written.length() - 1) {
-      throw new IllegalArgumentException("malformed character constant: " + written);
+    if (reader.at != literal.length() - 1) {
+      throw new IllegalArgumentException("malformed character constant: " + literal);
     }
-    return new Whole(rune);
+    return new GoInt(rune);
   }
 
   private int next() {
-    int rune = Utf8.runeAt(written, at);
-    at = Utf8.after(written, at);
+    int rune = Utf8.runeAt(literal, at);
+    at = Utf8.after(literal, at);
     if (rune != '\\') {
       return rune == Utf8.INVALID ? 0xfffd : rune;
     }
-    char letter = written.charAt(at++);
+    char letter = literal.charAt(at++);
     return switch (letter) {
       case 'x' -> digits(2, 16);
       case 'u' -> digits(4, 16);
@@ -72,7 +72,7 @@ final class Literals {
       case '0', '1', '2', '3' -> (letter - '0') * 64 + digits(2, 8);
       default -> {
         int control = Escapes.LETTERS.indexOf(letter);
-        require(control >= 0 || letter == '\\' || letter == written.charAt(0));
+        require(control >= 0 || letter == '\\' || letter == literal.charAt(0));
         yield control >= 0 ? Escapes.CONTROLS.charAt(control) : letter;
       }
     };
@@ -82,7 +82,7 @@ final class Literals {
   private int digits(int count, int radix) {
     long number = 0;
     for (int n = 0; n < count; n++) {
-      int digit = Character.digit(written.charAt(at++), radix);
+      int digit = Character.digit(literal.charAt(at++), radix);
       require(digit >= 0);
       number = number * radix + digit;
     }
@@ -97,26 +97,26 @@ final class Literals {
   }
 
   /** Empty for a number that fits only Go's uint64, which fails when it is evaluated. */
-  static Optional<Value> number(String written) {
-    String lower = written.toLowerCase(Locale.ROOT);
+  static Optional<Value> number(String literal) {
+    String lower = literal.toLowerCase(Locale.ROOT);
     String plain = lower.replace("_", "");
     if ((lower.contains("x") ? STRAY_HEX_UNDERSCORE : STRAY_UNDERSCORE).matcher(lower).find()) {
-      throw illegal(written);
+      throw illegal(literal);
     }
     try {
-      return parsed(plain);
+      return parse(plain);
     } catch (NumberFormatException e) {
       throw plain.matches("[+-]?\\d+")
-          ? new IllegalArgumentException("integer overflow: " + Escapes.quoted(written), e)
-          : illegal(written);
+          ? new IllegalArgumentException("integer overflow: " + Escapes.quoted(literal), e)
+          : illegal(literal);
     }
   }
 
-  private static IllegalArgumentException illegal(String written) {
-    return new IllegalArgumentException("illegal number syntax: " + Escapes.quoted(written));
+  private static IllegalArgumentException illegal(String literal) {
+    return new IllegalArgumentException("illegal number syntax: " + Escapes.quoted(literal));
   }
 
-  private static Optional<Value> parsed(String plain) {
+  private static Optional<Value> parse(String plain) {
     if (plain.endsWith("i")) {
       Matcher sum = COMPLEX.matcher(plain);
       return Optional.of(
@@ -142,7 +142,7 @@ final class Literals {
     long number = Long.parseLong(sign + integer.group(3), radix);
     // After a sign, Go mistakes the hexadecimal digit e for an exponent.
     return Optional.of(
-        !sign.isEmpty() && plain.contains("e") ? new Real((double) number) : new Whole(number));
+        !sign.isEmpty() && plain.contains("e") ? new Real((double) number) : new GoInt(number));
   }
 
   private static double real(String plain) {

@@ -123,10 +123,10 @@ final class Numbers {
   private static String withPoint(String number, int significant) {
     int mark = number.indexOf(number.startsWith("0x") ? 'p' : 'e');
     String head = mark < 0 ? number : number.substring(0, mark);
-    int has = Math.max(1, head.replace(".", "").replaceFirst("^0+", "").length());
+    int digitCount = Math.max(1, head.replace(".", "").replaceFirst("^0+", "").length());
     return head
         + (head.contains(".") ? "" : ".")
-        + "0".repeat(Math.max(0, significant - has))
+        + "0".repeat(Math.max(0, significant - digitCount))
         + number.substring(head.length());
   }
 

@@ -19,10 +19,10 @@ final class Parser {
   private final Tokens tokens;
   private final TemplateScope scope;
   private final Work work;
-  private final Map<String, List<TemplatePart>> defined;
+  private final Map<String, List<TemplatePart>> templates;
   private final Variables variables = new Variables(Value.NIL);
   private final PipelineParser pipelines;
-  private int loops;
+  private int loopDepth;
 
   /**
    * @param ending the keyword that ended the list; empty at the end of the input
@@ -30,23 +30,23 @@ final class Parser {
   private record Parts(List<TemplatePart> list, String ending) {}
 
   private Parser(
-      Tokens tokens, TemplateScope scope, Work work, Map<String, List<TemplatePart>> defined) {
+      Tokens tokens, TemplateScope scope, Work work, Map<String, List<TemplatePart>> templates) {
     this.tokens = tokens;
     this.scope = scope;
     this.work = work;
-    this.defined = defined;
+    this.templates = templates;
     this.pipelines = new PipelineParser(tokens, variables, scope.functions().keySet(), work);
   }
 
   /** Returns the defined templates by name. The input itself is {@link Template#NAME}. */
   static Map<String, List<TemplatePart>> read(String input, TemplateScope scope, Work work) {
     Parser parser = new Parser(new Tokens(input, work), scope, work, new HashMap<>());
-    Parts whole = parser.parts(true);
-    if (!whole.ending().isEmpty()) {
-      throw parser.tokens.fault("unexpected {{" + whole.ending() + "}}");
+    Parts root = parser.parts(true);
+    if (!root.ending().isEmpty()) {
+      throw parser.tokens.fault("unexpected {{" + root.ending() + "}}");
     }
-    parser.define(Template.NAME, whole.list());
-    return parser.defined;
+    parser.define(Template.NAME, root.list());
+    return parser.templates;
   }
 
   private Parts parts(boolean outermost) {
@@ -57,15 +57,15 @@ final class Parser {
         continue;
       }
       tokens.expect(Kind.OPEN, "input");
-      if (tokens.takes("end")) {
+      if (tokens.accept("end")) {
         tokens.expect(Kind.CLOSE, "end");
         return new Parts(parts, "end");
-      } else if (tokens.takes("else")) {
+      } else if (tokens.accept("else")) {
         if (!Set.of("if", "with").contains(tokens.peekWord().text())) {
           tokens.expect(Kind.CLOSE, "else");
         }
         return new Parts(parts, "else");
-      } else if (outermost && tokens.takes("define")) {
+      } else if (outermost && tokens.accept("define")) {
         String name = name("define clause");
         tokens.expect(Kind.CLOSE, "define clause");
         definition(name, "define clause");
@@ -89,31 +89,31 @@ final class Parser {
     };
   }
 
-  private TemplatePart jump(String word) {
-    tokens.expect(Kind.CLOSE, "{{" + word + "}}");
-    if (loops == 0) {
-      throw tokens.fault("{{" + word + "}} outside {{range}}");
+  private TemplatePart jump(String keyword) {
+    tokens.expect(Kind.CLOSE, "{{" + keyword + "}}");
+    if (loopDepth == 0) {
+      throw tokens.fault("{{" + keyword + "}} outside {{range}}");
     }
-    return word.equals("break") ? Jump.BREAK : Jump.CONTINUE;
+    return keyword.equals("break") ? Jump.BREAK : Jump.CONTINUE;
   }
 
-  private TemplatePart branch(String word) {
+  private TemplatePart branch(String keyword) {
     work.descend(Work.BLOCK);
-    int entered = variables.enter();
-    int loop = word.equals("range") ? 1 : 0;
-    Pipeline condition = pipelines.read(word, Kind.CLOSE);
-    loops += loop;
+    int scopeMark = variables.enter();
+    int loop = keyword.equals("range") ? 1 : 0;
+    Pipeline condition = pipelines.read(keyword, Kind.CLOSE);
+    loopDepth += loop;
     Parts then = parts(false);
-    loops -= loop;
-    List<TemplatePart> otherwise = then.ending().equals("else") ? otherwise(word) : List.of();
-    variables.leave(entered);
+    loopDepth -= loop;
+    List<TemplatePart> otherwise = then.ending().equals("else") ? elseBranch(keyword) : List.of();
+    variables.leave(scopeMark);
     work.ascend(Work.BLOCK);
-    return new Branch(word, condition, then.list(), otherwise);
+    return new Branch(keyword, condition, then.list(), otherwise);
   }
 
-  private List<TemplatePart> otherwise(String word) {
-    if (tokens.takes(word)) {
-      return List.of(branch(word)); // "else if" shares the outer {{end}}
+  private List<TemplatePart> elseBranch(String keyword) {
+    if (tokens.accept(keyword)) {
+      return List.of(branch(keyword)); // "else if" shares the outer {{end}}
     }
     Parts rest = parts(false);
     if (rest.ending().equals("else")) {
@@ -122,16 +122,16 @@ final class Parser {
     return rest.list();
   }
 
-  private TemplatePart include(String word) {
-    String context = word + " clause";
+  private TemplatePart include(String keyword) {
+    String context = keyword + " clause";
     int at = tokens.peekWord().at();
     String name = name(context);
-    if (word.equals("template") && tokens.peekWord().kind() == Kind.CLOSE) {
+    if (keyword.equals("template") && tokens.peekWord().kind() == Kind.CLOSE) {
       tokens.take();
       return new Include(name, Optional.empty(), at);
     }
     Pipeline data = pipelines.read(context, Kind.CLOSE);
-    if (word.equals("block")) {
+    if (keyword.equals("block")) {
       definition(name, context);
     }
     return new Include(name, Optional.of(data), at);
@@ -143,7 +143,7 @@ final class Parser {
 
   private void definition(String name, String context) {
     work.descend(Work.BLOCK);
-    Parts body = new Parser(tokens, scope, work, defined).parts(false);
+    Parts body = new Parser(tokens, scope, work, templates).parts(false);
     work.ascend(Work.BLOCK);
     if (body.ending().equals("else")) {
       throw tokens.fault("unexpected {{else}} in " + context);
@@ -153,8 +153,8 @@ final class Parser {
 
   /** As in Go, a non-blank definition wins over a blank one. */
   private void define(String name, List<TemplatePart> body) {
-    if (isBlank(defined.getOrDefault(name, List.of()))) {
-      defined.put(name, body);
+    if (isBlank(templates.getOrDefault(name, List.of()))) {
+      templates.put(name, body);
     } else if (!isBlank(body)) {
       throw tokens.fault("template: multiple definition of template " + Escapes.quoted(name));
     }

@@ -10,7 +10,7 @@ import dev.waggle.model.template.TemplatePart.Pipeline;
 import dev.waggle.model.template.TemplatePart.Targets;
 import dev.waggle.model.template.TemplatePart.Variable;
 import dev.waggle.model.template.Token.Kind;
-import dev.waggle.model.template.Value.Flag;
+import dev.waggle.model.template.Value.GoBool;
 import dev.waggle.model.template.Value.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +112,7 @@ record PipelineParser(Tokens tokens, Variables variables, Set<String> functions,
       case VARIABLE -> variable(token);
       case NAME -> function(token);
       case NIL -> constant(token, Value.NIL);
-      case BOOL -> constant(token, new Flag(token.text().equals("true")));
+      case BOOL -> constant(token, new GoBool(token.text().equals("true")));
       case STRING -> constant(token, new Text(tokens.literal(token, Literals::string)));
       case CHARACTER -> constant(token, tokens.literal(token, Literals::character));
       case NUMBER ->

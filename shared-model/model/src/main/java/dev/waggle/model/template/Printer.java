@@ -3,14 +3,14 @@ package dev.waggle.model.template;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.waggle.model.template.Value.Complex;
-import dev.waggle.model.template.Value.Flag;
+import dev.waggle.model.template.Value.GoBool;
+import dev.waggle.model.template.Value.GoInt;
 import dev.waggle.model.template.Value.Labels;
 import dev.waggle.model.template.Value.Nil;
 import dev.waggle.model.template.Value.Pointer;
 import dev.waggle.model.template.Value.Real;
 import dev.waggle.model.template.Value.Struct;
 import dev.waggle.model.template.Value.Text;
-import dev.waggle.model.template.Value.Whole;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +27,9 @@ record Printer(StringBuilder out, Work work) {
   static String print(List<Value> args, Work work) {
     Printer printer = new Printer(new StringBuilder(), work);
     for (int i = 0; i < args.size(); i++) {
-      boolean apart = i > 0 && !(args.get(i) instanceof Text) && !(args.get(i - 1) instanceof Text);
-      printer.put(apart ? " " : "");
+      boolean spaced =
+          i > 0 && !(args.get(i) instanceof Text) && !(args.get(i - 1) instanceof Text);
+      printer.put(spaced ? " " : "");
       printer.value(args.get(i), Verb.PLAIN);
     }
     return printer.out.toString();
@@ -45,7 +46,7 @@ record Printer(StringBuilder out, Work work) {
   }
 
   void value(Value value, Verb verb) {
-    work.bytes((long) verb.width() + Math.max(0, verb.precision()));
+    work.charge((long) verb.width() + Math.max(0, verb.precision()));
     if (value instanceof Nil && verb.isAmong("vT")) {
       put(verb.padded(value.goType()));
     } else if (verb.letter() == 'T') {
@@ -54,14 +55,14 @@ record Printer(StringBuilder out, Work work) {
       put(verb.padded("0x0")); // Go's address differs from run to run
     } else if (value instanceof Text text && verb.isAmong("vsqxX")) {
       put(verb.padded(string(text.bytes(), verb.isGoSyntax() ? verb.as('q', "") : verb)));
-    } else if (value instanceof Flag flag && verb.isAmong("vt")) {
+    } else if (value instanceof GoBool flag && verb.isAmong("vt")) {
       put(verb.padded(Boolean.toString(flag.flag())));
-    } else if (value instanceof Whole whole && verb.isAmong("vdboOxXcqU")) {
+    } else if (value instanceof GoInt whole && verb.isAmong("vdboOxXcqU")) {
       put(
           Numbers.integer(
               whole.number(), whole.isByte() && verb.isGoSyntax() ? verb.as('x', "#") : verb));
     } else if (value instanceof Real real && verb.isAmong(FLOAT_VERBS)) {
-      work.bytes(FLOAT_COST);
+      work.charge(FLOAT_COST);
       put(Numbers.real(real.number(), verb));
     } else if (value instanceof Complex complex && verb.isAmong(FLOAT_VERBS)) {
       put("(");
@@ -76,21 +77,21 @@ record Printer(StringBuilder out, Work work) {
       struct(struct, verb);
     } else {
       put("%!" + Utf8.bytes(verb.letter()) + "(");
-      typed(value, verb.as(usualLetter(value), ""));
+      putTyped(value, verb.as(defaultLetter(value), ""));
       put(")");
     }
   }
 
   /** The verb that {@code %v} means for this value, under which flags have their usual effect. */
-  private static char usualLetter(Value value) {
+  private static char defaultLetter(Value value) {
     if (value instanceof Real || value instanceof Complex) {
       return 'g';
     }
-    return value instanceof Whole ? 'd' : value instanceof Flag ? 't' : 's';
+    return value instanceof GoInt ? 'd' : value instanceof GoBool ? 't' : 's';
   }
 
   /** Prints type and value, such as {@code int=1}. */
-  void typed(Value value, Verb verb) {
+  void putTyped(Value value, Verb verb) {
     put(value.goType());
     if (!(value instanceof Nil)) {
       put("=");
@@ -102,7 +103,7 @@ record Printer(StringBuilder out, Work work) {
     if (verb.isAmong("vs")) {
       return verb.truncated(whole);
     }
-    work.bytes((long) Functions.ESCAPED_BYTES * whole.length());
+    work.charge((long) Functions.ESCAPED_BYTES * whole.length());
     if (verb.letter() == 'q') {
       String bytes = verb.truncated(whole);
       return verb.has('#') && Escapes.fitsBackquotes(bytes)

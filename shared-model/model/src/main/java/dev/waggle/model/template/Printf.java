@@ -1,13 +1,13 @@
 package dev.waggle.model.template;
 
-import dev.waggle.model.template.Value.Whole;
+import dev.waggle.model.template.Value.GoInt;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Implements {@code printf}. As in Go, a bad format leaves a marker in the result. */
 final class Printf {
-  private static final int LARGEST = 1_000_000;
+  private static final int MAX_WIDTH = 1_000_000;
   private static final Pattern INDEX = Pattern.compile("\\d{1,7}");
 
   private final String format;
@@ -16,7 +16,7 @@ final class Printf {
   private final StringBuilder out = new StringBuilder();
   private final Printer printer;
   private int at;
-  private int next;
+  private int nextArg;
   private boolean indexed;
   private boolean badIndex;
 
@@ -28,10 +28,10 @@ final class Printf {
   }
 
   static String of(String format, List<Value> args, Work work) {
-    return new Printf(format, args, work).all();
+    return new Printf(format, args, work).run();
   }
 
-  private String all() {
+  private String run() {
     for (int percent = format.indexOf('%'); percent >= 0; percent = format.indexOf('%', at)) {
       work.step(0);
       printer.put(format.substring(at, percent));
@@ -39,10 +39,10 @@ final class Printf {
       verb().ifPresentOrElse(this::print, () -> printer.put("%!(NOVERB)"));
     }
     printer.put(format.substring(at));
-    if (!indexed && next < args.size()) {
-      for (int i = next; i < args.size(); i++) {
-        printer.put(i == next ? "%!(EXTRA " : ", ");
-        printer.typed(args.get(i), Verb.PLAIN);
+    if (!indexed && nextArg < args.size()) {
+      for (int i = nextArg; i < args.size(); i++) {
+        printer.put(i == nextArg ? "%!(EXTRA " : ", ");
+        printer.putTyped(args.get(i), Verb.PLAIN);
       }
       printer.put(")");
     }
@@ -52,10 +52,10 @@ final class Printf {
   private void print(Verb verb) {
     if (verb.letter() == '%') {
       printer.put("%");
-    } else if (badIndex || next >= args.size()) {
+    } else if (badIndex || nextArg >= args.size()) {
       printer.put("%!" + Utf8.bytes(verb.letter()) + (badIndex ? "(BADINDEX)" : "(MISSING)"));
     } else {
-      printer.value(args.get(next++), verb);
+      printer.value(args.get(nextArg++), verb);
     }
   }
 
@@ -63,14 +63,14 @@ final class Printf {
   private Optional<Verb> verb() {
     badIndex = false;
     String flags = "";
-    while (takes("#0+- ")) {
+    while (accept("#0+- ")) {
       char flag = format.charAt(at - 1);
       flags = flags.indexOf(flag) < 0 ? flags + flag : flags;
     }
     boolean openIndex = index();
     int width;
-    if (takes("*")) {
-      width = star(-LARGEST, "%!(BADWIDTH)").orElse(0);
+    if (accept("*")) {
+      width = star(-MAX_WIDTH, "%!(BADWIDTH)").orElse(0);
       openIndex = false;
     } else {
       int begin = at;
@@ -78,10 +78,10 @@ final class Printf {
       badIndex |= openIndex && at > begin;
     }
     int precision = -1;
-    if (at + 1 < format.length() && takes(".")) {
+    if (at + 1 < format.length() && accept(".")) {
       badIndex |= openIndex;
       openIndex = index() && !format.startsWith("*", at);
-      precision = takes("*") ? star(0, "%!(BADPREC)").orElse(-1) : number();
+      precision = accept("*") ? star(0, "%!(BADPREC)").orElse(-1) : number();
     }
     if (!openIndex) {
       index();
@@ -101,17 +101,17 @@ final class Printf {
 
   /** Reads {@code [n]}, which chooses the next argument; false if there is none. */
   private boolean index() {
-    if (!takes("[")) {
+    if (!accept("[")) {
       return false;
     }
     indexed = true;
     int close = at + 1 < format.length() ? format.indexOf(']', at) : -1;
-    work.bytes(close < 0 ? format.length() - at : 0);
+    work.charge(close < 0 ? format.length() - at : 0);
     String digits = close < 0 ? "" : format.substring(at, close);
     at = Math.max(at, close + 1);
     int number = INDEX.matcher(digits).matches() ? Integer.parseInt(digits) : -1;
     if (number >= 1 && number <= args.size()) {
-      next = number - 1;
+      nextArg = number - 1;
     } else {
       badIndex = true;
     }
@@ -119,10 +119,10 @@ final class Printf {
   }
 
   private Optional<Integer> star(int min, String mark) {
-    if (next < args.size()
-        && args.get(next++) instanceof Whole whole
+    if (nextArg < args.size()
+        && args.get(nextArg++) instanceof GoInt whole
         && whole.number() >= min
-        && whole.number() <= LARGEST) {
+        && whole.number() <= MAX_WIDTH) {
       return Optional.of((int) whole.number());
     }
     printer.put(mark);
@@ -132,8 +132,8 @@ final class Printf {
   /** Reads a width or precision. A number that is too large ends the format. */
   private int number() {
     int number = 0;
-    while (takes("0123456789")) {
-      if (number > LARGEST) {
+    while (accept("0123456789")) {
+      if (number > MAX_WIDTH) {
         at = format.length();
         return 0;
       }
@@ -142,9 +142,9 @@ final class Printf {
     return number;
   }
 
-  private boolean takes(String anyOf) {
-    boolean comes = at < format.length() && anyOf.indexOf(format.charAt(at)) >= 0;
-    at += comes ? 1 : 0;
-    return comes;
+  private boolean accept(String anyOf) {
+    boolean matches = at < format.length() && anyOf.indexOf(format.charAt(at)) >= 0;
+    at += matches ? 1 : 0;
+    return matches;
   }
 }

@@ -25,8 +25,8 @@ public final class SpecTemplates {
     this.scope = scope;
   }
 
-  public static boolean areIn(ContainerSpec container) {
-    return texts(container).anyMatch(Template::isNeeded);
+  public static boolean hasAny(ContainerSpec container) {
+    return texts(container).anyMatch(Template::hasAction);
   }
 
   /** The texts that may hold a template. */
@@ -42,21 +42,21 @@ public final class SpecTemplates {
    * @throws TemplateException with Docker's message for the first template that fails
    */
   public static ContainerSpec expanded(ContainerSpec container, TemplateScope scope) {
-    return new SpecTemplates(scope).all(container);
+    return new SpecTemplates(scope).expandAll(container);
   }
 
   /** Counts the steps that the spec's templates take, up to the first failure. */
   public static long steps(ContainerSpec container, TemplateScope scope) {
     SpecTemplates templates = new SpecTemplates(scope);
     try {
-      templates.all(container);
+      templates.expandAll(container);
     } catch (TemplateException e) {
       // Validation reports it.
     }
     return Work.MAX_STEPS - templates.work.stepsLeft();
   }
 
-  private ContainerSpec all(ContainerSpec container) {
+  private ContainerSpec expandAll(ContainerSpec container) {
     ContainerSpec result = container;
     if (container.env().isPresent()) {
       result = result.withEnv(container.env().get().stream().map(this::variable).toList());
@@ -107,7 +107,7 @@ public final class SpecTemplates {
         driver.extra());
   }
 
-  private Map<String, String> map(Map<String, String> map, String failed) {
+  private Map<String, String> map(Map<String, String> map, String context) {
     Map<String, String> expanded = new TreeMap<>();
     map.forEach(
         (key, value) ->
@@ -115,15 +115,15 @@ public final class SpecTemplates {
                 key,
                 text(
                     value,
-                    failed + "expanding map entry " + quoted(key) + "=" + quoted(value) + ": ")));
+                    context + "expanding map entry " + quoted(key) + "=" + quoted(value) + ": ")));
     return expanded;
   }
 
-  private String text(String text, String failed) {
+  private String text(String text, String context) {
     try {
       return Template.expand(text, scope, work);
     } catch (TemplateException e) {
-      throw e.withPrefix(failed);
+      throw e.withPrefix(context);
     }
   }
 }

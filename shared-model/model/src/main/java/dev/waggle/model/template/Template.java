@@ -11,7 +11,7 @@ public final class Template {
 
   private Template() {}
 
-  public static boolean isNeeded(String text) {
+  public static boolean hasAction(String text) {
     return text.contains("{{");
   }
 
@@ -27,11 +27,11 @@ public final class Template {
   }
 
   static String expand(String text, TemplateScope scope, Work work) {
-    return isNeeded(text) ? Utf8.text(expandBytes(Utf8.bytes(text), scope, work)) : text;
+    return hasAction(text) ? Utf8.text(expandBytes(Utf8.bytes(text), scope, work)) : text;
   }
 
   static String expandBytes(String input, TemplateScope scope, Work work) {
     return new Evaluation(Parser.read(input, scope, work), work)
-        .of(new Frame(input, NAME, scope, work, scope.root()));
+        .run(new Frame(input, NAME, scope, work, scope.root()));
   }
 }

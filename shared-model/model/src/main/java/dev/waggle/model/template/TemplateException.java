@@ -28,8 +28,8 @@ public final class TemplateException extends RuntimeException {
   }
 
   /** Returns a copy whose message has a prefix that names the failing field. */
-  TemplateException withPrefix(String words) {
-    return new TemplateException(words + text(), limit);
+  TemplateException withPrefix(String prefix) {
+    return new TemplateException(prefix + text(), limit);
   }
 
   public String text() {

@@ -26,7 +26,7 @@ record Token(Kind kind, String text, int at) {
     END
   }
 
-  private static final int SHOWN = 10;
+  private static final int MAX_SHOWN = 10;
 
   /** Formats the token as Go's parser does in errors. */
   String shown() {
@@ -36,8 +36,8 @@ record Token(Kind kind, String text, int at) {
     if (kind == Kind.KEYWORD || kind == Kind.DOT || kind == Kind.NIL) {
       return "<" + text + ">";
     }
-    return text.length() > SHOWN
-        ? Escapes.quoted(Utf8.firstRunes(text, SHOWN)) + "..."
+    return text.length() > MAX_SHOWN
+        ? Escapes.quoted(Utf8.firstRunes(text, MAX_SHOWN)) + "..."
         : Escapes.quoted(text);
   }
 }

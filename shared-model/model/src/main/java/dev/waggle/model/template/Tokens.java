@@ -11,7 +11,7 @@ final class Tokens {
   private int next;
 
   /** The start offset of the current action; negative between actions. */
-  private int action = -1;
+  private int actionStart = -1;
 
   Tokens(String input, Work work) {
     this.input = input;
@@ -40,7 +40,7 @@ final class Tokens {
     Token token = peekWord();
     next++;
     if (token.kind() == Kind.OPEN || token.kind() == Kind.CLOSE) {
-      action = token.kind() == Kind.OPEN ? token.at() : -1;
+      actionStart = token.kind() == Kind.OPEN ? token.at() : -1;
     }
     return token;
   }
@@ -52,12 +52,12 @@ final class Tokens {
     return take();
   }
 
-  boolean takes(String keyword) {
-    boolean comes = peekWord().kind() == Kind.KEYWORD && peek().text().equals(keyword);
-    if (comes) {
+  boolean accept(String keyword) {
+    boolean matches = peekWord().kind() == Kind.KEYWORD && peek().text().equals(keyword);
+    if (matches) {
       take();
     }
-    return comes;
+    return matches;
   }
 
   TemplateException unexpected(String context) {
@@ -66,22 +66,23 @@ final class Tokens {
     if (token.kind() != Kind.FAULT) {
       return TemplateException.invalid(line + ": unexpected " + token.shown() + " in " + context);
     }
-    String what = token.text();
-    int began = action < 0 ? line : Position.line(input, action);
-    if (began != line) {
-      what +=
-          (what.endsWith(" action") ? "" : " in action")
+    String message = token.text();
+    int startLine = actionStart < 0 ? line : Position.line(input, actionStart);
+    if (startLine != line) {
+      message +=
+          (message.endsWith(" action") ? "" : " in action")
               + " started at "
               + Template.NAME
               + ":"
-              + began;
+              + startLine;
     }
-    return TemplateException.invalid(line + ": " + what);
+    return TemplateException.invalid(line + ": " + message);
   }
 
   /** Returns an error at the last consumed token. */
-  TemplateException fault(String what) {
-    return TemplateException.invalid(Position.line(input, tokens.get(next - 1).at()) + ": " + what);
+  TemplateException fault(String message) {
+    return TemplateException.invalid(
+        Position.line(input, tokens.get(next - 1).at()) + ": " + message);
   }
 
   /** Parses a literal that was just consumed. */

@@ -20,7 +20,7 @@ sealed interface Value {
   }
 
   /** The value that an action prints. */
-  default Value shown() {
+  default Value printable() {
     return this instanceof Nil ? new Text("<no value>") : target();
   }
 
@@ -53,8 +53,8 @@ sealed interface Value {
   }
 
   /** An integer; {@code index} of a string gives a byte. */
-  record Whole(long number, boolean isByte) implements Value {
-    Whole(long number) {
+  record GoInt(long number, boolean isByte) implements Value {
+    GoInt(long number) {
       this(number, false);
     }
 
@@ -93,7 +93,7 @@ sealed interface Value {
     }
   }
 
-  record Flag(boolean flag) implements Value {
+  record GoBool(boolean flag) implements Value {
     @Override
     public String goType() {
       return "bool";
@@ -109,7 +109,7 @@ sealed interface Value {
   record Labels(Map<String, String> labels) implements Value {
     Optional<Text> get(String key, Work work) {
       Optional<String> label = Optional.ofNullable(labels.get(Utf8.text(key)));
-      work.bytes(label.orElse("").length());
+      work.charge(label.orElse("").length());
       return label.map(Text::of);
     }
 

@@ -42,8 +42,8 @@ final class Variables {
     return names.size();
   }
 
-  void leave(int entered) {
-    while (names.size() > entered) {
+  void leave(int scopeMark) {
+    while (names.size() > scopeMark) {
       valuesOf(names.removeLast()).pop();
     }
   }

@@ -18,27 +18,27 @@ final class Work {
   /** The limit on a result, which is more than any container can be given. */
   private static final int MAX_BYTES = 4 << 20;
 
-  private long left;
+  private long bytesLeft;
   private int depth;
 
   Work(int steps) {
-    left = (long) steps * BYTES_PER_STEP;
+    bytesLeft = (long) steps * BYTES_PER_STEP;
   }
 
   /** Charges one step that processes {@code bytes} bytes. */
   void step(long bytes) {
-    bytes(BYTES_PER_STEP + bytes);
+    charge(BYTES_PER_STEP + bytes);
   }
 
-  void bytes(long bytes) {
-    left -= bytes;
-    if (left < 0) {
+  void charge(long bytes) {
+    bytesLeft -= bytes;
+    if (bytesLeft < 0) {
       throw TemplateException.limit("it takes too much work: use fewer loops or shorter values");
     }
   }
 
   long stepsLeft() {
-    return Math.max(0, left) / BYTES_PER_STEP;
+    return Math.max(0, bytesLeft) / BYTES_PER_STEP;
   }
 
   void descend(int levels) {
@@ -53,7 +53,7 @@ final class Work {
   }
 
   void append(StringBuilder out, String bytes) {
-    bytes(bytes.length());
+    charge(bytes.length());
     if (out.length() + bytes.length() > MAX_BYTES) {
       throw TemplateException.limit("the result is longer than " + MAX_BYTES + " bytes");
     }

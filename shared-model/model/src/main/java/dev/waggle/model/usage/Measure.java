@@ -37,7 +37,7 @@ public enum Measure {
   }
 
   /** The base of percentages: the task's reservation, else its limit, else 0. */
-  public long share(TaskSpec task) {
+  public long base(TaskSpec task) {
     return reservation(task) > 0 ? reservation(task) : limit(task);
   }
 

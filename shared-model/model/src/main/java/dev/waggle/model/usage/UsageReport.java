@@ -28,7 +28,7 @@ public record UsageReport(Use machine, Use size, Optional<DiskUse> disk, Map<Tas
     this(machine, Use.UNKNOWN, disk, tasks);
   }
 
-  public UsageReport withSize(Use whole) {
-    return new UsageReport(machine, whole, disk, tasks);
+  public UsageReport withSize(Use capacity) {
+    return new UsageReport(machine, capacity, disk, tasks);
   }
 }

@@ -81,7 +81,7 @@ final class ContainerNormalizer {
    * Docker drops all flags but {@code NonRecursive}.
    */
   private static Optional<BindOptions> bind(BindOptions sent) {
-    BindOptions kept =
+    BindOptions result =
         new BindOptions(
             Sparse.text(sent.propagation()).map(word -> word.toLowerCase(Locale.ROOT)),
             Sparse.flag(sent.nonRecursive()),
@@ -89,19 +89,19 @@ final class ContainerNormalizer {
             Sparse.flag(sent.readOnlyNonRecursive()),
             Sparse.flag(sent.readOnlyForceRecursive()),
             sent.extra());
-    if (kept.propagation().isPresent()) {
-      return Optional.of(kept);
+    if (result.propagation().isPresent()) {
+      return Optional.of(result);
     }
     boolean hasFlag =
         Stream.of(
-                kept.nonRecursive(),
-                kept.createMountpoint(),
-                kept.readOnlyNonRecursive(),
-                kept.readOnlyForceRecursive())
+                result.nonRecursive(),
+                result.createMountpoint(),
+                result.readOnlyNonRecursive(),
+                result.readOnlyForceRecursive())
             .anyMatch(Optional::isPresent);
     return hasFlag
-        ? Optional.of(kept.withPropagation(PROPAGATION))
-        : Optional.of(kept).filter(options -> !options.extra().isEmpty());
+        ? Optional.of(result.withPropagation(PROPAGATION))
+        : Optional.of(result).filter(options -> !options.extra().isEmpty());
   }
 
   private static VolumeOptions volume(VolumeOptions sent) {

@@ -70,10 +70,10 @@ final class ContainerRules {
     Map<String, String> targets = new HashMap<>();
     for (SecretReference r : references) {
       String name = r.secretName().orElse("");
-      boolean whole = !r.secretId().orElse("").isEmpty() && !name.isEmpty();
+      boolean complete = !r.secretId().orElse("").isEmpty() && !name.isEmpty();
       Optional<Violation> fault =
           first(
-              () -> when(!whole, () -> invalid("malformed secret reference")),
+              () -> when(!complete, () -> invalid("malformed secret reference")),
               () ->
                   when(
                       r.file().isEmpty(),
@@ -90,10 +90,10 @@ final class ContainerRules {
     Map<String, String> targets = new HashMap<>();
     for (ConfigReference r : references) {
       String name = r.configName().orElse("");
-      boolean whole = !r.configId().orElse("").isEmpty() && !name.isEmpty();
+      boolean complete = !r.configId().orElse("").isEmpty() && !name.isEmpty();
       Optional<Violation> fault =
           first(
-              () -> when(!whole, () -> invalid("malformed config reference")),
+              () -> when(!complete, () -> invalid("malformed config reference")),
               () -> r.file().flatMap(file -> target("config", name, file, targets)));
       if (fault.isPresent()) {
         return fault;
@@ -130,12 +130,12 @@ final class ContainerRules {
             .flatMap(Privileges::credentialSpec)
             .flatMap(CredentialSpec::config)
             .filter(id -> !id.isEmpty());
-    boolean given =
+    boolean referenced =
         container.configsOrEmpty().stream()
             .filter(r -> r.runtime().isPresent())
             .anyMatch(r -> r.configId().equals(wanted));
     return wanted
-        .filter(id -> !given)
+        .filter(id -> !referenced)
         .map(
             id ->
                 invalid(

@@ -11,8 +11,8 @@ import java.util.Optional;
 /** Validates {@code CAConfig.ExternalCAs}. */
 final class ExternalCaRules {
   private static final int MAX_CAS = 10;
-  private static final int LONGEST = 16_000;
-  private static final int LAST_PORT = 65_535;
+  private static final int MAX_LENGTH = 16_000;
+  private static final int MAX_PORT = 65_535;
 
   private ExternalCaRules() {}
 
@@ -27,9 +27,11 @@ final class ExternalCaRules {
     if (!protocol.equalsIgnoreCase("cfssl")) {
       return Optional.of("invalid protocol: " + GoText.quoted(protocol));
     }
-    if (ca.toString().length() > LONGEST) {
+    if (ca.toString().length() > MAX_LENGTH) {
       return Optional.of(
-          "URL, options and certificate of an external CA have at most " + LONGEST + " characters");
+          "URL, options and certificate of an external CA have at most "
+              + MAX_LENGTH
+              + " characters");
     }
     if (ca.caCert().orElse("").contains("PRIVATE KEY")) {
       return Optional.of(
@@ -48,7 +50,7 @@ final class ExternalCaRules {
       return text.matches("(?i)https?://.*")
           && url.getHost() != null
           && url.getUserInfo() == null
-          && url.getPort() <= LAST_PORT;
+          && url.getPort() <= MAX_PORT;
     } catch (URISyntaxException e) {
       return false;
     }

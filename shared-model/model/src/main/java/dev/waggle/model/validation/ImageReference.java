@@ -15,7 +15,7 @@ public final class ImageReference {
   private static final String TAG = "(?::[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,127})?";
   private static final String DIGEST =
       "(?:@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?";
-  private static final Pattern WHOLE =
+  private static final Pattern REFERENCE =
       Pattern.compile("(?:" + DOMAIN + "/)?" + PATH + TAG + DIGEST);
   private static final Pattern BARE_ID = Pattern.compile("[a-f0-9]{64}");
   private static final Pattern ID = Pattern.compile("(?:sha256:)?([a-f0-9]{12})[a-f0-9]{0,52}");
@@ -28,7 +28,7 @@ public final class ImageReference {
   public static boolean isWellFormed(String text) {
     return text.length() <= MAX_LENGTH
         && !BARE_ID.matcher(text).matches()
-        && WHOLE.matcher(text).matches()
+        && REFERENCE.matcher(text).matches()
         && isLowerCasePath(text);
   }
 
@@ -36,7 +36,7 @@ public final class ImageReference {
     int slash = text.indexOf('/');
     return slash < 0
         || isDomain(text.substring(0, slash))
-        || WHOLE.matcher(HUB + "/" + text).matches();
+        || REFERENCE.matcher(HUB + "/" + text).matches();
   }
 
   private static boolean isDomain(String first) {

@@ -77,26 +77,27 @@ final class ServiceConversion {
   }
 
   private static Optional<Violation> credentials(CredentialSpec spec) {
-    List<String> given = new ArrayList<>();
-    spec.config().filter(t -> !t.isEmpty()).ifPresent(t -> given.add("\"config\""));
-    spec.file().filter(t -> !t.isEmpty()).ifPresent(t -> given.add("\"file\""));
-    spec.registry().filter(t -> !t.isEmpty()).ifPresent(t -> given.add("\"registry\""));
+    List<String> sources = new ArrayList<>();
+    spec.config().filter(t -> !t.isEmpty()).ifPresent(t -> sources.add("\"config\""));
+    spec.file().filter(t -> !t.isEmpty()).ifPresent(t -> sources.add("\"file\""));
+    spec.registry().filter(t -> !t.isEmpty()).ifPresent(t -> sources.add("\"registry\""));
     String prefix = "invalid CredentialSpec: ";
-    if (given.isEmpty()) {
+    if (sources.isEmpty()) {
       return Optional.of(
           bad(
               prefix
                   + "must either provide \"file\", \"registry\", or \"config\" for credential"
                   + " spec"));
     }
-    return when(given.size() > 1, () -> bad(prefix + "cannot specify both " + both(given)));
+    return when(
+        sources.size() > 1, () -> bad(prefix + "cannot specify both " + listSources(sources)));
   }
 
-  private static String both(List<String> given) {
+  private static String listSources(List<String> sources) {
     String names =
-        given.size() == 2
-            ? given.get(0) + " and " + given.get(1)
-            : given.get(0) + ", " + given.get(1) + ", and " + given.get(2);
+        sources.size() == 2
+            ? sources.get(0) + " and " + sources.get(1)
+            : sources.get(0) + ", " + sources.get(1) + ", and " + sources.get(2);
     return names + " credential specs";
   }
 

@@ -34,10 +34,10 @@ public final class SpecNormalizer {
 
   private SpecNormalizer() {}
 
-  /** Normalizes a service. Calls {@code madeUpName} only if the spec has no name. */
-  public static ServiceSpec service(ServiceSpec sent, Supplier<String> madeUpName) {
+  /** Normalizes a service. Calls {@code generatedName} only if the spec has no name. */
+  public static ServiceSpec service(ServiceSpec sent, Supplier<String> generatedName) {
     return new ServiceSpec(
-        Optional.of(Sparse.text(sent.name()).orElseGet(madeUpName)),
+        Optional.of(Sparse.text(sent.name()).orElseGet(generatedName)),
         Optional.of(sent.labelsOrEmpty()),
         Optional.of(task(sent.taskTemplateOrEmpty())),
         Optional.of(mode(sent.modeOrDefault())),

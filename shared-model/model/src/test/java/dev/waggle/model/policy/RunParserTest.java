@@ -35,8 +35,9 @@ class RunParserTest {
         "\"--shm-size 1610612736 --privileged=false --security-opt no-new-privileges=true\""
       })
   void spellings_are_the_same_options(String text) {
-    assertThat(parse(text)).isEqualTo(RunOptions.harmless(3L << 29, List.of("no-new-privileges")));
-    assertThat(parse(text).needConsent()).isFalse();
+    assertThat(parse(text))
+        .isEqualTo(RunOptions.unprivileged(3L << 29, List.of("no-new-privileges")));
+    assertThat(parse(text).needOptIn()).isFalse();
   }
 
   @ParameterizedTest
@@ -58,7 +59,7 @@ class RunParserTest {
         "--security-opt label=disable"
       })
   void all_others_need_consent(String text) {
-    assertThat(parse(text).needConsent()).isTrue();
+    assertThat(parse(text).needOptIn()).isTrue();
   }
 
   @Test

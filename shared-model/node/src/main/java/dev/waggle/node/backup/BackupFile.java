@@ -12,8 +12,8 @@ import javax.crypto.Cipher;
  * both. The checksum needs no secret, and distinguishes a damaged file from a wrong passphrase.
  */
 public final class BackupFile {
-  private static final int SUM = 32;
-  private static final int SEALED = ChunkCipher.CHUNK + ChunkCipher.TAG;
+  private static final int SUM_BYTES = 32;
+  private static final int SEALED_BYTES = ChunkCipher.CHUNK + ChunkCipher.TAG;
 
   private final BackupHeader header;
   private final ByteBuffer chunks;
@@ -33,24 +33,24 @@ public final class BackupFile {
       throw new BadBackup(
           "the file is not a backup of Waggle: name one that \"waggle backup\" wrote");
     }
-    int summed = file.limit() - SUM;
-    if (summed < BackupHeader.BYTES + ChunkCipher.TAG || !hasSum(file, summed)) {
+    int sumOffset = file.limit() - SUM_BYTES;
+    if (sumOffset < BackupHeader.BYTES + ChunkCipher.TAG || !hasSum(file, sumOffset)) {
       throw new BadBackup(
           "the backup is damaged or truncated: its checksum is wrong. Use another copy");
     }
     BackupHeader header = BackupHeader.read(file);
-    ByteBuffer chunks = file.slice(BackupHeader.BYTES, summed - BackupHeader.BYTES);
-    int last = (chunks.limit() - 1) % SEALED + 1;
+    ByteBuffer chunks = file.slice(BackupHeader.BYTES, sumOffset - BackupHeader.BYTES);
+    int last = (chunks.limit() - 1) % SEALED_BYTES + 1;
     if (last < ChunkCipher.TAG) {
       throw altered();
     }
     return new BackupFile(header, chunks);
   }
 
-  private static boolean hasSum(ByteBuffer file, int summed) {
+  private static boolean hasSum(ByteBuffer file, int sumOffset) {
     MessageDigest sum = sha256();
-    sum.update(file.slice(0, summed));
-    return ByteBuffer.wrap(sum.digest()).equals(file.slice(summed, SUM));
+    sum.update(file.slice(0, sumOffset));
+    return ByteBuffer.wrap(sum.digest()).equals(file.slice(sumOffset, SUM_BYTES));
   }
 
   static MessageDigest sha256() {
@@ -71,7 +71,7 @@ public final class BackupFile {
    * @throws BadBackup if the secret is wrong, or the file was altered
    */
   public byte[] decrypt(String secret) throws BadBackup {
-    int count = (chunks.limit() - 1) / SEALED + 1;
+    int count = (chunks.limit() - 1) / SEALED_BYTES + 1;
     ByteBuffer content = ByteBuffer.allocate(chunks.limit() - count * ChunkCipher.TAG);
     decrypt(secret, content::put);
     return content.array();
@@ -85,7 +85,7 @@ public final class BackupFile {
   private void decrypt(String secret, Consumer<byte[]> content) throws BadBackup {
     ChunkCipher cipher = new ChunkCipher(header, header.byUnlockKey() ? secret.strip() : secret);
     ByteBuffer in = chunks.duplicate();
-    byte[] chunk = new byte[SEALED];
+    byte[] chunk = new byte[SEALED_BYTES];
     while (in.hasRemaining()) {
       boolean first = in.position() == 0;
       int length = Math.min(chunk.length, in.remaining());

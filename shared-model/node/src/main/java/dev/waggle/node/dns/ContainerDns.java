@@ -25,38 +25,38 @@ public record ContainerDns(
   public record Overlay(String gateway, String subnet, boolean internal, boolean ingress) {}
 
   /**
-   * @param asked the container's own settings
+   * @param own the container's own settings
    * @param overlays not empty
    * @param otherNetworks whether its default route may belong to a network that is no overlay
    */
   public static ContainerDns of(
-      ResolvConf asked, HostDns machine, List<Overlay> overlays, boolean otherNetworks) {
+      ResolvConf own, HostDns machine, List<Overlay> overlays, boolean otherNetworks) {
     List<String> gateways =
         overlays.stream()
             .sorted(Comparator.comparing(Overlay::ingress).thenComparing(Overlay::internal))
             .map(Overlay::gateway)
             .toList();
     List<String> servers = new ArrayList<>(gateways.subList(0, 1));
-    ServerPair.withoutRelay(asked.servers()).stream()
+    ServerPair.withoutRelay(own.servers()).stream()
         .filter(one -> !gateways.contains(one))
         .forEach(servers::add);
     if (servers.size() == 1 && !overlays.stream().allMatch(Overlay::internal)) {
       List<String> ofEngine = machine.engine().servers();
-      servers.addAll(ofEngine.isEmpty() ? ofHost(machine, overlays, otherNetworks) : ofEngine);
+      servers.addAll(ofEngine.isEmpty() ? hostServers(machine, overlays, otherNetworks) : ofEngine);
     }
-    ResolvConf whole = asked.orElse(machine.engine()).orElse(machine.host());
-    if (whole.options().stream().noneMatch(option -> option.startsWith(NDOTS))) {
-      return new ContainerDns(servers, asked.options(), Optional.empty());
+    ResolvConf merged = own.orElse(machine.engine()).orElse(machine.host());
+    if (merged.options().stream().noneMatch(option -> option.startsWith(NDOTS))) {
+      return new ContainerDns(servers, own.options(), Optional.empty());
     }
     // Remove ndots, because with it the engine forwards no single-label name. Keep at least one
     // option, or the engine would use the host's options.
-    List<String> others = whole.options().stream().filter(one -> !one.startsWith(NDOTS)).toList();
-    boolean asTheEngines =
-        whole.options().stream().allMatch(one -> others.contains(one) || one.equals(NDOTS + 0));
+    List<String> others = merged.options().stream().filter(one -> !one.startsWith(NDOTS)).toList();
+    boolean defaultNdots =
+        merged.options().stream().allMatch(one -> others.contains(one) || one.equals(NDOTS + 0));
     return new ContainerDns(
         servers,
         others.isEmpty() ? List.of("attempts:2") : others,
-        asTheEngines ? Optional.empty() : Optional.of(text(whole)));
+        defaultNdots ? Optional.empty() : Optional.of(text(merged)));
   }
 
   /**
@@ -76,18 +76,18 @@ public record ContainerDns(
    * Returns the host's nameservers. A relay address on the host replaces a server that containers
    * cannot reach, and combines the servers after the first if there are more than two.
    */
-  private static List<String> ofHost(
+  private static List<String> hostServers(
       HostDns machine, List<Overlay> overlays, boolean otherNetworks) {
-    List<String> named = machine.host().servers();
+    List<String> hostList = machine.host().servers();
     List<String> servers = new ArrayList<>();
     servers.add(
-        !named.isEmpty() && isReachable(named.get(0), overlays)
-            ? named.get(0)
+        !hostList.isEmpty() && isReachable(hostList.get(0), overlays)
+            ? hostList.get(0)
             : HostDns.FIRST_RELAY);
-    if (named.size() > 1) {
+    if (hostList.size() > 1) {
       servers.add(
-          named.size() == 2 && isReachable(named.get(1), overlays)
-              ? named.get(1)
+          hostList.size() == 2 && isReachable(hostList.get(1), overlays)
+              ? hostList.get(1)
               : HostDns.SECOND_RELAY);
     }
     if (otherNetworks) {
@@ -101,11 +101,11 @@ public record ContainerDns(
     return ServerPair.isOutside(server, overlays.stream().map(Overlay::subnet).toList());
   }
 
-  private static String text(ResolvConf whole) {
-    List<String> search = whole.search().stream().filter(domain -> !domain.equals(".")).toList();
+  private static String text(ResolvConf merged) {
+    List<String> search = merged.search().stream().filter(domain -> !domain.equals(".")).toList();
     return (search.isEmpty() ? "" : line("search", search))
         + "nameserver 127.0.0.11\n"
-        + line("options", whole.options());
+        + line("options", merged.options());
   }
 
   private static String line(String setting, List<String> values) {

@@ -56,24 +56,24 @@ public final class StandaloneDns {
     if (malformed) {
       return; // the engine says what is wrong
     }
-    ResolvConf asked =
+    ResolvConf requested =
         new ResolvConf(
             texts(hostConfig.get("Dns")),
             texts(hostConfig.get("DnsSearch")),
             texts(hostConfig.get("DnsOptions")));
-    ContainerDns dns = ContainerDns.of(asked, machine, overlays, true);
+    ContainerDns dns = ContainerDns.of(requested, machine, overlays, true);
     hostConfig.put("Dns", onlyBridges ? dns.relayedServers(overlays) : dns.servers());
-    if (!dns.options().equals(asked.options())) {
+    if (!dns.options().equals(requested.options())) {
       hostConfig.put("DnsOptions", dns.options());
     }
-    if (dns.resolvConf().isPresent() && !mountsItsOwn(hostConfig)) {
+    if (dns.resolvConf().isPresent() && !mountsResolvConf(hostConfig)) {
       List<String> binds = new ArrayList<>(texts(hostConfig.get("Binds")));
-      binds.add(stored(data, dns.resolvConf().get()) + ":" + TARGET + ":ro,z");
+      binds.add(store(data, dns.resolvConf().get()) + ":" + TARGET + ":ro,z");
       hostConfig.put("Binds", binds);
     }
   }
 
-  private static boolean mountsItsOwn(Map<String, @Nullable Object> hostConfig) {
+  private static boolean mountsResolvConf(Map<String, @Nullable Object> hostConfig) {
     return texts(hostConfig.get("Binds")).stream()
             .anyMatch(bind -> (bind + ":").contains(":" + TARGET + ":"))
         || (hostConfig.get("Mounts") instanceof List<?> mounts
@@ -85,7 +85,7 @@ public final class StandaloneDns {
    * Stores the text in a file named by its hash. Containers share the file, because the node cannot
    * tell when to delete one.
    */
-  private static synchronized Path stored(Path data, String text) {
+  private static synchronized Path store(Path data, String text) {
     Path directory = data.toAbsolutePath().resolve("resolv");
     Path file =
         directory.resolve(UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)) + ".conf");

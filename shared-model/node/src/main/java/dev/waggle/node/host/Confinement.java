@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param read the text of a file, by its path without the first slash; empty if it cannot be read
  */
 public record Confinement(UnaryOperator<String> read) {
-  /** The command that fixes the problem that {@link #ofDnsmasq} reports. */
+  /** The command that fixes the problem that {@link #dnsmasqProblem} reports. */
   public static final String ALLOW_DNSMASQ =
       "printf '/run/waggle-networks/%s,\\n' '** r' '*/*.pid rw' >>/etc/apparmor.d/local/usr.sbin.dnsmasq;"
           + " apparmor_parser -r /etc/apparmor.d/usr.sbin.dnsmasq";
@@ -21,7 +21,7 @@ public record Confinement(UnaryOperator<String> read) {
    *
    * @param refusal the trial command's error output, in English
    */
-  public Optional<String> of(KernelTrial trial, String refusal) {
+  public Optional<String> explain(KernelTrial trial, String refusal) {
     String map = read.apply("proc/self/uid_map").strip();
     boolean confined = !map.isEmpty() && !map.matches("0\\s+0\\s+4294967295");
     return confined
@@ -34,7 +34,7 @@ public record Confinement(UnaryOperator<String> read) {
   }
 
   /** Why the resolvers cannot use their files, if AppArmor forbids it. */
-  public Optional<String> ofDnsmasq() {
+  public Optional<String> dnsmasqProblem() {
     boolean enforced =
         read.apply("sys/kernel/security/apparmor/profiles")
             .lines()

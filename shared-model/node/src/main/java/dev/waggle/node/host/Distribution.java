@@ -53,20 +53,20 @@ public enum Distribution {
 
   private String packageOf(String program) {
     return switch (program) {
-      case "ip", "bridge" -> named("iproute2", "iproute", "iproute2");
+      case "ip", "bridge" -> choose("iproute2", "iproute", "iproute2");
       case "nft" -> "nftables";
-      case "conntrack" -> named("conntrack", "conntrack-tools", "conntrack-tools");
-      case "dnsmasq" -> named("dnsmasq-base", "dnsmasq", "dnsmasq");
+      case "conntrack" -> choose("conntrack", "conntrack-tools", "conntrack-tools");
+      case "dnsmasq" -> choose("dnsmasq-base", "dnsmasq", "dnsmasq");
       case "wg" -> "wireguard-tools";
-      case "dockerd" -> named("docker.io", "docker-ce", "docker");
+      case "dockerd" -> choose("docker.io", "docker-ce", "docker");
       case "docker" ->
-          this == DEBIAN_13 ? "docker-cli" : named("docker.io", "docker-ce-cli", "docker");
-      case "javac" -> named("openjdk-21-jdk-headless", "java-21-openjdk-devel", "OpenJDK 21");
+          this == DEBIAN_13 ? "docker-cli" : choose("docker.io", "docker-ce-cli", "docker");
+      case "javac" -> choose("openjdk-21-jdk-headless", "java-21-openjdk-devel", "OpenJDK 21");
       default -> program;
     };
   }
 
-  private String named(String debian, String redHat, String upstream) {
+  private String choose(String debian, String redHat, String upstream) {
     return switch (this) {
       case DEBIAN, DEBIAN_13 -> debian;
       case RED_HAT -> redHat;

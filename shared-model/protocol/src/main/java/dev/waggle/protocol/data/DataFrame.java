@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 
 /**
  * The framing of a data query and its answer: a type byte, the length of the JSON, and the JSON. A
- * {@link DataQuery} has the type {@link #PURPOSE}. Only a {@link #REPORT} answer has JSON.
+ * {@link DataQuery} has the type {@link #CALL_TYPE}. Only a {@link #REPORT} answer has JSON.
  */
 public final class DataFrame {
-  public static final byte PURPOSE = 3;
+  public static final byte CALL_TYPE = 3;
 
   public static final byte REPORT = 0;
   public static final byte NO_ENGINE = 1;
@@ -21,9 +21,9 @@ public final class DataFrame {
 
   private DataFrame() {}
 
-  public static byte[] of(byte first, byte[] json) {
+  public static byte[] of(byte type, byte[] json) {
     return ByteBuffer.allocate(HEADER_BYTES + json.length)
-        .put(first)
+        .put(type)
         .putInt(json.length)
         .put(json)
         .array();

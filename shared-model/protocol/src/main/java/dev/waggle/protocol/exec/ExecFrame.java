@@ -29,7 +29,7 @@ public enum ExecFrame {
   DELIVERED;
 
   /** The first byte of a call, which selects this protocol. */
-  public static final byte PURPOSE = 2;
+  public static final byte CALL_TYPE = 2;
 
   public static final int HEADER_BYTES = 3;
   public static final int MAX_BYTES = 0xffff;

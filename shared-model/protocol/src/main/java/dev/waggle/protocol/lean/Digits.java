@@ -67,7 +67,7 @@ enum Digits {
     String read(Digits form) {
       char[] text = new char[form.length];
       for (int at = 0; at < form.length; at += form.groupDigits) {
-        int group = take(form.groupBits);
+        int group = readBits(form.groupBits);
         for (int i = form.groupDigits - 1; i >= 0; i--) {
           text[at + i] = Character.forDigit(group % form.radix, form.radix);
           group /= form.radix;
@@ -76,17 +76,17 @@ enum Digits {
       return new String(text);
     }
 
-    private int take(int wanted) {
-      for (; bits < wanted; bits += Byte.SIZE) {
+    private int readBits(int count) {
+      for (; bits < count; bits += Byte.SIZE) {
         if (next == bytes.length) {
           throw new IllegalArgumentException("it has fewer ids than rows");
         }
         pending |= (bytes[next++] & 0xffL) << bits;
       }
-      int taken = (int) (pending & ((1L << wanted) - 1));
-      pending >>>= wanted;
-      bits -= wanted;
-      return taken;
+      int value = (int) (pending & ((1L << count) - 1));
+      pending >>>= count;
+      bits -= count;
+      return value;
     }
   }
 }

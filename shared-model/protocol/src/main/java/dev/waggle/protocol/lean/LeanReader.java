@@ -28,30 +28,30 @@ import java.util.stream.Collectors;
  */
 public final class LeanReader {
   private final List<NodeId> nodes;
-  private final Digits.Source random;
+  private final Digits.Source ids;
   private final List<MemberRow> members = new ArrayList<>();
 
-  private LeanReader(List<NodeRow> nodes, Payload random) {
+  private LeanReader(List<NodeRow> nodes, Payload ids) {
     this.nodes = nodes.stream().map(NodeRow::id).sorted().toList();
-    this.random = new Digits.Source(random.bytes());
+    this.ids = new Digits.Source(ids.bytes());
   }
 
   /**
-   * @param held the agent's table; at the start of a session, the one whose digest it sent
+   * @param base the agent's table; at the start of a session, the one whose digest it sent
    * @throws IllegalArgumentException if the message is malformed, or was made for another table
    */
-  public static Networks read(LeanTable table, Payload random, NetworkTable held) {
+  public static Networks read(LeanTable table, Payload ids, NetworkTable base) {
     Networks rest = table.rest();
     LeanReader reader =
-        new LeanReader(rest.appliedTo(NetworkTable.EMPTY.withNodes(held.nodes())).nodes(), random);
+        new LeanReader(rest.appliedTo(NetworkTable.EMPTY.withNodes(base.nodes())).nodes(), ids);
     table.rows().forEach(reader::add);
     if (!table.patches().isEmpty()) {
-      reader.patch(table.patches(), held.members());
+      reader.patch(table.patches(), base.members());
     }
     List<MemberRow> all = reader.members;
     long check = 0;
     for (MemberRow row : all) {
-      check = LeanTable.checked(check, row);
+      check = LeanTable.checksum(check, row);
     }
     require(check == table.check(), "it was made for another table");
     all.addAll(rest.put().members());
@@ -64,7 +64,7 @@ public final class LeanReader {
     require(
         shape.names().size() <= LeanTable.MAX_NAMES
             && shape.names().stream()
-                .allMatch(name -> name.beginning().length() <= LeanTable.LONGEST_NAME),
+                .allMatch(name -> name.beginning().length() <= LeanTable.MAX_NAME_LENGTH),
         "a row has too many or too long names");
     require(rows.addresses().size() == shape.networks().size(), "a network has no column");
     List<Column> ips = rows.addresses().stream().map(Column::new).toList();
@@ -77,7 +77,7 @@ public final class LeanReader {
       long position = positions.next();
       require(position >= 0 && position < nodes.size(), "it names an unknown node");
       NodeId node = nodes.get((int) position);
-      String id = random.read(Digits.ID);
+      String id = ids.read(Digits.ID);
       List<Address> addresses = new ArrayList<>();
       for (int i = 0; i < ips.size(); i++) {
         addresses.add(Address.of(shape.networks().get(i), Ipv4.text(ips.get(i).next())));
@@ -95,39 +95,40 @@ public final class LeanReader {
       case NONE -> name.beginning();
       case SLOT_AND_ID -> name.beginning() + slots.next() + "." + id;
       case NODE_AND_ID -> name.beginning() + node.value() + "." + id;
-      case SHORT_ID -> name.beginning() + random.read(Digits.SHORT_ID);
+      case SHORT_ID -> name.beginning() + ids.read(Digits.SHORT_ID);
     };
   }
 
-  private void patch(List<LeanTable.Patches> all, List<MemberRow> held) {
-    Map<Address, Patch> wanted = new LinkedHashMap<>();
-    for (LeanTable.Patches alike : all) {
-      require(wanted.size() + alike.addresses().size() <= held.size(), "it changes unknown rows");
-      Column ips = new Column(alike.addresses());
+  private void patch(List<LeanTable.Patches> all, List<MemberRow> base) {
+    Map<Address, Patch> byAddress = new LinkedHashMap<>();
+    for (LeanTable.Patches group : all) {
+      require(
+          byAddress.size() + group.addresses().size() <= base.size(), "it changes unknown rows");
+      Column ips = new Column(group.addresses());
       while (ips.hasNext()) {
-        wanted.put(Address.of(alike.patch().network(), Ipv4.text(ips.next())), alike.patch());
+        byAddress.put(Address.of(group.patch().network(), Ipv4.text(ips.next())), group.patch());
       }
     }
-    Map<Address, MemberRow> found = tasksAt(wanted.keySet(), held);
-    wanted.forEach(
+    Map<Address, MemberRow> found = tasksAt(byAddress.keySet(), base);
+    byAddress.forEach(
         (address, patch) -> {
-          MemberRow was = found.get(address);
-          if (was == null) {
+          MemberRow old = found.get(address);
+          if (old == null) {
             throw new IllegalArgumentException("it changes an unknown row at " + address.ip());
           }
-          List<String> names = new ArrayList<>(was.names());
+          List<String> names = new ArrayList<>(old.names());
           if (patch.addsShortId()) {
-            names.add(random.read(Digits.SHORT_ID));
+            names.add(ids.read(Digits.SHORT_ID));
           }
-          members.add(was.withDuty(patch.duty()).withNames(names));
+          members.add(old.withDuty(patch.duty()).withNames(names));
         });
   }
 
   /** No two tasks share an address. If they did, the checksum would detect a wrong match. */
-  private static Map<Address, MemberRow> tasksAt(Set<Address> addresses, List<MemberRow> held) {
+  private static Map<Address, MemberRow> tasksAt(Set<Address> addresses, List<MemberRow> base) {
     Set<String> ips = addresses.stream().map(Address::ip).collect(Collectors.toSet());
     Map<Address, MemberRow> found = new HashMap<>();
-    for (MemberRow row : held) {
+    for (MemberRow row : base) {
       if (!row.addresses().isEmpty()
           && ips.contains(row.addresses().get(0).ip())
           && Digits.ID.fits(row.id())) {
@@ -137,9 +138,9 @@ public final class LeanReader {
     return found;
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new IllegalArgumentException(otherwise);
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
     }
   }
 

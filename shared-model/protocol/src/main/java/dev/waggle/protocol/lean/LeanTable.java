@@ -21,7 +21,7 @@ public record LeanTable(Networks rest, List<Rows> rows, List<Patches> patches, l
   /** A task has the container's name, its host name and its short id. */
   static final int MAX_NAMES = 3;
 
-  static final int LONGEST_NAME = 253;
+  static final int MAX_NAME_LENGTH = 253;
 
   /**
    * Whole rows of one shape.
@@ -59,7 +59,7 @@ public record LeanTable(Networks rest, List<Rows> rows, List<Patches> patches, l
    */
   public record Patch(NetworkId network, Duty duty, boolean addsShortId) {}
 
-  static long checked(long before, MemberRow row) {
+  static long checksum(long before, MemberRow row) {
     return (before * 31 + row.id().hashCode()) * 31 + row.node().value().hashCode();
   }
 }

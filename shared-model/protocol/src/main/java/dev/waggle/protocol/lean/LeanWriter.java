@@ -58,7 +58,7 @@ public final class LeanWriter {
     }
     return writer.plain.size() == message.put().members().size()
         ? Optional.empty()
-        : Optional.of(writer.written(message));
+        : Optional.of(writer.finish(message));
   }
 
   private void add(MemberRow row) {
@@ -68,12 +68,12 @@ public final class LeanWriter {
       return;
     }
     Optional<Patch> patch =
-        Optional.ofNullable(base.members().get(row.id())).flatMap(was -> patch(was, row));
+        Optional.ofNullable(base.members().get(row.id())).flatMap(old -> patch(old, row));
     if (patch.isPresent()) {
       patches.computeIfAbsent(patch.get(), key -> new ArrayList<>()).add(member);
     } else if (position(row) >= 0
         && row.names().size() <= LeanTable.MAX_NAMES
-        && row.names().stream().allMatch(name -> name.length() <= LeanTable.LONGEST_NAME)) {
+        && row.names().stream().allMatch(name -> name.length() <= LeanTable.MAX_NAME_LENGTH)) {
       shapes.computeIfAbsent(shape(row), key -> new ArrayList<>()).add(member);
     } else {
       plain.add(row);
@@ -97,11 +97,11 @@ public final class LeanWriter {
     return Collections.binarySearch(base.nodes(), row.node());
   }
 
-  private static Optional<Patch> patch(MemberRow was, MemberRow row) {
-    int had = was.names().size();
-    boolean adds = row.names().size() == had + 1 && Digits.SHORT_ID.fits(row.names().get(had));
-    MemberRow without = adds ? row.withNames(row.names().subList(0, had)) : row;
-    return without.equals(was.withDuty(row.duty()))
+  private static Optional<Patch> patch(MemberRow old, MemberRow row) {
+    int count = old.names().size();
+    boolean adds = row.names().size() == count + 1 && Digits.SHORT_ID.fits(row.names().get(count));
+    MemberRow without = adds ? row.withNames(row.names().subList(0, count)) : row;
+    return without.equals(old.withDuty(row.duty()))
         ? Optional.of(new Patch(row.addresses().get(0).network(), row.duty(), adds))
         : Optional.empty();
   }
@@ -121,31 +121,31 @@ public final class LeanWriter {
       return new Name("", Ending.SHORT_ID);
     }
     if (name.endsWith("." + row.id())) {
-      int begin = name.lastIndexOf('.', endOfPlace(name) - 1) + 1;
-      String place = name.substring(begin, endOfPlace(name));
-      if (SLOT.test(place)) {
+      int begin = name.lastIndexOf('.', endOfSlot(name) - 1) + 1;
+      String slot = name.substring(begin, endOfSlot(name));
+      if (SLOT.test(slot)) {
         return new Name(name.substring(0, begin), Ending.SLOT_AND_ID);
       }
-      if (place.equals(row.node().value())) {
+      if (slot.equals(row.node().value())) {
         return new Name(name.substring(0, begin), Ending.NODE_AND_ID);
       }
     }
     return new Name(name, Ending.NONE);
   }
 
-  private static int endOfPlace(String taskName) {
+  private static int endOfSlot(String taskName) {
     return taskName.lastIndexOf('.');
   }
 
-  private Written written(Networks message) {
+  private Written finish(Networks message) {
     Stream.concat(shapes.values().stream(), patches.values().stream())
         .forEach(members -> members.sort(Comparator.comparing(one -> one.addresses().get(0))));
-    List<LeanTable.Rows> whole = new ArrayList<>();
-    shapes.forEach((shape, members) -> whole.add(rows(shape, members)));
+    List<LeanTable.Rows> fullRows = new ArrayList<>();
+    shapes.forEach((shape, members) -> fullRows.add(rows(shape, members)));
     List<LeanTable.Patches> patched = new ArrayList<>();
-    patches.forEach((patch, members) -> patched.add(patched(patch, members)));
+    patches.forEach((patch, members) -> patched.add(encodePatches(patch, members)));
     return new Written(
-        new LeanTable(message.withMembers(plain), whole, patched, check),
+        new LeanTable(message.withMembers(plain), fullRows, patched, check),
         Payload.owning(random.finish()));
   }
 
@@ -154,7 +154,7 @@ public final class LeanWriter {
     List<Long> slots = new ArrayList<>();
     for (Member member : members) {
       MemberRow row = member.row();
-      check = LeanTable.checked(check, row);
+      check = LeanTable.checksum(check, row);
       nodes.add(position(row));
       random.write(Digits.ID, row.id());
       for (int i = 0; i < row.names().size(); i++) {
@@ -163,7 +163,7 @@ public final class LeanWriter {
         if (form.ending() == Ending.SHORT_ID) {
           random.write(Digits.SHORT_ID, name);
         } else if (form.ending() == Ending.SLOT_AND_ID) {
-          slots.add(Long.parseLong(name, form.beginning().length(), endOfPlace(name), 10));
+          slots.add(Long.parseLong(name, form.beginning().length(), endOfSlot(name), 10));
         }
       }
     }
@@ -174,9 +174,9 @@ public final class LeanWriter {
         IntStream.range(0, shape.networks().size()).mapToObj(i -> addresses(members, i)).toList());
   }
 
-  private LeanTable.Patches patched(Patch patch, List<Member> members) {
+  private LeanTable.Patches encodePatches(Patch patch, List<Member> members) {
     for (Member member : members) {
-      check = LeanTable.checked(check, member.row());
+      check = LeanTable.checksum(check, member.row());
       if (patch.addsShortId()) {
         List<String> names = member.row().names();
         random.write(Digits.SHORT_ID, names.get(names.size() - 1));

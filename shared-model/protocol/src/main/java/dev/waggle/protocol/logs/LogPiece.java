@@ -87,7 +87,7 @@ public record LogPiece(
    *
    * @throws IllegalArgumentException if the frame is malformed
    */
-  public static Optional<LogPiece> take(ByteBuffer from) {
+  public static Optional<LogPiece> decode(ByteBuffer from) {
     if (from.remaining() < HEAD_BYTES) {
       return Optional.empty();
     }

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 /** A manager's request for one task's logs. A call may carry many requests, at any time. */
 public record LogQuestion(TaskId task, LogSelection selection, Order order) {
   /** The first byte of a log call. An agent closes a call whose first byte it does not know. */
-  public static final byte PURPOSE = 1;
+  public static final byte CALL_TYPE = 1;
 
   public static final int BYTES = LogPiece.ID_BYTES + 3 + 2 * Long.BYTES;
 
@@ -30,8 +30,8 @@ public record LogQuestion(TaskId task, LogSelection selection, Order order) {
   public byte[] encoded() {
     return ByteBuffer.allocate(BYTES)
         .put(task.value().getBytes(StandardCharsets.US_ASCII))
-        .put(stream(selection.stdout()))
-        .put(stream(selection.stderr()))
+        .put(streamFlag(selection.stdout()))
+        .put(streamFlag(selection.stderr()))
         .put((byte) (selection.follow() ? 1 : 0))
         .putLong(selection.sinceNanos())
         .putLong(selection.tail())
@@ -43,7 +43,7 @@ public record LogQuestion(TaskId task, LogSelection selection, Order order) {
    *
    * @throws IllegalArgumentException if the task id is malformed
    */
-  public static LogQuestion take(ByteBuffer from) {
+  public static LogQuestion decode(ByteBuffer from) {
     TaskId task = LogPiece.task(from);
     byte stdout = from.get();
     byte stderr = from.get();
@@ -57,7 +57,7 @@ public record LogQuestion(TaskId task, LogSelection selection, Order order) {
         });
   }
 
-  private byte stream(boolean wanted) {
+  private byte streamFlag(boolean wanted) {
     byte set =
         switch (order) {
           case ANY -> 1;

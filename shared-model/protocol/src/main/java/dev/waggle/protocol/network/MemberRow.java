@@ -88,7 +88,7 @@ public record MemberRow(
     return id.startsWith(LEASE);
   }
 
-  public boolean answers(String request) {
+  public boolean isLeaseFor(String request) {
     return isLease() && id.endsWith(":" + request);
   }
 

@@ -52,28 +52,28 @@ public record NetworkTable(
    * @param put rows that are new, or replace those with the same ids
    * @param removed ids of rows of any kind
    */
-  public NetworkTable changed(NetworkTable put, Collection<String> removed) {
+  public NetworkTable apply(NetworkTable put, Collection<String> removed) {
     return new NetworkTable(
-        changed(nodes, put.nodes, removed, row -> row.id().value()),
-        changed(networks, put.networks, removed, row -> row.id().value()),
-        changed(services, put.services, removed, row -> row.id().value()),
-        changed(members, put.members, removed, MemberRow::id),
-        changed(localNetworks, put.localNetworks, removed, Network::key));
+        apply(nodes, put.nodes, removed, row -> row.id().value()),
+        apply(networks, put.networks, removed, row -> row.id().value()),
+        apply(services, put.services, removed, row -> row.id().value()),
+        apply(members, put.members, removed, MemberRow::id),
+        apply(localNetworks, put.localNetworks, removed, Network::key));
   }
 
-  private static <T> List<T> changed(
-      List<T> held, List<T> put, Collection<String> removed, Function<T, String> id) {
+  private static <T> List<T> apply(
+      List<T> current, List<T> put, Collection<String> removed, Function<T, String> id) {
     if (put.isEmpty() && removed.isEmpty()) {
-      return held;
+      return current;
     }
     Map<String, Optional<T>> edits = new TreeMap<>();
     removed.forEach(one -> edits.put(one, Optional.empty()));
     put.forEach(row -> edits.put(id.apply(row), Optional.of(row)));
-    List<T> sorted = sorted(held, id);
+    List<T> sorted = sorted(current, id);
     List<T> rows = new ArrayList<>(sorted.size() + put.size());
     int next = 0;
     for (Map.Entry<String, Optional<T>> edit : edits.entrySet()) {
-      int at = firstFrom(sorted, next, edit.getKey(), id);
+      int at = lowerBound(sorted, next, edit.getKey(), id);
       rows.addAll(sorted.subList(next, at));
       edit.getValue().ifPresent(rows::add);
       next = at < sorted.size() && id.apply(sorted.get(at)).equals(edit.getKey()) ? at + 1 : at;
@@ -97,7 +97,7 @@ public record NetworkTable(
   }
 
   /** Binary search: the first index from {@code low} whose id is at least {@code key}. */
-  private static <T> int firstFrom(List<T> sorted, int low, String key, Function<T, String> id) {
+  private static <T> int lowerBound(List<T> sorted, int low, String key, Function<T, String> id) {
     int from = low;
     int to = sorted.size();
     while (from < to) {

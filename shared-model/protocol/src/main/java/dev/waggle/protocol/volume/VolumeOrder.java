@@ -68,7 +68,7 @@ public record VolumeOrder(
       String storageId,
       Map<String, String> context) {
     /** Returns only the data for unmounting. Mount flags and contexts may hold passwords. */
-    public Subject bare() {
+    public Subject forUnmount() {
       return new Subject(
           id, name, plugin, Optional.empty(), Map.of(), Map.of(), storageId, Map.of());
     }

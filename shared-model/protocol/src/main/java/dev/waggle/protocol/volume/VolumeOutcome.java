@@ -27,22 +27,22 @@ public record VolumeOutcome(
 
   public static VolumeOutcome failed(VolumeOrder order, String why) {
     return new VolumeOutcome(
-        order.volume().id(), order.ticket(), Optional.of(brief(why)), Optional.empty(), Map.of());
+        order.volume().id(), order.ticket(), Optional.of(shorten(why)), Optional.empty(), Map.of());
   }
 
-  public static String brief(String failure) {
+  public static String shorten(String failure) {
     return Printable.line(Printable.cut(failure, 500));
   }
 
   /** Whether this outcome belongs to the order and is new to the leader. */
-  public boolean isNewsFor(VolumeOrder order) {
+  public boolean isUpdateFor(VolumeOrder order) {
     return ticket.equals(order.ticket())
         && switch (order.action()) {
           case AWAIT, MOUNT -> false;
           // A failed confirm and a failed attach must not keep overwriting each other.
           case CONFIRM -> failure.isEmpty() || order.failure().isEmpty();
           default ->
-              failure.isEmpty() || !failure.map(VolumeOutcome::brief).equals(order.failure());
+              failure.isEmpty() || !failure.map(VolumeOutcome::shorten).equals(order.failure());
         };
   }
 }

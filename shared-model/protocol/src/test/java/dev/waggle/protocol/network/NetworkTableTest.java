@@ -46,7 +46,7 @@ class NetworkTableTest {
       removed.forEach(expected::remove);
       put.forEach(row -> expected.put(row.id(), row));
 
-      table = table.changed(NetworkTable.EMPTY.withMembers(put), removed);
+      table = table.apply(NetworkTable.EMPTY.withMembers(put), removed);
 
       assertThat(table.members()).isEqualTo(List.copyOf(expected.values()));
     }

@@ -33,7 +33,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
    * Whether the bridge needs the gateway mode {@code nat-unprotected}. Otherwise engines from 28 on
    * (API 1.48) drop what the mesh forwards to it. The mesh's own firewall rules protect it instead.
    */
-  static boolean mustBeUnprotected(NetworkForm form, EngineQuestions questions) {
+  static boolean mustBeUnprotected(NetworkForm form, EngineQueries questions) {
     return form == NetworkForm.MESH && questions.supportsApi("1.48");
   }
 
@@ -88,7 +88,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     return isMetIgnoringOptions(network)
         && (isSlice(network.range()) || network.range().equals(range()))
         && !isBlockedOn(network)
-        && (!givesHostARoute(network) || carriesPorts())
+        && (!givesHostARoute(network) || servesPorts())
         // Ingress is not recreated for its MTU: it carries connections even without containers.
         && (row.ingress() || network.option(MTU).equals(Integer.toString(row.mtu())));
   }
@@ -98,7 +98,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     return form == NetworkForm.MESH && !network.option(NO_ADDRESS).equals("true");
   }
 
-  private boolean carriesPorts() {
+  private boolean servesPorts() {
     return row.ingress()
         && site.table().services().stream().anyMatch(service -> !service.ports().isEmpty());
   }
@@ -109,9 +109,9 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
   }
 
   boolean isMetIgnoringOptions(EngineNetwork network) {
-    return network.standsFor(row.id())
+    return network.represents(row.id())
         && isUsable(network)
-        && (isSlice(network.range()) || network.range().equals(noRange()))
+        && (isSlice(network.range()) || network.range().equals(emptyRange()))
         && network.label(OverlayLabels.FORM).equals(formLabel());
   }
 
@@ -121,16 +121,16 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
    * all, the engine would assign the tasks' addresses.
    */
   private String range() {
-    return Slices.forNewNetwork(site, row).map(Subnet::toString).orElse(noRange());
+    return Slices.forNewNetwork(site, row).map(Subnet::toString).orElse(emptyRange());
   }
 
-  private String noRange() {
+  private String emptyRange() {
     return row.gateway() + "/32";
   }
 
   /** Whether the range is a slice of this machine, even one that the leader wants back. */
   private boolean isSlice(String range) {
-    return Slices.here(site, row).stream().anyMatch(slice -> slice.toString().equals(range));
+    return Slices.ofMachine(site, row).stream().anyMatch(slice -> slice.toString().equals(range));
   }
 
   boolean isIdle() {

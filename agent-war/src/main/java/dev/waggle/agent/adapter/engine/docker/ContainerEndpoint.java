@@ -32,25 +32,25 @@ record ContainerEndpoint(
   }
 
   /** Needs an endpoint from an inspect response: container lists omit aliases. */
-  static List<String> aliasesOf(JsonNode shown) {
+  static List<String> aliasesOf(JsonNode endpoint) {
     List<String> aliases = new ArrayList<>();
-    shown.path("Aliases").forEach(alias -> aliases.add(alias.asText("")));
+    endpoint.path("Aliases").forEach(alias -> aliases.add(alias.asText("")));
     return aliases;
   }
 
   /** Returns an endpoint's IP and MAC address. Both are empty unless its container runs. */
-  static Audit.Endpoint addressesOf(JsonNode shown) {
+  static Audit.Endpoint addressesOf(JsonNode endpoint) {
     return new Audit.Endpoint(
-        shown.path("IPAddress").asText(""), shown.path("MacAddress").asText(""));
+        endpoint.path("IPAddress").asText(""), endpoint.path("MacAddress").asText(""));
   }
 
   /** Whether the engine has given an endpoint other addresses than it was asked for. */
-  static boolean hasWrongAddress(JsonNode shown) {
-    String asked = shown.at("/IPAMConfig/IPv4Address").asText("");
-    Audit.Endpoint given = addressesOf(shown);
-    return Ipv4.parse(asked).isPresent()
-        && !given.ip().isEmpty()
-        && !given.equals(new Audit.Endpoint(asked, Ipv4.mac(asked)));
+  static boolean hasWrongAddress(JsonNode endpoint) {
+    String requestedIp = endpoint.at("/IPAMConfig/IPv4Address").asText("");
+    Audit.Endpoint actual = addressesOf(endpoint);
+    return Ipv4.parse(requestedIp).isPresent()
+        && !actual.ip().isEmpty()
+        && !actual.equals(new Audit.Endpoint(requestedIp, Ipv4.mac(requestedIp)));
   }
 
   /** Returns the endpoint's config for any engine version: older ones ignore unknown fields. */
@@ -78,8 +78,8 @@ record ContainerEndpoint(
 
   /** Whether this is among a container's endpoints. Their NetworkID is set at the first start. */
   boolean isAmong(JsonNode endpoints) {
-    String noted = endpoints.path(network).path("NetworkID").asText("");
-    return endpoints.has(network) && (noted.isEmpty() || noted.equals(networkId));
+    String storedId = endpoints.path(network).path("NetworkID").asText("");
+    return endpoints.has(network) && (storedId.isEmpty() || storedId.equals(networkId));
   }
 
   /** Whether the container needs the network to start, be it only as its NetworkMode. */

@@ -19,7 +19,7 @@ import java.util.concurrent.Flow;
  * each stream.
  */
 final class ContainerOutput implements TaskOutput {
-  private static final int FIRST_BYTES = 4 << 10;
+  private static final int INITIAL_BYTES = 4 << 10;
 
   /** An engine cuts lines at 16 KB, unless its log driver says otherwise. */
   private static final int MAX_BYTES = 1 << 20;
@@ -30,7 +30,7 @@ final class ContainerOutput implements TaskOutput {
 
   private final ReadableByteChannel engine;
   private final boolean terminal;
-  private ByteBuffer buffer = ByteBuffer.allocate(FIRST_BYTES);
+  private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BYTES);
   private boolean inBody;
 
   /** Whether lines have the details field. False for Podman, which ignores {@code details=1}. */
@@ -72,17 +72,17 @@ final class ContainerOutput implements TaskOutput {
   public Flow read(Sink sink) throws IOException {
     int read = engine.read(buffer);
     if (read == 0) {
-      if (buffer.position() == 0 && buffer.capacity() > FIRST_BYTES) {
-        buffer = ByteBuffer.allocate(FIRST_BYTES);
+      if (buffer.position() == 0 && buffer.capacity() > INITIAL_BYTES) {
+        buffer = ByteBuffer.allocate(INITIAL_BYTES);
       }
       return Flow.IDLE;
     }
     boolean ended = read < 0;
     String text = new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1);
     buffer.flip();
-    boolean more = inBody || head(text, ended);
+    boolean more = inBody || parseHead(text, ended);
     while (more && buffer.hasRemaining()) {
-      more = terminal ? plain(text, ended, sink) : frame(text, sink);
+      more = terminal ? parseTty(text, ended, sink) : parseFrame(text, sink);
     }
     if (ended && buffer.hasRemaining()) {
       throw new IOException("the engine closed the log stream early");
@@ -94,10 +94,10 @@ final class ContainerOutput implements TaskOutput {
         buffer.remaining() == buffer.capacity()
             ? ByteBuffer.allocate(2 * buffer.capacity()).put(buffer)
             : buffer.compact();
-    return ended ? Flow.ENDED : Flow.MOVED;
+    return ended ? Flow.ENDED : Flow.DATA;
   }
 
-  private boolean head(String text, boolean ended) throws IOException {
+  private boolean parseHead(String text, boolean ended) throws IOException {
     String[] parts = text.split("\r\n\r\n", 2);
     String status = parts.length == 2 ? parts[0].replaceFirst("(?s)\\S+ (\\d+).*", "$1") : "";
     inBody = status.equals("200");
@@ -115,7 +115,7 @@ final class ContainerOutput implements TaskOutput {
     return inBody;
   }
 
-  private boolean frame(String text, Sink sink) throws IOException {
+  private boolean parseFrame(String text, Sink sink) throws IOException {
     int at = buffer.position();
     if (buffer.remaining() < HEADER_BYTES
         || buffer.remaining() - HEADER_BYTES < Integer.toUnsignedLong(buffer.getInt(at + 4))) {
@@ -125,26 +125,25 @@ final class ContainerOutput implements TaskOutput {
     if (buffer.get(at) == ENGINE_ERROR) {
       throw new IOException(text.substring(at + HEADER_BYTES, end).strip());
     }
-    message(text, at + HEADER_BYTES, end, buffer.get(at) == STDERR, sink);
+    emit(text, at + HEADER_BYTES, end, buffer.get(at) == STDERR, sink);
     return true;
   }
 
   /** Parses TTY output, which has no frames. The parts of a long line share one timestamp. */
-  private boolean plain(String text, boolean ended, Sink sink) throws IOException {
+  private boolean parseTty(String text, boolean ended, Sink sink) throws IOException {
     int at = buffer.position();
     int newline = text.indexOf('\n', at);
     String line = text.substring(at, newline < 0 ? text.length() : newline + 1);
     int space = line.indexOf(' ');
-    int again = space < 0 ? -1 : line.indexOf(line.substring(0, space + 1), space + 1);
-    if (again < 0 && newline < 0 && !ended) {
+    int nextPart = space < 0 ? -1 : line.indexOf(line.substring(0, space + 1), space + 1);
+    if (nextPart < 0 && newline < 0 && !ended) {
       return false;
     }
-    message(text, at, at + (again < 0 ? line.length() : again), false, sink);
+    emit(text, at, at + (nextPart < 0 ? line.length() : nextPart), false, sink);
     return true;
   }
 
-  private void message(String text, int from, int to, boolean stderr, Sink sink)
-      throws IOException {
+  private void emit(String text, int from, int to, boolean stderr, Sink sink) throws IOException {
     int time = text.indexOf(' ', from);
     int details = hasDetails ? text.indexOf(' ', time + 1) : time;
     if (time < 0 || details < 0 || details >= to) {
@@ -156,7 +155,7 @@ final class ContainerOutput implements TaskOutput {
     } catch (DateTimeParseException | ArithmeticException e) {
       throw new IOException("the engine says: " + text.substring(from, to).strip(), e);
     }
-    sink.part(
+    sink.write(
         stderr,
         nanos,
         hasDetails ? text.substring(time + 1, details) : "",

@@ -15,15 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * many clients leave the engine time for its tasks. Shared between threads.
  */
 final class ContainerOutputs {
-  private static final int MAX_REMEMBERED = 4_000;
+  private static final int MAX_CACHED = 4_000;
 
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final URI engine;
 
   /** Whether a started container has a terminal, by its id. */
   private final Map<String, Boolean> terminals = new ConcurrentHashMap<>();
 
-  ContainerOutputs(EngineQuestions questions, URI engine) {
+  ContainerOutputs(EngineQueries questions, URI engine) {
     this.questions = questions;
     this.engine = engine;
   }
@@ -31,17 +31,17 @@ final class ContainerOutputs {
   Optional<TaskOutput> open(String container, LogSelection selection) throws IOException {
     Boolean terminal = terminals.get(container);
     if (terminal == null) {
-      Optional<JsonNode> shown = questions.container(container);
-      if (shown.isEmpty()) {
+      Optional<JsonNode> inspection = questions.container(container);
+      if (inspection.isEmpty()) {
         return Optional.of(TaskOutput.none());
       }
-      if (EngineAnswers.view(shown.get()).phase() == Phase.CREATED) {
+      if (EngineAnswers.view(inspection.get()).phase() == Phase.CREATED) {
         return Optional.empty();
       }
-      if (terminals.size() >= MAX_REMEMBERED) {
+      if (terminals.size() >= MAX_CACHED) {
         terminals.clear();
       }
-      terminal = shown.get().path("Config").path("Tty").asBoolean();
+      terminal = inspection.get().path("Config").path("Tty").asBoolean();
       terminals.put(container, terminal);
     }
     return Optional.of(ContainerOutput.open(engine, container, terminal, selection));

@@ -14,17 +14,17 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ContainerOwners {
   static final int MAX_IMAGES = 256;
 
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final Map<TaskRef, String> ids = new ConcurrentHashMap<>();
 
   /** Caches the task label of each image, by image id. Image ids are never reused. */
   private final Map<String, String> tasksOfImages = new ConcurrentHashMap<>();
 
-  ContainerOwners(EngineQuestions questions) {
+  ContainerOwners(EngineQueries questions) {
     this.questions = questions;
   }
 
-  Optional<String> known(TaskRef task) {
+  Optional<String> knownId(TaskRef task) {
     return Optional.ofNullable(ids.get(task));
   }
 
@@ -44,19 +44,19 @@ final class ContainerOwners {
   /**
    * Replaces the task's lost container with this one, if it was created for the task and never ran.
    *
-   * @param shown the new container's inspect response
+   * @param inspection the new container's inspect response
    */
-  boolean adoptSuccessor(TaskRef task, JsonNode shown) {
+  boolean adoptSuccessor(TaskRef task, JsonNode inspection) {
     boolean isSuccessor =
         ids.containsKey(task)
-            && shown.at("/State/Status").asText("").equals("created")
-            && shown
+            && inspection.at("/State/Status").asText("").equals("created")
+            && inspection
                 .at("/Config/Labels")
                 .path(ContainerName.TASK_LABEL)
                 .asText("")
                 .equals(task.task().value());
     if (isSuccessor) {
-      register(task, EngineAnswers.id(shown));
+      register(task, EngineAnswers.id(inspection));
     }
     return isSuccessor;
   }
@@ -68,28 +68,28 @@ final class ContainerOwners {
   /**
    * Whether a container that has the task's labels really belongs to the task.
    *
-   * @param listed an entry of the engine's container list
+   * @param summary an entry of the engine's container list
    */
-  boolean isOf(TaskRef task, JsonNode listed) {
-    return known(task)
-        .map(EngineAnswers.id(listed)::equals)
-        .orElseGet(() -> ContainerName.isTaskContainer(listed) && !isOfCopy(task, listed));
+  boolean owns(TaskRef task, JsonNode summary) {
+    return knownId(task)
+        .map(EngineAnswers.id(summary)::equals)
+        .orElseGet(() -> ContainerName.isTaskContainer(summary) && !isCommitCopy(task, summary));
   }
 
   /** Detects a container run by hand from a {@code docker commit} of the task's container. */
-  private boolean isOfCopy(TaskRef task, JsonNode listed) {
-    String image = listed.path("ImageID").asText("");
+  private boolean isCommitCopy(TaskRef task, JsonNode summary) {
+    String image = summary.path("ImageID").asText("");
     if (image.isEmpty()) {
       return false;
     }
-    String labelled = tasksOfImages.get(image);
-    if (labelled == null) {
-      labelled = questions.image(image).map(ContainerName::taskLabelOfImage).orElse("");
+    String taskLabel = tasksOfImages.get(image);
+    if (taskLabel == null) {
+      taskLabel = questions.image(image).map(ContainerName::taskLabelOfImage).orElse("");
       if (tasksOfImages.size() >= MAX_IMAGES) {
         tasksOfImages.clear();
       }
-      tasksOfImages.put(image, labelled);
+      tasksOfImages.put(image, taskLabel);
     }
-    return labelled.equals(task.task().value());
+    return taskLabel.equals(task.task().value());
   }
 }

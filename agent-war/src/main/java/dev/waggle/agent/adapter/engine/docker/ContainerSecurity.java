@@ -38,7 +38,7 @@ record ContainerSecurity(boolean selinux, int rootUid, int rootGid) {
   }
 
   /** Whether the engine has SELinux or {@code userns-remap}. Unlike {@link #of} it never throws. */
-  static boolean isAny(JsonNode info) {
+  static boolean hasAnyOption(JsonNode info) {
     return has(info, "selinux") || has(info, "userns");
   }
 

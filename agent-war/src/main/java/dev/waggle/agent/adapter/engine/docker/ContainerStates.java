@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Reads from an inspect response how healthy a container is, and why it has exited. */
 final class ContainerStates {
   private static final int DEFAULT_RETRIES = 3;
-  private static final int LONGEST_OUTPUT = 300;
+  private static final int MAX_OUTPUT = 300;
   private static final long MEBIBYTE = 1 << 20;
 
   /** Matches whitespace, control characters and ANSI colours, to fold an error into one line. */
@@ -46,18 +46,18 @@ final class ContainerStates {
     return last.map(
         check -> {
           int code = check.path("ExitCode").asInt();
-          return CheckOutput.appended(
+          return CheckOutput.append(
               code < 0 ? "the health check did not finish" : "the health check exited with " + code,
-              end(check.path("Output").asText("")));
+              tail(check.path("Output").asText("")));
         });
   }
 
   /** Keeps the end of a long output, because programs print the reason last. */
-  private static String end(String output) {
+  private static String tail(String output) {
     String line = BLANK.matcher(output).replaceAll(" ").strip();
-    return line.codePointCount(0, line.length()) <= LONGEST_OUTPUT
+    return line.codePointCount(0, line.length()) <= MAX_OUTPUT
         ? line
-        : "…" + line.substring(line.offsetByCodePoints(line.length(), -LONGEST_OUTPUT));
+        : "…" + line.substring(line.offsetByCodePoints(line.length(), -MAX_OUTPUT));
   }
 
   /** The engine's own error, or the lack of memory that made the kernel kill a process. */

@@ -59,20 +59,20 @@ import java.util.function.Supplier;
 /** The runtime that runs tasks as containers of a Docker Engine, through docker-java. */
 public final class DockerEngine
     implements Engine, TaskOutput.Source, TaskContainers, AutoCloseable {
-  private static final Duration QUICK = Duration.ofSeconds(30);
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
 
   private final EngineClients clients;
-  private final DockerHttpClient quick;
-  private final EngineQuestions questions;
+  private final DockerHttpClient queryHttp;
+  private final EngineQueries questions;
   private final ContainerdRoot containerd = new ContainerdRoot(Path.of("/"));
 
   /** A separate pool for stats, so that tasks never get its stale connections after a restart. */
-  private final DockerHttpClient measuring;
+  private final DockerHttpClient statsHttp;
 
   /** The client for changes. It has no timeout; a caller cancels by interrupting. */
-  private final DockerClient untimed;
+  private final DockerClient docker;
 
-  private final NetworkRequests untimedRequests;
+  private final NetworkRequests changeRequests;
   private final ImagePuller images;
   private final TaskFiles files;
 
@@ -80,7 +80,7 @@ public final class DockerEngine
   private final ContainerOutputs outputs;
   private final EngineShutdown shutdown;
   private final EngineDisks disks;
-  private volatile Optional<JsonNode> described = Optional.empty();
+  private volatile Optional<JsonNode> cachedInfo = Optional.empty();
   private volatile Optional<SocketMounts> sockets = Optional.empty();
   private volatile Optional<TaskNetworks> networks = Optional.empty();
 
@@ -114,52 +114,53 @@ public final class DockerEngine
   DockerEngine(EngineClients clients, MemoryFiles files) {
     this.files = new TaskFiles(files);
     this.clients = clients;
-    this.quick = clients.connection(Optional.of(QUICK));
-    this.questions = new EngineQuestions(quick);
-    this.measuring = clients.connection(Optional.of(QUICK));
+    this.queryHttp = clients.connection(Optional.of(QUERY_TIMEOUT));
+    this.questions = new EngineQueries(queryHttp);
+    this.statsHttp = clients.connection(Optional.of(QUERY_TIMEOUT));
     this.disks =
-        new EngineDisks(questions, new NetworkRequests(quick, clients.mapper()), () -> described);
+        new EngineDisks(
+            questions, new NetworkRequests(queryHttp, clients.mapper()), () -> cachedInfo);
     this.owners = new ContainerOwners(questions);
-    this.shutdown = new EngineShutdown(clients, QUICK);
+    this.shutdown = new EngineShutdown(clients, QUERY_TIMEOUT);
     this.outputs = new ContainerOutputs(questions, clients.address());
-    DockerHttpClient unlimited = clients.connection(Optional.empty());
-    this.untimed = clients.client(unlimited);
-    this.untimedRequests = new NetworkRequests(unlimited, clients.mapper());
+    DockerHttpClient changeHttp = clients.connection(Optional.empty());
+    this.docker = clients.client(changeHttp);
+    this.changeRequests = new NetworkRequests(changeHttp, clients.mapper());
     this.images =
         new ImagePuller(
-            new SharedPulls(unlimited, SharedPulls.TICK),
+            new SharedPulls(changeHttp, SharedPulls.TICK),
             questions,
             "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
   }
 
   /** From now on, tasks that mount the engine's socket get the node's API socket instead. */
-  public DockerEngine sharing(SharedSocket socket) {
+  public DockerEngine shareSocket(SharedSocket socket) {
     sockets = Optional.of(new SocketMounts(socket, questions));
     return this;
   }
 
   /** Lets tasks join swarm networks, which this node implements in the given form. */
-  public DockerEngine networked(NetworkForm form) {
-    TaskDns dns = new TaskDns(questions, clients.directory().resolve("etc"), () -> described);
-    networks = Optional.of(new TaskNetworks(form, questions, untimedRequests, dns));
+  public DockerEngine enableNetworks(NetworkForm form) {
+    TaskDns dns = new TaskDns(questions, clients.directory().resolve("etc"), () -> cachedInfo);
+    networks = Optional.of(new TaskNetworks(form, questions, changeRequests, dns));
     return this;
   }
 
   /**
    * Returns a new adapter for the engine's bridge networks. Connects when first used.
    *
-   * @throws IllegalStateException before {@link #networked}
+   * @throws IllegalStateException before {@link #enableNetworks}
    */
   public Bridges bridges() {
-    TaskNetworks ofTasks =
+    TaskNetworks taskNetworks =
         networks.orElseThrow(() -> new IllegalStateException("the engine is not networked"));
-    NetworkWatch watch = new NetworkWatch(untimed, owners);
-    ofTasks.onCheckNeeded(watch::hint);
-    EngineQuestions own = new EngineQuestions(quick);
+    NetworkWatch watch = new NetworkWatch(docker, owners);
+    taskNetworks.onCheckNeeded(watch::requestCheck);
+    EngineQueries own = new EngineQueries(queryHttp);
     return new EngineBridges(
-        ofTasks,
+        taskNetworks,
         own,
-        new NetworkRequests(quick, clients.mapper()),
+        new NetworkRequests(queryHttp, clients.mapper()),
         watch,
         new EngineAudit(own, owners),
         new EngineDnsClients(own, owners));
@@ -167,7 +168,7 @@ public final class DockerEngine
 
   /** Returns a store for image clean-up. It queues a record of each pull, which callers drain. */
   public ImageStore imageStore() {
-    EngineImages store = new EngineImages(questions, clients.client(quick));
+    EngineImages store = new EngineImages(questions, clients.client(queryHttp));
     images.recordPullsIn(store);
     return store;
   }
@@ -175,8 +176,8 @@ public final class DockerEngine
   /** Returns a new reader of the resource usage of the containers and the machine. */
   public Gauges gauges() {
     return new EngineGauges(
-        new EngineQuestions(measuring),
-        () -> described,
+        new EngineQueries(statsHttp),
+        () -> cachedInfo,
         clients.address(),
         new HostGauges(Path.of("/")));
   }
@@ -197,13 +198,13 @@ public final class DockerEngine
 
   /** Returns a new adapter for network aliases, which provide service names in local mode. */
   public TaskAliases aliases() {
-    return new EngineAliases(questions, new NetworkRequests(quick, clients.mapper()), owners);
+    return new EngineAliases(questions, new NetworkRequests(queryHttp, clients.mapper()), owners);
   }
 
   @Override
   public EngineFacts describe() {
     JsonNode info = questions.info();
-    described = Optional.of(info);
+    cachedInfo = Optional.of(info);
     return EngineAnswers.facts(info, containerd);
   }
 
@@ -215,9 +216,9 @@ public final class DockerEngine
   @Override
   public void accept(AssignedTask task) {
     ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
-    translator.accept();
+    translator.validate();
     if (networksOf(task).isEmpty()) {
-      translator.acceptPredefinedNetworks();
+      translator.requirePredefinedNetworks();
     }
   }
 
@@ -232,15 +233,15 @@ public final class DockerEngine
     if (mayHaveRun.contains(TaskRef.of(task))) {
       return inspect(TaskRef.of(task)).orElseThrow(() -> missing(task));
     }
-    new ContainerSpecTranslator(task).acceptEngine(questions::highestApi);
-    AssignedTask kept =
+    new ContainerSpecTranslator(task).requireEngineSupport(questions::highestApi);
+    AssignedTask withVolumes =
         dataOf(task)
-            .map(data -> data.beforeCreate().orElseThrow(() -> images.missing(task)))
+            .map(data -> data.beforeCreate().orElseThrow(() -> images.missingImage(task)))
             .orElse(task);
     try {
       return sockets
-          .map(own -> own.create(task, change -> createContainer(kept, change)))
-          .orElseGet(() -> createContainer(kept, request -> {}));
+          .map(own -> own.create(task, change -> createContainer(withVolumes, change)))
+          .orElseGet(() -> createContainer(withVolumes, request -> {}));
     } catch (RuntimeException e) {
       throw TaskNetworks.classify(task, EngineAnswers.failure("", e));
     }
@@ -249,10 +250,12 @@ public final class DockerEngine
   @Override
   public ContainerView start(AssignedTask task, List<ContainerFile> contents) {
     TaskRef ref = TaskRef.of(task);
-    Optional<ContainerView> made =
-        owners.known(ref).filter(id -> unstarted.remove(ref)).map(ContainerView::created);
+    Optional<ContainerView> justCreated =
+        owners.knownId(ref).filter(id -> unstarted.remove(ref)).map(ContainerView::created);
     ContainerView found =
-        made.or(() -> inspect(ref)).orElseThrow(() -> EngineFailure.missing(noContainer(task)));
+        justCreated
+            .or(() -> inspect(ref))
+            .orElseThrow(() -> EngineFailure.missing(noContainer(task)));
     if (found.phase() != Phase.CREATED) {
       return found;
     }
@@ -261,22 +264,22 @@ public final class DockerEngine
     starting.add(ref.task());
     try {
       networksOf(task).ifPresent(own -> own.connect(task, found.id()));
-      sockets.ifPresent(own -> own.link(task, untimed, found.id()));
+      sockets.ifPresent(own -> own.link(task, docker, found.id()));
       mayHaveRun.add(ref);
-      untimed.startContainerCmd(found.id()).exec();
+      docker.startContainerCmd(found.id()).exec();
     } catch (NotModifiedException e) {
       return inspect(ref).orElseThrow(() -> missing(task)); // started by the call before this one
     } catch (RuntimeException e) {
-      EngineFailure refused = EngineAnswers.failure("starting container failed: ", e);
-      return runningOrThrow(task, TaskNetworks.classify(task, refused));
+      EngineFailure refusal = EngineAnswers.failure("starting container failed: ", e);
+      return runningOrThrow(task, TaskNetworks.classify(task, refusal));
     }
     return inspect(ref).orElseThrow(() -> missing(task));
   }
 
   /** Ignores a refused start if the container runs anyway, so that the task does not run twice. */
-  private ContainerView runningOrThrow(AssignedTask task, EngineFailure refused) {
-    if (refused.isTemporary()) {
-      throw refused;
+  private ContainerView runningOrThrow(AssignedTask task, EngineFailure refusal) {
+    if (refusal.isTemporary()) {
+      throw refusal;
     }
     mayHaveRun.remove(TaskRef.of(task));
     ContainerView view =
@@ -284,16 +287,16 @@ public final class DockerEngine
     if (view.phase() == Phase.RUNNING) {
       return view;
     }
-    if (view.phase() == Phase.CREATED && refused.text().contains("marked for removal")) {
-      throw EngineFailure.unclear(refused.text(), refused); // it is being pruned
+    if (view.phase() == Phase.CREATED && refusal.text().contains("marked for removal")) {
+      throw EngineFailure.unclear(refusal.text(), refusal); // it is being pruned
     }
     discardFiles(TaskRef.of(task), view);
-    throw refused;
+    throw refusal;
   }
 
   private void discardFiles(TaskRef task, ContainerView view) {
     if (view.phase() == Phase.CREATED) {
-      questions.container(view.id()).ifPresent(shown -> files.discard(task, shown));
+      questions.container(view.id()).ifPresent(inspection -> files.discard(task, inspection));
     }
   }
 
@@ -305,10 +308,10 @@ public final class DockerEngine
   @Override
   public Optional<ContainerView> inspect(TaskRef task) {
     return owners
-        .known(task)
+        .knownId(task)
         .flatMap(questions::container)
         .or(() -> find(task).flatMap(questions::container))
-        .map(shown -> view(task, shown));
+        .map(inspection -> view(task, inspection));
   }
 
   @Override
@@ -329,7 +332,7 @@ public final class DockerEngine
     if (after.filter(view -> view.phase() == Phase.RUNNING).isPresent()) {
       throw EngineFailure.temporary("container " + found.get().id() + " does not stop");
     }
-    networks.ifPresent(TaskNetworks::release);
+    networks.ifPresent(TaskNetworks::removeUnused);
     return after;
   }
 
@@ -345,8 +348,8 @@ public final class DockerEngine
                   return view;
                 }));
     files.remove(task);
-    networks.ifPresent(TaskNetworks::release);
-    networks.ifPresent(own -> own.forget(task.task()));
+    networks.ifPresent(TaskNetworks::removeUnused);
+    networks.ifPresent(own -> own.removeDnsFiles(task.task()));
     owners.forget(task);
     starting.remove(task.task());
     unstarted.remove(task);
@@ -358,9 +361,9 @@ public final class DockerEngine
   @Override
   public Set<TaskId> tasksOf(NodeId node) {
     Set<TaskId> tasks = new TreeSet<>(files.tasksOf(node));
-    Map<TaskRef, JsonNode> listed = containers(node);
-    listed.forEach(files::followListed);
-    listed.keySet().forEach(ref -> tasks.add(ref.task()));
+    Map<TaskRef, JsonNode> summary = containers(node);
+    summary.forEach(files::syncListed);
+    summary.keySet().forEach(ref -> tasks.add(ref.task()));
     return tasks;
   }
 
@@ -375,26 +378,27 @@ public final class DockerEngine
   }
 
   @Override
-  public Map<TaskId, Boolean> runningOf(NodeId node) {
+  public Map<TaskId, Boolean> runningTasks(NodeId node) {
     Map<TaskId, Boolean> tasks = new TreeMap<>();
     containers(node)
         .forEach(
-            (ref, listed) -> {
-              if (EngineAnswers.runs(listed)) {
+            (ref, summary) -> {
+              if (EngineAnswers.isRunning(summary)) {
                 tasks.put(
-                    ref.task(), EngineAnswers.runsWell(listed) && socketDefect(listed).isEmpty());
+                    ref.task(),
+                    EngineAnswers.isHealthy(summary) && socketDefect(summary).isEmpty());
               }
             });
     return tasks;
   }
 
   @Override
-  public Watch watch(NodeId node, Changes changed, Runnable broken) {
-    EventWatch watch = new EventWatch(starting, owners::isKnown, changed, broken);
+  public Watch watch(NodeId node, ChangeListener listener, Runnable onBroken) {
+    EventWatch watch = new EventWatch(starting, owners::isKnown, listener, onBroken);
     translateFailures(
         "",
         () ->
-            untimed
+            docker
                 .eventsCmd()
                 .withEventTypeFilter("container")
                 .withEventFilter(EventWatch.TASK_EVENTS)
@@ -413,12 +417,12 @@ public final class DockerEngine
 
   @Override
   public Optional<String> containerOf(TaskRef task) {
-    return owners.known(task).or(() -> find(task));
+    return owners.knownId(task).or(() -> find(task));
   }
 
   @Override
   public Optional<String> containerOfExec(String exec) {
-    return questions.exec(exec).map(shown -> shown.path("ContainerID").asText(""));
+    return questions.exec(exec).map(inspection -> inspection.path("ContainerID").asText(""));
   }
 
   @Override
@@ -435,9 +439,9 @@ public final class DockerEngine
   public void close() throws IOException {
     sockets.ifPresent(SocketMounts::close);
     images.close();
-    quick.close();
-    measuring.close();
-    untimed.close();
+    queryHttp.close();
+    statsHttp.close();
+    docker.close();
   }
 
   private Optional<GuardedData> dataOf(AssignedTask task) {
@@ -451,9 +455,9 @@ public final class DockerEngine
   private ContainerView createContainer(AssignedTask task, Consumer<CreateContainerCmd> change) {
     TaskRef ref = TaskRef.of(task);
     ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
-    int needed = translator.filePlaces().size();
-    CreateContainerCmd request = request(translator, files.reserve(ref, needed));
-    TaskWarnings.note(task, request, questions, described);
+    int fileCount = translator.fileTargets().size();
+    CreateContainerCmd request = request(translator, files.reserve(ref, fileCount));
+    TaskWarnings.addLabel(task, request, questions, cachedInfo);
     change.accept(request);
     try {
       String id =
@@ -468,20 +472,22 @@ public final class DockerEngine
     } catch (ConflictException e) {
       // The name is taken, by a foreign container or by an abandoned earlier call that still runs.
       // The engine reserves the name before the container can be inspected.
-      Optional<JsonNode> shown = questions.container(ContainerName.of(task));
+      Optional<JsonNode> inspection = questions.container(ContainerName.of(task));
       return inspect(ref)
-          .or(() -> shown.filter(it -> owners.adoptSuccessor(ref, it)).map(it -> view(ref, it)))
+          .or(
+              () ->
+                  inspection.filter(it -> owners.adoptSuccessor(ref, it)).map(it -> view(ref, it)))
           .orElseThrow(
               () ->
-                  shown.isPresent()
+                  inspection.isPresent()
                       ? EngineAnswers.failure("", e)
                       : EngineFailure.unclear("the engine is still creating the container", e));
     }
   }
 
-  private CreateContainerCmd request(ContainerSpecTranslator translator, List<Path> mounted) {
-    CreateContainerCmd request = untimed.createContainerCmd(translator.image().name());
-    translator.fill(request, mounted, security(mounted.size()).selinux());
+  private CreateContainerCmd request(ContainerSpecTranslator translator, List<Path> sources) {
+    CreateContainerCmd request = docker.createContainerCmd(translator.image().name());
+    translator.fill(request, sources, security(sources.size()).selinux());
     return request;
   }
 
@@ -490,12 +496,15 @@ public final class DockerEngine
     return files == 0 ? ContainerSecurity.NONE : ContainerSecurity.of(questions.info());
   }
 
-  private ContainerView view(TaskRef task, JsonNode shown) {
-    networks.ifPresent(own -> own.check(shown));
-    ContainerView view = EngineAnswers.view(shown);
-    files.follow(task, shown).or(() -> socketDefect(shown)).ifPresent(it -> defects.put(task, it));
+  private ContainerView view(TaskRef task, JsonNode inspection) {
+    networks.ifPresent(own -> own.check(inspection));
+    ContainerView view = EngineAnswers.view(inspection);
+    files
+        .sync(task, inspection)
+        .or(() -> socketDefect(inspection))
+        .ifPresent(it -> defects.put(task, it));
     return view.withDefect(Optional.ofNullable(defects.get(task)))
-        .withStoppedByShutdown(view.phase() == Phase.EXITED && shutdown.hasStopped(shown));
+        .withStoppedByShutdown(view.phase() == Phase.EXITED && shutdown.causedExit(inspection));
   }
 
   private Optional<String> socketDefect(JsonNode container) {
@@ -511,7 +520,7 @@ public final class DockerEngine
                     ContainerName.NODE_LABEL + "=" + task.node(),
                     ContainerName.TASK_LABEL + "=" + task.task()))
             .stream()
-            .filter(listed -> owners.isOf(task, listed))
+            .filter(summary -> owners.owns(task, summary))
             .map(EngineAnswers::id)
             .findFirst();
     found.ifPresent(id -> owners.register(task, id));
@@ -524,18 +533,18 @@ public final class DockerEngine
 
   private Map<TaskRef, JsonNode> containers(List<String> labels) {
     Map<TaskRef, JsonNode> found = new HashMap<>();
-    for (JsonNode listed : questions.containers(labels)) {
-      ContainerName.taskOf(listed)
-          .filter(ref -> isSurelyOf(ref, listed))
-          .ifPresent(ref -> found.put(ref, listed));
+    for (JsonNode summary : questions.containers(labels)) {
+      ContainerName.taskOf(summary)
+          .filter(ref -> surelyOwns(ref, summary))
+          .ifPresent(ref -> found.put(ref, summary));
     }
     return found;
   }
 
   /** Skips a container whose check fails: a container attributed wrongly would be removed. */
-  private boolean isSurelyOf(TaskRef task, JsonNode listed) {
+  private boolean surelyOwns(TaskRef task, JsonNode summary) {
     try {
-      return owners.isOf(task, listed);
+      return owners.owns(task, summary);
     } catch (EngineFailure.Unclear e) {
       return false;
     }
@@ -543,18 +552,18 @@ public final class DockerEngine
 
   /** Whether the container ignores SIGTERM. A custom stop signal is assumed to be handled. */
   private boolean ignoresStopSignal(StopRule rule, ContainerView container) {
-    return rule.guessed()
+    return rule.specUnknown()
         && FirstProcess.ignoresSigterm(container.pid())
         && questions
             .container(container.id())
-            .map(shown -> shown.path("Config").path("StopSignal").asText(""))
+            .map(inspection -> inspection.path("Config").path("StopSignal").asText(""))
             .filter(signal -> signal.isEmpty() || signal.equals("SIGTERM"))
             .isPresent();
   }
 
   private void stopContainer(String id, StopRule rule) {
     try {
-      var request = untimed.stopContainerCmd(id);
+      var request = docker.stopContainerCmd(id);
       rule.seconds().ifPresent(request::withTimeout);
       request.exec();
     } catch (NotModifiedException | NotFoundException e) {
@@ -564,15 +573,15 @@ public final class DockerEngine
 
   private void removeContainer(String id) {
     try {
-      untimed.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
+      docker.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
     } catch (NotFoundException e) {
       return; // already removed
     }
   }
 
-  private static <T> T translateFailures(String prefix, Supplier<T> question) {
+  private static <T> T translateFailures(String prefix, Supplier<T> call) {
     try {
-      return question.get();
+      return call.get();
     } catch (RuntimeException e) {
       throw EngineAnswers.failure(prefix, e);
     }

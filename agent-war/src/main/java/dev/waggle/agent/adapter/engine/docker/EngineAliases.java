@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
 
 /** The network aliases of tasks on a Docker Engine. */
 final class EngineAliases implements TaskAliases {
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final NetworkRequests requests;
   private final ContainerOwners owners;
 
   /** Caches inspect results by container id and endpoints, which change with each connect. */
-  private Map<List<JsonNode>, Connected> known = Map.of();
+  private Map<List<JsonNode>, Connected> cache = Map.of();
 
-  EngineAliases(EngineQuestions questions, NetworkRequests requests, ContainerOwners owners) {
+  EngineAliases(EngineQueries questions, NetworkRequests requests, ContainerOwners owners) {
     this.questions = questions;
     this.requests = requests;
     this.owners = owners;
@@ -37,28 +37,28 @@ final class EngineAliases implements TaskAliases {
 
   @Override
   public Map<String, Connected> connections(List<MemberRow> tasks) {
-    Set<String> wanted = tasks.stream().map(MemberRow::id).collect(Collectors.toSet());
+    Set<String> taskIds = tasks.stream().map(MemberRow::id).collect(Collectors.toSet());
     Map<String, Connected> found = new HashMap<>();
-    Map<List<JsonNode>, Connected> seen = new HashMap<>();
+    Map<List<JsonNode>, Connected> nextCache = new HashMap<>();
     try {
       List<JsonNode> running = questions.runningContainers();
       List<EngineNetwork> networks = questions.networks();
-      for (JsonNode listed : running) {
+      for (JsonNode summary : running) {
         Optional<TaskRef> task =
-            ContainerName.taskOf(listed)
-                .filter(ref -> wanted.contains(ref.task().value()) && owners.isOf(ref, listed));
+            ContainerName.taskOf(summary)
+                .filter(ref -> taskIds.contains(ref.task().value()) && owners.owns(ref, summary));
         if (task.isPresent()) {
-          List<JsonNode> key = List.of(listed.path("Id"), ContainerEndpoint.allOf(listed));
-          Optional<Connected> now =
-              Optional.ofNullable(known.get(key)).or(() -> inspect(listed, networks));
-          now.ifPresent(connected -> seen.put(key, connected));
-          now.ifPresent(connected -> found.put(task.get().task().value(), connected));
+          List<JsonNode> key = List.of(summary.path("Id"), ContainerEndpoint.allOf(summary));
+          Optional<Connected> current =
+              Optional.ofNullable(cache.get(key)).or(() -> inspect(summary, networks));
+          current.ifPresent(connected -> nextCache.put(key, connected));
+          current.ifPresent(connected -> found.put(task.get().task().value(), connected));
         }
       }
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
-    known = seen;
+    cache = nextCache;
     return found;
   }
 
@@ -72,7 +72,7 @@ final class EngineAliases implements TaskAliases {
       }
       questions
           .container(step.container())
-          .ifPresent(shown -> reconnect(step, network.get(), shown));
+          .ifPresent(inspection -> reconnect(step, network.get(), inspection));
       return Optional.empty();
     } catch (EngineFailure.Fatal refused) {
       return Optional.of(refused.text());
@@ -81,13 +81,14 @@ final class EngineAliases implements TaskAliases {
     }
   }
 
-  private void reconnect(Reconnect step, EngineNetwork network, JsonNode shown) {
-    JsonNode held = ContainerEndpoint.allOf(shown).path(network.name());
+  private void reconnect(Reconnect step, EngineNetwork network, JsonNode inspection) {
+    JsonNode oldEndpoint = ContainerEndpoint.allOf(inspection).path(network.name());
     Map<String, String> options = new TreeMap<>();
-    held.path("DriverOpts")
+    oldEndpoint
+        .path("DriverOpts")
         .properties()
         .forEach(o -> options.put(o.getKey(), o.getValue().asText("")));
-    if (!held.isMissingNode()) {
+    if (!oldEndpoint.isMissingNode()) {
       requests.disconnect(step.container(), network.name());
     }
     requests.connect(
@@ -102,14 +103,16 @@ final class EngineAliases implements TaskAliases {
             options));
   }
 
-  private Optional<Connected> inspect(JsonNode listed, List<EngineNetwork> networks) {
-    return questions.container(EngineAnswers.id(listed)).map(shown -> connected(shown, networks));
+  private Optional<Connected> inspect(JsonNode summary, List<EngineNetwork> networks) {
+    return questions
+        .container(EngineAnswers.id(summary))
+        .map(inspection -> connected(inspection, networks));
   }
 
-  private static Connected connected(JsonNode shown, List<EngineNetwork> networks) {
+  private static Connected connected(JsonNode inspection, List<EngineNetwork> networks) {
     Map<NetworkId, List<String>> aliases = new HashMap<>();
     for (EngineNetwork network : networks) {
-      JsonNode endpoint = ContainerEndpoint.allOf(shown).path(network.name());
+      JsonNode endpoint = ContainerEndpoint.allOf(inspection).path(network.name());
       String id = network.label(OverlayLabels.NETWORK);
       // A connect that failed may leave an endpoint without an address.
       if (Ids.isWellFormed(id) && !endpoint.path("IPAddress").asText("").isEmpty()) {
@@ -117,6 +120,8 @@ final class EngineAliases implements TaskAliases {
       }
     }
     return new Connected(
-        EngineAnswers.id(shown), !shown.at("/HostConfig/PortBindings").isEmpty(), aliases);
+        EngineAnswers.id(inspection),
+        !inspection.at("/HostConfig/PortBindings").isEmpty(),
+        aliases);
   }
 }

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /** The translation of the engine's responses into the agent's types. */
 final class EngineAnswers {
   /** HTTP statuses that mean a temporary failure. */
-  private static final int TOO_MANY = 429;
+  private static final int TOO_MANY_REQUESTS = 429;
 
   private static final int UNAVAILABLE = 503;
 
@@ -59,7 +59,7 @@ final class EngineAnswers {
     if (thrown instanceof DockerException refused && refused.getHttpStatus() >= 300) {
       String text = prefix + EngineError.message(Objects.toString(refused.getMessage(), ""));
       boolean temporary =
-          refused.getHttpStatus() == TOO_MANY || refused.getHttpStatus() == UNAVAILABLE;
+          refused.getHttpStatus() == TOO_MANY_REQUESTS || refused.getHttpStatus() == UNAVAILABLE;
       return temporary
           ? EngineFailure.temporary(text, refused)
           : EngineFailure.fatal(text, refused);
@@ -184,13 +184,13 @@ final class EngineAnswers {
     return all;
   }
 
-  static boolean runs(JsonNode listed) {
+  static boolean isRunning(JsonNode listed) {
     String state = listed.path("State").asText("");
     return !state.isEmpty() && phase(state) == Phase.RUNNING;
   }
 
   /** A list shows health only in its status text: {@code Up 3 minutes (unhealthy)}. */
-  static boolean runsWell(JsonNode listed) {
+  static boolean isHealthy(JsonNode listed) {
     return listed.path("State").asText("").equals("running")
         && !listed.path("Status").asText("").contains("(unhealthy)");
   }

@@ -23,10 +23,10 @@ final class EngineAudit {
 
   private static final Set<String> PROTOCOLS = Set.of("tcp", "udp", "sctp");
 
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final ContainerOwners owners;
 
-  EngineAudit(EngineQuestions questions, ContainerOwners owners) {
+  EngineAudit(EngineQueries questions, ContainerOwners owners) {
     this.questions = questions;
     this.owners = owners;
   }
@@ -45,40 +45,40 @@ final class EngineAudit {
     List<String> unpaired = new ArrayList<>();
     Map<NetworkId, Ipv6Pool> ipv6 = new HashMap<>();
     site.table().networks().forEach(row -> row.ipv6().ifPresent(pool -> ipv6.put(row.id(), pool)));
-    for (JsonNode listed : questions.runningContainers()) {
-      for (Map.Entry<String, JsonNode> held : ContainerEndpoint.allOf(listed).properties()) {
-        Optional.ofNullable(overlays.get(held.getKey()))
+    for (JsonNode summary : questions.runningContainers()) {
+      for (Map.Entry<String, JsonNode> assigned : ContainerEndpoint.allOf(summary).properties()) {
+        Optional.ofNullable(overlays.get(assigned.getKey()))
             .map(ipv6::get)
-            .flatMap(pool -> unpaired(held.getValue(), pool))
+            .flatMap(pool -> unpairedWarning(assigned.getValue(), pool))
             .ifPresent(unpaired::add);
       }
-      Map<NetworkId, Audit.Endpoint> endpoints = endpoints(listed, overlays);
-      ContainerName.taskOf(listed)
-          .filter(task -> owners.isOf(task, listed))
+      Map<NetworkId, Audit.Endpoint> endpoints = endpoints(summary, overlays);
+      ContainerName.taskOf(summary)
+          .filter(task -> owners.owns(task, summary))
           .ifPresent(task -> running.put(task.task().value(), endpoints));
-      endpoints.values().forEach(endpoint -> proxied.addAll(hostPorts(listed, endpoint.ip())));
+      endpoints.values().forEach(endpoint -> proxied.addAll(hostPorts(summary, endpoint.ip())));
     }
     List<String> bridges =
         questions.networks().stream()
             .flatMap(network -> network.bridge().stream())
             .filter(name -> DEVICE.matcher(name).matches() && !Devices.is(Devices.BRIDGES, name))
             .toList();
-    return Audit.ofTasks(site.table(), running).with(proxied, bridges).and(unpaired);
+    return Audit.ofTasks(site.table(), running).with(proxied, bridges).withMoreTroubles(unpaired);
   }
 
   /** Warns if the IPv6 address is not the one derived from the endpoint's IPv4 address. */
-  private static Optional<String> unpaired(JsonNode endpoint, Ipv6Pool pool) {
+  private static Optional<String> unpairedWarning(JsonNode endpoint, Ipv6Pool pool) {
     String ip = endpoint.path("IPAddress").asText("");
-    String held = endpoint.path("GlobalIPv6Address").asText("");
-    return held.isEmpty() || Ipv4.parse(ip).isEmpty() || held.equals(pool.address(ip))
+    String assigned = endpoint.path("GlobalIPv6Address").asText("");
+    return assigned.isEmpty() || Ipv4.parse(ip).isEmpty() || assigned.equals(pool.address(ip))
         ? Optional.empty()
         : Optional.of(
             "the container at %s has %s in place of %s, so other machines do not reach it by IPv6: recreate it through the node's socket"
-                .formatted(ip, held, pool.address(ip)));
+                .formatted(ip, assigned, pool.address(ip)));
   }
 
-  private static List<Audit.Proxied> hostPorts(JsonNode listed, String ip) {
-    return listed
+  private static List<Audit.Proxied> hostPorts(JsonNode summary, String ip) {
+    return summary
         .path("Ports")
         .valueStream()
         .filter(port -> port.path("PublicPort").asInt() > 0 && Ipv4.parse(ip).isPresent())
@@ -90,12 +90,12 @@ final class EngineAudit {
   }
 
   private static Map<NetworkId, Audit.Endpoint> endpoints(
-      JsonNode listed, Map<String, NetworkId> overlays) {
+      JsonNode summary, Map<String, NetworkId> overlays) {
     Map<NetworkId, Audit.Endpoint> endpoints = new HashMap<>();
-    for (Map.Entry<String, JsonNode> held : ContainerEndpoint.allOf(listed).properties()) {
-      NetworkId network = overlays.get(held.getKey());
+    for (Map.Entry<String, JsonNode> assigned : ContainerEndpoint.allOf(summary).properties()) {
+      NetworkId network = overlays.get(assigned.getKey());
       if (network != null) {
-        endpoints.put(network, ContainerEndpoint.addressesOf(held.getValue()));
+        endpoints.put(network, ContainerEndpoint.addressesOf(assigned.getValue()));
       }
     }
     return endpoints;

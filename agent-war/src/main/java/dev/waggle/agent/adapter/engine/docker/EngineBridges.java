@@ -25,17 +25,17 @@ import java.util.stream.Collectors;
 /** The bridge networks of a Docker Engine, one for each overlay. Nodes may share the engine. */
 final class EngineBridges implements Bridges {
   /** How long an unexpected network stays: another node may have created it from newer state. */
-  private static final Duration SPARED = Duration.ofSeconds(30);
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
   /** How long an idle network stays, for the next {@code docker run --rm} or the next task. */
-  private static final Duration LINGER = Duration.ofSeconds(15);
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(15);
 
   private final NetworkForm form;
   private final OnDemandNetworks onDemand;
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final NetworkRequests requests;
   private final NetworkWatch events;
-  private final EngineAudit tasks;
+  private final EngineAudit auditor;
   private final EngineDnsClients clients;
   private final HostsPins pins;
   private final FormerGateways formerGateways;
@@ -44,23 +44,23 @@ final class EngineBridges implements Bridges {
   private final Map<String, Long> removableAt = new HashMap<>();
 
   private final Map<NetworkId, Long> idleSinceNanos = new HashMap<>();
-  private boolean checked;
+  private boolean hasCheckedOnce;
 
   EngineBridges(
-      TaskNetworks ofTasks,
-      EngineQuestions questions,
+      TaskNetworks taskNetworks,
+      EngineQueries questions,
       NetworkRequests requests,
       NetworkWatch events,
-      EngineAudit tasks,
+      EngineAudit auditor,
       EngineDnsClients clients) {
-    this.form = ofTasks.form();
-    this.onDemand = ofTasks.onDemand();
+    this.form = taskNetworks.form();
+    this.onDemand = taskNetworks.onDemand();
     this.questions = questions;
     this.requests = requests;
     this.events = events;
-    this.tasks = tasks;
+    this.auditor = auditor;
     this.clients = clients;
-    this.pins = ofTasks.pins();
+    this.pins = taskNetworks.pins();
     this.formerGateways = new FormerGateways(questions);
   }
 
@@ -70,28 +70,31 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public Kept keep(Site site) {
+  public Kept reconcile(Site site) {
     List<NetworkRow> rows = site.table().networks();
     try {
       if (!rows.isEmpty()) {
-        events.resume();
+        events.subscribe();
       }
       boolean unprotected = !rows.isEmpty() && BridgeSpec.mustBeUnprotected(form, questions);
-      List<BridgeSpec> wanted =
+      List<BridgeSpec> desired =
           rows.stream().map(row -> new BridgeSpec(site, row, form, unprotected)).toList();
-      onDemand.follow(site.table().localNetworks());
-      List<EngineNetwork> all = withoutUnwanted(site, wanted);
+      onDemand.setAttachable(site.table().localNetworks());
+      List<EngineNetwork> all = removeUnwanted(site, desired);
       Map<NetworkId, String> refusals = new HashMap<>();
-      for (BridgeSpec spec : wanted) {
+      for (BridgeSpec spec : desired) {
         if (!spec.isIdle() && EngineNetwork.find(spec.row().id(), all).isEmpty()) {
-          make(spec, all).ifPresent(why -> refusals.put(spec.row().id(), why));
-          questions.forgetNetworks();
+          create(spec, all).ifPresent(why -> refusals.put(spec.row().id(), why));
+          questions.invalidateNetworks();
           all = questions.networks(); // also after a refusal: another node may have been first
         }
       }
-      events.follow(all);
+      events.setNetworks(all);
       return new Kept(
-          unready(wanted, all, refusals), ids(site, all), names(rows, all), blocked(wanted, all));
+          whyUnready(desired, all, refusals),
+          ids(site, all),
+          names(rows, all),
+          blockedWarning(desired, all));
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
@@ -109,7 +112,7 @@ final class EngineBridges implements Bridges {
   @Override
   public Audit audit(Site site, Kept kept) {
     try {
-      return tasks.of(site, kept.names());
+      return auditor.of(site, kept.names());
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
@@ -118,7 +121,7 @@ final class EngineBridges implements Bridges {
   @Override
   public Optional<DnsClients> dnsClients(Kept kept) {
     try {
-      formerGateways.close(!kept.names().isEmpty());
+      formerGateways.blockQueries(!kept.names().isEmpty());
       return kept.names().isEmpty() ? Optional.empty() : Optional.of(clients.read(kept.names()));
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
@@ -126,8 +129,8 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public void pinNames(Map<TaskId, List<PinnedName>> wanted) {
-    pins.keep(wanted);
+  public void pinNames(Map<TaskId, List<PinnedName>> desired) {
+    pins.setPins(desired);
   }
 
   @Override
@@ -151,51 +154,52 @@ final class EngineBridges implements Bridges {
   }
 
   /** Removes the swarm's outdated and unneeded networks, and returns the remaining networks. */
-  private List<EngineNetwork> withoutUnwanted(Site site, List<BridgeSpec> wanted) {
-    List<EngineNetwork> left = new ArrayList<>();
+  private List<EngineNetwork> removeUnwanted(Site site, List<BridgeSpec> desired) {
+    List<EngineNetwork> remaining = new ArrayList<>();
     idleSinceNanos.keySet().retainAll(site.idle());
     site.idle().forEach(id -> idleSinceNanos.putIfAbsent(id, System.nanoTime()));
     for (EngineNetwork network : questions.networks()) {
       boolean unwanted =
           network.label(OverlayLabels.SWARM).equals(site.swarm().value())
-              && wanted.stream()
+              && desired.stream()
                   .noneMatch(
                       spec ->
-                          (spec.isMetBy(network) && !isDueToGo(spec))
+                          (spec.isMetBy(network) && !hasExpired(spec))
                               || isNeededByStandalone(spec, network));
-      if (!unwanted || isSpared(network) || !requests.remove(network)) {
-        left.add(network);
+      if (!unwanted || isInGracePeriod(network) || !requests.remove(network)) {
+        remaining.add(network);
       } else {
-        questions.forgetNetworks();
+        questions.invalidateNetworks();
       }
     }
-    checked = true;
+    hasCheckedOnce = true;
     removableAt
         .keySet()
-        .retainAll(left.stream().map(EngineNetwork::id).collect(Collectors.toSet()));
-    return left;
+        .retainAll(remaining.stream().map(EngineNetwork::id).collect(Collectors.toSet()));
+    return remaining;
   }
 
-  private boolean isDueToGo(BridgeSpec spec) {
+  private boolean hasExpired(BridgeSpec spec) {
     Long since = idleSinceNanos.get(spec.row().id());
     return since != null
         && (spec.row().isRecalledFrom(spec.site().self())
-            || System.nanoTime() - since >= LINGER.toNanos());
+            || System.nanoTime() - since >= IDLE_TIMEOUT.toNanos());
   }
 
   private boolean isNeededByStandalone(BridgeSpec spec, EngineNetwork network) {
-    return spec.isMetIgnoringOptions(network) && StandaloneMembers.dependOn(network, questions);
+    return spec.isMetIgnoringOptions(network) && StandaloneMembers.anyNeeds(network, questions);
   }
 
-  private boolean isSpared(EngineNetwork network) {
+  private boolean isInGracePeriod(EngineNetwork network) {
     long now = System.nanoTime();
     long until =
-        removableAt.computeIfAbsent(network.id(), id -> checked ? now + SPARED.toNanos() : now);
+        removableAt.computeIfAbsent(
+            network.id(), id -> hasCheckedOnce ? now + GRACE_PERIOD.toNanos() : now);
     return until - now > 0;
   }
 
   /** Creates the network. Returns the engine's error if it refuses. */
-  private Optional<String> make(BridgeSpec spec, List<EngineNetwork> all) {
+  private Optional<String> create(BridgeSpec spec, List<EngineNetwork> all) {
     try {
       requests.create(EngineNetwork.freeName(spec.name(), spec.row().id(), all), spec.settings());
       return Optional.empty();
@@ -220,9 +224,9 @@ final class EngineBridges implements Bridges {
   }
 
   /** Returns one warning for all blocked networks: an engine upgrade affects many at once. */
-  private static List<String> blocked(List<BridgeSpec> wanted, List<EngineNetwork> all) {
+  private static List<String> blockedWarning(List<BridgeSpec> desired, List<EngineNetwork> all) {
     String names =
-        wanted.stream()
+        desired.stream()
             .filter(
                 spec ->
                     EngineNetwork.find(spec.row().id(), all).filter(spec::isBlockedOn).isPresent())
@@ -235,10 +239,10 @@ final class EngineBridges implements Bridges {
                 .formatted(names));
   }
 
-  private Map<NetworkId, String> unready(
-      List<BridgeSpec> wanted, List<EngineNetwork> all, Map<NetworkId, String> refusals) {
+  private Map<NetworkId, String> whyUnready(
+      List<BridgeSpec> desired, List<EngineNetwork> all, Map<NetworkId, String> refusals) {
     Map<NetworkId, String> unready = new HashMap<>();
-    for (BridgeSpec spec : wanted) {
+    for (BridgeSpec spec : desired) {
       NetworkRow row = spec.row();
       Optional<EngineNetwork> found = EngineNetwork.find(row.id(), all);
       if (found.isEmpty() && spec.isIdle()) {

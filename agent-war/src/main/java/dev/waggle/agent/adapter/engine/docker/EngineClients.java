@@ -24,7 +24,7 @@ import java.util.function.Function;
 
 /** Creates the docker-java clients of one engine. They share one JSON mapper and its caches. */
 final class EngineClients {
-  private static final Duration CONNECT = Duration.ofSeconds(5);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   private final DockerClientConfig config;
   private final Path directory;
@@ -68,7 +68,7 @@ final class EngineClients {
   }
 
   /** Clients whose requests go to {@code engine} instead of over a socket. */
-  EngineClients answeredBy(DockerHttpClient engine) {
+  EngineClients withTransport(DockerHttpClient engine) {
     return new EngineClients(config, directory, limit -> engine);
   }
 
@@ -120,7 +120,7 @@ final class EngineClients {
     ZerodepDockerHttpClient.Builder http =
         new ZerodepDockerHttpClient.Builder()
             .dockerHost(config.getDockerHost())
-            .connectionTimeout(CONNECT);
+            .connectionTimeout(CONNECT_TIMEOUT);
     limit.ifPresent(http::responseTimeout);
     return http.build();
   }

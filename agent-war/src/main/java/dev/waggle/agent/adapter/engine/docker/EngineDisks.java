@@ -29,35 +29,35 @@ import java.util.regex.Pattern;
 
 /** The volumes and paths of an engine, and the containers that use them. Thread-safe. */
 final class EngineDisks {
-  private static final Predicate<String> ENGINE_NAMED =
+  private static final Predicate<String> IS_ANONYMOUS =
       Pattern.compile("[0-9a-f]{64}").asMatchPredicate();
   private static final Pattern IMAGE = Pattern.compile("(?!.*(/\\.|//))[\\w\\[][\\w.:/@\\[\\]-]*");
   private static final String SERVICE = "com.docker.swarm.service.name";
   private static final int BAD_REQUEST = 400;
 
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final NetworkRequests requests;
-  private final Supplier<Optional<JsonNode>> described;
+  private final Supplier<Optional<JsonNode>> cachedInfo;
   private final DiskReads reads = new DiskReads();
 
   /**
-   * @param described the cached {@code /info} response, because that request is slow
+   * @param cachedInfo the cached {@code /info} response, because that request is slow
    */
   EngineDisks(
-      EngineQuestions questions, NetworkRequests requests, Supplier<Optional<JsonNode>> described) {
+      EngineQueries questions, NetworkRequests requests, Supplier<Optional<JsonNode>> cachedInfo) {
     this.questions = questions;
     this.requests = requests;
-    this.described = described;
+    this.cachedInfo = cachedInfo;
   }
 
   EnginePaths paths() {
-    return new EnginePaths(requests, reads, described.get().orElseGet(questions::info));
+    return new EnginePaths(requests, reads, cachedInfo.get().orElseGet(questions::info));
   }
 
   DataReport report(DataQuery query) {
     EnginePaths paths = paths();
     List<VolumeCopy> volumes = new ArrayList<>();
-    Set<String> wanted = new HashSet<>();
+    Set<String> volumeNames = new HashSet<>();
     Predicate<String> overlaps =
         source ->
             source.startsWith("/")
@@ -65,14 +65,14 @@ final class EngineDisks {
     for (JsonNode volume : questions.localVolumes()) {
       String name = volume.path("Name").asText("");
       Optional<String> directory = directoryOf(volume);
-      boolean named = query.volumes().stream().anyMatch(name::startsWith);
-      if (named || directory.filter(overlaps).isPresent()) {
-        wanted.add(name);
+      boolean isQueried = query.volumes().stream().anyMatch(name::startsWith);
+      if (isQueried || directory.filter(overlaps).isPresent()) {
+        volumeNames.add(name);
       }
-      if (named && isOnOwnDisk(volume)) {
+      if (isQueried && isOnOwnDisk(volume)) {
         volumes.add(
             new VolumeCopy(
-                name, directory.filter(paths::isEmpty).isPresent(), ENGINE_NAMED.test(name)));
+                name, directory.filter(paths::isEmpty).isPresent(), IS_ANONYMOUS.test(name)));
       }
     }
     volumes.sort(Comparator.comparing(VolumeCopy::name));
@@ -84,7 +84,7 @@ final class EngineDisks {
                     query.projects().contains(user.project())
                         || user.mounts().stream()
                             .map(UsedMount::source)
-                            .anyMatch(overlaps.or(wanted::contains)))
+                            .anyMatch(overlaps.or(volumeNames::contains)))
             .toList();
     Map<String, List<String>> images = new TreeMap<>();
     Set.copyOf(query.images())
@@ -92,7 +92,7 @@ final class EngineDisks {
     return new DataReport(
         paths.storage(),
         volumes,
-        query.paths().stream().map(paths::look).toList(),
+        query.paths().stream().map(paths::inspect).toList(),
         users,
         images,
         remoteVolumes(query, volumes));
@@ -100,16 +100,16 @@ final class EngineDisks {
 
   /** Lists all volumes only if a name was not found locally: the engine must ask its plugins. */
   private List<String> remoteVolumes(DataQuery query, List<VolumeCopy> local) {
-    Set<String> open = new HashSet<>(query.volumes());
-    open.removeIf(name -> name.isEmpty() || name.endsWith("."));
-    local.forEach(copy -> open.remove(copy.name()));
-    return open.isEmpty()
+    Set<String> notFound = new HashSet<>(query.volumes());
+    notFound.removeIf(name -> name.isEmpty() || name.endsWith("."));
+    local.forEach(copy -> notFound.remove(copy.name()));
+    return notFound.isEmpty()
         ? List.of()
         : questions.volumes().stream()
             .filter(
                 volume -> !volume.path("Driver").asText("").equals("local") || !isOnOwnDisk(volume))
             .map(volume -> volume.path("Name").asText(""))
-            .filter(open::contains)
+            .filter(notFound::contains)
             .sorted()
             .toList();
   }
@@ -121,9 +121,9 @@ final class EngineDisks {
   /** Returns the volume's directory. Empty for a device, which is mounted only while in use. */
   private static Optional<String> directoryOf(JsonNode volume) {
     JsonNode device = volume.at("/Options/device");
-    boolean bound = volume.at("/Options/o").asText("").contains("bind");
-    return Optional.of((bound ? device : volume.path("Mountpoint")).asText(""))
-        .filter(path -> path.startsWith("/") && (bound || device.isMissingNode()))
+    boolean isBind = volume.at("/Options/o").asText("").contains("bind");
+    return Optional.of((isBind ? device : volume.path("Mountpoint")).asText(""))
+        .filter(path -> path.startsWith("/") && (isBind || device.isMissingNode()))
         .map(LocalData::normalized);
   }
 
@@ -134,8 +134,8 @@ final class EngineDisks {
           .filter(IMAGE.asMatchPredicate())
           .flatMap(questions::image)
           .map(
-              shown ->
-                  shown.at("/Config/Volumes").properties().stream()
+              inspection ->
+                  inspection.at("/Config/Volumes").properties().stream()
                       .map(entry -> LocalData.normalized(entry.getKey()))
                       .filter(target -> target.startsWith("/"))
                       .distinct()
@@ -151,29 +151,29 @@ final class EngineDisks {
   }
 
   /** Translates an entry of the engine's container list. */
-  static DataUser user(JsonNode listed) {
-    JsonNode labels = listed.path("Labels");
-    boolean task = ContainerName.isTaskContainer(listed);
+  static DataUser user(JsonNode summary) {
+    JsonNode labels = summary.path("Labels");
+    boolean task = ContainerName.isTaskContainer(summary);
     String project = labels.path(task ? Labels.STACK : "com.docker.compose.project").asText("");
     // A link adds a name of the form /other/alias.
     String name =
-        listed
+        summary
             .path("Names")
             .valueStream()
             .map(JsonNode::asText)
             .filter(one -> one.lastIndexOf('/') == 0)
             .map(one -> one.substring(1))
             .findFirst()
-            .orElse(EngineAnswers.id(listed));
+            .orElse(EngineAnswers.id(summary));
     return new DataUser(
         name,
-        EngineAnswers.runs(listed),
+        EngineAnswers.isRunning(summary),
         task ? labels.path(ContainerName.TASK_LABEL).asText("") : "",
         project,
         task
             ? StackName.shortName(project, labels.path(SERVICE).asText(""))
             : labels.path("com.docker.compose.service").asText(""),
-        mounts(listed));
+        mounts(summary));
   }
 
   /** Returns the volumes of an inspected task container that its spec does not name. */
@@ -207,7 +207,7 @@ final class EngineDisks {
                 source,
                 mount.path("Destination").asText(""),
                 mount.path("RW").asBoolean(true),
-                ENGINE_NAMED.test(source)));
+                IS_ANONYMOUS.test(source)));
       }
     }
     mounts.sort(Comparator.comparing(UsedMount::target));

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Reads how an engine's containers on overlays resolve names. Confined to one thread. */
 final class EngineDnsClients {
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final ContainerOwners owners;
   private final EngineDns settings = new EngineDns();
   private final Map<String, Details> details = new HashMap<>();
@@ -43,7 +43,7 @@ final class EngineDnsClients {
       Map<String, List<String>> names,
       Map<String, String> links) {}
 
-  EngineDnsClients(EngineQuestions questions, ContainerOwners owners) {
+  EngineDnsClients(EngineQueries questions, ContainerOwners owners) {
     this.questions = questions;
     this.owners = owners;
   }
@@ -58,23 +58,24 @@ final class EngineDnsClients {
     Set<String> ids = new HashSet<>();
     all.forEach(listed -> ids.add(EngineAnswers.id(listed)));
     details.keySet().retainAll(ids);
-    Set<String> open = new HashSet<>();
+    Set<String> nonInternal = new HashSet<>();
 
     for (EngineNetwork network : questions.networks()) {
-      if (!network.listed().path("Internal").asBoolean()) {
-        open.add(network.name());
+      if (!network.json().path("Internal").asBoolean()) {
+        nonInternal.add(network.name());
       }
     }
     List<Client> clients = new ArrayList<>();
     for (JsonNode listed : all) {
-      Optional<TaskRef> task = ContainerName.taskOf(listed).filter(ref -> owners.isOf(ref, listed));
+      Optional<TaskRef> task = ContainerName.taskOf(listed).filter(ref -> owners.owns(ref, listed));
       List<Place> places = places(listed, overlays);
       // A container that has left its overlays keeps its nameservers, so it may still query ours.
       boolean isClient = !places.isEmpty() || listed.path("Labels").has(StandaloneDns.LABEL);
-      if (!isClient || (task.isPresent() && !EngineAnswers.runs(listed))) {
+      if (!isClient || (task.isPresent() && !EngineAnswers.isRunning(listed))) {
         continue;
       }
-      List<String> others = networks(listed).filter(name -> !overlays.containsKey(name)).toList();
+      List<String> otherNetworks =
+          networks(listed).filter(name -> !overlays.containsKey(name)).toList();
       details(listed)
           .map(
               own ->
@@ -84,8 +85,8 @@ final class EngineDnsClients {
                       own.pid(),
                       places,
                       own.dns(),
-                      others.stream().anyMatch(open::contains),
-                      neighbours(others, all),
+                      otherNetworks.stream().anyMatch(nonInternal::contains),
+                      neighbours(otherNetworks, all),
                       own.links()))
           .ifPresent(clients::add);
     }
@@ -95,13 +96,13 @@ final class EngineDnsClients {
 
   private static List<Place> places(JsonNode listed, Map<String, NetworkId> overlays) {
     List<Place> places = new ArrayList<>();
-    for (Map.Entry<String, JsonNode> held : ContainerEndpoint.allOf(listed).properties()) {
+    for (Map.Entry<String, JsonNode> endpoint : ContainerEndpoint.allOf(listed).properties()) {
       Optional<String> ip =
           Stream.of("/IPAddress", "/IPAMConfig/IPv4Address")
-              .map(field -> held.getValue().at(field).asText(""))
+              .map(field -> endpoint.getValue().at(field).asText(""))
               .filter(text -> Ipv4.parse(text).isPresent())
               .findFirst();
-      Optional.ofNullable(overlays.get(held.getKey()))
+      Optional.ofNullable(overlays.get(endpoint.getKey()))
           .ifPresent(network -> places.add(new Place(network, ip)));
     }
     return places;
@@ -127,33 +128,33 @@ final class EngineDnsClients {
         List.of(listed.path("State"), listed.path("Names"), ContainerEndpoint.allOf(listed));
     Optional<Details> found =
         Optional.ofNullable(details.get(id))
-            .filter(known -> known.listed().equals(key))
-            .or(() -> questions.container(id).map(shown -> details(key, shown)));
+            .filter(cached -> cached.listed().equals(key))
+            .or(() -> questions.container(id).map(inspection -> details(key, inspection)));
     found.ifPresent(one -> details.put(id, one));
     return found;
   }
 
-  private static Details details(List<JsonNode> key, JsonNode shown) {
-    String name = shown.path("Name").asText("").replaceFirst("^/", "");
+  private static Details details(List<JsonNode> key, JsonNode inspection) {
+    String name = inspection.path("Name").asText("").replaceFirst("^/", "");
     Map<String, List<String>> names = new HashMap<>();
     Map<String, String> links = new TreeMap<>();
-    for (Map.Entry<String, JsonNode> held : ContainerEndpoint.allOf(shown).properties()) {
-      for (JsonNode link : held.getValue().path("Links")) {
+    for (Map.Entry<String, JsonNode> endpoint : ContainerEndpoint.allOf(inspection).properties()) {
+      for (JsonNode link : endpoint.getValue().path("Links")) {
         String[] parts = link.asText("").toLowerCase(Locale.ROOT).split(":");
         if (parts.length == 2) {
           links.put(parts[1].replaceFirst(".*/", ""), parts[0].replaceFirst("^/", ""));
         }
       }
       names.put(
-          held.getKey(),
-          Stream.concat(Stream.of(name), ContainerEndpoint.aliasesOf(held.getValue()).stream())
+          endpoint.getKey(),
+          Stream.concat(Stream.of(name), ContainerEndpoint.aliasesOf(endpoint.getValue()).stream())
               .map(one -> one.toLowerCase(Locale.ROOT))
               .toList());
     }
     return new Details(
         key,
-        shown.at("/State/Pid").asLong(),
-        shown.at("/HostConfig/Dns").valueStream().map(JsonNode::asText).toList(),
+        inspection.at("/State/Pid").asLong(),
+        inspection.at("/HostConfig/Dns").valueStream().map(JsonNode::asText).toList(),
         names,
         links);
   }

@@ -21,9 +21,9 @@ import java.util.function.Supplier;
 
 /** Measures containers by their cgroups, or else by the engine's statistics. */
 final class EngineGauges implements Gauges {
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final Supplier<Optional<JsonNode>> info;
-  private final boolean bySocket;
+  private final boolean isUnixSocket;
   private final HostGauges host;
   private final Cgroups cgroups;
   private final ContainerdRoot containerd;
@@ -32,10 +32,10 @@ final class EngineGauges implements Gauges {
    * @param info the engine's last answer to {@code /info}
    */
   EngineGauges(
-      EngineQuestions questions, Supplier<Optional<JsonNode>> info, URI address, HostGauges host) {
+      EngineQueries questions, Supplier<Optional<JsonNode>> info, URI address, HostGauges host) {
     this.questions = questions;
     this.info = info;
-    this.bySocket = "unix".equals(address.getScheme());
+    this.isUnixSocket = "unix".equals(address.getScheme());
     this.host = host;
     this.cgroups = new Cgroups(host);
     this.containerd = new ContainerdRoot(host.root());
@@ -47,7 +47,7 @@ final class EngineGauges implements Gauges {
   }
 
   @Override
-  public Optional<Counters> ask(ContainerStatus container) {
+  public Optional<Counters> queryEngine(ContainerStatus container) {
     // Rootless on cgroup v1: the engine's stats would cover the user's whole session.
     if (info.get()
         .filter(engineInfo -> engineInfo.path("CgroupDriver").asText("").equals("none"))
@@ -58,43 +58,43 @@ final class EngineGauges implements Gauges {
   }
 
   private static Counters counters(JsonNode stats) {
-    JsonNode kinds = stats.at("/memory_stats/stats");
+    JsonNode memoryStats = stats.at("/memory_stats/stats");
     return Counters.ofCgroup(
         System.nanoTime(),
-        known(stats.at("/cpu_stats/cpu_usage/total_usage")),
-        known(stats.at("/memory_stats/usage")),
-        kinds
-            .path(kinds.has("total_inactive_file") ? "total_inactive_file" : "inactive_file")
+        positive(stats.at("/cpu_stats/cpu_usage/total_usage")),
+        positive(stats.at("/memory_stats/usage")),
+        memoryStats
+            .path(memoryStats.has("total_inactive_file") ? "total_inactive_file" : "inactive_file")
             .asLong());
   }
 
   /** The engine reports 0 for an unknown value, for example after the container has exited. */
-  private static OptionalLong known(JsonNode number) {
+  private static OptionalLong positive(JsonNode number) {
     return number.asLong() > 0 ? OptionalLong.of(number.asLong()) : OptionalLong.empty();
   }
 
   @Override
   public Optional<Counters> machine() {
-    return info.get().filter(this::isHere).map(any -> host.machine());
+    return info.get().filter(this::isLocal).map(any -> host.machine());
   }
 
   @Override
   public Optional<DiskUse> disk() {
     return info.get()
-        .filter(this::isHere)
-        .flatMap(engineInfo -> ofDirectories(engineInfo).or(this::diskOfOwnContainer));
+        .filter(this::isLocal)
+        .flatMap(engineInfo -> fullestDataDisk(engineInfo).or(this::diskOfOwnContainer));
   }
 
   /** Skips Docker Desktop: under WSL it shares this kernel, but not this file system. */
-  private Optional<DiskUse> ofDirectories(JsonNode engineInfo) {
+  private Optional<DiskUse> fullestDataDisk(JsonNode engineInfo) {
     return engineInfo.path("OperatingSystem").asText("").startsWith("Docker Desktop")
         ? Optional.empty()
         : fullest(EngineAnswers.directories(engineInfo, containerd));
   }
 
-  private static Optional<DiskUse> fullest(List<Path> places) {
-    return places.stream()
-        .flatMap(place -> HostGauges.diskOf(place).stream())
+  private static Optional<DiskUse> fullest(List<Path> dirs) {
+    return dirs.stream()
+        .flatMap(dir -> HostGauges.diskOf(dir).stream())
         .max(Comparator.comparingDouble(disk -> (double) disk.usedBytes() / disk.totalBytes()));
   }
 
@@ -106,9 +106,9 @@ final class EngineGauges implements Gauges {
   }
 
   /** Whether the engine is on this machine. Even a unix socket may lead to a VM. */
-  private boolean isHere(JsonNode engineInfo) {
+  private boolean isLocal(JsonNode engineInfo) {
     return host.matches(
             engineInfo.path("KernelVersion").asText(""), engineInfo.path("MemTotal").asLong())
-        && (bySocket || engineInfo.path("Name").asText("").equals(HostFacts.hostname()));
+        && (isUnixSocket || engineInfo.path("Name").asText("").equals(HostFacts.hostname()));
   }
 }

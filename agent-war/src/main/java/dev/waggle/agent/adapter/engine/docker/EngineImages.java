@@ -27,23 +27,23 @@ import java.util.stream.Stream;
 final class EngineImages implements ImageStore {
   private static final Logger LOG = System.getLogger(EngineImages.class.getName());
 
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final DockerClient client;
   private final Queue<Pulled> pulls = new ConcurrentLinkedQueue<>();
 
   /** The state before each running pull, by image name. Tasks that share a pull share this. */
-  private final Map<String, CompletableFuture<Optional<Before>>> befores =
+  private final Map<String, CompletableFuture<Optional<BeforePull>>> beforePulls =
       new ConcurrentHashMap<>();
 
   private final Map<String, CountDownLatch> removals = new ConcurrentHashMap<>();
 
   /**
-   * @param named the id of the image that had the name before the pull
+   * @param oldId the id of the image that had the name before the pull
    * @param ids images that the engine is known to have had
    */
-  private record Before(Optional<String> named, Set<String> ids) {}
+  private record BeforePull(Optional<String> oldId, Set<String> ids) {}
 
-  EngineImages(EngineQuestions questions, DockerClient client) {
+  EngineImages(EngineQueries questions, DockerClient client) {
     this.questions = questions;
     this.client = client;
   }
@@ -62,32 +62,32 @@ final class EngineImages implements ImageStore {
 
   /** Runs and records a pull, and returns its error. A failure to record it is ignored. */
   Optional<String> recordPull(String name, Supplier<Optional<String>> pull) {
-    CompletableFuture<Optional<Before>> own = new CompletableFuture<>();
-    CompletableFuture<Optional<Before>> first = befores.putIfAbsent(name, own);
+    CompletableFuture<Optional<BeforePull>> ownState = new CompletableFuture<>();
+    CompletableFuture<Optional<BeforePull>> sharedState = beforePulls.putIfAbsent(name, ownState);
     try {
-      if (first == null) {
-        own.complete(quietly(() -> Optional.of(before(name))));
+      if (sharedState == null) {
+        ownState.complete(ignoreFailure(() -> Optional.of(stateBeforePull(name))));
       }
-      Optional<Before> before = (first == null ? own : first).join();
+      Optional<BeforePull> before = (sharedState == null ? ownState : sharedState).join();
       Optional<String> error = pull.get();
       if (error.isEmpty() && before.isPresent()) {
-        quietly(() -> questions.image(name))
+        ignoreFailure(() -> questions.image(name))
             .ifPresent(image -> pulls.add(pulled(name, before.get(), image)));
       }
       return error;
     } finally {
-      own.complete(Optional.empty());
-      befores.remove(name, own);
+      ownState.complete(Optional.empty());
+      beforePulls.remove(name, ownState);
     }
   }
 
   /** Lists all images only if the name is new: every task pulls, and the list is slow. */
-  private Before before(String name) {
-    Optional<String> named = questions.image(name).map(EngineAnswers::id);
-    return new Before(named, named.map(Set::of).orElseGet(questions::imageIds));
+  private BeforePull stateBeforePull(String name) {
+    Optional<String> oldId = questions.image(name).map(EngineAnswers::id);
+    return new BeforePull(oldId, oldId.map(Set::of).orElseGet(questions::imageIds));
   }
 
-  private static Pulled pulled(String name, Before before, JsonNode image) {
+  private static Pulled pulled(String name, BeforePull before, JsonNode image) {
     String id = EngineAnswers.id(image);
     Stream<String> digests =
         texts(image, "RepoDigests")
@@ -96,7 +96,7 @@ final class EngineImages implements ImageStore {
                     ImageReference.repository(digest).equals(ImageReference.repository(name)));
     List<String> added =
         Stream.concat(
-                before.named().equals(Optional.of(id)) ? Stream.empty() : Stream.of(name), digests)
+                before.oldId().equals(Optional.of(id)) ? Stream.empty() : Stream.of(name), digests)
             .map(ImageReference::key)
             .toList();
     return new Pulled(
@@ -107,7 +107,7 @@ final class EngineImages implements ImageStore {
         !before.ids().contains(id));
   }
 
-  private static <T> Optional<T> quietly(Supplier<Optional<T>> query) {
+  private static <T> Optional<T> ignoreFailure(Supplier<Optional<T>> query) {
     try {
       return query.get();
     } catch (EngineFailure e) {
@@ -118,21 +118,21 @@ final class EngineImages implements ImageStore {
 
   @Override
   public List<Pulled> takePulls() {
-    List<Pulled> taken = new ArrayList<>();
+    List<Pulled> drained = new ArrayList<>();
     for (Pulled pull = pulls.poll(); pull != null; pull = pulls.poll()) {
-      taken.add(pull);
+      drained.add(pull);
     }
-    return taken;
+    return drained;
   }
 
   @Override
   public Result remove(Removal removal) {
-    CountDownLatch over = new CountDownLatch(1);
-    removal.keys().forEach(key -> removals.put(key, over));
+    CountDownLatch done = new CountDownLatch(1);
+    removal.keys().forEach(key -> removals.put(key, done));
     try {
-      return removeUnlessHeld(removal);
+      return removeIfUnused(removal);
     } catch (ConflictException e) {
-      return Result.HELD;
+      return Result.IN_USE;
     } catch (RuntimeException e) {
       LOG.log(
           Level.WARNING,
@@ -141,13 +141,13 @@ final class EngineImages implements ImageStore {
           EngineAnswers.failure("", e).text());
       return Result.FAILED;
     } finally {
-      removal.keys().forEach(key -> removals.remove(key, over));
-      over.countDown();
+      removal.keys().forEach(key -> removals.remove(key, done));
+      done.countDown();
     }
   }
 
   /** Checks all the image's names first, because removing one name may drop others too. */
-  private Result removeUnlessHeld(Removal removal) {
+  private Result removeIfUnused(Removal removal) {
     Optional<JsonNode> image = questions.image(removal.id());
     if (image.isEmpty()) {
       return Result.ABSENT;
@@ -157,18 +157,19 @@ final class EngineImages implements ImageStore {
             .distinct()
             .toList();
     // A pull leaves a digest. Without one the image was removed, and then loaded by hand.
-    boolean loaded = !names.isEmpty() && names.stream().noneMatch(ImageReference::hasDigest);
-    if (loaded || !names.stream().map(ImageReference::key).allMatch(removal.keys()::contains)) {
-      return Result.HELD;
+    boolean loadedByHand = !names.isEmpty() && names.stream().noneMatch(ImageReference::hasDigest);
+    if (loadedByHand
+        || !names.stream().map(ImageReference::key).allMatch(removal.keys()::contains)) {
+      return Result.IN_USE;
     }
     List<JsonNode> containers =
         questions.allContainers().stream()
             .filter(listed -> listed.path("ImageID").asText("").equals(removal.id()))
             .toList();
     List<String> ids = containers.stream().map(EngineAnswers::id).toList();
-    if (!removal.ended().containsAll(ids)
+    if (!removal.endedContainers().containsAll(ids)
         || containers.stream().anyMatch(EngineImages::hasAnonymousVolume)) {
-      return Result.HELD;
+      return Result.IN_USE;
     }
     ids.forEach(id -> delete(client.removeContainerCmd(id)));
     for (String name : names.isEmpty() ? List.of(removal.id()) : names) {
@@ -178,7 +179,7 @@ final class EngineImages implements ImageStore {
       }
     }
     if (questions.hasImage(removal.id())) {
-      return Result.HELD;
+      return Result.IN_USE;
     }
     LOG.log(Level.INFO, "removed the unused image {0} {1}", removal.id(), names);
     return Result.REMOVED;

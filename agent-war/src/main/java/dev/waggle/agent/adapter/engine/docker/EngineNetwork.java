@@ -11,56 +11,57 @@ import java.util.List;
 import java.util.Optional;
 
 /** A network as the engine lists it. */
-record EngineNetwork(JsonNode listed) {
+record EngineNetwork(JsonNode json) {
   /** Returns the swarm network's name, or a name with its id if the plain name is taken. */
   static String freeName(String name, NetworkId id, List<EngineNetwork> all) {
     boolean taken = all.stream().anyMatch(network -> network.name().equals(name));
-    return taken ? EngineNetworkNames.second(name, id.value()) : name;
+    return taken ? EngineNetworkNames.fallback(name, id.value()) : name;
   }
 
   /** Finds the engine network that represents a swarm network. */
   static Optional<EngineNetwork> find(NetworkId id, List<EngineNetwork> all) {
-    return all.stream().filter(network -> network.standsFor(id)).findFirst();
+    return all.stream().filter(network -> network.represents(id)).findFirst();
   }
 
-  boolean standsFor(NetworkId id) {
+  boolean represents(NetworkId id) {
     return mark()
-        .map(EngineNetworkNames.Mark::id)
+        .map(EngineNetworkNames.NameAndId::id)
         .orElse(label(OverlayLabels.NETWORK))
         .equals(id.value());
   }
 
   /** Parses the swarm network from the name, as a {@code --config-from} network has no labels. */
-  Optional<EngineNetworkNames.Mark> mark() {
-    return configFrom().isEmpty() ? Optional.empty() : EngineNetworkNames.mark(name());
+  Optional<EngineNetworkNames.NameAndId> mark() {
+    return configFrom().isEmpty() ? Optional.empty() : EngineNetworkNames.parse(name());
   }
 
   String id() {
-    return EngineAnswers.id(listed);
+    return EngineAnswers.id(json);
   }
 
   String name() {
-    return listed.path("Name").asText("");
+    return json.path("Name").asText("");
   }
 
   /** Returns an empty string if the label is absent, as do the other string getters. */
   String label(String name) {
-    return listed.path("Labels").path(name).asText("");
+    return json.path("Labels").path(name).asText("");
   }
 
   String option(String name) {
-    return listed.path("Options").path(name).asText("");
+    return json.path("Options").path(name).asText("");
   }
 
   /** The device of a bridge network. */
   Optional<String> bridge() {
-    String named = option("com.docker.network.bridge.name");
-    return Optional.of(named.isEmpty() ? "br-" + id().replaceFirst("(.{12}).*", "$1") : named)
-        .filter(device -> listed.path("Driver").asText().equals("bridge"));
+    String customName = option("com.docker.network.bridge.name");
+    return Optional.of(
+            customName.isEmpty() ? "br-" + id().replaceFirst("(.{12}).*", "$1") : customName)
+        .filter(device -> json.path("Driver").asText().equals("bridge"));
   }
 
   String configFrom() {
-    return listed.path("ConfigFrom").path("Network").asText("");
+    return json.path("ConfigFrom").path("Network").asText("");
   }
 
   String subnet() {
@@ -81,6 +82,6 @@ record EngineNetwork(JsonNode listed) {
   }
 
   private String pool(String field) {
-    return listed.path("IPAM").path("Config").path(0).path(field).asText("");
+    return json.path("IPAM").path("Config").path(0).path(field).asText("");
   }
 }

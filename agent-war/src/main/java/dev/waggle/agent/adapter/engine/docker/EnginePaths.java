@@ -24,14 +24,14 @@ final class EnginePaths {
   private final DiskReads reads;
   private final String storage;
   private final Optional<HostPaths> files;
-  private final Map<String, Content> probed = new ConcurrentHashMap<>();
+  private final Map<String, Content> probeResults = new ConcurrentHashMap<>();
 
   EnginePaths(NetworkRequests engine, DiskReads reads, JsonNode info) {
     this.engine = engine;
     this.reads = reads;
     // Before version 23, all engines on a machine share one id.
     this.storage =
-        HostPaths.storage(info.path("ID").asText("") + info.path("DockerRootDir").asText(""));
+        HostPaths.storageId(info.path("ID").asText("") + info.path("DockerRootDir").asText(""));
     // A different kernel means that the engine runs in a VM, as with Docker Desktop.
     this.files =
         EngineAnswers.dataRoot(info)
@@ -45,7 +45,7 @@ final class EnginePaths {
     return storage;
   }
 
-  HostPath look(String path) {
+  HostPath inspect(String path) {
     return reads.read(path, this::find);
   }
 
@@ -54,7 +54,7 @@ final class EnginePaths {
     try {
       // Reads of equal paths share a result. "/." keeps this one apart from those that probe.
       return files
-          .filter(own -> reads.read(directory + "/.", own::look).content() == Content.EMPTY)
+          .filter(host -> reads.read(directory + "/.", host::inspect).content() == Content.EMPTY)
           .isPresent();
     } catch (EngineFailure.Unclear hung) {
       return false;
@@ -62,29 +62,29 @@ final class EnginePaths {
   }
 
   private HostPath find(String path) {
-    HostPath seen =
+    HostPath local =
         files
-            .map(own -> own.look(path))
+            .map(host -> host.inspect(path))
             .orElseGet(() -> new HostPath(path, Content.UNKNOWN, "/", storage, false));
-    if (seen.content() != Content.MISSING && seen.content() != Content.UNKNOWN) {
-      return seen;
+    if (local.content() != Content.MISSING && local.content() != Content.UNKNOWN) {
+      return local;
     }
     // Probe from the root down, so that one missing parent settles all paths below it.
-    String whole = LocalData.normalized(path);
-    String anchor = seen.anchor();
+    String fullPath = LocalData.normalized(path);
+    String anchor = local.anchor();
     Content content = Content.FILLED;
-    while (content == Content.FILLED && anchor.length() < whole.length()) {
-      int slash = whole.indexOf('/', anchor.length() + 1);
-      String next = slash < 0 ? whole : whole.substring(0, slash);
-      content = probed.computeIfAbsent(next, this::probe);
+    while (content == Content.FILLED && anchor.length() < fullPath.length()) {
+      int slash = fullPath.indexOf('/', anchor.length() + 1);
+      String next = slash < 0 ? fullPath : fullPath.substring(0, slash);
+      content = probeResults.computeIfAbsent(next, this::probe);
       anchor = content == Content.FILLED ? next : anchor;
     }
     return new HostPath(
         path,
         content,
         anchor,
-        anchor.equals(seen.anchor()) ? seen.identity() : storage + anchor,
-        seen.network());
+        anchor.equals(local.anchor()) ? local.identity() : storage + anchor,
+        local.network());
   }
 
   /** Tests a path by a create request without a valid image. The engine checks binds first. */

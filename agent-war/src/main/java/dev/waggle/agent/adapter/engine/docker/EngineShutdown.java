@@ -38,19 +38,19 @@ final class EngineShutdown {
    *
    * @param container the inspect response of an exited container
    */
-  boolean hasStopped(JsonNode container) {
+  boolean causedExit(JsonNode container) {
     int exitCode = container.at("/State/ExitCode").asInt();
     // After a power cut FinishedAt may be later than the new engine's start, so use StartedAt.
-    Optional<Instant> ran =
+    Optional<Instant> lastAliveAt =
         ContainerStates.time(
             container.at(exitCode == UNKNOWN ? "/State/StartedAt" : "/State/FinishedAt"));
-    if (ran.isEmpty() || !EXIT_CODES.contains(exitCode)) {
+    if (lastAliveAt.isEmpty() || !EXIT_CODES.contains(exitCode)) {
       return false;
     }
     // Use a new connection, because an engine that shuts down still answers on old ones.
-    try (DockerHttpClient fresh = clients.connection(Optional.of(timeout))) {
-      EngineQuestions questions = new EngineQuestions(fresh);
-      return startOfEngine(questions).filter(ran.get()::isBefore).isPresent()
+    try (DockerHttpClient newConnection = clients.connection(Optional.of(timeout))) {
+      EngineQueries questions = new EngineQueries(newConnection);
+      return startOfEngine(questions).filter(lastAliveAt.get()::isBefore).isPresent()
           && !questions.info().path("LiveRestoreEnabled").asBoolean();
     } catch (IOException e) {
       throw EngineAnswers.failure("", new UncheckedIOException(e));
@@ -61,9 +61,9 @@ final class EngineShutdown {
    * Estimates the engine's start time. Each start recreates the default bridge, if any, and the
    * socket, unless systemd holds it. A future time is ignored: the clock was set back since.
    */
-  private Optional<Instant> startOfEngine(EngineQuestions questions) {
+  private Optional<Instant> startOfEngine(EngineQueries questions) {
     Optional<Instant> bridge =
-        questions.network("bridge").flatMap(shown -> ContainerStates.time(shown.path("Created")));
+        questions.network("bridge").flatMap(json -> ContainerStates.time(json.path("Created")));
     return Stream.concat(bridge.stream(), socketTime().stream())
         .filter(Instant.now()::isAfter)
         .max(Comparator.naturalOrder());

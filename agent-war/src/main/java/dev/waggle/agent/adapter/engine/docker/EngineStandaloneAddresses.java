@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads the addresses of standalone containers, with two list requests and few inspects. */
-record EngineStandaloneAddresses(EngineQuestions questions) implements StandaloneAddresses {
+record EngineStandaloneAddresses(EngineQueries questions) implements StandaloneAddresses {
   @Override
   public Map<NetworkId, AddressUse> on(List<NetworkRow> rows) {
     try {
@@ -44,35 +44,35 @@ record EngineStandaloneAddresses(EngineQuestions questions) implements Standalon
     return new AddressUse(
         bridge.flatMap(network -> Subnet.parse(network.range())),
         containers.stream()
-            .filter(listed -> ContainerEndpoint.allOf(listed).has(name))
-            .map(listed -> container(row, listed, ContainerEndpoint.allOf(listed).path(name)))
+            .filter(summary -> ContainerEndpoint.allOf(summary).has(name))
+            .map(summary -> container(row, summary, ContainerEndpoint.allOf(summary).path(name)))
             .toList());
   }
 
   private AddressUse.StandaloneEndpoint container(
-      NetworkRow row, JsonNode listed, JsonNode endpoint) {
-    Optional<String> fixed = address(endpoint.at("/IPAMConfig/IPv4Address"));
+      NetworkRow row, JsonNode summary, JsonNode endpoint) {
+    Optional<String> staticIp = address(endpoint.at("/IPAMConfig/IPv4Address"));
     AddressUse.State state =
-        switch (listed.path("State").asText("")) {
+        switch (summary.path("State").asText("")) {
           case "created" -> AddressUse.State.CREATED;
           case "exited", "dead" -> AddressUse.State.EXITED;
           default -> AddressUse.State.ACTIVE;
         };
     // The restart policy costs an inspect, and matters only if another node wants the address.
-    boolean wanted =
-        fixed.flatMap(ip -> row.leasing().filter(one -> one.wanted().contains(ip))).isPresent();
+    boolean isContested =
+        staticIp.flatMap(ip -> row.leasing().filter(one -> one.wanted().contains(ip))).isPresent();
     // The engine lists a static address, as Compose sets it, from the container's creation on.
     return new AddressUse.StandaloneEndpoint(
-        fixed,
+        staticIp,
         address(endpoint.path("IPAddress")).filter(any -> state == AddressUse.State.ACTIVE),
         state,
-        wanted && state != AddressUse.State.ACTIVE && isManual(listed));
+        isContested && state != AddressUse.State.ACTIVE && neverRestarts(summary));
   }
 
-  private boolean isManual(JsonNode listed) {
+  private boolean neverRestarts(JsonNode summary) {
     return questions
-        .container(listed.path("Id").asText(""))
-        .map(shown -> shown.at("/HostConfig/RestartPolicy/Name").asText(""))
+        .container(summary.path("Id").asText(""))
+        .map(inspection -> inspection.at("/HostConfig/RestartPolicy/Name").asText(""))
         .filter(policy -> policy.isEmpty() || policy.equals("no"))
         .isPresent();
   }

@@ -25,9 +25,9 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
   static final String[] TASK_EVENTS = {START, KILL, DIE, "oom", "destroy", "health_status"};
 
   private final Consumer<Event> listener;
-  private final Runnable broken;
-  private final AtomicBoolean over = new AtomicBoolean();
-  private volatile boolean ended;
+  private final Runnable onBroken;
+  private final AtomicBoolean mutesOnBroken = new AtomicBoolean();
+  private volatile boolean closedByCaller;
 
   /**
    * Watches the containers of a node.
@@ -37,20 +37,23 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
    * @param isKnown whether a container id is a task's; its labels may be copies from an image
    */
   EventWatch(
-      Set<TaskId> starting, Predicate<String> isKnown, Engine.Changes changed, Runnable broken) {
-    this(event -> notifyTask(event, starting, isKnown, changed), broken);
+      Set<TaskId> starting,
+      Predicate<String> isKnown,
+      Engine.ChangeListener changes,
+      Runnable onBroken) {
+    this(event -> notifyTask(event, starting, isKnown, changes), onBroken);
   }
 
-  EventWatch(Consumer<Event> listener, Runnable broken) {
+  EventWatch(Consumer<Event> listener, Runnable onBroken) {
     this.listener = listener;
-    this.broken = broken;
+    this.onBroken = onBroken;
   }
 
   /** The superclass reopens a closed callback when the response starts, so close it again. */
   @Override
   public void onStart(Closeable stream) {
     super.onStart(stream);
-    if (ended) {
+    if (closedByCaller) {
       end();
     }
   }
@@ -61,7 +64,7 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
   }
 
   private static void notifyTask(
-      Event event, Set<TaskId> starting, Predicate<String> isKnown, Engine.Changes changed) {
+      Event event, Set<TaskId> starting, Predicate<String> isKnown, Engine.ChangeListener changes) {
     if (event.getActor() != null && event.getActor().getAttributes() != null) {
       Optional.ofNullable(event.getActor().getAttributes().get(ContainerName.TASK_LABEL))
           .filter(Ids::isWellFormed)
@@ -70,12 +73,12 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
           .ifPresent(
               task -> {
                 if (KILL.equals(event.getAction())) {
-                  changed.signalled(task);
+                  changes.signalled(task);
                 } else if (DIE.equals(event.getAction())
                     && Optional.ofNullable(event.getActor().getId()).filter(isKnown).isPresent()) {
-                  changed.exited(task);
+                  changes.exited(task);
                 } else {
-                  changed.accept(task);
+                  changes.accept(task);
                 }
               });
     }
@@ -93,8 +96,8 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
   }
 
   void end() {
-    ended = true;
-    over.set(true);
+    closedByCaller = true;
+    mutesOnBroken.set(true);
     try {
       close();
     } catch (IOException e) {
@@ -103,8 +106,8 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
   }
 
   private void notifyBroken() {
-    if (over.compareAndSet(false, true)) {
-      broken.run();
+    if (mutesOnBroken.compareAndSet(false, true)) {
+      onBroken.run();
     }
   }
 }

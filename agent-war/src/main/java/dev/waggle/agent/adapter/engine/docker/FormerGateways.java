@@ -52,36 +52,36 @@ final class FormerGateways {
     }
     """;
 
-  private final EngineQuestions questions;
-  private Set<Closed> closed = Set.of();
+  private final EngineQueries questions;
+  private Set<Blocked> blocked = Set.of();
 
   /** A container that has the rules. Its endpoints differ after a restart, which loses them. */
-  private record Closed(String container, JsonNode endpoints, boolean hasRelays) {}
+  private record Blocked(String container, JsonNode endpoints, boolean hasRelays) {}
 
-  FormerGateways(EngineQuestions questions) {
+  FormerGateways(EngineQueries questions) {
     this.questions = questions;
   }
 
   /**
    * @param hasRelays whether the mesh exists. If not, queries to its DNS relays are blocked too.
    */
-  void close(boolean hasRelays) {
-    Set<Closed> wanted = new HashSet<>();
-    for (JsonNode listed : questions.runningContainers()) {
-      List<String> dns = filled(listed);
-      JsonNode endpoints = ContainerEndpoint.allOf(listed);
+  void blockQueries(boolean hasRelays) {
+    Set<Blocked> nowBlocked = new HashSet<>();
+    for (JsonNode summary : questions.runningContainers()) {
+      List<String> dns = nameservers(summary);
+      JsonNode endpoints = ContainerEndpoint.allOf(summary);
       if (!dns.isEmpty() && !hasGateway(endpoints, dns.get(0))) {
-        Closed one = new Closed(EngineAnswers.id(listed), endpoints, hasRelays);
-        wanted.add(one);
-        if (!closed.contains(one)) {
+        Blocked entry = new Blocked(EngineAnswers.id(summary), endpoints, hasRelays);
+        nowBlocked.add(entry);
+        if (!blocked.contains(entry)) {
           questions
-              .container(one.container())
-              .filter(shown -> texts(shown.at("/HostConfig/Dns")).equals(dns))
-              .ifPresent(shown -> install(shown, rules(dns, hasRelays)));
+              .container(entry.container())
+              .filter(inspection -> texts(inspection.at("/HostConfig/Dns")).equals(dns))
+              .ifPresent(inspection -> install(inspection, rules(dns, hasRelays)));
         }
       }
     }
-    closed = wanted;
+    blocked = nowBlocked;
   }
 
   private boolean hasGateway(JsonNode endpoints, String gateway) {
@@ -90,23 +90,23 @@ final class FormerGateways {
   }
 
   private static String rules(List<String> dns, boolean hasRelays) {
-    Set<String> silent = new TreeSet<>(dns.subList(0, 1));
+    Set<String> deadServers = new TreeSet<>(dns.subList(0, 1));
     if (!hasRelays) {
-      silent.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
+      deadServers.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
     }
-    return RULES.formatted(String.join(", ", silent), dns.get(0))
-        + ServerPair.in(dns)
+    return RULES.formatted(String.join(", ", deadServers), dns.get(0))
+        + ServerPair.fromDns(dns)
             .filter(pair -> !hasRelays)
             .map(pair -> WITHOUT_RELAY.formatted(pair.relay(), dns.get(0), pair.second()))
             .orElse("");
   }
 
-  private static void install(JsonNode shown, String rules) {
-    long pid = shown.at("/State/Pid").asLong();
+  private static void install(JsonNode inspection, String rules) {
+    long pid = inspection.at("/State/Pid").asLong();
     // Skip shared network namespaces, and a pid that is another process in our pid namespace.
-    if (shown.at("/HostConfig/NetworkMode").asText("").startsWith("container:")
-        || ContainerEndpoint.allOf(shown).has("host")
-        || ContainerMounts.of(Proc.HOST, pid, EngineAnswers.id(shown)).mounts().isEmpty()) {
+    if (inspection.at("/HostConfig/NetworkMode").asText("").startsWith("container:")
+        || ContainerEndpoint.allOf(inspection).has("host")
+        || ContainerMounts.of(Proc.HOST, pid, EngineAnswers.id(inspection)).mounts().isEmpty()) {
       return;
     }
     try {
@@ -118,15 +118,15 @@ final class FormerGateways {
       LOG.log(
           Level.WARNING,
           "container {0} has left an overlay, and its lookups may be slow ({1}): recreate it",
-          shown.path("Name").asText(""),
+          inspection.path("Name").asText(""),
           e.text());
     }
   }
 
   /** Reads the nameservers that a node set, gateway first, from a label that users can forge. */
-  private static List<String> filled(JsonNode listed) {
+  private static List<String> nameservers(JsonNode summary) {
     try {
-      String label = listed.path("Labels").path(StandaloneDns.LABEL).asText("");
+      String label = summary.path("Labels").path(StandaloneDns.LABEL).asText("");
       List<String> dns = texts(JSON.readTree(label).path(StandaloneDns.FILLED));
       return dns.isEmpty() || Ipv4.parse(dns.get(0)).isEmpty() ? List.of() : dns;
     } catch (JsonProcessingException e) {

@@ -35,10 +35,10 @@ final class GuardedData {
   private final AssignedTask task;
   private final DataGuard guard;
   private final TaskSpec spec;
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final EngineDisks disks;
 
-  GuardedData(AssignedTask task, DataGuard guard, EngineQuestions questions, EngineDisks disks) {
+  GuardedData(AssignedTask task, DataGuard guard, EngineQueries questions, EngineDisks disks) {
     this.task = task;
     this.guard = guard;
     this.spec = task.task().spec().orElse(TaskSpec.EMPTY);
@@ -64,19 +64,19 @@ final class GuardedData {
   void beforeStart() {
     List<LocalData> mounted = dataOf(spec);
     requireExpected(mounted.stream().filter(data -> data.path().isPresent()).toList());
-    List<LocalData> written =
+    List<LocalData> writablePins =
         mounted.stream()
             .filter(data -> data.writable() && guard.pinned().contains(data.key()))
             .toList();
-    if (!written.isEmpty()) {
+    if (!writablePins.isEmpty()) {
       questions.runningContainers().stream()
           .map(EngineDisks::user)
-          .filter(this::isPredecessor)
-          .forEach(user -> written.forEach(data -> refuseWriter(user, data)));
+          .filter(this::isReplacedCompose)
+          .forEach(user -> writablePins.forEach(data -> refuseWriter(user, data)));
     }
   }
 
-  private boolean isPredecessor(DataUser user) {
+  private boolean isReplacedCompose(DataUser user) {
     return user.isOfCompose()
         && (user.project().equals(stack())
             || user.service().equals(StackName.shortName(stack(), task.serviceName())));
@@ -114,14 +114,14 @@ final class GuardedData {
 
   private void requireVolume(LocalData data) {
     if (questions.volume(data.source()).isEmpty()) {
-      throw gone(data, "docker volume create " + data.source(), "");
+      throw missingData(data, "docker volume create " + data.source(), "");
     }
   }
 
   private void requirePath(LocalData data, String path) {
-    Content content = disks.paths().look(path).content();
+    Content content = disks.paths().inspect(path).content();
     if (content == Content.MISSING) {
-      throw gone(data, "mkdir -p " + path, " (for a file: touch)");
+      throw missingData(data, "mkdir -p " + path, " (for a file: touch)");
     }
     if (content == Content.UNKNOWN) {
       throw EngineFailure.unclear(
@@ -130,31 +130,33 @@ final class GuardedData {
     }
   }
 
-  private static EngineFailure gone(LocalData data, String command, String more) {
+  private static EngineFailure missingData(LocalData data, String command, String hint) {
     return EngineFailure.unclear(
         "pinned %s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there%s"
-            .formatted(data.shown(), DataGuard.GONE, command, more));
+            .formatted(data.shown(), DataGuard.GONE, command, hint));
   }
 
-  private List<LocalData> dataOf(TaskSpec mounting) {
-    return LocalData.of(task.serviceName(), mounting, task.task().slot());
+  private List<LocalData> dataOf(TaskSpec taskSpec) {
+    return LocalData.of(task.serviceName(), taskSpec, task.task().slot());
   }
 
   private Optional<TaskSpec> withKeptVolumes() {
     return guard.keepsAnonymous()
-        ? disks.volumesOf(new ContainerSpecTranslator(task).image().name()).map(this::keeping)
+        ? disks
+            .volumesOf(new ContainerSpecTranslator(task).image().name())
+            .map(this::withNamedVolumes)
         : Optional.of(spec);
   }
 
   /** Names all anonymous volumes. As in Docker, a parent's mount does not cover a VOLUME. */
-  private TaskSpec keeping(List<String> ofImage) {
+  private TaskSpec withNamedVolumes(List<String> imageVolumes) {
     ContainerSpec container = spec.containerOrEmpty();
     List<Mount> mounts = new ArrayList<>(container.mountsOrEmpty());
     Set<String> covered = new HashSet<>();
-    mounts.forEach(mount -> covered.add(cleaned(mount.target().orElse(""))));
-    new ContainerSpecTranslator(task).filePlaces().forEach(place -> covered.add(cleaned(place)));
-    for (String target : ofImage) {
-      if (covered.add(cleaned(target))) {
+    mounts.forEach(mount -> covered.add(normalize(mount.target().orElse(""))));
+    new ContainerSpecTranslator(task).fileTargets().forEach(place -> covered.add(normalize(place)));
+    for (String target : imageVolumes) {
+      if (covered.add(normalize(target))) {
         mounts.add(
             MountBuilder.builder()
                 .type(Optional.of(MountType.VOLUME.apiName()))
@@ -163,15 +165,15 @@ final class GuardedData {
                 .build());
       }
     }
-    mounts.replaceAll(mount -> AnonymousVolumes.isAnonymous(mount) ? named(mount) : mount);
+    mounts.replaceAll(mount -> AnonymousVolumes.isAnonymous(mount) ? withVolumeName(mount) : mount);
     return spec.withContainerSpec(container.withMounts(mounts));
   }
 
-  private static String cleaned(String target) {
+  private static String normalize(String target) {
     return Path.of(target).normalize().toString();
   }
 
-  private Mount named(Mount mount) {
+  private Mount withVolumeName(Mount mount) {
     Optional<VolumeOptions> options = mount.volumeOptions();
     Map<String, String> labels =
         new TreeMap<>(options.flatMap(VolumeOptions::labels).orElse(Map.of()));

@@ -46,7 +46,7 @@ final class HostsPins {
   /** The tasks whose files a thread is writing. */
   private final Set<TaskId> busy = new HashSet<>();
 
-  private boolean listed;
+  private boolean scannedDirectory;
 
   /**
    * @param directory has a directory for each task with such a file
@@ -73,20 +73,20 @@ final class HostsPins {
   }
 
   /** Updates the files in the background. A failed update is retried at the next call. */
-  synchronized void keep(Map<TaskId, List<PinnedName>> wanted) {
-    if (!listed) {
+  synchronized void setPins(Map<TaskId, List<PinnedName>> desired) {
+    if (!scannedDirectory) {
       // The previous agent process may have left pins.
       Stream.ofNullable(directory.toFile().list())
           .flatMap(Stream::of)
           .filter(Ids::isWellFormed)
           .map(TaskId::new)
           .forEach(stale::add);
-      listed = true;
+      scannedDirectory = true;
     }
-    Stream.concat(pins.keySet().stream(), wanted.keySet().stream())
-        .filter(task -> !Objects.equals(pins.get(task), wanted.get(task)))
+    Stream.concat(pins.keySet().stream(), desired.keySet().stream())
+        .filter(task -> !Objects.equals(pins.get(task), desired.get(task)))
         .forEach(stale::add);
-    pins = wanted;
+    pins = desired;
     List.copyOf(stale).forEach(this::startUpdate);
   }
 
@@ -138,15 +138,15 @@ final class HostsPins {
           new String(
               Channels.newInputStream(file).readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
       List<String> lines = List.of(text.split("\n"));
-      List<String> wanted = wanted(task, lines);
+      List<String> desired = pinLines(task, lines);
       long offset = 0;
       for (String line : lines) {
-        if (line.endsWith(MARK) && !line.startsWith("#") && !wanted.contains(line)) {
+        if (line.endsWith(MARK) && !line.startsWith("#") && !desired.contains(line)) {
           file.write(ByteBuffer.wrap(new byte[] {'#'}), offset);
         }
         offset += line.length() + 1;
       }
-      for (String line : wanted) {
+      for (String line : desired) {
         if (!lines.contains(line) && text.endsWith("\n") && text.length() < MAX_BYTES) {
           append(task, file, line);
         }
@@ -165,14 +165,14 @@ final class HostsPins {
   }
 
   /** The task's own host name and the hosts of its spec come before DNS, so they get no pin. */
-  private List<String> wanted(TaskId task, List<String> lines) {
-    Set<String> taken =
+  private List<String> pinLines(TaskId task, List<String> lines) {
+    Set<String> usedNames =
         lines.stream()
             .filter(line -> !line.endsWith(MARK))
             .flatMap(line -> Stream.of(line.toLowerCase(Locale.ROOT).split("\\s+")))
             .collect(Collectors.toSet());
     return pins.getOrDefault(task, List.of()).stream()
-        .filter(pin -> !taken.contains(pin.name()))
+        .filter(pin -> !usedNames.contains(pin.name()))
         .map(pin -> pin.ip() + "\t" + pin.name() + MARK)
         .toList();
   }

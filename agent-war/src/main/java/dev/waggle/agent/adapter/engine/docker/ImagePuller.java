@@ -20,16 +20,16 @@ import java.util.regex.Pattern;
 /** Decides whether a task's image is pulled, and says why it is missing. Shared between threads. */
 final class ImagePuller implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ImagePuller.class.getName());
-  private static final int MAX_KEPT = 1_000;
+  private static final int MAX_ERRORS = 1_000;
 
   /** Matches URL queries, to hide them: engine errors may quote a registry's signed URL. */
   private static final Pattern QUERY = Pattern.compile("(https?://[^\\s\"?]*+\\?)[^\\s\"]*+");
 
   /** How a pull ends when the engine or its containerd shuts down. */
-  private static final Pattern CUT_OFF = Pattern.compile("context canceled$|connection is closing");
+  private static final Pattern ABORTED = Pattern.compile("context canceled$|connection is closing");
 
   private final SharedPulls pulls;
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final boolean preferOffline;
   private volatile Optional<EngineImages> store = Optional.empty();
 
@@ -39,14 +39,14 @@ final class ImagePuller implements AutoCloseable {
           new LinkedHashMap<>(16, 0.75f, true) {
             @Override
             protected boolean removeEldestEntry(Map.Entry<WantedImage, Optional<String>> eldest) {
-              return size() > MAX_KEPT;
+              return size() > MAX_ERRORS;
             }
           });
 
   /**
    * @param preferOffline whether images are never pulled
    */
-  ImagePuller(SharedPulls pulls, EngineQuestions questions, boolean preferOffline) {
+  ImagePuller(SharedPulls pulls, EngineQueries questions, boolean preferOffline) {
     this.pulls = pulls;
     this.questions = questions;
     this.preferOffline = preferOffline;
@@ -62,14 +62,14 @@ final class ImagePuller implements AutoCloseable {
     if (preferOffline || image.isBareId()) {
       return;
     }
-    WantedImage wanted = wanted(task);
+    WantedImage wanted = imageOf(task);
     store.ifPresent(own -> own.awaitRemoval(image.name()));
     Supplier<Optional<String>> pull = () -> await(wanted, progress);
     Optional<String> error =
         image.hasDigest() && questions.hasImage(image.name())
             ? Optional.empty()
             : store.map(own -> own.recordPull(image.name(), pull)).orElseGet(pull);
-    if (error.filter(CUT_OFF.asPredicate()).isPresent()) {
+    if (error.filter(ABORTED.asPredicate()).isPresent()) {
       throw EngineFailure.unclear("the engine broke off the pull: " + error.get());
     }
     // Log each error once: a registry that is down fails the pull of every task.
@@ -81,7 +81,7 @@ final class ImagePuller implements AutoCloseable {
 
   /** Explains a "not found" from a container create by the result of the preceding pull. */
   EngineFailure explain(AssignedTask task, EngineFailure notFound) {
-    WantedImage wanted = wanted(task);
+    WantedImage wanted = imageOf(task);
     Optional<String> error = errors.get(wanted);
     if (error == null || questions.hasImage(wanted.name())) {
       return notFound;
@@ -93,8 +93,8 @@ final class ImagePuller implements AutoCloseable {
   }
 
   /** Like {@link #explain}, for an image that is found missing before the create. */
-  EngineFailure missing(AssignedTask task) {
-    return explain(task, EngineFailure.fatal("No such image: " + wanted(task).name()));
+  EngineFailure missingImage(AssignedTask task) {
+    return explain(task, EngineFailure.fatal("No such image: " + imageOf(task).name()));
   }
 
   @Override
@@ -114,7 +114,7 @@ final class ImagePuller implements AutoCloseable {
     }
   }
 
-  private static WantedImage wanted(AssignedTask task) {
+  private static WantedImage imageOf(AssignedTask task) {
     return new WantedImage(new ContainerSpecTranslator(task).image().name(), task.registryAuth());
   }
 }

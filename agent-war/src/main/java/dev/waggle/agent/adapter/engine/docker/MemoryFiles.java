@@ -34,15 +34,15 @@ final class MemoryFiles {
   private static final int OTHERS_READ = 0b100;
   private static final int ANY_EXECUTES = 0111;
   private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
-  private static final FileAttribute<Set<PosixFilePermission>> OWNERS =
+  private static final FileAttribute<Set<PosixFilePermission>> PRIVATE_DIR =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-  private static final FileAttribute<Set<PosixFilePermission>> OWNERS_FILE =
+  private static final FileAttribute<Set<PosixFilePermission>> PRIVATE_FILE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private final List<Path> parents;
   private final boolean mayChown;
   private final AtomicBoolean remounted = new AtomicBoolean();
-  private volatile Optional<Path> known = Optional.empty();
+  private volatile Optional<Path> cachedBase = Optional.empty();
 
   /**
    * Uses the first of these directories that is in memory and writable.
@@ -55,7 +55,7 @@ final class MemoryFiles {
   }
 
   static MemoryFiles ofHost() {
-    boolean root = isCalledRoot();
+    boolean root = isUserNamedRoot();
     List<Path> parents = new ArrayList<>();
     if (root) {
       parents.add(Path.of("/run"));
@@ -69,28 +69,28 @@ final class MemoryFiles {
   }
 
   /** Selects the base directory. It must go by name, as existing containers mount that path. */
-  private static boolean isCalledRoot() {
+  private static boolean isUserNamedRoot() {
     return "root".equals(System.getProperty("user.name"));
   }
 
   /** Where the files of a task are, or would be. */
   Optional<Path> directoryOf(TaskRef task) {
-    return found().map(base -> base.resolve(task.node().value()).resolve(task.task().value()));
+    return findBase().map(base -> base.resolve(task.node().value()).resolve(task.task().value()));
   }
 
   /** Creates empty files as mount sources for the task's container, and returns their paths. */
-  List<Path> reserve(TaskRef task, int number) {
-    if (number == 0) {
+  List<Path> reserve(TaskRef task, int count) {
+    if (count == 0) {
       return List.of();
     }
-    Path node = base().resolve(task.node().value());
+    Path node = createBase().resolve(task.node().value());
     Path directory = node.resolve(task.task().value());
     try {
-      make(node);
-      make(directory);
+      createDirectory(node);
+      createDirectory(directory);
       List<Path> files = new ArrayList<>();
-      for (int place = 0; place < number; place++) {
-        files.add(empty(directory.resolve(Integer.toString(place))));
+      for (int index = 0; index < count; index++) {
+        files.add(touch(directory.resolve(Integer.toString(index))));
       }
       return files;
     } catch (IOException e) {
@@ -104,11 +104,11 @@ final class MemoryFiles {
       Path path = paths.get(file.place());
       try {
         Files.deleteIfExists(path);
-        Files.write(Files.createFile(path, OWNERS_FILE), file.bytes().bytes());
-        own(path, file, security);
+        Files.write(Files.createFile(path, PRIVATE_FILE), file.bytes().bytes());
+        setOwner(path, file, security);
         Files.setAttribute(path, "unix:mode", file.mode());
-        boolean forbidden = (file.mode() & ANY_EXECUTES) != 0 && !Files.isExecutable(path);
-        if (forbidden && mayChown && !security.equals(ContainerSecurity.NONE)) {
+        boolean isNoexec = (file.mode() & ANY_EXECUTES) != 0 && !Files.isExecutable(path);
+        if (isNoexec && mayChown && !security.equals(ContainerSecurity.NONE)) {
           allowExecution();
         }
       } catch (IOException e) {
@@ -123,7 +123,7 @@ final class MemoryFiles {
    */
   private void allowExecution() {
     if (remounted.compareAndSet(false, true) && Programs.find("mount").isPresent()) {
-      String base = base().toString();
+      String base = createBase().toString();
       Programs.run(List.of("mount", "--bind", base, base), "");
       Programs.run(List.of("mount", "-o", "remount,bind,exec", base), "");
       // Bind again: an engine in its own mount namespace sees new mounts, but not remounts.
@@ -131,7 +131,8 @@ final class MemoryFiles {
     }
   }
 
-  private void own(Path path, ContainerFile file, ContainerSecurity security) throws IOException {
+  private void setOwner(Path path, ContainerFile file, ContainerSecurity security)
+      throws IOException {
     if (mayChown) {
       Files.setAttribute(path, "unix:uid", security.rootUid() + file.uid());
       Files.setAttribute(path, "unix:gid", security.rootGid() + file.gid());
@@ -148,15 +149,15 @@ final class MemoryFiles {
 
   /** Deletes the files of a task; fine if there are none. */
   void remove(TaskRef task) {
-    ofNode(task.node())
+    nodeDirectory(task.node())
         .map(directory -> directory.resolve(task.task().value()))
-        .filter(MemoryFiles::isMine)
+        .filter(MemoryFiles::isOwnDirectory)
         .ifPresent(MemoryFiles::delete);
   }
 
   Set<TaskId> tasksOf(NodeId node) {
     Set<TaskId> tasks = new TreeSet<>();
-    Optional<Path> directory = ofNode(node);
+    Optional<Path> directory = nodeDirectory(node);
     if (directory.isEmpty()) {
       return tasks;
     }
@@ -174,16 +175,16 @@ final class MemoryFiles {
   }
 
   /** Returns the node's directory, if this user owns both it and its parent. */
-  private Optional<Path> ofNode(NodeId node) {
-    return found()
-        .filter(MemoryFiles::isMine)
+  private Optional<Path> nodeDirectory(NodeId node) {
+    return findBase()
+        .filter(MemoryFiles::isOwnDirectory)
         .map(base -> base.resolve(node.value()))
-        .filter(MemoryFiles::isMine);
+        .filter(MemoryFiles::isOwnDirectory);
   }
 
-  private Path base() {
+  private Path createBase() {
     Path base =
-        found()
+        findBase()
             .orElseThrow(
                 () ->
                     EngineFailure.fatal(
@@ -191,23 +192,23 @@ final class MemoryFiles {
                             + parents
                             + " is a writable tmpfs"));
     try {
-      make(base);
+      createDirectory(base);
     } catch (IOException e) {
       throw failure(base, e);
     }
     return base;
   }
 
-  private Optional<Path> found() {
-    if (known.isEmpty()) {
-      String name = isCalledRoot() ? "waggle" : "waggle-" + System.getProperty("user.name");
-      known =
+  private Optional<Path> findBase() {
+    if (cachedBase.isEmpty()) {
+      String name = isUserNamedRoot() ? "waggle" : "waggle-" + System.getProperty("user.name");
+      cachedBase =
           parents.stream()
               .filter(MemoryFiles::isInMemory)
               .findFirst()
               .map(parent -> parent.resolve(name));
     }
-    return known;
+    return cachedBase;
   }
 
   private static boolean isInMemory(Path directory) {
@@ -220,29 +221,29 @@ final class MemoryFiles {
   }
 
   /** Creates a private directory. In a world-writable parent another user may have been first. */
-  private static void make(Path directory) throws IOException {
+  private static void createDirectory(Path directory) throws IOException {
     try {
-      Files.createDirectory(directory, OWNERS);
+      Files.createDirectory(directory, PRIVATE_DIR);
     } catch (FileAlreadyExistsException e) {
-      if (!isMine(directory)) {
+      if (!isOwnDirectory(directory)) {
         throw EngineFailure.fatal(directory + " already exists and belongs to another user", e);
       }
-      Files.setPosixFilePermissions(directory, OWNERS.value());
+      Files.setPosixFilePermissions(directory, PRIVATE_DIR.value());
     }
   }
 
-  private static boolean isMine(Path directory) {
+  private static boolean isOwnDirectory(Path directory) {
     try {
       return Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
           && Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS)
-              .equals(OwnUser.number());
+              .equals(OwnUser.uid());
     } catch (IOException e) {
       return false; // deleted meanwhile
     }
   }
 
-  private static Path empty(Path file) throws IOException {
-    return Files.exists(file) ? file : Files.createFile(file, OWNERS_FILE);
+  private static Path touch(Path file) throws IOException {
+    return Files.exists(file) ? file : Files.createFile(file, PRIVATE_FILE);
   }
 
   private static void delete(Path directory) {

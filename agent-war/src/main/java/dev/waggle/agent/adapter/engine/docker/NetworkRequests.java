@@ -42,13 +42,13 @@ final class NetworkRequests {
     Map<String, Object> body = new TreeMap<>(settings);
     body.put("Name", name);
     body.put("CheckDuplicate", true);
-    change(post("/networks/create", body));
+    execute(post("/networks/create", body));
   }
 
   /** False if the engine refuses, as it does while a container runs on the network. */
   boolean remove(EngineNetwork network) {
     try {
-      change(
+      execute(
           Request.builder()
               .method(Request.Method.DELETE)
               .path("/networks/" + network.id())
@@ -60,7 +60,7 @@ final class NetworkRequests {
   }
 
   void connect(String container, ContainerEndpoint endpoint) {
-    change(
+    execute(
         post(
             "/networks/" + escaped(endpoint.network()) + "/connect",
             Map.of("Container", container, "EndpointConfig", endpoint.settings())));
@@ -70,7 +70,7 @@ final class NetworkRequests {
    * @param network the network's name; the network may no longer exist
    */
   void disconnect(String container, String network) {
-    change(
+    execute(
         post(
             "/networks/" + escaped(network) + "/disconnect",
             Map.of("Container", container, "Force", true)));
@@ -100,7 +100,7 @@ final class NetworkRequests {
         .build();
   }
 
-  private void change(Request request) {
+  private void execute(Request request) {
     try {
       send(request);
     } catch (RuntimeException e) {

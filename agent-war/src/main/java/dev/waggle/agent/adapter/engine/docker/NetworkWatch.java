@@ -21,7 +21,7 @@ final class NetworkWatch {
   private final ContainerOwners owners;
   private final AtomicBoolean listening = new AtomicBoolean();
   private volatile Optional<Runnable> listener = Optional.empty();
-  private volatile Runnable broken = () -> {};
+  private volatile Runnable onBroken = () -> {};
   private volatile Optional<EventWatch> stream = Optional.empty();
   private volatile Set<String> attachable = Set.of();
 
@@ -35,15 +35,15 @@ final class NetworkWatch {
   }
 
   void whenBroken(Runnable callback) {
-    broken = callback;
+    onBroken = callback;
   }
 
-  void hint() {
+  void requestCheck() {
     listener.ifPresent(Runnable::run);
   }
 
   /** Updates the set of attachable networks from the engine's current list. */
-  void follow(List<EngineNetwork> all) {
+  void setNetworks(List<EngineNetwork> all) {
     attachable =
         all.stream()
             .filter(
@@ -55,7 +55,7 @@ final class NetworkWatch {
   }
 
   /** Subscribes to events, if needed. {@code since} covers the time until the stream opens. */
-  void resume() {
+  void subscribe() {
     if (listener.isPresent() && listening.compareAndSet(false, true)) {
       Instant now = Instant.now();
       stream =
@@ -66,7 +66,7 @@ final class NetworkWatch {
                       String.format(Locale.ROOT, "%d.%09d", now.getEpochSecond(), now.getNano()))
                   .withEventTypeFilter("network", CONTAINER)
                   .withEventFilter("create", "destroy", "connect", "disconnect", "start")
-                  .exec(new EventWatch(this::onEvent, this::broke)));
+                  .exec(new EventWatch(this::onEvent, this::onStreamBroken)));
     }
   }
 
@@ -76,16 +76,16 @@ final class NetworkWatch {
     listening.set(false);
   }
 
-  private void broke() {
+  private void onStreamBroken() {
     listening.set(false);
-    broken.run();
+    onBroken.run();
   }
 
   private void onEvent(Event event) {
     if (event.getType() == EventType.CONTAINER
         ? startsForeignContainer(event)
         : changesNetwork(event)) {
-      hint();
+      requestCheck();
     }
   }
 
@@ -104,7 +104,7 @@ final class NetworkWatch {
   private boolean changesNetwork(Event event) {
     Optional<EventActor> network = Optional.ofNullable(event.getActor());
     Optional<String> container = network.map(EventActor::getAttributes).map(a -> a.get(CONTAINER));
-    boolean open = network.map(EventActor::getId).filter(attachable::contains).isPresent();
-    return container.isEmpty() || (open && !owners.isKnown(container.get()));
+    boolean isAttachable = network.map(EventActor::getId).filter(attachable::contains).isPresent();
+    return container.isEmpty() || (isAttachable && !owners.isKnown(container.get()));
   }
 }

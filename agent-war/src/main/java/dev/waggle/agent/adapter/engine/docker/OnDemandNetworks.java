@@ -35,15 +35,15 @@ final class OnDemandNetworks {
   private static final String LABEL = "dev.waggle.network.on-demand";
 
   /** How long a new network is kept while its container is not created yet. */
-  private static final Duration RESERVED = Duration.ofSeconds(30);
+  private static final Duration RESERVATION = Duration.ofSeconds(30);
 
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final NetworkRequests requests;
   private final Map<NetworkId, Long> providedAtNanos = new HashMap<>();
   private Set<NetworkId> attachable = Set.of();
   private volatile boolean mayExist = true;
 
-  OnDemandNetworks(EngineQuestions questions, NetworkRequests requests) {
+  OnDemandNetworks(EngineQueries questions, NetworkRequests requests) {
     this.questions = questions;
     this.requests = requests;
   }
@@ -57,7 +57,7 @@ final class OnDemandNetworks {
     if (found.isPresent()) {
       return found.get();
     }
-    EngineFailure failure = TaskNetworks.notYet(network);
+    EngineFailure failure = TaskNetworks.notReady(network);
     try {
       requests.create(
           configFrom(network).isPresent()
@@ -84,11 +84,11 @@ final class OnDemandNetworks {
    *
    * @param networks the swarm's attachable networks
    */
-  void follow(List<Network> networks) {
+  void setAttachable(List<Network> networks) {
     synchronized (this) {
-      Set<NetworkId> now = networks.stream().map(Network::id).collect(Collectors.toSet());
-      attachable.stream().filter(id -> !now.contains(id)).forEach(providedAtNanos::remove);
-      attachable = now;
+      Set<NetworkId> ids = networks.stream().map(Network::id).collect(Collectors.toSet());
+      attachable.stream().filter(id -> !ids.contains(id)).forEach(providedAtNanos::remove);
+      attachable = ids;
     }
     sweep(false);
   }
@@ -104,47 +104,48 @@ final class OnDemandNetworks {
   }
 
   private synchronized void removeUnused(boolean afterTask) {
-    providedAtNanos.values().removeIf(at -> System.nanoTime() - at > RESERVED.toNanos());
+    providedAtNanos.values().removeIf(at -> System.nanoTime() - at > RESERVATION.toNanos());
     List<EngineNetwork> own =
-        questions.networks().stream().filter(OnDemandNetworks::isOwn).toList();
+        questions.networks().stream().filter(OnDemandNetworks::isOnDemand).toList();
     List<JsonNode> containers = own.isEmpty() ? List.of() : questions.allContainers();
-    boolean left = false;
+    boolean anyRemains = false;
     for (EngineNetwork network : own) {
       boolean reserved =
           providedAtNanos.keySet().stream()
-              .anyMatch(id -> network.standsFor(id) && (!afterTask || attachable.contains(id)));
-      boolean held =
+              .anyMatch(id -> network.represents(id) && (!afterTask || attachable.contains(id)));
+      boolean inUse =
           containers.stream()
-              .filter(listed -> ContainerEndpoint.needs(listed, network))
+              .filter(summary -> ContainerEndpoint.needs(summary, network))
               .anyMatch(
-                  listed ->
-                      !ContainerName.isTaskContainer(listed) || (!afterTask && !hasExited(listed)));
-      left |= reserved || held || !requests.remove(network);
+                  summary ->
+                      !ContainerName.isTaskContainer(summary)
+                          || (!afterTask && !hasExited(summary)));
+      anyRemains |= reserved || inUse || !requests.remove(network);
     }
-    mayExist = left;
+    mayExist = anyRemains;
   }
 
-  private static boolean isOwn(EngineNetwork network) {
+  private static boolean isOnDemand(EngineNetwork network) {
     return network.mark().isPresent() || !network.label(LABEL).isEmpty();
   }
 
-  private static boolean hasExited(JsonNode listed) {
-    return Set.of("exited", "dead").contains(listed.path("State").asText(""));
+  private static boolean hasExited(JsonNode summary) {
+    return Set.of("exited", "dead").contains(summary.path("State").asText(""));
   }
 
   /** Removes duplicates and keeps the oldest. Before engine 25, racing creates both succeed. */
   private Optional<EngineNetwork> findAndDeduplicate(Network network, List<EngineNetwork> all) {
     List<EngineNetwork> found =
         all.stream()
-            .filter(own -> own.standsFor(network.id()))
-            .sorted(Comparator.comparing(own -> own.listed().path("Created").asText("")))
+            .filter(own -> own.represents(network.id()))
+            .sorted(Comparator.comparing(own -> own.json().path("Created").asText("")))
             .toList();
     found.stream().skip(1).forEach(requests::remove);
     return found.stream().findFirst();
   }
 
   private static String markedName(Network network) {
-    return EngineNetworkNames.marked(network.name(), network.id().value());
+    return EngineNetworkNames.withId(network.name(), network.id().value());
   }
 
   private static Optional<String> configFrom(Network network) {

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * call, and each copy must introspect all classes again.
  */
 final class OneMapperConfig implements DockerClientConfig {
-  private final DockerClientConfig given;
+  private final DockerClientConfig delegate;
   private final ObjectMapper mapper;
 
-  OneMapperConfig(DockerClientConfig given) {
-    this.given = given;
-    this.mapper = given.getObjectMapper();
+  OneMapperConfig(DockerClientConfig delegate) {
+    this.delegate = delegate;
+    this.mapper = delegate.getObjectMapper();
   }
 
   @Override
@@ -29,32 +29,32 @@ final class OneMapperConfig implements DockerClientConfig {
 
   @Override
   public URI getDockerHost() {
-    return given.getDockerHost();
+    return delegate.getDockerHost();
   }
 
   @Override
   public RemoteApiVersion getApiVersion() {
-    return given.getApiVersion();
+    return delegate.getApiVersion();
   }
 
   @Override
   public String getRegistryUsername() {
-    return given.getRegistryUsername();
+    return delegate.getRegistryUsername();
   }
 
   @Override
   public String getRegistryPassword() {
-    return given.getRegistryPassword();
+    return delegate.getRegistryPassword();
   }
 
   @Override
   public String getRegistryEmail() {
-    return given.getRegistryEmail();
+    return delegate.getRegistryEmail();
   }
 
   @Override
   public String getRegistryUrl() {
-    return given.getRegistryUrl();
+    return delegate.getRegistryUrl();
   }
 
   /** Returns null: the node has no logins, and docker-java's lookup rejects valid image names. */
@@ -65,12 +65,12 @@ final class OneMapperConfig implements DockerClientConfig {
 
   @Override
   public AuthConfigurations getAuthConfigurations() {
-    return given.getAuthConfigurations();
+    return delegate.getAuthConfigurations();
   }
 
   @Override
   @SuppressWarnings("deprecation") // still part of the interface
   public SSLConfig getSSLConfig() {
-    return given.getSSLConfig();
+    return delegate.getSSLConfig();
   }
 }

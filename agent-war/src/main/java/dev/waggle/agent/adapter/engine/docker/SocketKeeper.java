@@ -24,10 +24,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SocketKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SocketKeeper.class.getName());
-  private static final long PAUSE_MILLIS = 500;
+  private static final long POLL_MILLIS = 500;
 
   /** While no socket changes, containers are checked only once in this many polls. */
-  private static final int QUIET_PAUSES = 60;
+  private static final int POLLS_PER_CHECK = 60;
 
   /** More than one, because a remount also fails in a container that is just exiting. */
   private static final int TRIES = 3;
@@ -36,16 +36,16 @@ final class SocketKeeper implements AutoCloseable {
   private static final String STALE = CURRENT + "//deleted";
 
   private final SharedSocket socket;
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final Proc proc;
-  private final Thread thread = Threads.daemon("waggle-socket-keeper", this::keep);
+  private final Thread thread = Threads.daemon("waggle-socket-keeper", this::run);
 
   /** Consecutive failed remounts, by container id. */
   private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
   private volatile boolean closed;
 
-  SocketKeeper(SharedSocket socket, EngineQuestions questions, Proc proc) {
+  SocketKeeper(SharedSocket socket, EngineQueries questions, Proc proc) {
     this.socket = socket;
     this.questions = questions;
     this.proc = proc;
@@ -62,21 +62,21 @@ final class SocketKeeper implements AutoCloseable {
   }
 
   /** Whether the container runs with a socket that will never answer again. */
-  boolean hasLost(String container) {
+  boolean lostSocket(String container) {
     return failures.getOrDefault(container, 0) >= TRIES;
   }
 
-  private void keep() {
-    List<Optional<Instant>> settled = List.of();
+  private void run() {
+    List<Optional<Instant>> checkedTimes = List.of();
     try {
-      for (long pauses = 0; !closed; pauses++) {
+      for (long polls = 0; !closed; polls++) {
         // A restarted engine replaces its socket, and that unmounts what was on top of it.
-        List<Optional<Instant>> sockets =
+        List<Optional<Instant>> socketTimes =
             List.of(FileStamp.modified(socket.file()), FileStamp.modified(socket.engine()));
-        if (!sockets.equals(settled) || pauses % QUIET_PAUSES == 0) {
-          settled = round() ? sockets : List.of();
+        if (!socketTimes.equals(checkedTimes) || polls % POLLS_PER_CHECK == 0) {
+          checkedTimes = checkAll() ? socketTimes : List.of();
         }
-        Thread.sleep(PAUSE_MILLIS);
+        Thread.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -84,20 +84,21 @@ final class SocketKeeper implements AutoCloseable {
   }
 
   /** Checks all containers. Returns true if nothing needs a retry. */
-  boolean round() {
+  boolean checkAll() {
     if (FileStamp.modified(socket.file()).isEmpty()) {
       return true;
     }
     try {
       // SPARE is an extra mount of the socket's directory. Containers of release 0.2 lack it.
-      List<String> mounts = List.of(SharedSocket.SPARE, socket.file().toString());
-      List<String> running = questions.runningWith(mounts).stream().map(EngineAnswers::id).toList();
+      List<String> mounts = List.of(SharedSocket.REMOUNT_DIR, socket.file().toString());
+      List<String> running =
+          questions.runningWithMounts(mounts).stream().map(EngineAnswers::id).toList();
       failures.keySet().retainAll(running);
-      boolean answered = true;
+      boolean allChecked = true;
       for (String id : running) {
-        answered &= check(id);
+        allChecked &= check(id);
       }
-      return answered && failures.keySet().stream().allMatch(this::hasLost);
+      return allChecked && failures.keySet().stream().allMatch(this::lostSocket);
     } catch (RuntimeException e) {
       LOG.log(Level.DEBUG, "cannot list the containers with the API socket: {0}", e.toString());
       return false;
@@ -107,9 +108,9 @@ final class SocketKeeper implements AutoCloseable {
   /** Returns false if the check itself failed. That does not count against the container. */
   private boolean check(String id) {
     try {
-      Optional<JsonNode> shown =
+      Optional<JsonNode> inspection =
           questions.container(id).filter(it -> it.path("State").path("Pid").asLong() > 0);
-      Optional<String> failure = shown.filter(this::lacksSocket).flatMap(this::remount);
+      Optional<String> failure = inspection.filter(this::lacksSocket).flatMap(this::remount);
       if (failure.isEmpty()) {
         failures.remove(id);
       } else if (failures.merge(id, 1, Integer::sum) == TRIES) {
@@ -117,7 +118,7 @@ final class SocketKeeper implements AutoCloseable {
             Level.WARNING,
             "container {0} has lost the API socket, and the node cannot mount the new one: {1}. A"
                 + " task is replaced; restart any other container",
-            shown.orElseThrow().path("Name").asText(id),
+            inspection.orElseThrow().path("Name").asText(id),
             failure.get());
       }
       return true;
@@ -128,26 +129,27 @@ final class SocketKeeper implements AutoCloseable {
   }
 
   /** If the container's mounts are not visible, compares its start time with the socket's. */
-  private boolean lacksSocket(JsonNode shown) {
-    ContainerMounts mounts = mountsOf(shown);
-    Instant started = Instant.parse(shown.path("State").path("StartedAt").asText(""));
-    boolean coversEngines =
-        shown
+  private boolean lacksSocket(JsonNode inspection) {
+    ContainerMounts mounts = mountsOf(inspection);
+    Instant started = Instant.parse(inspection.path("State").path("StartedAt").asText(""));
+    boolean hidesEngineSocket =
+        inspection
             .path("Mounts")
             .valueStream()
             .anyMatch(mount -> socket.nameIn(mount.path("Source").asText("")).isPresent());
-    boolean older =
+    boolean predatesSocket =
         FileStamp.modified(socket.file()).filter(started::isBefore).isPresent()
-            || coversEngines
+            || hidesEngineSocket
                 && FileStamp.modified(socket.engine()).filter(started::isBefore).isPresent();
     return !mounts.pointsOf(STALE).isEmpty()
-        || older && mounts.pointsOf(CURRENT).size() < placesOf(socket.file(), shown).size();
+        || predatesSocket
+            && mounts.pointsOf(CURRENT).size() < targetsOf(socket.file(), inspection).size();
   }
 
   /** Mounts the current socket into the container. Returns the reason if that fails. */
-  private Optional<String> remount(JsonNode shown) {
-    ContainerMounts mounts = mountsOf(shown);
-    if (!placesOf(socket.directory(), shown).contains(SharedSocket.SPARE)) {
+  private Optional<String> remount(JsonNode inspection) {
+    ContainerMounts mounts = mountsOf(inspection);
+    if (!targetsOf(socket.directory(), inspection).contains(SharedSocket.REMOUNT_DIR)) {
       return Optional.of("an older version created the container");
     }
     if (!mounts.canBeChanged()) {
@@ -156,10 +158,10 @@ final class SocketKeeper implements AutoCloseable {
     // Unmount the old socket first, because the kernel mounts nothing on a deleted file.
     List<Programs.Ended> steps =
         new ArrayList<>(mounts.pointsOf(STALE).stream().map(mounts::unmount).toList());
-    for (String place : placesOf(socket.file(), shown)) {
-      steps.add(mounts.bind(SharedSocket.fileIn(SharedSocket.SPARE), place));
+    for (String target : targetsOf(socket.file(), inspection)) {
+      steps.add(mounts.bind(SharedSocket.fileIn(SharedSocket.REMOUNT_DIR), target));
     }
-    if (!lacksSocket(shown)) {
+    if (!lacksSocket(inspection)) {
       return Optional.empty();
     }
     return steps.stream()
@@ -169,13 +171,13 @@ final class SocketKeeper implements AutoCloseable {
         .or(() -> Optional.of("the mount had no effect"));
   }
 
-  private ContainerMounts mountsOf(JsonNode shown) {
+  private ContainerMounts mountsOf(JsonNode inspection) {
     return ContainerMounts.of(
-        proc, shown.path("State").path("Pid").asLong(), EngineAnswers.id(shown));
+        proc, inspection.path("State").path("Pid").asLong(), EngineAnswers.id(inspection));
   }
 
-  private static List<String> placesOf(Path source, JsonNode shown) {
-    return shown
+  private static List<String> targetsOf(Path source, JsonNode inspection) {
+    return inspection
         .path("Mounts")
         .valueStream()
         .filter(mount -> SharedSocket.isSame(mount.path("Source").asText(""), source))

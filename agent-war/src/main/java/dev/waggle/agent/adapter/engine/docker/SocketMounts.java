@@ -35,22 +35,22 @@ import java.util.function.Function;
 final class SocketMounts implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SocketMounts.class.getName());
 
-  private final SharedSocket shared;
+  private final SharedSocket socket;
   private final SocketKeeper keeper;
 
   /** Tasks that got the engine's socket, because the engine could not mount the node's. */
   private final Set<TaskRef> withEngineSocket = ConcurrentHashMap.newKeySet();
 
-  SocketMounts(SharedSocket shared, EngineQuestions questions) {
-    this.shared = shared;
-    this.keeper = new SocketKeeper(shared, questions, Proc.HOST);
+  SocketMounts(SharedSocket socket, EngineQueries questions) {
+    this.socket = socket;
+    this.keeper = new SocketKeeper(socket, questions, Proc.HOST);
     keeper.start();
   }
 
   /** Returns the error if the container has lost the API socket for good. */
   Optional<String> defectOf(String container) {
     return Optional.of("the container lost the API socket when its node or engine restarted")
-        .filter(any -> keeper.hasLost(container));
+        .filter(any -> keeper.lostSocket(container));
   }
 
   @Override
@@ -71,14 +71,14 @@ final class SocketMounts implements AutoCloseable {
       if (plan.equals(SocketPlan.NONE)) {
         throw refused;
       }
-      T made = send.apply(request -> {}); // throws again if the task itself is invalid
+      T created = send.apply(request -> {}); // throws again if the task itself is invalid
       LOG.log(
           Level.WARNING,
           "the engine cannot mount this node''s API socket, so task {0} gets the engine''s own socket: {1}",
           task.id(),
           refused.getMessage());
       withEngineSocket.add(TaskRef.of(task));
-      return made;
+      return created;
     }
   }
 
@@ -90,7 +90,7 @@ final class SocketMounts implements AutoCloseable {
     for (String target : plan(task).links()) {
       client
           .copyArchiveToContainerCmd(container)
-          .withTarInputStream(new ByteArrayInputStream(shared.link(target)))
+          .withTarInputStream(new ByteArrayInputStream(socket.linkTar(target)))
           .withRemotePath("/")
           .exec();
     }
@@ -103,7 +103,7 @@ final class SocketMounts implements AutoCloseable {
   private SocketPlan plan(AssignedTask task) {
     ContainerSpec container = task.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
     List<Bind> mounts = container.mountsOrEmpty().stream().map(SocketMounts::bind).toList();
-    return SocketPlan.of(shared, mounts, container.readOnly().orElse(false), false);
+    return SocketPlan.of(socket, mounts, container.readOnly().orElse(false), false);
   }
 
   private static Bind bind(Mount mount) {

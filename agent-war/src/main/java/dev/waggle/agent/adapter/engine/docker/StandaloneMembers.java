@@ -25,7 +25,7 @@ final class StandaloneMembers {
   private StandaloneMembers() {}
 
   /** Returns the containers sorted by id. Makes no request if no network is attachable. */
-  static List<MemberRow> of(Site site, EngineQuestions questions) {
+  static List<MemberRow> of(Site site, EngineQueries questions) {
     // Networks with a local driver are included so that the leader knows that they are in use.
     List<NetworkId> attachable =
         Stream.concat(
@@ -41,26 +41,26 @@ final class StandaloneMembers {
       EngineNetwork.find(id, all).ifPresent(found -> networks.put(found.id(), id));
     }
     return questions.runningContainers().stream()
-        .filter(listed -> isStandalone(site, listed, addresses(listed, networks)))
-        .flatMap(listed -> questions.container(EngineAnswers.id(listed)).stream())
-        .map(shown -> memberRow(site.self(), shown, addresses(shown, networks)))
+        .filter(summary -> isStandalone(site, summary, addresses(summary, networks)))
+        .flatMap(summary -> questions.container(EngineAnswers.id(summary)).stream())
+        .map(inspection -> memberRow(site.self(), inspection, addresses(inspection, networks)))
         .filter(row -> !row.addresses().isEmpty())
         .sorted(Comparator.comparing(MemberRow::id))
         .toList();
   }
 
   /** Whether a standalone container needs the network. It could not start on a recreated one. */
-  static boolean dependOn(EngineNetwork network, EngineQuestions questions) {
+  static boolean anyNeeds(EngineNetwork network, EngineQueries questions) {
     return network.label(OverlayLabels.ATTACHABLE).equals("true")
         && questions.allContainers().stream()
-            .filter(listed -> !ContainerName.isTaskContainer(listed))
-            .anyMatch(listed -> ContainerEndpoint.needs(listed, network));
+            .filter(summary -> !ContainerName.isTaskContainer(summary))
+            .anyMatch(summary -> ContainerEndpoint.needs(summary, network));
   }
 
   /** Also checks the address, because labels can be copied and a task's container renamed. */
   private static boolean isStandalone(
-      Site site, JsonNode listed, List<MemberRow.Address> addresses) {
-    if (addresses.isEmpty() || ContainerName.isTaskContainer(listed)) {
+      Site site, JsonNode summary, List<MemberRow.Address> addresses) {
+    if (addresses.isEmpty() || ContainerName.isTaskContainer(summary)) {
       return false;
     }
     MemberRow.Address first = addresses.get(0);
@@ -88,23 +88,23 @@ final class StandaloneMembers {
   }
 
   private static MemberRow memberRow(
-      NodeId node, JsonNode shown, List<MemberRow.Address> addresses) {
+      NodeId node, JsonNode inspection, List<MemberRow.Address> addresses) {
     return new MemberRow(
-        EngineAnswers.id(shown),
+        EngineAnswers.id(inspection),
         Optional.empty(),
         node,
         MemberRow.Duty.SERVING,
         addresses,
-        names(shown),
-        shown.at("/HostConfig/Dns").valueStream().map(JsonNode::asText).toList(),
+        names(inspection),
+        inspection.at("/HostConfig/Dns").valueStream().map(JsonNode::asText).toList(),
         List.of());
   }
 
-  private static List<String> names(JsonNode shown) {
-    String id = EngineAnswers.id(shown);
+  private static List<String> names(JsonNode inspection) {
+    String id = EngineAnswers.id(inspection);
     return Stream.of(
-            shown.path("Name").asText("").replaceFirst("^/", ""),
-            shown.path("Config").path("Hostname").asText(""),
+            inspection.path("Name").asText("").replaceFirst("^/", ""),
+            inspection.path("Config").path("Hostname").asText(""),
             id.substring(0, Math.min(SHORT_ID, id.length())))
         .filter(name -> !name.isEmpty())
         .distinct()

@@ -50,7 +50,7 @@ final class TaskDns {
   private static final String RESOLV_CONF = "resolv.conf";
   private static final int SHORT_ID = 12;
 
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final Path directory;
   private final Supplier<Optional<JsonNode>> info;
   private final HostsPins pins;
@@ -60,7 +60,7 @@ final class TaskDns {
    * @param directory gets a directory for each task with such files
    * @param info the cached {@code /info} response; that call is as slow as a container create
    */
-  TaskDns(EngineQuestions questions, Path directory, Supplier<Optional<JsonNode>> info) {
+  TaskDns(EngineQueries questions, Path directory, Supplier<Optional<JsonNode>> info) {
     this.info = info;
     this.questions = questions;
     this.directory = directory.toAbsolutePath();
@@ -77,9 +77,9 @@ final class TaskDns {
    * @param send sends the request that {@code host} is a part of
    */
   String create(
-      AssignedTask task, HostConfig host, List<EngineNetwork> all, Supplier<String> send) {
-    List<Mount> without = host.getMounts();
-    fill(task, host, all);
+      AssignedTask task, HostConfig host, List<EngineNetwork> networks, Supplier<String> send) {
+    List<Mount> originalMounts = host.getMounts();
+    fill(task, host, networks);
     try {
       return send.get();
     } catch (BadRequestException refused) {
@@ -91,25 +91,28 @@ final class TaskDns {
           "the engine cannot mount files from {0}, so task {1} may find its ingress address under its host name: give the data directory the same path as on the engine''s host",
           directory,
           task.task().id());
-      host.withMounts(without);
+      host.withMounts(originalMounts);
       return send.get();
     }
   }
 
-  private void fill(AssignedTask task, HostConfig host, List<EngineNetwork> all) {
+  private void fill(AssignedTask task, HostConfig host, List<EngineNetwork> networks) {
     List<NetworkAttachment> attachments = task.task().attachmentsOrEmpty();
-    List<Overlay> overlays = attachments.stream().flatMap(on -> overlay(on, all).stream()).toList();
+    List<Overlay> overlays =
+        attachments.stream().flatMap(attachment -> overlay(attachment, networks).stream()).toList();
     Map<String, String> files = new LinkedHashMap<>();
     if (overlays.stream().anyMatch(overlay -> !overlay.ingress())) {
       ContainerDns dns =
           ContainerDns.of(
-              asked(task),
+              specResolvConf(task),
               HostDns.read(engine.read().resolver()),
               overlays,
               overlays.size() < attachments.size());
       boolean onlyBridges =
           attachments.stream()
-              .allMatch(on -> TaskNetworks.driver(on.network()).matches("overlay|bridge"));
+              .allMatch(
+                  attachment ->
+                      TaskNetworks.driver(attachment.network()).matches("overlay|bridge"));
       host.withDns(onlyBridges ? dns.relayedServers(overlays) : dns.servers());
       if (!dns.options().isEmpty()) {
         host.withDnsOptions(dns.options());
@@ -118,20 +121,20 @@ final class TaskDns {
     }
     // The engine's /etc/hosts maps the host name to the ingress address, which no peer reaches.
     if ((overlays.stream().anyMatch(Overlay::ingress) || pins.has(task.id()))
-        && attachments.stream().anyMatch(TaskDns::isOwnNetwork)) {
+        && attachments.stream().anyMatch(TaskDns::isUserDefined)) {
       files.put(HOSTS, "");
     }
-    files.keySet().removeIf(name -> mountsItsOwn(spec(task), "/etc/" + name));
+    files.keySet().removeIf(name -> hasMountAt(spec(task), "/etc/" + name));
     // These mounts could pass the create and fail each start: a remapped root cannot reach the
     // files, and the engine does not check the source of a bind with an SELinux label.
-    if (!files.isEmpty() && info.get().filter(ContainerSecurity::isAny).isEmpty()) {
+    if (!files.isEmpty() && info.get().filter(ContainerSecurity::hasAnyOption).isEmpty()) {
       mount(task, host, files);
     }
   }
 
   /** Writes /etc/hosts after the create, because the default host name is the container id. */
   void writeHosts(AssignedTask task, String container) {
-    Path file = of(task.task().id()).resolve(HOSTS);
+    Path file = dirOf(task.task().id()).resolve(HOSTS);
     if (!Files.exists(file)) {
       return;
     }
@@ -143,7 +146,7 @@ final class TaskDns {
                 .filter(name -> !name.isEmpty())
                 .orElse(container.substring(0, Math.min(SHORT_ID, container.length()))),
             task.task().attachmentsOrEmpty().stream()
-                .filter(TaskDns::isOwnNetwork)
+                .filter(TaskDns::isUserDefined)
                 .flatMap(TaskDns::addresses)
                 .toList(),
             spec(task).hosts().orElse(List.of()),
@@ -157,11 +160,12 @@ final class TaskDns {
 
   void remove(TaskId task) {
     try {
-      for (Path path : List.of(of(task).resolve(HOSTS), of(task).resolve(RESOLV_CONF), of(task))) {
+      for (Path path :
+          List.of(dirOf(task).resolve(HOSTS), dirOf(task).resolve(RESOLV_CONF), dirOf(task))) {
         Files.deleteIfExists(path);
       }
     } catch (IOException e) {
-      throw EngineFailure.temporary("deleting " + of(task) + ": " + e.getMessage(), e);
+      throw EngineFailure.temporary("deleting " + dirOf(task) + ": " + e.getMessage(), e);
     }
   }
 
@@ -170,7 +174,7 @@ final class TaskDns {
     List<Mount> mounts = new ArrayList<>(Optional.ofNullable(host.getMounts()).orElse(List.of()));
     files.forEach(
         (name, text) -> {
-          Path file = create(of(task.task().id()).resolve(name), text);
+          Path file = create(dirOf(task.task().id()).resolve(name), text);
           mounts.add(MountTranslator.file(file, "/etc/" + name).withReadOnly(readOnly));
         });
     host.withMounts(mounts);
@@ -209,41 +213,43 @@ final class TaskDns {
         : Stream.of(network.gateway());
   }
 
-  private Path of(TaskId task) {
+  private Path dirOf(TaskId task) {
     return directory.resolve(task.value());
   }
 
-  private static Optional<Overlay> overlay(NetworkAttachment on, List<EngineNetwork> all) {
-    return EngineNetwork.find(on.network().id(), all)
-        .filter(any -> TaskNetworks.isOverlay(on.network()))
+  private static Optional<Overlay> overlay(
+      NetworkAttachment attachment, List<EngineNetwork> networks) {
+    return EngineNetwork.find(attachment.network().id(), networks)
+        .filter(any -> TaskNetworks.isOverlay(attachment.network()))
         .map(
             bridge ->
                 new Overlay(
                     bridge.gateway(),
                     bridge.subnet(),
-                    on.network().spec().isInternal(),
-                    on.network().spec().isIngress()));
+                    attachment.network().spec().isInternal(),
+                    attachment.network().spec().isIngress()));
   }
 
-  private static Stream<String> addresses(NetworkAttachment on) {
-    Optional<Ipv6Pool> ipv6 = OverlayPools.of(on.network().ipamOptions()).ipv6();
-    return on.addresses().stream()
+  private static Stream<String> addresses(NetworkAttachment attachment) {
+    Optional<Ipv6Pool> ipv6 = OverlayPools.of(attachment.network().ipamOptions()).ipv6();
+    return attachment.addresses().stream()
         .map(Ipv4::withoutLength)
         .flatMap(ip -> Stream.concat(Stream.of(ip), ipv6.map(pool -> pool.address(ip)).stream()));
   }
 
-  private static boolean isOwnNetwork(NetworkAttachment on) {
-    return !on.network().spec().isIngress() && !TaskNetworks.isPredefined(on.network());
+  private static boolean isUserDefined(NetworkAttachment attachment) {
+    return !attachment.network().spec().isIngress()
+        && !TaskNetworks.isPredefined(attachment.network());
   }
 
-  private static boolean mountsItsOwn(ContainerSpec spec, String place) {
+  private static boolean hasMountAt(ContainerSpec spec, String path) {
     return Stream.concat(
             spec.mountsOrEmpty().stream().flatMap(mount -> mount.target().stream()),
             FilePlaces.of(spec).stream())
-        .anyMatch(target -> (target + "/").replaceAll("/(\\.?/)+", "/").equals(place + "/"));
+        .anyMatch(target -> (target + "/").replaceAll("/(\\.?/)+", "/").equals(path + "/"));
   }
 
-  private static ResolvConf asked(AssignedTask task) {
+  private static ResolvConf specResolvConf(AssignedTask task) {
     Function<Function<DnsConfig, Optional<List<String>>>, List<String>> setting =
         field -> spec(task).dnsConfig().flatMap(field).orElse(List.of());
     return new ResolvConf(

@@ -26,10 +26,10 @@ final class TaskFiles {
   private static final Logger LOG = System.getLogger(TaskFiles.class.getName());
 
   /** The suffix of a renamed payload, which only the running container has mounted. */
-  private static final String HELD = ".held";
+  private static final String PAYLOAD_SUFFIX = ".held";
 
   /** A symlink that names the container run that got the payloads. Its creation is atomic. */
-  private static final String RUN = "run";
+  private static final String RUN_LINK = "run";
 
   private static final String UNSTARTED = " unstarted";
 
@@ -69,28 +69,28 @@ final class TaskFiles {
    *
    * @return an error if the container runs with empty files
    */
-  Optional<String> follow(TaskRef task, JsonNode shown) {
-    JsonNode state = shown.path("State");
+  Optional<String> sync(TaskRef task, JsonNode inspection) {
+    JsonNode state = inspection.path("State");
     if (!Set.of("running", "paused").contains(state.path("Status").asText(""))) {
-      followStopped(task, shown, state.path("Status").asText(""));
+      syncStopped(task, inspection, state.path("Status").asText(""));
       return Optional.empty();
     }
-    String run = EngineAnswers.id(shown) + " " + state.path("StartedAt").asText("");
-    return seal(task, shown, run, false)
-        .filter(first -> !first.equals(run))
+    String run = EngineAnswers.id(inspection) + " " + state.path("StartedAt").asText("");
+    return hidePayloads(task, inspection, run, false)
+        .filter(firstRun -> !firstRun.equals(run))
         .map(
             any ->
                 "the container was restarted outside of the swarm, without its secrets and configs");
   }
 
-  /** Like {@link #follow}, for a list entry. Also recreates the files that a reboot has erased. */
-  void followListed(TaskRef task, JsonNode listed) {
-    followStopped(task, listed, listed.path("State").asText(""));
+  /** Like {@link #sync}, for a list entry. Also recreates the files that a reboot has erased. */
+  void syncListed(TaskRef task, JsonNode summary) {
+    syncStopped(task, summary, summary.path("State").asText(""));
   }
 
-  private void followStopped(TaskRef task, JsonNode container, String state) {
+  private void syncStopped(TaskRef task, JsonNode container, String state) {
     if (state.equals("exited") || state.equals("dead")) {
-      seal(task, container, EngineAnswers.id(container) + " ended", true);
+      hidePayloads(task, container, EngineAnswers.id(container) + " ended", true);
     } else if (state.equals("created")) {
       try {
         reserve(task, count(task, container));
@@ -106,7 +106,7 @@ final class TaskFiles {
   }
 
   private void discard(TaskRef task, String container, int number) {
-    seal(task, number, container + UNSTARTED, true);
+    hidePayloads(task, number, container + UNSTARTED, true);
   }
 
   synchronized void remove(TaskRef task) {
@@ -117,32 +117,34 @@ final class TaskFiles {
     return memory.tasksOf(node);
   }
 
-  private Optional<String> seal(TaskRef task, JsonNode container, String run, boolean ended) {
-    return seal(task, count(task, container), run, ended);
+  private Optional<String> hidePayloads(
+      TaskRef task, JsonNode container, String run, boolean ended) {
+    return hidePayloads(task, count(task, container), run, ended);
   }
 
   /** Empties the sources and returns the run that got the payloads earlier. Only logs failures. */
-  private synchronized Optional<String> seal(TaskRef task, int number, String run, boolean ended) {
+  private synchronized Optional<String> hidePayloads(
+      TaskRef task, int number, String run, boolean ended) {
     if (number == 0) {
       return Optional.empty();
     }
     try {
       List<Path> sources = memory.reserve(task, number);
       Path directory = memory.directoryOf(task).orElseThrow();
-      Optional<String> first = runOf(directory);
+      Optional<String> firstRun = runOf(directory);
       for (Path source : sources) {
-        Path held = Path.of(source + HELD);
-        if (first.isEmpty()) {
-          empty(source, held);
+        Path payload = Path.of(source + PAYLOAD_SUFFIX);
+        if (firstRun.isEmpty()) {
+          replaceWithEmpty(source, payload);
         }
         if (ended) {
-          Files.deleteIfExists(held);
+          Files.deleteIfExists(payload);
         }
       }
-      if (first.isEmpty()) {
-        Files.createSymbolicLink(directory.resolve(RUN), Path.of(run));
+      if (firstRun.isEmpty()) {
+        Files.createSymbolicLink(directory.resolve(RUN_LINK), Path.of(run));
       }
-      return first;
+      return firstRun;
     } catch (IOException | EngineFailure e) {
       logFailure(task, e);
       return Optional.empty();
@@ -150,9 +152,9 @@ final class TaskFiles {
   }
 
   /** Renames instead of deleting: a deleted file cannot be mounted over or passed to a sandbox. */
-  private static void empty(Path source, Path held) throws IOException {
-    if (!Files.exists(held)) {
-      Files.move(source, held);
+  private static void replaceWithEmpty(Path source, Path payload) throws IOException {
+    if (!Files.exists(payload)) {
+      Files.move(source, payload);
       Files.createFile(source);
     }
     Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("r--r--r--"));
@@ -160,7 +162,7 @@ final class TaskFiles {
 
   private static Optional<String> runOf(Path directory) {
     try {
-      return Optional.of(Files.readSymbolicLink(directory.resolve(RUN)).toString());
+      return Optional.of(Files.readSymbolicLink(directory.resolve(RUN_LINK)).toString());
     } catch (IOException e) {
       return Optional.empty();
     }

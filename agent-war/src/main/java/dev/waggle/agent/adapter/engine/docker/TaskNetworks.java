@@ -35,13 +35,13 @@ final class TaskNetworks {
               + "|[Nn]o such network|could not find a network matching");
 
   private final NetworkForm form;
-  private final EngineQuestions questions;
+  private final EngineQueries questions;
   private final NetworkRequests requests;
   private final OnDemandNetworks onDemand;
   private final TaskDns dns;
   private volatile Runnable checkNeeded = () -> {};
 
-  TaskNetworks(NetworkForm form, EngineQuestions questions, NetworkRequests requests, TaskDns dns) {
+  TaskNetworks(NetworkForm form, EngineQueries questions, NetworkRequests requests, TaskDns dns) {
     this.form = form;
     this.dns = dns;
     this.questions = questions;
@@ -61,7 +61,7 @@ final class TaskNetworks {
         : failure;
   }
 
-  static EngineFailure notYet(Network network) {
+  static EngineFailure notReady(Network network) {
     return EngineFailure.unclear("network " + network.name() + " is not on this node yet");
   }
 
@@ -84,16 +84,16 @@ final class TaskNetworks {
   String create(AssignedTask task, CreateContainerCmd request) {
     List<EngineNetwork> all = questions.networks();
     List<ContainerEndpoint> endpoints = endpoints(task, all);
-    boolean takesAll = endpoints.size() == 1 || questions.supportsApi("1.44");
-    List<ContainerEndpoint> first = takesAll ? endpoints : endpoints.subList(0, 1);
+    boolean allAtCreate = endpoints.size() == 1 || questions.supportsApi("1.44");
+    List<ContainerEndpoint> initial = allAtCreate ? endpoints : endpoints.subList(0, 1);
     if (form != NetworkForm.MESH) {
-      return requests.createContainer(request, first);
+      return requests.createContainer(request, initial);
     }
     HostConfig host = Objects.requireNonNull(request.getHostConfig());
     if (endpoints.size() > 1 && endpoints.stream().anyMatch(ContainerEndpoint::ingress)) {
       loosenReversePathFilter(host);
     }
-    return dns.create(task, host, all, () -> requests.createContainer(request, first));
+    return dns.create(task, host, all, () -> requests.createContainer(request, initial));
   }
 
   /**
@@ -102,20 +102,20 @@ final class TaskNetworks {
    */
   void connect(AssignedTask task, String container) {
     List<ContainerEndpoint> wanted = endpoints(task, questions.networks());
-    Optional<JsonNode> shown = questions.container(container).map(ContainerEndpoint::allOf);
-    if (shown.isEmpty()) {
+    Optional<JsonNode> inspection = questions.container(container).map(ContainerEndpoint::allOf);
+    if (inspection.isEmpty()) {
       return; // the start will report the missing container
     }
     dns.writeHosts(task, container);
-    JsonNode held = shown.get();
-    for (Map.Entry<String, JsonNode> endpoint : held.properties()) {
+    JsonNode current = inspection.get();
+    for (Map.Entry<String, JsonNode> endpoint : current.properties()) {
       String network = endpoint.getKey();
-      if (wanted.stream().noneMatch(own -> own.network().equals(network) && own.isAmong(held))) {
+      if (wanted.stream().noneMatch(own -> own.network().equals(network) && own.isAmong(current))) {
         requests.disconnect(container, network);
       }
     }
     wanted.stream()
-        .filter(own -> !own.isAmong(held))
+        .filter(own -> !own.isAmong(current))
         .forEach(own -> requests.connect(container, own));
   }
 
@@ -125,19 +125,19 @@ final class TaskNetworks {
   }
 
   /** Requests a bridge check if the inspected container needs one. Runs after each start. */
-  void check(JsonNode shown) {
+  void check(JsonNode inspection) {
     if (form == NetworkForm.MESH
-        && (ContainerEndpoint.allOf(shown)
+        && (ContainerEndpoint.allOf(inspection)
                 .valueStream()
                 .anyMatch(ContainerEndpoint::hasWrongAddress)
-            || !shown.at("/HostConfig/PortBindings").isEmpty()
+            || !inspection.at("/HostConfig/PortBindings").isEmpty()
             // Older versions set no fallback nameserver, so the swarm's resolver must forward.
-            || shown.at("/HostConfig/Dns").size() == 1)) {
+            || inspection.at("/HostConfig/Dns").size() == 1)) {
       checkNeeded.run();
     }
   }
 
-  void forget(TaskId task) {
+  void removeDnsFiles(TaskId task) {
     dns.remove(task);
   }
 
@@ -149,15 +149,15 @@ final class TaskNetworks {
     return onDemand;
   }
 
-  void release() {
+  void removeUnused() {
     onDemand.sweep();
   }
 
   private List<ContainerEndpoint> endpoints(AssignedTask task, List<EngineNetwork> all) {
-    boolean named = form == NetworkForm.LOCAL && isNamedFromTheStart(task);
+    boolean addsAliases = form == NetworkForm.LOCAL && getsAliasesAtCreate(task);
     List<ContainerEndpoint> endpoints = new ArrayList<>();
     for (NetworkAttachment attachment : task.task().attachmentsOrEmpty()) {
-      EngineNetwork network = onEngine(attachment, all);
+      EngineNetwork network = engineNetwork(attachment, all);
       endpoints.add(
           new ContainerEndpoint(
               network.name(),
@@ -165,7 +165,7 @@ final class TaskNetworks {
               address(attachment),
               network.ipv6(),
               attachment.network().spec().isIngress(),
-              named && hasNames(attachment.network())
+              addsAliases && hasServiceNames(attachment.network())
                   ? ServiceAliases.of(task.serviceName(), attachment.aliases().orElse(List.of()))
                   : List.of(),
               attachment.driverOpts().orElse(Map.of())));
@@ -173,7 +173,7 @@ final class TaskNetworks {
     return endpoints;
   }
 
-  private EngineNetwork onEngine(NetworkAttachment attachment, List<EngineNetwork> all) {
+  private EngineNetwork engineNetwork(NetworkAttachment attachment, List<EngineNetwork> all) {
     Network network = attachment.network();
     if (isPredefined(network)) {
       return all.stream()
@@ -184,14 +184,14 @@ final class TaskNetworks {
     if (!isOverlay(network)) {
       return onDemand.provide(network);
     }
-    long address = Ipv4.number(address(attachment).orElseThrow(() -> notYet(network)));
+    long address = Ipv4.number(address(attachment).orElseThrow(() -> notReady(network)));
     EngineNetwork found =
         EngineNetwork.find(network.id(), all)
             .filter(own -> Subnet.parse(own.subnet()).filter(s -> s.contains(address)).isPresent())
-            .orElseThrow(() -> notYet(network));
+            .orElseThrow(() -> notReady(network));
     if (removeIfBlocked(found)) {
       checkNeeded.run();
-      throw notYet(network);
+      throw notReady(network);
     }
     return found;
   }
@@ -203,7 +203,7 @@ final class TaskNetworks {
   private boolean removeIfBlocked(EngineNetwork bridge) {
     return !BridgeSpec.isUnprotected(bridge)
         && BridgeSpec.mustBeUnprotected(form, questions)
-        && !StandaloneMembers.dependOn(bridge, questions)
+        && !StandaloneMembers.anyNeeds(bridge, questions)
         && requests.remove(bridge);
   }
 
@@ -221,7 +221,7 @@ final class TaskNetworks {
    * Whether the container gets its aliases at creation. Adding them later needs a reconnect, which
    * is worth it only to wait for a health check, and would close the container's host ports.
    */
-  private boolean isNamedFromTheStart(AssignedTask task) {
+  private boolean getsAliasesAtCreate(AssignedTask task) {
     if (task.ports().stream().anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST)) {
       return true;
     }
@@ -240,7 +240,7 @@ final class TaskNetworks {
     return attachment.addresses().stream().findFirst().map(Ipv4::withoutLength);
   }
 
-  private static boolean hasNames(Network network) {
+  private static boolean hasServiceNames(Network network) {
     return isOverlay(network) && !network.spec().isIngress();
   }
 

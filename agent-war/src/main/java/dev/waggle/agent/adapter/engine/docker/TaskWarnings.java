@@ -39,10 +39,10 @@ final class TaskWarnings {
 
   private final AssignedTask task;
   private final TaskSpec spec;
-  private final EngineQuestions engine;
+  private final EngineQueries engine;
   private final List<String> warnings = new ArrayList<>();
 
-  private TaskWarnings(AssignedTask task, EngineQuestions engine) {
+  private TaskWarnings(AssignedTask task, EngineQueries engine) {
     this.task = task;
     this.spec = task.task().spec().orElse(TaskSpec.EMPTY);
     this.engine = engine;
@@ -53,18 +53,18 @@ final class TaskWarnings {
    *
    * @param info the engine's last answer to {@code /info}
    */
-  static void note(
+  static void addLabel(
       AssignedTask task,
       CreateContainerCmd request,
-      EngineQuestions engine,
+      EngineQueries engine,
       Optional<JsonNode> info) {
-    TaskWarnings found = new TaskWarnings(task, engine);
-    found.spec.containerOrEmpty().mountsOrEmpty().forEach(found::checkVolume);
-    found.checkVersion();
-    found.checkPorts();
-    info.ifPresent(found::checkLimits);
-    if (!found.warnings.isEmpty()) {
-      String text = ReportLimits.text("warning: " + String.join("; ", found.warnings));
+    TaskWarnings checker = new TaskWarnings(task, engine);
+    checker.spec.containerOrEmpty().mountsOrEmpty().forEach(checker::checkVolume);
+    checker.checkVersion();
+    checker.checkPorts();
+    info.ifPresent(checker::checkLimits);
+    if (!checker.warnings.isEmpty()) {
+      String text = ReportLimits.text("warning: " + String.join("; ", checker.warnings));
       LOG.log(Level.WARNING, "task {0}: {1}", ContainerName.of(task), text);
       Map<String, String> labels = new TreeMap<>(Objects.requireNonNull(request.getLabels()));
       labels.put(LABEL + task.id(), text);
@@ -82,11 +82,11 @@ final class TaskWarnings {
   /** Names keys only: the value of an option may be a password. */
   private void checkVolume(Mount mount) {
     String name = mount.source().orElse("");
-    Optional<VolumeOptions> asked = mount.volumeOptions();
+    Optional<VolumeOptions> requested = mount.volumeOptions();
     Map<String, String> options =
-        asked.flatMap(VolumeOptions::driverConfig).flatMap(Driver::options).orElse(Map.of());
+        requested.flatMap(VolumeOptions::driverConfig).flatMap(Driver::options).orElse(Map.of());
     Map<String, String> labels =
-        new TreeMap<>(asked.flatMap(VolumeOptions::labels).orElse(Map.of()));
+        new TreeMap<>(requested.flatMap(VolumeOptions::labels).orElse(Map.of()));
     labels.remove("com.docker.stack.namespace"); // added by stack deploy, not by the user
     labels.remove(Label.VOLUMES.key()); // managers read it from the spec
     if (!mount.kind().equals(Optional.of(MountType.VOLUME))
@@ -97,42 +97,42 @@ final class TaskWarnings {
     volume(name)
         .ifPresent(
             volume -> {
-              warnOfMismatch(name, "options", otherOptions(options, volume));
-              warnOfMismatch(name, "labels", unmet(labels, volume.path("Labels")));
+              warnOfMismatch(name, "options", changedOptions(options, volume));
+              warnOfMismatch(name, "labels", unmetKeys(labels, volume.path("Labels")));
             });
   }
 
   /** Ignores a failure: the container create will report a broken volume. */
   private Optional<JsonNode> volume(String name) {
     try {
-      return engine.volume(name).filter(TaskWarnings::isDescribed);
+      return engine.volume(name).filter(TaskWarnings::hasMetadata);
     } catch (EngineFailure e) {
       return Optional.empty();
     }
   }
 
   /** An engine knows nothing of a plugin's volume that was created through another engine. */
-  private static boolean isDescribed(JsonNode volume) {
+  private static boolean hasMetadata(JsonNode volume) {
     return volume.path("Driver").asText("").equals("local")
         || !volume.path("Options").isEmpty()
         || !volume.path("Labels").isEmpty();
   }
 
   /** Returns the keys of differing options. A mount without options accepts any. */
-  private static Set<String> otherOptions(Map<String, String> asked, JsonNode volume) {
-    Set<String> keys = unmet(asked, volume.path("Options"));
-    if (!asked.isEmpty()) {
+  private static Set<String> changedOptions(Map<String, String> requested, JsonNode volume) {
+    Set<String> keys = unmetKeys(requested, volume.path("Options"));
+    if (!requested.isEmpty()) {
       volume.path("Options").properties().stream()
           .map(Map.Entry::getKey)
-          .filter(key -> !asked.containsKey(key))
+          .filter(key -> !requested.containsKey(key))
           .forEach(keys::add);
     }
     return keys;
   }
 
-  private static Set<String> unmet(Map<String, String> asked, JsonNode held) {
-    Set<String> keys = new TreeSet<>(asked.keySet());
-    keys.removeIf(key -> Objects.equals(asked.get(key), held.path(key).textValue()));
+  private static Set<String> unmetKeys(Map<String, String> requested, JsonNode actual) {
+    Set<String> keys = new TreeSet<>(requested.keySet());
+    keys.removeIf(key -> Objects.equals(requested.get(key), actual.path(key).textValue()));
     return keys;
   }
 

@@ -22,8 +22,8 @@ public final class Cgroups {
       Pattern.compile("\\S+ \\S+ \\S+ (/[!-~]*) /([!-~]*) .* - cgroup(2?) \\S+ (\\S+)");
 
   private final HostGauges host;
-  private final List<Hierarchy> mounted;
-  private final Map<TaskId, Group> known = new HashMap<>();
+  private final List<Hierarchy> hierarchies;
+  private final Map<TaskId, Group> groups = new HashMap<>();
 
   /** A mounted cgroup file system: the cgroup {@code top} is at the mount point {@code point}. */
   private record Hierarchy(List<String> controllers, Path top, Path point) {}
@@ -32,7 +32,7 @@ public final class Cgroups {
 
   public Cgroups(HostGauges host) {
     this.host = host;
-    this.mounted =
+    this.hierarchies =
         host.proc("self/mountinfo")
             .lines()
             .map(MOUNT::matcher)
@@ -50,15 +50,15 @@ public final class Cgroups {
 
   /** Leaves out a container whose cgroup this process cannot see. */
   public Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running) {
-    Map<TaskId, Counters> read = new HashMap<>();
+    Map<TaskId, Counters> result = new HashMap<>();
     running.forEach(
         (task, container) ->
-            Optional.ofNullable(known.computeIfAbsent(task, any -> find(container).orElse(null)))
+            Optional.ofNullable(groups.computeIfAbsent(task, any -> find(container).orElse(null)))
                 .map(Cgroups::counters)
                 .filter(counters -> counters.cpuNanos().isPresent())
-                .ifPresent(counters -> read.put(task, counters)));
-    known.keySet().retainAll(read.keySet());
-    return read;
+                .ifPresent(counters -> result.put(task, counters)));
+    groups.keySet().retainAll(result.keySet());
+    return result;
   }
 
   private static Counters counters(Group group) {
@@ -83,22 +83,22 @@ public final class Cgroups {
 
   /** Tries v1 first, because a system that mounts both versions has its controllers there. */
   private Optional<Group> find(ContainerStatus container) {
-    String listed = host.proc(container.pid() + "/cgroup");
+    String procText = host.proc(container.pid() + "/cgroup");
     String id = container.containerId();
-    return directory(listed, "cpuacct", id)
-        .map(cpu -> new Group(cpu, directory(listed, "memory", id).orElse(cpu), false))
-        .or(() -> directory(listed, UNIFIED, id).map(both -> new Group(both, both, true)));
+    return directory(procText, "cpuacct", id)
+        .map(cpu -> new Group(cpu, directory(procText, "memory", id).orElse(cpu), false))
+        .or(() -> directory(procText, UNIFIED, id).map(dir -> new Group(dir, dir, true)));
   }
 
-  private Optional<Path> directory(String listed, String controller, String id) {
-    return listed
+  private Optional<Path> directory(String procText, String controller, String id) {
+    return procText
         .lines()
         .map(line -> line.split(":", 3))
         .filter(fields -> fields.length == 3 && List.of(fields[1].split(",")).contains(controller))
-        .flatMap(fields -> ownPart(fields[2], id).stream())
+        .flatMap(fields -> containerCgroup(fields[2], id).stream())
         .flatMap(
             cgroup ->
-                mounted.stream()
+                hierarchies.stream()
                     .filter(
                         mount ->
                             mount.controllers().contains(controller)
@@ -112,9 +112,9 @@ public final class Cgroups {
    * Cuts the cgroup path after the container id: the process may have moved to a child cgroup.
    * Returns empty if the path lacks the id, because the pid then belongs to another process.
    */
-  private static Optional<Path> ownPart(String cgroup, String id) {
-    Matcher own =
+  private static Optional<Path> containerCgroup(String cgroup, String id) {
+    Matcher matcher =
         Pattern.compile("([ -~]*?[/:-]" + Pattern.quote(id) + "(\\.scope)?)(/|$)").matcher(cgroup);
-    return own.lookingAt() ? Optional.of(Path.of(own.group(1))) : Optional.empty();
+    return matcher.lookingAt() ? Optional.of(Path.of(matcher.group(1))) : Optional.empty();
   }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param pid the container's first process
  * @param mounts none if this node cannot see that process
  */
-public record ContainerMounts(long pid, List<Mounted> mounts) {
+public record ContainerMounts(long pid, List<MountEntry> mounts) {
   private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
   private static final int ROOT = 3;
   private static final int POINT = 4;
@@ -22,20 +22,21 @@ public record ContainerMounts(long pid, List<Mounted> mounts) {
    * @param root within the source's file system; ends in {@code //deleted} if that is gone
    * @param point the mount point in the container
    */
-  public record Mounted(String root, String point) {}
+  public record MountEntry(String root, String point) {}
 
   /** Finds no mounts if the pid is not the container's, as in another pid namespace or sandbox. */
   public static ContainerMounts of(Proc proc, long pid, String container) {
-    List<Mounted> mounts =
+    List<MountEntry> mounts =
         proc.read(pid, "mountinfo").stream()
             .flatMap(String::lines)
             .map(line -> line.split(" "))
             .filter(fields -> fields.length > POINT)
-            .map(fields -> new Mounted(fields[ROOT], unescaped(fields[POINT])))
+            .map(fields -> new MountEntry(fields[ROOT], unescaped(fields[POINT])))
             .toList();
-    Pattern own = Pattern.compile("/" + Pattern.quote(container) + "/(hostname|hosts)$");
-    boolean itsOwn = mounts.stream().anyMatch(mount -> own.matcher(mount.root()).find());
-    return new ContainerMounts(pid, itsOwn ? mounts : List.of());
+    Pattern engineFile = Pattern.compile("/" + Pattern.quote(container) + "/(hostname|hosts)$");
+    boolean isContainerPid =
+        mounts.stream().anyMatch(mount -> engineFile.matcher(mount.root()).find());
+    return new ContainerMounts(pid, isContainerPid ? mounts : List.of());
   }
 
   static String unescaped(String field) {
@@ -50,8 +51,8 @@ public record ContainerMounts(long pid, List<Mounted> mounts) {
   }
 
   /** Returns the mount points whose source has this suffix. */
-  public List<String> pointsOf(String ending) {
-    return mounts.stream().filter(m -> m.root().endsWith(ending)).map(Mounted::point).toList();
+  public List<String> pointsOf(String suffix) {
+    return mounts.stream().filter(m -> m.root().endsWith(suffix)).map(MountEntry::point).toList();
   }
 
   public boolean canBeChanged() {

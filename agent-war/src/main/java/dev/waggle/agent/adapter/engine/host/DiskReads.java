@@ -26,7 +26,7 @@ public final class DiskReads {
 
   private record Read(Future<HostPath> result, long endNanos) {}
 
-  private final Map<String, Read> underWay = new ConcurrentHashMap<>();
+  private final Map<String, Read> inFlight = new ConcurrentHashMap<>();
   private final ExecutorService threads =
       new ThreadPoolExecutor(
           0,
@@ -57,12 +57,12 @@ public final class DiskReads {
           try {
             return reader.apply(path);
           } finally {
-            underWay.remove(path);
+            inFlight.remove(path);
           }
         };
     try {
       Read read =
-          underWay.computeIfAbsent(
+          inFlight.computeIfAbsent(
               path, none -> new Read(threads.submit(work), System.nanoTime() + timeout.toNanos()));
       return read.result().get(read.endNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | RejectedExecutionException e) {

@@ -12,7 +12,7 @@ public final class FirstProcess {
   private static final long TERM = 1L << 14;
 
   /** Matches only a process that is PID 1 of a nested pid namespace. */
-  private static final Pattern FIRST = Pattern.compile("(?m)^NSpid:(\\s+[0-9]+)+\\s+1$");
+  private static final Pattern NESTED_PID_1 = Pattern.compile("(?m)^NSpid:(\\s+[0-9]+)+\\s+1$");
 
   private static final Pattern HANDLED = Pattern.compile("(?m)^Sig(?:Cgt|Blk):\\s+([0-9a-f]{16})$");
 
@@ -37,6 +37,6 @@ public final class FirstProcess {
     while (signals.find()) {
       handled |= Long.parseUnsignedLong(signals.group(1), 16);
     }
-    return FIRST.matcher(status).find() && (handled & TERM) == 0;
+    return NESTED_PID_1.matcher(status).find() && (handled & TERM) == 0;
   }
 }

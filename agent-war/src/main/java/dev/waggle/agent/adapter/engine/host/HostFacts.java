@@ -25,7 +25,7 @@ public final class HostFacts {
   private HostFacts() {}
 
   public static String hostname() {
-    return firstLine(HOSTNAME).orElseGet(HostFacts::hostnameOfNetwork);
+    return firstLine(HOSTNAME).orElseGet(HostFacts::resolvedHostname);
   }
 
   /** Returns the architecture as the kernel names it, and the OS as Docker names it. */
@@ -41,12 +41,12 @@ public final class HostFacts {
   }
 
   /** Returns the idle and iowait time of all CPUs since boot, or zero if unknown. */
-  public static Duration idle() {
-    return firstLine(STATISTICS).flatMap(HostFacts::idleIn).orElse(Duration.ZERO);
+  public static Duration idleTime() {
+    return firstLine(STATISTICS).flatMap(HostFacts::parseIdleTime).orElse(Duration.ZERO);
   }
 
   /** Parses a line such as {@code cpu user nice system idle iowait …}. */
-  static Optional<Duration> idleIn(String line) {
+  static Optional<Duration> parseIdleTime(String line) {
     String[] fields = line.split(" +", -1);
     try {
       long ticks = Long.parseLong(fields[4]) + Long.parseLong(fields[5]);
@@ -73,7 +73,7 @@ public final class HostFacts {
     }
   }
 
-  private static String hostnameOfNetwork() {
+  private static String resolvedHostname() {
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException e) {

@@ -45,7 +45,7 @@ public record HostGauges(Path root) {
   }
 
   /** Returns the machine's total CPUs and memory; 0 if unknown. */
-  public Use size() {
+  public Use capacity() {
     long processors =
         proc("stat")
             .lines()

@@ -37,7 +37,7 @@ public final class HostPaths {
 
   private final Path root;
   private final Supplier<String> mountinfo;
-  private final String kernel = BootId.read().orElseGet(HostFacts::hostname);
+  private final String bootId = BootId.read().orElseGet(HostFacts::hostname);
 
   /** The type of each mount point. */
   private final Map<String, String> mounts = new HashMap<>();
@@ -48,7 +48,7 @@ public final class HostPaths {
   }
 
   /** Returns this process's view. Use it for one query only: it caches the mount table. */
-  public static HostPaths own() {
+  public static HostPaths ofThisProcess() {
     return of(TOP, ProcessHandle.current().pid());
   }
 
@@ -61,10 +61,10 @@ public final class HostPaths {
    * see it. A node in a container reaches it through {@code /proc/1/root}.
    */
   public static Optional<HostPaths> containing(Path dataRoot) {
-    HostPaths first = of(Proc.ROOT.resolve("1/root"), 1);
-    HostPaths own = own();
-    return (first.isSameRoot(own) ? Stream.of(own) : Stream.of(first, own))
-        .filter(files -> Files.exists(files.seen(dataRoot), LinkOption.NOFOLLOW_LINKS))
+    HostPaths ofInit = of(Proc.ROOT.resolve("1/root"), 1);
+    HostPaths own = ofThisProcess();
+    return (ofInit.isSameRoot(own) ? Stream.of(own) : Stream.of(ofInit, own))
+        .filter(files -> Files.exists(files.underRoot(dataRoot), LinkOption.NOFOLLOW_LINKS))
         .findFirst();
   }
 
@@ -77,19 +77,19 @@ public final class HostPaths {
   }
 
   /** Returns an id for a storage location here. The boot id distinguishes cloned machines. */
-  public static String storage(String place) {
-    return UUID.nameUUIDFromBytes((BootId.read().orElse("") + " " + place).getBytes(UTF_8))
+  public static String storageId(String location) {
+    return UUID.nameUUIDFromBytes((BootId.read().orElse("") + " " + location).getBytes(UTF_8))
         .toString();
   }
 
   /** Examines a path. If it is missing or unreadable, the anchor is its nearest visible parent. */
-  public HostPath look(String path) {
+  public HostPath inspect(String path) {
     Path anchor = TOP;
     Path real = TOP;
     Content content;
     try {
       for (Path name : Path.of(path)) {
-        real = follow(real, name, new AtomicInteger());
+        real = resolve(real, name, new AtomicInteger());
         anchor = anchor.resolve(name);
       }
       content = content(real);
@@ -100,14 +100,14 @@ public final class HostPaths {
     }
     try {
       return new HostPath(
-          path, content, anchor.toString(), kernel + stat(real).fileKey(), isNetwork(real));
+          path, content, anchor.toString(), bootId + stat(real).fileKey(), isNetwork(real));
     } catch (IOException e) {
       return new HostPath(path, Content.UNKNOWN, "/", UUID.randomUUID().toString(), false);
     }
   }
 
   /** Resolves symlinks itself: the kernel would start absolute ones at this process's root. */
-  private Path follow(Path directory, Path name, AtomicInteger links) throws IOException {
+  private Path resolve(Path directory, Path name, AtomicInteger links) throws IOException {
     Path next = directory.resolve(name).normalize();
     if (!stat(next).isSymbolicLink()) {
       return next;
@@ -115,10 +115,10 @@ public final class HostPaths {
     if (links.incrementAndGet() > MAX_LINKS) {
       throw new FileSystemLoopException(next.toString());
     }
-    Path target = Files.readSymbolicLink(seen(next));
+    Path target = Files.readSymbolicLink(underRoot(next));
     Path real = target.isAbsolute() ? TOP : directory;
     for (Path part : Path.of(target.toString())) {
-      real = follow(real, part, links);
+      real = resolve(real, part, links);
     }
     return real;
   }
@@ -131,7 +131,7 @@ public final class HostPaths {
     if (file.isRegularFile()) {
       return file.size() == 0 ? Content.EMPTY : Content.FILLED;
     }
-    try (Stream<Path> entries = Files.list(seen(real))) {
+    try (Stream<Path> entries = Files.list(underRoot(real))) {
       return entries.allMatch(entry -> entry.endsWith("lost+found"))
           ? Content.EMPTY
           : Content.FILLED;
@@ -158,10 +158,11 @@ public final class HostPaths {
   }
 
   private BasicFileAttributes stat(Path real) throws IOException {
-    return Files.readAttributes(seen(real), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    return Files.readAttributes(
+        underRoot(real), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
   }
 
-  private Path seen(Path real) {
+  private Path underRoot(Path real) {
     return root.resolve("." + real);
   }
 }

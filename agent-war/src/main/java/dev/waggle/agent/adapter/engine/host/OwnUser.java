@@ -10,11 +10,11 @@ public final class OwnUser {
   private OwnUser() {}
 
   public static boolean isRoot() {
-    return number() == 0;
+    return uid() == 0;
   }
 
   /** Returns the effective uid, comparable to {@code unix:uid}; -1 without {@code /proc}. */
-  public static int number() {
+  public static int uid() {
     return Proc.HOST
         .read(ProcessHandle.current().pid(), "status")
         .flatMap(status -> status.lines().filter(line -> line.startsWith(LINE)).findFirst())

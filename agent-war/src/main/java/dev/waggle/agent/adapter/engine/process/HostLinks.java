@@ -16,13 +16,13 @@ final class HostLinks {
   /** A device; its master and its alias are empty if it has none. */
   record Link(String name, boolean up, int mtu, String master, String alias) {}
 
-  private final List<String> enter;
+  private final List<String> nsPrefix;
 
   /**
-   * @param enter a command prefix that enters the host's network namespace; empty for none
+   * @param nsPrefix a command prefix that enters the host's network namespace; empty for none
    */
-  HostLinks(List<String> enter) {
-    this.enter = List.copyOf(enter);
+  HostLinks(List<String> nsPrefix) {
+    this.nsPrefix = List.copyOf(nsPrefix);
   }
 
   List<Link> links() {
@@ -52,9 +52,9 @@ final class HostLinks {
 
   /** Runs commands of {@code ip} until one fails, and returns what they print. */
   String run(List<String> commands) {
-    List<String> line = new ArrayList<>(enter);
+    List<String> line = new ArrayList<>(nsPrefix);
     // The prefix command searches only the PATH, which may lack ip, so pass the full path.
-    line.add(enter.isEmpty() ? "ip" : Programs.path("ip"));
+    line.add(nsPrefix.isEmpty() ? "ip" : Programs.path("ip"));
     line.addAll(List.of("-oneline", "-batch", "-"));
     return Programs.run(line, String.join("\n", commands) + "\n").orThrow();
   }

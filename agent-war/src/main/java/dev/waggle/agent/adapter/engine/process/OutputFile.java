@@ -20,7 +20,7 @@ final class OutputFile implements Closeable {
   private final Path log;
   private final boolean stderr;
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).flip();
-  private final Deque<OutputTimes.Mark> ahead = new ArrayDeque<>();
+  private final Deque<OutputTimes.Mark> nextMarks = new ArrayDeque<>();
   private @Nullable FileChannel file;
   private long inode = -1;
   private long position;
@@ -32,7 +32,7 @@ final class OutputFile implements Closeable {
     this.stderr = stderr;
   }
 
-  static Path older(Path file) {
+  static Path rotated(Path file) {
     return file.resolveSibling(file.getFileName() + ".1");
   }
 
@@ -55,14 +55,14 @@ final class OutputFile implements Closeable {
   }
 
   private OutputTimes.Mark nextMark() {
-    while (!ahead.isEmpty() && ahead.getFirst().length() <= position) {
-      ahead.removeFirst();
+    while (!nextMarks.isEmpty() && nextMarks.getFirst().length() <= position) {
+      nextMarks.removeFirst();
     }
-    if (ahead.isEmpty()) {
-      OutputTimes.note(log);
-      ahead.addAll(OutputTimes.reaching(log, inode, position + 1));
+    if (nextMarks.isEmpty()) {
+      OutputTimes.addMark(log);
+      nextMarks.addAll(OutputTimes.marksFrom(log, inode, position + 1));
     }
-    return ahead.isEmpty() ? lastWrite() : ahead.removeFirst();
+    return nextMarks.isEmpty() ? lastWrite() : nextMarks.removeFirst();
   }
 
   /** Returns the timestamp of the next part. */
@@ -71,7 +71,7 @@ final class OutputFile implements Closeable {
   }
 
   /** Returns the next part. The buffer is valid until the next call of {@link #hasPart}. */
-  ByteBuffer take() {
+  ByteBuffer nextPart() {
     ByteBuffer part = buffer.slice(buffer.position(), partBytes);
     buffer.position(buffer.position() + partBytes);
     position += partBytes;
@@ -81,7 +81,7 @@ final class OutputFile implements Closeable {
 
   private OutputTimes.Mark lastWrite() {
     try {
-      for (Path name : List.of(log, older(log))) {
+      for (Path name : List.of(log, rotated(log))) {
         if (inodeOf(name) == inode) {
           return new OutputTimes.Mark(
               Files.size(name), Files.getLastModifiedTime(name).to(TimeUnit.NANOSECONDS));
@@ -104,8 +104,8 @@ final class OutputFile implements Closeable {
       if (read()) {
         return true;
       }
-      long older = inodeOf(older(log));
-      if (!open(older < 0 || older == inode ? log : older(log))) {
+      long rotatedInode = inodeOf(rotated(log));
+      if (!open(rotatedInode < 0 || rotatedInode == inode ? log : rotated(log))) {
         return false;
       }
     }
@@ -121,22 +121,22 @@ final class OutputFile implements Closeable {
   }
 
   private boolean open(Path name) throws IOException {
-    long found = inodeOf(name);
+    long newInode = inodeOf(name);
     FileChannel next;
     try {
       next = FileChannel.open(name);
     } catch (NoSuchFileException e) {
       return false;
     }
-    if (found < 0 || inodeOf(name) != found) {
+    if (newInode < 0 || inodeOf(name) != newInode) {
       next.close();
       return true; // renamed just now: the caller checks again
     }
     close();
     file = next;
-    inode = found;
+    inode = newInode;
     position = 0;
-    ahead.clear();
+    nextMarks.clear();
     mark = new OutputTimes.Mark(0, mark.nanos());
     return true;
   }

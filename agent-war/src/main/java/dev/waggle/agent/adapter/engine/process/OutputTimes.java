@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * the time of the last write in nanoseconds. Shared between threads.
  */
 final class OutputTimes {
-  private static final int PAIR = 2 * Long.BYTES;
+  private static final int PAIR_BYTES = 2 * Long.BYTES;
 
   /** Marks are read in batches, because a search per line would be slow. */
   private static final int BATCH_SIZE = 256;
@@ -31,26 +31,27 @@ final class OutputTimes {
 
   /** Returns a poll to run while the process lives. Without new output it costs one stat. */
   static Runnable watch(Path log) {
-    AtomicLong seen = new AtomicLong();
+    AtomicLong lastLength = new AtomicLong();
     return () -> {
       long length = log.toFile().length();
-      if (seen.getAndSet(length) != length) {
-        note(log);
+      if (lastLength.getAndSet(length) != length) {
+        addMark(log);
       }
     };
   }
 
   /** Records a mark if the file has grown. On a full disk, timestamps become less exact. */
-  static synchronized void note(Path log) {
+  static synchronized void addMark(Path log) {
     try {
-      Map<String, Object> now = Files.readAttributes(log, "unix:ino,size,lastModifiedTime");
-      if (now.get("ino") instanceof Long inode
-          && now.get("size") instanceof Long size
+      Map<String, Object> stat = Files.readAttributes(log, "unix:ino,size,lastModifiedTime");
+      if (stat.get("ino") instanceof Long inode
+          && stat.get("size") instanceof Long size
           && size > 0
-          && now.get("lastModifiedTime") instanceof FileTime time) {
+          && stat.get("lastModifiedTime") instanceof FileTime time) {
         long nanos = time.to(TimeUnit.NANOSECONDS);
         if (!add(log, inode, size, nanos)) {
-          Files.move(notes(log), OutputFile.older(notes(log)), StandardCopyOption.ATOMIC_MOVE);
+          Files.move(
+              marksFile(log), OutputFile.rotated(marksFile(log)), StandardCopyOption.ATOMIC_MOVE);
           add(log, inode, size, nanos);
         }
       }
@@ -66,16 +67,16 @@ final class OutputTimes {
 
   /** Appends a mark. Returns false if the existing marks belong to a rotated file. */
   private static boolean add(Path log, long inode, long size, long nanos) throws IOException {
-    try (FileChannel notes =
+    try (FileChannel channel =
         FileChannel.open(
-            notes(log),
+            marksFile(log),
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE)) {
-      long pairs = notes.size() / PAIR;
+      long pairs = channel.size() / PAIR_BYTES;
       if (pairs < 2) {
-        notes.write(
-            ByteBuffer.allocate(2 * PAIR)
+        channel.write(
+            ByteBuffer.allocate(2 * PAIR_BYTES)
                 .putLong(inode)
                 .putLong(0)
                 .putLong(size)
@@ -84,13 +85,15 @@ final class OutputTimes {
             0);
         return true;
       }
-      Mark last = pair(notes, pairs - 1);
-      if (pair(notes, 0).length() != inode || size < last.length()) {
+      Mark last = pair(channel, pairs - 1);
+      if (pair(channel, 0).length() != inode || size < last.length()) {
         return false;
       }
       if (size > last.length()) {
-        long later = Math.max(nanos, last.nanosAt(size));
-        notes.write(ByteBuffer.allocate(PAIR).putLong(size).putLong(later).flip(), pairs * PAIR);
+        long markNanos = Math.max(nanos, last.nanosAt(size));
+        channel.write(
+            ByteBuffer.allocate(PAIR_BYTES).putLong(size).putLong(markNanos).flip(),
+            pairs * PAIR_BYTES);
       }
       return true;
     }
@@ -100,49 +103,49 @@ final class OutputTimes {
    * Returns a batch of marks, from the first at which the file had at least this length. The inode
    * selects the current or the rotated log. Empty if there is no such mark.
    */
-  static synchronized List<Mark> reaching(Path log, long inode, long length) {
-    List<Mark> found = search(notes(log), inode, length);
-    return found.isEmpty() ? search(OutputFile.older(notes(log)), inode, length) : found;
+  static synchronized List<Mark> marksFrom(Path log, long inode, long length) {
+    List<Mark> found = search(marksFile(log), inode, length);
+    return found.isEmpty() ? search(OutputFile.rotated(marksFile(log)), inode, length) : found;
   }
 
   private static List<Mark> search(Path file, long inode, long length) {
-    try (FileChannel notes = FileChannel.open(file)) {
-      long pairs = notes.size() / PAIR;
+    try (FileChannel channel = FileChannel.open(file)) {
+      long pairs = channel.size() / PAIR_BYTES;
       long low = 1;
       long high = pairs;
       while (low < high) {
         long middle = (low + high) / 2;
-        if (pair(notes, middle).length() < length) {
+        if (pair(channel, middle).length() < length) {
           low = middle + 1;
         } else {
           high = middle;
         }
       }
-      return low < pairs && pair(notes, 0).length() == inode
-          ? pairs(notes, low, (int) Math.min(BATCH_SIZE, pairs - low))
+      return low < pairs && pair(channel, 0).length() == inode
+          ? pairs(channel, low, (int) Math.min(BATCH_SIZE, pairs - low))
           : List.of();
     } catch (IOException e) {
       return List.of();
     }
   }
 
-  private static List<Mark> pairs(FileChannel notes, long first, int max) throws IOException {
-    ByteBuffer pairs = ByteBuffer.allocate(max * PAIR);
-    notes.read(pairs, first * PAIR);
+  private static List<Mark> pairs(FileChannel channel, long first, int max) throws IOException {
+    ByteBuffer pairs = ByteBuffer.allocate(max * PAIR_BYTES);
+    channel.read(pairs, first * PAIR_BYTES);
     List<Mark> marks = new ArrayList<>();
-    for (pairs.flip(); pairs.remaining() >= PAIR; ) {
+    for (pairs.flip(); pairs.remaining() >= PAIR_BYTES; ) {
       marks.add(new Mark(pairs.getLong(), pairs.getLong()));
     }
     return marks;
   }
 
-  private static Mark pair(FileChannel notes, long index) throws IOException {
-    ByteBuffer pair = ByteBuffer.allocate(PAIR);
-    notes.read(pair, index * PAIR);
+  private static Mark pair(FileChannel channel, long index) throws IOException {
+    ByteBuffer pair = ByteBuffer.allocate(PAIR_BYTES);
+    channel.read(pair, index * PAIR_BYTES);
     return new Mark(pair.getLong(0), pair.getLong(Long.BYTES));
   }
 
-  private static Path notes(Path log) {
+  private static Path marksFile(Path log) {
     return log.resolveSibling(log.getFileName() + ".times");
   }
 

@@ -24,16 +24,16 @@ final class ProcessBridges implements Bridges {
   }
 
   @Override
-  public Kept keep(Site site) {
+  public Kept reconcile(Site site) {
     String owner = "waggle:" + site.swarm().value();
     List<Link> links = host.links();
     removeUnused(site, owner, links);
-    if (site.busy().isEmpty()) {
+    if (site.activeNetworks().isEmpty()) {
       return Kept.NOTHING;
     }
 
     Map<NetworkId, String> failed = new HashMap<>();
-    for (NetworkRow network : site.busy()) {
+    for (NetworkRow network : site.activeNetworks()) {
       List<String> steps = steps(network, owner, links);
       try {
         if (!steps.isEmpty()) {
@@ -48,7 +48,7 @@ final class ProcessBridges implements Bridges {
 
   private void removeUnused(Site site, String owner, List<Link> links) {
     Set<String> used = new HashSet<>();
-    site.busy().forEach(network -> used.add(Devices.bridge(network.id())));
+    site.activeNetworks().forEach(network -> used.add(Devices.bridge(network.id())));
     links.stream().filter(ProcessBridges::isOfTask).forEach(link -> used.add(link.master()));
     links.stream()
         .filter(link -> link.alias().equals(owner) && !used.contains(link.name()))
@@ -71,7 +71,7 @@ final class ProcessBridges implements Bridges {
   }
 
   private static boolean isOfTask(Link link) {
-    return link.name().startsWith(ProcessNetworks.LINKS);
+    return link.name().startsWith(ProcessNetworks.LINK_PREFIX);
   }
 
   @Override

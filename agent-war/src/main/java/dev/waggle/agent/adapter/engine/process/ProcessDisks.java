@@ -13,11 +13,11 @@ public final class ProcessDisks {
   private final DiskReads reads = new DiskReads();
 
   public DataReport report(DataQuery query) {
-    HostPaths files = HostPaths.own();
+    HostPaths files = HostPaths.ofThisProcess();
     return new DataReport(
-        HostPaths.storage(HostFacts.hostname()),
+        HostPaths.storageId(HostFacts.hostname()),
         List.of(),
-        query.paths().stream().map(path -> reads.read(path, files::look)).toList(),
+        query.paths().stream().map(path -> reads.read(path, files::inspect)).toList(),
         List.of(),
         Map.of());
   }

@@ -53,19 +53,19 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   public static final long OUTPUT_LIMIT_BYTES = 10_000_000;
 
   /** The exit code of a task whose exit was not recorded, as in Docker. */
-  static final int LOST = 255;
+  static final int UNKNOWN_EXIT = 255;
 
-  private static final Duration BEGIN_LIMIT = Duration.ofSeconds(10);
+  private static final Duration WAIT_LIMIT = Duration.ofSeconds(10);
   private static final long POLL_MILLIS = 20;
 
   private final Path tasks;
   private final Path supervise;
   private final Path launch;
   private final Path attach;
-  private final List<String> enter;
+  private final List<String> nsPrefix;
   private final HostLinks links;
   private final String bootId;
-  private final Map<TaskId, BooleanSupplier> running = ProcessWatch.noTasks();
+  private final Map<TaskId, BooleanSupplier> running = ProcessWatch.newExitChecks();
 
   /**
    * Makes the directory if it is not there.
@@ -79,18 +79,18 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   /**
-   * @param enter a command prefix that enters the host's network namespace; empty for none
+   * @param nsPrefix a command prefix that enters the host's network namespace; empty for none
    */
-  ProcessEngine(Path tasks, String bootId, List<String> enter) {
-    this.enter = List.copyOf(enter);
-    this.links = new HostLinks(enter);
+  ProcessEngine(Path tasks, String bootId, List<String> nsPrefix) {
+    this.nsPrefix = List.copyOf(nsPrefix);
+    this.links = new HostLinks(nsPrefix);
     this.tasks = tasks;
     this.bootId = bootId;
     try {
       Files.createDirectories(tasks);
-      this.supervise = script("supervise.sh");
-      this.launch = script("launch.sh");
-      this.attach = script("attach.sh");
+      this.supervise = installScript("supervise.sh");
+      this.launch = installScript("launch.sh");
+      this.attach = installScript("attach.sh");
     } catch (IOException e) {
       throw EngineFailure.fatal("creating " + tasks + ": " + e.getMessage(), e);
     }
@@ -126,7 +126,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
 
   @Override
   public void accept(AssignedTask task) {
-    ProcessRules.accept(task);
+    ProcessRules.validate(task);
   }
 
   @Override
@@ -139,10 +139,10 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     TaskRef ref = TaskRef.of(task);
     TaskDirectory directory = directory(ref);
     if (directory.node().isEmpty()) {
-      ProcessLaunch what = new ProcessLaunch(task, HostFacts.hostname());
-      directory.make(ref.node(), what.stopSignal(), what.environmentScript());
+      ProcessLaunch launchSpec = new ProcessLaunch(task, HostFacts.hostname());
+      directory.create(ref.node(), launchSpec.stopSignal(), launchSpec.environmentScript());
     }
-    return inspect(ref).orElseThrow(() -> foreign(ref));
+    return inspect(ref).orElseThrow(() -> wrongNode(ref));
   }
 
   @Override
@@ -160,12 +160,12 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
       }
       command.add(launch.toString());
       command.addAll(new ProcessLaunch(task, HostFacts.hostname()).command());
-      directory.notePorts(ProcessRules.hostPorts(task));
-      directory.noteBoot(bootId);
+      directory.savePorts(ProcessRules.hostPorts(task));
+      directory.saveBootId(bootId);
       spawn(directory, command);
-      awaitBegin(directory);
+      awaitStart(directory);
     }
-    return inspect(ref).orElseThrow(() -> foreign(ref));
+    return inspect(ref).orElseThrow(() -> wrongNode(ref));
   }
 
   @Override
@@ -198,7 +198,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
               .withPorts(directory.ports()));
     }
     String why = directory.isOfBoot(bootId) ? directory.whyLost() : "the machine was restarted";
-    return Optional.of(ContainerView.exited(id, LOST).withError(Optional.of(why)));
+    return Optional.of(ContainerView.exited(id, UNKNOWN_EXIT).withError(Optional.of(why)));
   }
 
   @Override
@@ -208,11 +208,11 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     if (found.filter(c -> c.phase() == ContainerView.Phase.RUNNING).isEmpty()) {
       return found;
     }
-    Supplier<Collection<Long>> rest = processes(ref, directory);
+    Supplier<Collection<Long>> remainingPids = processes(ref, directory);
     directory.process().filter(ProcStat::isAlive).ifPresent(p -> signal(directory, p));
-    boolean inTime = ended(directory, rule.graceOrDefault());
-    Signals.send("KILL", rest.get());
-    if (!inTime && !ended(directory, BEGIN_LIMIT)) {
+    boolean inTime = awaitExit(directory, rule.graceOrDefault());
+    Signals.send("KILL", remainingPids.get());
+    if (!inTime && !awaitExit(directory, WAIT_LIMIT)) {
       throw EngineFailure.temporary("the processes of task " + ref.task() + " do not exit");
     }
     return inspect(ref);
@@ -261,15 +261,16 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   @Override
-  public Map<TaskId, Boolean> runningOf(NodeId node) {
+  public Map<TaskId, Boolean> runningTasks(NodeId node) {
     return tasksOf(node).stream()
-        .filter(task -> inspect(new TaskRef(node, task)).filter(ProcessEngine::runs).isPresent())
+        .filter(
+            task -> inspect(new TaskRef(node, task)).filter(ProcessEngine::isRunning).isPresent())
         .collect(Collectors.toUnmodifiableMap(task -> task, task -> true));
   }
 
   @Override
-  public Watch watch(NodeId node, Changes changed, Runnable broken) {
-    return ProcessWatch.start(running, changed);
+  public Watch watch(NodeId node, ChangeListener listener, Runnable onBroken) {
+    return ProcessWatch.start(running, listener);
   }
 
   @Override
@@ -283,11 +284,11 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
         : Optional.empty();
   }
 
-  private static boolean runs(ContainerView view) {
+  private static boolean isRunning(ContainerView view) {
     return view.phase() == ContainerView.Phase.RUNNING;
   }
 
-  private Path script(String name) throws IOException {
+  private Path installScript(String name) throws IOException {
     Path script = tasks.resolveSibling(name);
     try (InputStream source = ProcessEngine.class.getResourceAsStream(name)) {
       if (source == null) {
@@ -308,7 +309,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   private void spawn(TaskDirectory directory, Collection<String> command) {
-    List<String> line = new ArrayList<>(enter);
+    List<String> line = new ArrayList<>(nsPrefix);
     // On a shared app server, fork: the JDK's thread that waits for a child would leak our classes.
     line.addAll(Hosting.shared() ? List.of("setsid", "--fork") : List.of("setsid"));
     line.addAll(List.of("sh", supervise.toString()));
@@ -330,11 +331,11 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     }
   }
 
-  private static void awaitBegin(TaskDirectory directory) {
-    boolean begun =
+  private static void awaitStart(TaskDirectory directory) {
+    boolean started =
         await(
-            () -> directory.process().isPresent() || directory.exitCode().isPresent(), BEGIN_LIMIT);
-    if (!begun) {
+            () -> directory.process().isPresent() || directory.exitCode().isPresent(), WAIT_LIMIT);
+    if (!started) {
       throw EngineFailure.temporary("the supervisor of " + directory.path() + " does not start");
     }
   }
@@ -351,7 +352,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     return Files.exists(directory.exitFile()) || !isAlive(directory);
   }
 
-  private boolean ended(TaskDirectory directory, Duration limit) {
+  private boolean awaitExit(TaskDirectory directory, Duration limit) {
     return await(() -> hasEnded(directory), limit);
   }
 
@@ -361,7 +362,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
 
   /** Finds all the task's processes, even those that left its session or outlived its leader. */
   private static Supplier<Collection<Long>> processes(TaskRef ref, TaskDirectory directory) {
-    String mark = ProcessLaunch.MARK + "=" + ref.task();
+    String mark = ProcessLaunch.TASK_ID_ENV + "=" + ref.task();
     long agent = ProcessHandle.current().pid();
     Supplier<Optional<ProcStat>> leader = () -> directory.process().filter(ProcStat::isAlive);
     return leader
@@ -369,7 +370,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
         .or(() -> directory.supervisor().filter(ProcStat::isAlive))
         .filter(member -> Proc.HOST.listsChildren(agent))
         .map(member -> TaskFamily.of(Proc.HOST, member, mark, agent))
-        .<Supplier<Collection<Long>>>map(family -> () -> family.running(leader.get()))
+        .<Supplier<Collection<Long>>>map(family -> () -> family.runningPids(leader.get()))
         .orElse(() -> Signals.processesOf(leader.get(), mark));
   }
 
@@ -388,7 +389,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     return true;
   }
 
-  private static EngineFailure foreign(TaskRef ref) {
+  private static EngineFailure wrongNode(TaskRef ref) {
     return EngineFailure.fatal("the directory of task " + ref.task() + " belongs to another node");
   }
 }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * Measures plain processes, all tasks in one pass over {@code /proc}. A process is assigned to a
- * task once, by its session, its parent or the variable {@link ProcessLaunch#MARK}.
+ * task once, by its session, its parent or the variable {@link ProcessLaunch#TASK_ID_ENV}.
  */
 final class ProcessGauges implements Gauges {
   private static final Logger LOG = System.getLogger(ProcessGauges.class.getName());
@@ -45,9 +45,10 @@ final class ProcessGauges implements Gauges {
   private final Map<TaskId, FamilyTime> times = new HashMap<>();
 
   /** The task id of each process in the last pass, so that its environment is read only once. */
-  private Map<String, String> marks = Map.of();
+  private Map<String, String> taskIds = Map.of();
 
-  private Future<Optional<String>> reading = CompletableFuture.completedFuture(Optional.empty());
+  private Future<Optional<String>> pendingRead =
+      CompletableFuture.completedFuture(Optional.empty());
 
   ProcessGauges(Path directory) {
     this(directory, pid -> Proc.HOST.read(pid, "environ"));
@@ -69,50 +70,51 @@ final class ProcessGauges implements Gauges {
     }
     times.keySet().retainAll(running.keySet());
     long now = System.nanoTime();
-    Map<String, List<ProcStat>> families = leaders.isEmpty() ? Map.of() : byMark(leaders);
-    Map<TaskId, Counters> read = new HashMap<>();
+    Map<String, List<ProcStat>> families = leaders.isEmpty() ? Map.of() : byTaskId(leaders);
+    Map<TaskId, Counters> counters = new HashMap<>();
     for (TaskId task : leaders.keySet()) {
       List<ProcStat> family = families.get(task.value());
       if (family != null) {
-        read.put(task, new Counters(now, OptionalLong.of(cpuNanos(task, family)), memory(family)));
+        counters.put(
+            task, new Counters(now, OptionalLong.of(cpuNanos(task, family)), memory(family)));
       }
     }
-    return read;
+    return counters;
   }
 
-  private Map<String, List<ProcStat>> byMark(Map<TaskId, ProcStat> leaders) {
+  private Map<String, List<ProcStat>> byTaskId(Map<TaskId, ProcStat> leaders) {
     Map<Long, String> byPid = new HashMap<>();
     leaders.forEach((task, first) -> byPid.put(first.pid(), task.value()));
-    Set<String> wanted = Set.copyOf(byPid.values());
+    Set<String> runningIds = Set.copyOf(byPid.values());
     long earliest = leaders.values().stream().mapToLong(ProcStat::startTicks).min().orElse(0);
     List<ProcStat> parentsFirst =
         ProcStat.all().stream()
             .filter(process -> process.startTicks() >= earliest)
             .sorted(Comparator.comparingLong(ProcStat::startTicks).thenComparingLong(ProcStat::pid))
             .toList();
-    Map<String, String> seen = new HashMap<>();
+    Map<String, String> nextTaskIds = new HashMap<>();
     Map<String, List<ProcStat>> families = new HashMap<>();
     for (ProcStat process : parentsFirst) {
-      String mark =
+      String taskId =
           Stream.of(
                   byPid.get(process.pid()),
                   byPid.get(process.session()),
                   byPid.get(process.parent()),
-                  marks.get(name(process)))
+                  taskIds.get(key(process)))
               .filter(Objects::nonNull)
               .findFirst()
-              .or(() -> variables(process.pid()).map(ProcessGauges::markIn))
+              .or(() -> variables(process.pid()).map(ProcessGauges::taskIdIn))
               .orElse(null);
-      if (mark == null) {
+      if (taskId == null) {
         continue;
       }
-      seen.put(name(process), mark);
-      if (wanted.contains(mark)) {
-        byPid.put(process.pid(), mark);
-        families.computeIfAbsent(mark, any -> new ArrayList<>()).add(process);
+      nextTaskIds.put(key(process), taskId);
+      if (runningIds.contains(taskId)) {
+        byPid.put(process.pid(), taskId);
+        families.computeIfAbsent(taskId, any -> new ArrayList<>()).add(process);
       }
     }
-    marks = seen;
+    taskIds = nextTaskIds;
     return families;
   }
 
@@ -121,14 +123,14 @@ final class ProcessGauges implements Gauges {
    * system may hold forever. Returns empty while such a read hangs.
    */
   private Optional<String> variables(long pid) {
-    if (!reading.isDone()) {
+    if (!pendingRead.isDone()) {
       return Optional.empty();
     }
-    reading =
+    pendingRead =
         CompletableFuture.supplyAsync(
             () -> environ.apply(pid), work -> Threads.daemon("waggle-usage-environ", work).start());
     try {
-      return Optional.of(reading.get(1, TimeUnit.SECONDS).orElse(""));
+      return Optional.of(pendingRead.get(1, TimeUnit.SECONDS).orElse(""));
     } catch (ExecutionException | TimeoutException e) {
       LOG.log(
           Level.WARNING,
@@ -140,8 +142,8 @@ final class ProcessGauges implements Gauges {
     }
   }
 
-  private static String markIn(String variables) {
-    String prefix = ProcessLaunch.MARK + "=";
+  private static String taskIdIn(String variables) {
+    String prefix = ProcessLaunch.TASK_ID_ENV + "=";
     return Stream.of(variables.split("\0"))
         .filter(variable -> variable.startsWith(prefix))
         .map(variable -> variable.substring(prefix.length()))
@@ -149,38 +151,38 @@ final class ProcessGauges implements Gauges {
         .orElse("");
   }
 
-  private static String name(ProcStat process) {
+  private static String key(ProcStat process) {
     return process.pid() + "@" + process.startTicks();
   }
 
   private long cpuNanos(TaskId task, List<ProcStat> family) {
     Set<Long> pids = family.stream().map(ProcStat::pid).collect(Collectors.toSet());
-    Map<String, FamilyTime.Spent> living = new HashMap<>();
+    Map<String, FamilyTime.Spent> cpuTimes = new HashMap<>();
     for (ProcStat one : family) {
-      living.put(
-          name(one),
+      cpuTimes.put(
+          key(one),
           new FamilyTime.Spent(one.ownTicks(), one.reapedTicks(), !pids.contains(one.parent())));
     }
-    return times.computeIfAbsent(task, any -> new FamilyTime()).next(living)
+    return times.computeIfAbsent(task, any -> new FamilyTime()).next(cpuTimes)
         * ProcStat.NANOS_OF_TICK;
   }
 
   /** Sums anonymous memory. File mappings count once, because a task's processes share them. */
   private static OptionalLong memory(List<ProcStat> family) {
-    long own = 0;
+    long unshared = 0;
     long shared = 0;
     for (ProcStat process : family) {
       String status = Proc.HOST.read(process.pid(), "status").orElse("");
       long resident = KernelText.number(status, "VmRSS:").orElse(0);
       long anonymous = KernelText.number(status, "RssAnon:").orElse(resident);
-      own += anonymous;
+      unshared += anonymous;
       shared = Math.max(shared, resident - anonymous);
     }
-    return own + shared == 0 ? OptionalLong.empty() : OptionalLong.of(own + shared);
+    return unshared + shared == 0 ? OptionalLong.empty() : OptionalLong.of(unshared + shared);
   }
 
   @Override
-  public Optional<Counters> ask(ContainerStatus container) {
+  public Optional<Counters> queryEngine(ContainerStatus container) {
     return Optional.empty();
   }
 

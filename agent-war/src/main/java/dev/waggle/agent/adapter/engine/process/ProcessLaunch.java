@@ -18,7 +18,7 @@ import java.util.Optional;
 /** The command, environment, working directory and user of a task that runs as a process. */
 final class ProcessLaunch {
   /** The environment variable that marks a task's processes, even those that leave its session. */
-  static final String MARK = "WAGGLE_TASK_ID";
+  static final String TASK_ID_ENV = "WAGGLE_TASK_ID";
 
   /**
    * The default user of tasks when the agent is root. As root a task could read the node's key and
@@ -29,7 +29,7 @@ final class ProcessLaunch {
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** Runs as the task's user: loads the environment from descriptor 3, then execs the command. */
-  private static final List<String> WITH_VARIABLES =
+  private static final List<String> ENV_WRAPPER =
       List.of(
           "/bin/sh", "-c", "set=$(cat <&3) && eval \"$set\" && exec \"$@\" 3<&-", "waggle-launch");
 
@@ -79,27 +79,27 @@ final class ProcessLaunch {
     Path executable = executable(command.get(0));
     Optional<String> user = container.user().filter(u -> !u.isBlank());
     List<String> line = new ArrayList<>(List.of(directory()));
-    if (user.map(name -> !isOwn(name)).orElseGet(OwnUser::isRoot)) {
+    if (user.map(name -> !isAgentUser(name)).orElseGet(OwnUser::isRoot)) {
       if (user.isEmpty()) {
-        requireOpenToAll(command.get(0), executable);
+        requireWorldExecutable(command.get(0), executable);
       }
       line.addAll(userSwitch(user.orElse(NOBODY + ":" + NOBODY)));
     }
-    line.addAll(WITH_VARIABLES);
+    line.addAll(ENV_WRAPPER);
     line.addAll(command);
     return line;
   }
 
-  private static boolean isOwn(String user) {
+  private static boolean isAgentUser(String user) {
     return user.equals(System.getProperty("user.name")) || user.equals("root") && OwnUser.isRoot();
   }
 
   /** Checks that user nobody may run the file. The task would fail with only an exit code. */
-  private static void requireOpenToAll(String name, Path executable) {
+  private static void requireWorldExecutable(String name, Path executable) {
     try {
       for (Path path = executable.toRealPath(); path != null; path = path.getParent()) {
         if (!Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_EXECUTE)) {
-          throw notStarted(
+          throw startFailure(
               "exec: \""
                   + name
                   + "\": "
@@ -109,7 +109,7 @@ final class ProcessLaunch {
         }
       }
     } catch (IOException e) {
-      throw notStarted("exec: \"" + name + "\": " + e.getMessage());
+      throw startFailure("exec: \"" + name + "\": " + e.getMessage());
     }
   }
 
@@ -125,7 +125,7 @@ final class ProcessLaunch {
         variables.remove(parts[0]);
       }
     }
-    variables.put(MARK, task.id().value());
+    variables.put(TASK_ID_ENV, task.id().value());
     return variables;
   }
 
@@ -135,7 +135,7 @@ final class ProcessLaunch {
 
   private void requireDirectory() {
     if (!Files.isDirectory(Path.of(directory()))) {
-      throw notStarted("no such directory: " + directory());
+      throw startFailure("no such directory: " + directory());
     }
   }
 
@@ -143,10 +143,10 @@ final class ProcessLaunch {
     if (name.contains("/")) {
       Path file = Path.of(directory()).resolve(name);
       if (!Files.isRegularFile(file)) {
-        throw notStarted("exec: \"" + name + "\": no such file or directory");
+        throw startFailure("exec: \"" + name + "\": no such file or directory");
       }
       if (!Files.isExecutable(file)) {
-        throw notStarted("exec: \"" + name + "\": permission denied");
+        throw startFailure("exec: \"" + name + "\": permission denied");
       }
       return file;
     }
@@ -156,15 +156,15 @@ final class ProcessLaunch {
         return file;
       }
     }
-    throw notStarted("exec: \"" + name + "\": executable file not found in $PATH");
+    throw startFailure("exec: \"" + name + "\": executable file not found in $PATH");
   }
 
   private List<String> userSwitch(String user) {
     if (!OwnUser.isRoot()) {
-      throw notStarted("cannot become user " + user + ": the agent does not run as root");
+      throw startFailure("cannot become user " + user + ": the agent does not run as root");
     }
     if (!Files.isExecutable(setpriv)) {
-      throw notStarted(
+      throw startFailure(
           "cannot become user "
               + user
               + ": "
@@ -178,7 +178,7 @@ final class ProcessLaunch {
         setpriv.toString(), "--reuid=" + parts[0], "--regid=" + group, "--clear-groups", "--");
   }
 
-  private static EngineFailure notStarted(String why) {
+  private static EngineFailure startFailure(String why) {
     return EngineFailure.fatal("starting container failed: " + why);
   }
 

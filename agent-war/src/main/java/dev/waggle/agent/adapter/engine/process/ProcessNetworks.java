@@ -16,7 +16,7 @@ import java.util.List;
 /** How a task that runs as a process is linked to the bridges of its overlay networks. */
 final class ProcessNetworks {
   /** The name prefix of the host's end of each veth pair. */
-  static final String LINKS = "wp-";
+  static final String LINK_PREFIX = "wp-";
 
   /** Characters of the task id in a device name. Linux allows 15, and the index needs two. */
   private static final int ID_CHARS = 10;
@@ -30,15 +30,15 @@ final class ProcessNetworks {
     try {
       host.links().stream()
           .map(HostLinks.Link::name)
-          .filter(name -> name.startsWith(linksOf(task)))
+          .filter(name -> name.startsWith(linkPrefix(task)))
           .forEach(host::delete);
     } catch (NetworkFailure e) {
       throw EngineFailure.unclear(e.text(), e);
     }
   }
 
-  private static String linksOf(TaskId task) {
-    return LINKS + task.value().substring(task.value().length() - ID_CHARS);
+  private static String linkPrefix(TaskId task) {
+    return LINK_PREFIX + task.value().substring(task.value().length() - ID_CHARS);
   }
 
   /** Returns the task's overlay attachments: those with an address from the managers. */
@@ -49,7 +49,7 @@ final class ProcessNetworks {
   /** Returns the arguments of {@code attach.sh}. The task must have an overlay network. */
   static List<String> arguments(AssignedTask task) {
     List<NetworkAttachment> overlays = overlays(task);
-    List<String> words =
+    List<String> args =
         new ArrayList<>(
             List.of(
                 gateway(overlays.get(0)), (router(overlays) + " " + ipv6Router(overlays)).strip()));
@@ -57,18 +57,18 @@ final class ProcessNetworks {
       String cidr = overlays.get(i).addresses().get(0);
       String address = Ipv4.withoutLength(cidr);
       OverlayPools pools = OverlayPools.of(overlays.get(i).network().ipamOptions());
-      words.add(Devices.bridge(overlays.get(i).network().id()));
-      words.add(linksOf(task.id()) + Integer.toString(i, Character.MAX_RADIX));
-      words.add(Ipv4.mac(address));
-      words.add(
+      args.add(Devices.bridge(overlays.get(i).network().id()));
+      args.add(linkPrefix(task.id()) + Integer.toString(i, Character.MAX_RADIX));
+      args.add(Ipv4.mac(address));
+      args.add(
           pools.span().map(span -> address + "/" + span.length()).orElse(cidr)
               + pools
                   .ipv6()
                   .map(pool -> " " + pool.address(address) + "/" + pool.prefix().length())
                   .orElse(""));
     }
-    words.add("--");
-    return words;
+    args.add("--");
+    return args;
   }
 
   private static String router(List<NetworkAttachment> overlays) {

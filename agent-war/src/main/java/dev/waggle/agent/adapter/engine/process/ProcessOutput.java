@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * to count the lines. That is affordable because they hold 40 MB at most.
  */
 final class ProcessOutput implements TaskOutput {
-  private static final int PARTS_AT_ONCE = 512;
+  private static final int PARTS_PER_READ = 512;
   private static final Duration POLL = Duration.ofSeconds(1);
 
   /** A rotation restarts the line count. Limited, because a busy task may rotate every time. */
@@ -34,13 +34,13 @@ final class ProcessOutput implements TaskOutput {
   private final List<OutputFile> files = new ArrayList<>();
 
   /** For each stream that is in the middle of a line: whether that line is selected. */
-  private final Map<OutputFile, Boolean> begun = new HashMap<>();
+  private final Map<OutputFile, Boolean> partialLines = new HashMap<>();
 
   /** Bytes left to read unless following. A task may write faster than the client reads. */
-  private final Map<OutputFile, Long> left = new HashMap<>();
+  private final Map<OutputFile, Long> bytesLeft = new HashMap<>();
 
   private final Map<Path, Long> lengths = new HashMap<>();
-  private List<Long> counted = List.of();
+  private List<Long> rotatedStamps = List.of();
   private int recounts;
   private boolean counting;
   private long toSkip;
@@ -58,22 +58,22 @@ final class ProcessOutput implements TaskOutput {
     counting = selection.tail() >= 0;
     toSkip = counting ? -selection.tail() : 0;
     lengths.clear();
-    counted = olderFiles();
+    rotatedStamps = stampRotated();
     rewind();
   }
 
   /** Returns the times and sizes of the rotated files, to detect another rotation. */
-  private List<Long> olderFiles() {
+  private List<Long> stampRotated() {
     return Stream.of(false, true)
-        .map(stderr -> OutputFile.older(directory.outputFile(stderr)).toFile())
+        .map(stderr -> OutputFile.rotated(directory.outputFile(stderr)).toFile())
         .flatMap(file -> Stream.of(file.lastModified(), file.length()))
         .toList();
   }
 
   private void rewind() {
     files.clear();
-    begun.clear();
-    left.clear();
+    partialLines.clear();
+    bytesLeft.clear();
     for (boolean stderr : List.of(false, true)) {
       if (stderr ? selection.stderr() : selection.stdout()) {
         Path log = directory.outputFile(stderr);
@@ -81,33 +81,33 @@ final class ProcessOutput implements TaskOutput {
         files.add(file);
         long length =
             lengths.computeIfAbsent(
-                log, it -> it.toFile().length() + OutputFile.older(it).toFile().length());
-        left.put(file, selection.follow() && !counting ? Long.MAX_VALUE : length);
+                log, it -> it.toFile().length() + OutputFile.rotated(it).toFile().length());
+        bytesLeft.put(file, selection.follow() && !counting ? Long.MAX_VALUE : length);
       }
     }
   }
 
   @Override
   public Flow read(Sink sink) throws IOException {
-    Set<OutputFile> dry = new HashSet<>();
-    for (int parts = 0; parts < PARTS_AT_ONCE; parts++) {
-      OutputFile next = earliest(dry);
+    Set<OutputFile> drained = new HashSet<>();
+    for (int parts = 0; parts < PARTS_PER_READ; parts++) {
+      OutputFile next = earliest(drained);
       if (next == null) {
-        return parts > 0 ? Flow.MOVED : atTheEnd();
+        return parts > 0 ? Flow.DATA : onEndOfData();
       }
       long nanos = next.nanos();
-      Boolean known = begun.remove(next);
-      boolean wanted = known == null ? beginLine(nanos) : known;
-      ByteBuffer part = next.take();
-      left.merge(next, (long) -part.remaining(), Long::sum);
+      Boolean lineSelected = partialLines.remove(next);
+      boolean selected = lineSelected == null ? beginLine(nanos) : lineSelected;
+      ByteBuffer part = next.nextPart();
+      bytesLeft.merge(next, (long) -part.remaining(), Long::sum);
       if (part.get(part.limit() - 1) != '\n') {
-        begun.put(next, wanted);
+        partialLines.put(next, selected);
       }
-      if (wanted) {
-        sink.part(next.isStderr(), nanos, "", part);
+      if (selected) {
+        sink.write(next.isStderr(), nanos, "", part);
       }
     }
-    return Flow.MOVED;
+    return Flow.DATA;
   }
 
   private boolean beginLine(long nanos) {
@@ -115,12 +115,12 @@ final class ProcessOutput implements TaskOutput {
     return !counting && toSkip < 0 && nanos >= selection.sinceNanos();
   }
 
-  private @Nullable OutputFile earliest(Set<OutputFile> dry) throws IOException {
+  private @Nullable OutputFile earliest(Set<OutputFile> drained) throws IOException {
     OutputFile first = null;
     for (OutputFile file : files) {
-      if (left.getOrDefault(file, 0L) > 0 && !dry.contains(file)) {
+      if (bytesLeft.getOrDefault(file, 0L) > 0 && !drained.contains(file)) {
         if (!file.hasPart()) {
-          dry.add(file);
+          drained.add(file);
         } else if (first == null || file.nanos() < first.nanos()) {
           first = file;
         }
@@ -129,18 +129,18 @@ final class ProcessOutput implements TaskOutput {
     return first;
   }
 
-  private Flow atTheEnd() throws IOException {
+  private Flow onEndOfData() throws IOException {
     if (counting) {
       counting = false;
       toSkip = Math.max(0, toSkip);
       close();
       rewind();
       earliest(new HashSet<>()); // opens the files, so that a rotation cannot drop their lines
-      if (!counted.equals(olderFiles()) && ++recounts <= MAX_RECOUNTS) {
+      if (!rotatedStamps.equals(stampRotated()) && ++recounts <= MAX_RECOUNTS) {
         close();
         begin();
       }
-      return Flow.MOVED;
+      return Flow.DATA;
     }
     if (ended || !selection.follow()) {
       return Flow.ENDED;

@@ -37,7 +37,7 @@ final class ProcessRules {
     return spec(task).containerOrEmpty();
   }
 
-  static void accept(AssignedTask task) {
+  static void validate(AssignedTask task) {
     if (spec(task).containerSpec().isEmpty()) {
       throw EngineFailure.fatal("process runtime supports only tasks with a container spec");
     }
@@ -46,10 +46,10 @@ final class ProcessRules {
           "process runtime needs a command: add one after the image's name. To run the image"
               + " itself, start the node beside a Docker Engine (--runtime docker)");
     }
-    List<String> refused = refused(task);
-    if (!refused.isEmpty()) {
+    List<String> unsupported = unsupported(task);
+    if (!unsupported.isEmpty()) {
       // Short, because docker service ps shows only the first 30 characters.
-      throw EngineFailure.fatal("process runtime has no " + String.join(", no ", refused));
+      throw EngineFailure.fatal("process runtime has no " + String.join(", no ", unsupported));
     }
     task.ports().forEach(port -> requirePort(port, !ProcessNetworks.overlays(task).isEmpty()));
     for (String variable : container(task).env().orElse(List.of())) {
@@ -58,22 +58,22 @@ final class ProcessRules {
   }
 
   static List<PortConfig> hostPorts(AssignedTask task) {
-    return task.ports().stream().filter(ProcessRules::isOfHost).toList();
+    return task.ports().stream().filter(ProcessRules::isHostMode).toList();
   }
 
-  private static boolean isOfHost(PortConfig port) {
+  private static boolean isHostMode(PortConfig port) {
     return port.publishModeOrDefault() == PublishMode.HOST;
   }
 
   /** A host-mode port is not forwarded. It only declares that the process listens there. */
   private static void requirePort(PortConfig port, boolean inNamespace) {
     long target = port.targetPortOrZero();
-    if (inNamespace && isOfHost(port)) {
+    if (inNamespace && isHostMode(port)) {
       throw EngineFailure.fatal(
           "a process on an overlay network cannot listen on its host: leave out mode=host for port "
               + target);
     }
-    if (!inNamespace && (!isOfHost(port) || port.publishedPortOrZero() != target)) {
+    if (!inNamespace && (!isHostMode(port) || port.publishedPortOrZero() != target)) {
       throw EngineFailure.fatal(
           "a process listens directly on the host, so its port cannot be mapped: use --publish mode=host,published="
               + target
@@ -100,39 +100,39 @@ final class ProcessRules {
     return task.task().spec().orElse(TaskSpec.EMPTY);
   }
 
-  private static List<String> refused(AssignedTask task) {
+  private static List<String> unsupported(AssignedTask task) {
     ContainerSpec c = container(task);
     List<String> names = new ArrayList<>();
-    note(names, "run options", task.run().isPresent());
-    note(names, "mounts", !c.mountsOrEmpty().isEmpty());
-    note(names, "limits", spec(task).resources().filter(ProcessRules::limits).isPresent());
-    note(
+    addIf(names, "run options", task.run().isPresent());
+    addIf(names, "mounts", !c.mountsOrEmpty().isEmpty());
+    addIf(names, "limits", spec(task).resources().filter(ProcessRules::hasLimits).isPresent());
+    addIf(
         names,
         "non-overlay networks",
         spec(task).networksOrEmpty().size() > namedOverlays(task) && !isOnlyOnHost(task));
-    note(names, "health checks", c.healthcheck().filter(ProcessRules::checks).isPresent());
-    note(names, "secrets", !c.secretsOrEmpty().isEmpty());
-    note(names, "configs", !c.configsOrEmpty().isEmpty());
-    note(names, "privileges", c.privileges().filter(ProcessRules::isSet).isPresent());
-    note(names, "capabilities", any(c.capabilityAdd()) || any(c.capabilityDrop()));
-    note(names, "sysctls", !c.sysctls().orElse(Map.of()).isEmpty());
-    note(names, "ulimits", any(c.ulimits()));
-    note(names, "groups", any(c.groups()));
-    note(names, "hosts", any(c.hosts()));
-    note(names, "DNS settings", c.dnsConfig().filter(ProcessRules::isSet).isPresent());
-    note(names, "read-only root", c.readOnly().orElse(false));
-    note(names, "terminal", c.tty().orElse(false));
-    note(names, "open standard input", c.openStdin().orElse(false));
+    addIf(names, "health checks", c.healthcheck().filter(ProcessRules::isEnabled).isPresent());
+    addIf(names, "secrets", !c.secretsOrEmpty().isEmpty());
+    addIf(names, "configs", !c.configsOrEmpty().isEmpty());
+    addIf(names, "privileges", c.privileges().filter(ProcessRules::isSet).isPresent());
+    addIf(names, "capabilities", any(c.capabilityAdd()) || any(c.capabilityDrop()));
+    addIf(names, "sysctls", !c.sysctls().orElse(Map.of()).isEmpty());
+    addIf(names, "ulimits", any(c.ulimits()));
+    addIf(names, "groups", any(c.groups()));
+    addIf(names, "hosts", any(c.hosts()));
+    addIf(names, "DNS settings", c.dnsConfig().filter(ProcessRules::isSet).isPresent());
+    addIf(names, "read-only root", c.readOnly().orElse(false));
+    addIf(names, "terminal", c.tty().orElse(false));
+    addIf(names, "open standard input", c.openStdin().orElse(false));
     return names;
   }
 
-  private static void note(List<String> names, String name, boolean asked) {
-    if (asked) {
+  private static void addIf(List<String> names, String name, boolean isUsed) {
+    if (isUsed) {
       names.add(name);
     }
   }
 
-  private static boolean limits(ResourceRequirements resources) {
+  private static boolean hasLimits(ResourceRequirements resources) {
     Optional<Limit> limits = resources.limits();
     return limits
         .filter(
@@ -143,7 +143,7 @@ final class ProcessRules {
         .isPresent();
   }
 
-  private static boolean checks(Healthcheck check) {
+  private static boolean isEnabled(Healthcheck check) {
     List<String> test = check.test().orElse(List.of());
     return !test.isEmpty() && !test.get(0).equals("NONE");
   }

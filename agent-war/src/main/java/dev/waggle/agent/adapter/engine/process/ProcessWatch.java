@@ -14,30 +14,30 @@ import java.util.function.Consumer;
 /** Polls the tasks' exit files ten times a second, which is cheaper than a thread per task. */
 final class ProcessWatch implements Engine.Watch {
   private static final Logger LOG = System.getLogger(ProcessWatch.class.getName());
-  private static final long EVERY_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
 
-  private final Map<TaskId, BooleanSupplier> running;
-  private final Consumer<TaskId> changed;
+  private final Map<TaskId, BooleanSupplier> exitChecks;
+  private final Consumer<TaskId> onExit;
   private final Thread thread;
 
-  private ProcessWatch(Map<TaskId, BooleanSupplier> running, Consumer<TaskId> changed) {
-    this.running = running;
-    this.changed = changed;
+  private ProcessWatch(Map<TaskId, BooleanSupplier> exitChecks, Consumer<TaskId> onExit) {
+    this.exitChecks = exitChecks;
+    this.onExit = onExit;
     this.thread = Threads.daemon("waggle-process-watch", this::poll);
   }
 
   /**
    * Starts polling.
    *
-   * @param running a has-exited check for each running task; entries are removed once reported
+   * @param exitChecks a has-exited check for each running task; entries are removed once reported
    */
-  static ProcessWatch start(Map<TaskId, BooleanSupplier> running, Consumer<TaskId> changed) {
-    ProcessWatch watch = new ProcessWatch(running, changed);
+  static ProcessWatch start(Map<TaskId, BooleanSupplier> exitChecks, Consumer<TaskId> onExit) {
+    ProcessWatch watch = new ProcessWatch(exitChecks, onExit);
     watch.thread.start();
     return watch;
   }
 
-  static Map<TaskId, BooleanSupplier> noTasks() {
+  static Map<TaskId, BooleanSupplier> newExitChecks() {
     return new ConcurrentHashMap<>();
   }
 
@@ -48,14 +48,14 @@ final class ProcessWatch implements Engine.Watch {
 
   private void poll() {
     while (!Thread.currentThread().isInterrupted()) {
-      for (Map.Entry<TaskId, BooleanSupplier> entry : Set.copyOf(running.entrySet())) {
+      for (Map.Entry<TaskId, BooleanSupplier> entry : Set.copyOf(exitChecks.entrySet())) {
         if (hasEnded(entry.getValue())) {
-          running.remove(entry.getKey(), entry.getValue());
-          changed.accept(entry.getKey());
+          exitChecks.remove(entry.getKey(), entry.getValue());
+          onExit.accept(entry.getKey());
         }
       }
       try {
-        Thread.sleep(EVERY_MILLIS);
+        Thread.sleep(POLL_MILLIS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -53,14 +53,14 @@ final class Signals {
     List<Long> pids = new ArrayList<>();
     for (ProcStat process : ProcStat.all()) {
       boolean inSession = leader.filter(l -> l.pid() == process.session()).isPresent();
-      if (inSession || carries(process.pid(), mark)) {
+      if (inSession || hasVariable(process.pid(), mark)) {
         pids.add(process.pid());
       }
     }
     return pids;
   }
 
-  private static boolean carries(long pid, String mark) {
+  private static boolean hasVariable(long pid, String mark) {
     try {
       String environment =
           new String(

@@ -42,7 +42,7 @@ final class TaskDirectory {
   private static final String EXIT = "exit";
 
   /** The time that a supervisor has between creating {@code started/} and recording its pid. */
-  private static final Duration BEGIN_LIMIT = Duration.ofSeconds(10);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
   private final Path path;
 
@@ -74,11 +74,11 @@ final class TaskDirectory {
 
   /** Returns the node that owns the task; empty if the directory is incomplete. */
   Optional<NodeId> node() {
-    return readTwice(NODE).filter(Ids::isWellFormed).map(NodeId::new);
+    return readChecked(NODE).filter(Ids::isWellFormed).map(NodeId::new);
   }
 
   /** Creates the directory. The node id is written last and marks it as complete. */
-  void make(NodeId node, String stopSignal, String environment) {
+  void create(NodeId node, String stopSignal, String environment) {
     try {
       Files.createDirectories(path);
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
@@ -91,11 +91,11 @@ final class TaskDirectory {
   }
 
   String stopSignal() {
-    return readTwice(SIGNAL).orElse("TERM");
+    return readChecked(SIGNAL).orElse("TERM");
   }
 
   /** Records the boot id, because the stored pids are meaningless after a reboot. */
-  void noteBoot(String bootId) {
+  void saveBootId(String bootId) {
     try {
       writeTwice(BOOT, bootId);
     } catch (IOException e) {
@@ -104,7 +104,7 @@ final class TaskDirectory {
   }
 
   /** Saves the host ports on which the task listens. */
-  void notePorts(List<PortConfig> ports) {
+  void savePorts(List<PortConfig> ports) {
     if (ports.isEmpty()) {
       return;
     }
@@ -147,7 +147,7 @@ final class TaskDirectory {
   }
 
   boolean isOfBoot(String bootId) {
-    return readTwice(BOOT).filter(bootId::equals).isPresent();
+    return readChecked(BOOT).filter(bootId::equals).isPresent();
   }
 
   boolean isStarted() {
@@ -158,7 +158,7 @@ final class TaskDirectory {
   boolean isJustStarted() {
     try {
       Instant started = Files.getLastModifiedTime(path.resolve("started")).toInstant();
-      return Instant.now().isBefore(started.plus(BEGIN_LIMIT));
+      return Instant.now().isBefore(started.plus(START_TIMEOUT));
     } catch (IOException e) {
       return false;
     }
@@ -191,7 +191,7 @@ final class TaskDirectory {
     }
     try {
       Files.deleteIfExists(path.resolve(NODE)); // first, so a half-deleted directory is no task
-      Files.walkFileTree(path, new Deleting());
+      Files.walkFileTree(path, new DeleteVisitor());
     } catch (IOException e) {
       throw EngineFailure.temporary("deleting " + path + ": " + e.getMessage(), e);
     }
@@ -202,19 +202,19 @@ final class TaskDirectory {
    * running task seem to belong to another node or an earlier boot.
    */
   private void writeTwice(String name, String value) throws IOException {
-    write(name, summed(value).repeat(2));
+    write(name, withChecksum(value).repeat(2));
   }
 
   /** Returns a copy of the value whose checksum matches. Older versions wrote no checksum. */
-  private Optional<String> readTwice(String name) {
+  private Optional<String> readChecked(String name) {
     String text = read(path.resolve(name)).orElse("");
     return Stream.of(text.split("\\s"))
-        .filter(value -> text.contains(summed(value).strip()))
+        .filter(value -> text.contains(withChecksum(value).strip()))
         .findFirst()
         .or(() -> Optional.of(text).filter(value -> value.matches("\\S+")));
   }
 
-  private static String summed(String value) {
+  private static String withChecksum(String value) {
     CRC32C sum = new CRC32C();
     sum.update(value.getBytes(StandardCharsets.ISO_8859_1));
     return "%s %08x\n".formatted(value, sum.getValue());
@@ -238,7 +238,7 @@ final class TaskDirectory {
     }
   }
 
-  private static final class Deleting extends SimpleFileVisitor<Path> {
+  private static final class DeleteVisitor extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
       Files.deleteIfExists(file);

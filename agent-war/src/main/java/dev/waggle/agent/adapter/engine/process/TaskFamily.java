@@ -54,7 +54,7 @@ final class TaskFamily {
    *
    * @param leader the task's first process; empty after its exit, because its pid may be reused
    */
-  Set<Long> running(Optional<ProcStat> leader) {
+  Set<Long> runningPids(Optional<ProcStat> leader) {
     Set<Long> found = new LinkedHashSet<>();
     leader.ifPresent(first -> addWithDescendants(first.pid(), found));
     for (long ancestor : ancestors) {

@@ -136,14 +136,14 @@ class CleanupEngineIT {
   }
 
   private RemovedImages sweep() {
-    now += 2 * ImageSweeper.ASK_MILLIS;
+    now += 2 * ImageSweeper.QUERY_MILLIS;
     sweeper.next(tasks, now);
     RemovedImages total = RemovedImages.NONE;
     while (sweeper.question().isPresent()) {
       total = sweeper.question().get().removed();
-      sweeper.answered(Answers.all(sweeper.question().get(), Duration.ofMinutes(1)), Answers.WORK);
+      sweeper.onAnswer(Answers.all(sweeper.question().get(), Duration.ofMinutes(1)), Answers.WORK);
       for (var next = sweeper.next(tasks, now); next.isPresent(); next = sweeper.next(tasks, now)) {
-        sweeper.finished(next.get(), store.remove(next.get()), now);
+        sweeper.onRemovalResult(next.get(), store.remove(next.get()), now);
       }
     }
     return total;
@@ -166,7 +166,7 @@ class CleanupEngineIT {
             task,
             TaskStatus.of(TestTasks.THEN, state, "").withContainerStatus(Optional.of(container)),
             false));
-    store.takePulls().forEach(pull -> sweeper.pulled(pull, now));
+    store.takePulls().forEach(pull -> sweeper.onPulled(pull, now));
   }
 
   /** Pushes a new image to the registry and removes the local copy. */

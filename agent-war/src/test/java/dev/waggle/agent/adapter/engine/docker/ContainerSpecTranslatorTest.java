@@ -159,8 +159,8 @@ class ContainerSpecTranslatorTest {
                 ContainerSpec.class);
     var translator = new ContainerSpecTranslator(assigned(1, TaskState.RUNNING, spec));
 
-    translator.acceptEngine(() -> ApiVersion.parse("1.45"));
-    assertThatThrownBy(() -> translator.acceptEngine(() -> ApiVersion.parse("1.44")))
+    translator.requireEngineSupport(() -> ApiVersion.parse("1.45"));
+    assertThatThrownBy(() -> translator.requireEngineSupport(() -> ApiVersion.parse("1.44")))
         .hasMessageContaining("needs Docker Engine 26");
   }
 
@@ -196,7 +196,7 @@ class ContainerSpecTranslatorTest {
   @Test
   void a_port_that_cannot_exist_ends_the_task() {
     AssignedTask task = publishing("{\"TargetPort\":4000000000,\"PublishMode\":\"host\"}");
-    assertThatThrownBy(new ContainerSpecTranslator(task)::accept)
+    assertThatThrownBy(new ContainerSpecTranslator(task)::validate)
         .isInstanceOf(EngineFailure.Fatal.class)
         .hasMessageContaining("invalid port 4000000000");
   }
@@ -207,8 +207,8 @@ class ContainerSpecTranslatorTest {
         new ContainerSpecTranslator(
             taskWith("'Mounts':[{'BindOptions':{'ReadOnlyForceRecursive':true}}]"));
 
-    translator.acceptEngine(() -> ApiVersion.parse("1.44"));
-    assertThatThrownBy(() -> translator.acceptEngine(() -> ApiVersion.parse("1.43")))
+    translator.requireEngineSupport(() -> ApiVersion.parse("1.44"));
+    assertThatThrownBy(() -> translator.requireEngineSupport(() -> ApiVersion.parse("1.43")))
         .hasMessageContaining("needs Docker Engine 25");
   }
 

@@ -195,7 +195,7 @@ class DockerEngineIT extends MountScenes {
     AssignedTask ill = started(task(shellWith("sleep 100", check)));
     await().atMost(BUDGET).until(() -> view(ill).health() == Health.UNHEALTHY);
     assertThat(engine.tasksOf(TestTasks.NODE)).contains(ill.id());
-    assertThat(engine.runningOf(TestTasks.NODE)).containsEntry(ill.id(), false);
+    assertThat(engine.runningTasks(TestTasks.NODE)).containsEntry(ill.id(), false);
   }
 
   @Test

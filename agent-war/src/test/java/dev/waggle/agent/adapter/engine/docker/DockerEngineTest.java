@@ -50,7 +50,7 @@ class DockerEngineTest {
   void connect(@TempDir Path nowhere) {
     engine =
         new DockerEngine(
-            EngineClients.of(URI.create("unix:///nowhere"), nowhere).answeredBy(answering),
+            EngineClients.of(URI.create("unix:///nowhere"), nowhere).withTransport(answering),
             new MemoryFiles(List.of(), true));
   }
 
@@ -127,7 +127,7 @@ class DockerEngineTest {
     assertThat(answering.asked)
         .containsSubsequence("PUT /containers/c1/archive", "POST /containers/c1/start");
     try (TarArchiveInputStream tar =
-        new TarArchiveInputStream(new ByteArrayInputStream(socket.link("/var/run/a")))) {
+        new TarArchiveInputStream(new ByteArrayInputStream(socket.linkTar("/var/run/a")))) {
       TarArchiveEntry link = tar.getNextEntry();
       assertThat(link.getName()).isEqualTo("var/run/a");
       assertThat(link.isSymbolicLink()).isTrue();
@@ -156,7 +156,7 @@ class DockerEngineTest {
   private SharedSocket shared(Path data) throws IOException {
     SharedSocket socket = new SharedSocket(data, Path.of("/run/engine.sock"));
     Files.createDirectory(socket.directory());
-    engine.sharing(socket);
+    engine.shareSocket(socket);
     return socket;
   }
 
@@ -296,7 +296,7 @@ class DockerEngineTest {
     answering.answers(LIST, status, body);
     answering.answers("GET /containers/c1/json", 404, "{\"message\":\"page not found\"}");
     assertThatThrownBy(() -> engine.inspect(ref)).isInstanceOf(EngineFailure.Unclear.class);
-    assertThatThrownBy(() -> engine.runningOf(NODE)).isInstanceOf(EngineFailure.Unclear.class);
+    assertThatThrownBy(() -> engine.runningTasks(NODE)).isInstanceOf(EngineFailure.Unclear.class);
     assertThatThrownBy(() -> engine.remove(ref, StopRule.DEFAULT))
         .isInstanceOf(EngineFailure.Unclear.class);
   }
@@ -315,18 +315,18 @@ class DockerEngineTest {
     shows("copy", "running");
     assertThat(engine.inspect(ref)).isEmpty();
     assertThat(engine.tasksOf(NODE)).isEmpty();
-    assertThat(engine.runningOf(NODE)).isEmpty();
+    assertThat(engine.runningTasks(NODE)).isEmpty();
     assertThat(engine.tasksOfOtherNodes(new NodeId("f".repeat(25)))).isEmpty();
     engine.remove(ref, StopRule.DEFAULT);
     assertThat(answering.asked).allMatch(request -> request.startsWith("GET"));
     lists(labelled("copy", "eager_lamarr"), labelled("c1", name));
     shows("c1", "running");
     assertThat(engine.inspect(ref)).contains(ContainerView.running("c1", 7));
-    assertThat(engine.runningOf(NODE)).containsExactly(Map.entry(task.id(), true));
+    assertThat(engine.runningTasks(NODE)).containsExactly(Map.entry(task.id(), true));
     lists(labelled("c1", name).replace("2 seconds", "3 minutes (unhealthy)"));
-    assertThat(engine.runningOf(NODE)).containsExactly(Map.entry(task.id(), false));
+    assertThat(engine.runningTasks(NODE)).containsExactly(Map.entry(task.id(), false));
     lists(labelled("c1", name).replace("\"running\"", "\"exited\""));
-    assertThat(engine.runningOf(NODE)).isEmpty();
+    assertThat(engine.runningTasks(NODE)).isEmpty();
   }
 
   @Test

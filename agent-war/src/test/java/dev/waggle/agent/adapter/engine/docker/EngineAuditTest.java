@@ -49,8 +49,8 @@ class EngineAuditTest {
 
   EngineAuditTest(@TempDir Path nowhere) {
     EngineClients clients = EngineClients.of(URI.create("unix:///nowhere"), nowhere);
-    engine = new DockerEngine(clients.answeredBy(answering), new MemoryFiles(List.of(), true));
-    bridges = engine.networked(MESH).bridges();
+    engine = new DockerEngine(clients.withTransport(answering), new MemoryFiles(List.of(), true));
+    bridges = engine.enableNetworks(MESH).bridges();
     answering.speaks(ENGINE_28);
     answers("GET /containers/json", "[]");
     answers("POST /containers/create", "{'Id':'c1'}");
@@ -97,7 +97,7 @@ class EngineAuditTest {
   }
 
   private Bridges.Kept keep(Site site) {
-    Bridges.Kept kept = bridges.keep(site);
+    Bridges.Kept kept = bridges.reconcile(site);
     assertThat(kept.unready()).as("networks that no task can join").isEmpty();
     return kept;
   }
@@ -199,7 +199,7 @@ class EngineAuditTest {
         List.of(bridge(INGRESS, true), bridge(APP, true)).toString().replace("inhibit", "other"));
     answers("DELETE /networks/app-id", "");
 
-    bridges.keep(LocalSites.web(List.of(new MeshPort(PortProtocol.TCP, 8080, 80))));
+    bridges.reconcile(LocalSites.web(List.of(new MeshPort(PortProtocol.TCP, 8080, 80))));
 
     assertThat(answering.asked)
         .contains("DELETE /networks/app-id")
@@ -213,7 +213,7 @@ class EngineAuditTest {
     answers("GET /events", "");
     bridges.watch(() -> {});
     bridges.whenWatchBreaks(breaks::incrementAndGet);
-    bridges.keep(site(INGRESS, APP));
+    bridges.reconcile(site(INGRESS, APP));
     await().atMost(Duration.ofSeconds(60)).until(() -> breaks.get() == 1);
   }
 
@@ -233,7 +233,7 @@ class EngineAuditTest {
   void an_idle_bridge_from_before_engine_28_is_recreated() {
     hasBridges(false, INGRESS);
     answers("DELETE /networks/ingress-id", "");
-    bridges.keep(site(INGRESS));
+    bridges.reconcile(site(INGRESS));
     assertThat(answering.asked)
         .containsSubsequence("DELETE /networks/ingress-id", "POST /networks/create");
     assertThat(answering.bodies).last().asString().contains("nat-unprotected");

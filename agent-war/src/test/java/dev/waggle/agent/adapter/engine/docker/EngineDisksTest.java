@@ -24,7 +24,7 @@ class EngineDisksTest {
           .answers("GET /containers/json", 200, "[]");
   private final EngineDisks disks =
       new EngineDisks(
-          new EngineQuestions(engine),
+          new EngineQueries(engine),
           new NetworkRequests(engine, new ObjectMapper()),
           Optional::empty);
 

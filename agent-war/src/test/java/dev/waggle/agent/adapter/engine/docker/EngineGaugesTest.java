@@ -56,7 +56,7 @@ class EngineGaugesTest {
   private Gauges gauges(String address) {
     JsonNode told = new ObjectMapper().valueToTree(info);
     return new EngineGauges(
-        new EngineQuestions(engine),
+        new EngineQueries(engine),
         () -> Optional.of(told),
         URI.create(address),
         new HostGauges(root));
@@ -129,10 +129,11 @@ class EngineGaugesTest {
         {"cpu_stats":{"cpu_usage":{"total_usage":%d}},"memory_stats":{"usage":%d,"stats":{"%s":200}}}
         """
             .formatted(cpu, memory, cache));
-    assertThat(gauges(SOCKET).ask(CONTAINER).map(EngineGaugesTest::figures)).contains(wanted);
+    assertThat(gauges(SOCKET).queryEngine(CONTAINER).map(EngineGaugesTest::figures))
+        .contains(wanted);
 
     info.put("CgroupDriver", "none");
-    assertThat(gauges(SOCKET).ask(CONTAINER)).isEmpty();
+    assertThat(gauges(SOCKET).queryEngine(CONTAINER)).isEmpty();
   }
 
   @Test
@@ -175,6 +176,6 @@ class EngineGaugesTest {
   void the_size_is_that_of_the_whole_machine() throws IOException {
     write("proc/stat", "cpu  2 0\ncpu0 1 0\ncpu1 1 0\nctxt 9");
     write("proc/meminfo", "MemTotal: 4 kB");
-    assertThat(new HostGauges(root).size()).isEqualTo(Use.of(2_000_000_000, 4_096));
+    assertThat(new HostGauges(root).capacity()).isEqualTo(Use.of(2_000_000_000, 4_096));
   }
 }

@@ -30,7 +30,7 @@ class EngineImagesTest {
             .formatted(volume, ANONYMOUS));
     try (DockerEngine engine =
         new DockerEngine(
-            EngineClients.of(URI.create("unix:///nowhere"), nowhere).answeredBy(answering),
+            EngineClients.of(URI.create("unix:///nowhere"), nowhere).withTransport(answering),
             new MemoryFiles(List.of(), true))) {
       return engine
           .imageStore()
@@ -43,7 +43,7 @@ class EngineImagesTest {
     ImageStore.Result result = removeImageOfContainerWith(ANONYMOUS);
 
     assertThat(answering.asked).noneMatch(request -> request.startsWith("DELETE"));
-    assertThat(result).isEqualTo(ImageStore.Result.HELD);
+    assertThat(result).isEqualTo(ImageStore.Result.IN_USE);
   }
 
   @Test

@@ -45,12 +45,12 @@ class ExitReasonsTest {
     TaskRef ref = TaskRef.of(task.assigned());
     try (DockerEngine engine =
         new DockerEngine(
-            EngineClients.of(URI.create("unix:///nowhere"), nowhere).answeredBy(answering),
+            EngineClients.of(URI.create("unix:///nowhere"), nowhere).withTransport(answering),
             new MemoryFiles(List.of(), true))) {
       engine.restoreContainerId(ref, "c1");
       var end =
           (TaskAction.Advance)
-              TaskStepper.next(task, EngineView.UNKNOWN.showing(engine.inspect(ref)));
+              TaskStepper.next(task, EngineView.UNKNOWN.updated(engine.inspect(ref)));
       return end.state().apiName() + end.err().map(" "::concat).orElse("");
     }
   }

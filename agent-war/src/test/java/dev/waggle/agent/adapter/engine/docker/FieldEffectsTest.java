@@ -79,15 +79,15 @@ class FieldEffectsTest {
             SpecNormalizer.secret(sentOrLeast(SecretSpec.class, root, json)),
             SpecNormalizer.config(sentOrLeast(ConfigSpec.class, root, json)));
     for (Secret driven : DriverSecrets.of(task, supply)) {
-      supply = DriverSecrets.filled(supply, driven, SecretValue.of(Payload.of(new byte[2])));
+      supply = DriverSecrets.withValue(supply, driven, SecretValue.of(Payload.of(new byte[2])));
     }
     ContainerSpecTranslator translator =
         new ContainerSpecTranslator(TaskContent.expanded(task, supply));
-    translator.accept();
+    translator.validate();
     CreateContainerCmd request =
         new CreateContainerCmdImpl(never -> null, new AuthConfig(), translator.image().name());
     translator.fill(
-        request, Collections.nCopies(translator.filePlaces().size(), Path.of("/file")), false);
+        request, Collections.nCopies(translator.fileTargets().size(), Path.of("/file")), false);
     return List.of(
         DockerClientConfig.getDefaultObjectMapper().valueToTree(request),
         TaskContent.files(task, supply));

@@ -23,16 +23,16 @@ class HostsPinsTest {
       throws IOException {
     Path file = Files.createDirectory(directory.resolve(TASK.value())).resolve("hosts");
     HostsPins pins = new HostsPins(directory, Runnable::run);
-    pins.keep(
+    pins.setPins(
         Map.of(TASK, List.of(new PinnedName("db", "10.0.1.2"), new PinnedName("own", "10.0.1.3"))));
     pins.write(TASK, "10.0.1.9\tOwn\n");
     Files.writeString(file, "192.0.2.1 appended\n", StandardOpenOption.APPEND);
     assertThat(addresses(file)).containsExactly("10.0.1.9", "10.0.1.2", "192.0.2.1");
 
-    pins.keep(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.4"))));
+    pins.setPins(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.4"))));
     assertThat(addresses(file)).containsExactly("10.0.1.9", "192.0.2.1", "10.0.1.4");
 
-    new HostsPins(directory, Runnable::run).keep(Map.of());
+    new HostsPins(directory, Runnable::run).setPins(Map.of());
     assertThat(addresses(file)).containsExactly("10.0.1.9", "192.0.2.1");
   }
 
@@ -46,8 +46,8 @@ class HostsPinsTest {
     HostsPins pins = new HostsPins(directory, blocked::add);
     pins.write(TASK, "10.0.1.9\town\n");
 
-    pins.keep(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.2"))));
-    pins.keep(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.4"))));
+    pins.setPins(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.2"))));
+    pins.setPins(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.4"))));
     pins.write(other, "10.0.1.8\tother\n");
 
     assertThat(blocked).hasSize(1);

@@ -36,7 +36,7 @@ class ImageNamesPropertyTest {
             .answers("POST /containers/create", 201, "{\"Id\":\"c1\"}");
     try (DockerEngine engine =
         new DockerEngine(
-            EngineClients.of(URI.create("unix:///nowhere"), nowhere).answeredBy(answering),
+            EngineClients.of(URI.create("unix:///nowhere"), nowhere).withTransport(answering),
             new MemoryFiles(List.of(), true))) {
       for (int number = 1; number <= 500; number++) {
         String version = one("", ":" + tag(), digest(), ":" + tag() + digest());

@@ -136,7 +136,7 @@ abstract class MountScenes extends EngineContractTest {
           }
         };
     try (http;
-        DockerEngine other = new DockerEngine(real.answeredBy(claiming), FILES);
+        DockerEngine other = new DockerEngine(real.withTransport(claiming), FILES);
         DockerClient client = dockerd().client()) {
       ContainerView ended =
           endedOn(
@@ -262,7 +262,7 @@ abstract class MountScenes extends EngineContractTest {
             "\"Mounts\":[{\"Type\":\"tmpfs\",\"Target\":\"/run\"}," + itself + "]",
             "\"Mounts\":[" + bind.formatted(run, "/run") + "]");
     try (DockerEngine node = new DockerEngine(dockerd().address(), dockerd().directory(), FILES)) {
-      node.sharing(socket);
+      node.shareSocket(socket);
       List<AssignedTask> tools =
           ways.stream().map(way -> task(shellWith("sleep 100", way))).toList();
       tools.forEach(node::create);
@@ -292,12 +292,12 @@ abstract class MountScenes extends EngineContractTest {
     String asIn02 = "\"Mounts\":[{\"Type\":\"bind\",\"Source\":\"%s\",\"Target\":\"/s\"}]";
     AssignedTask tool = started(task(shellWith("sleep 100", asIn02.formatted(socket.file()))));
     try (DockerEngine node = new DockerEngine(dockerd().address(), dockerd().directory(), FILES)) {
-      node.sharing(socket);
-      assertThat(node.runningOf(TestTasks.NODE)).containsEntry(tool.id(), true);
+      node.shareSocket(socket);
+      assertThat(node.runningTasks(TestTasks.NODE)).containsEntry(tool.id(), true);
 
       renew(socket);
 
-      await().atMost(BUDGET).until(() -> !node.runningOf(TestTasks.NODE).get(tool.id()));
+      await().atMost(BUDGET).until(() -> !node.runningTasks(TestTasks.NODE).get(tool.id()));
       assertThat(node.inspect(TaskRef.of(tool)).orElseThrow().defect()).isPresent();
       assertThat(node.stop(TaskRef.of(tool), new StopRule(Optional.of(Duration.ZERO))))
           .get()

@@ -46,7 +46,7 @@ class NetworkRequestsTest {
   NetworkRequestsTest(@TempDir Path nowhere) {
     data = nowhere;
     EngineClients clients = EngineClients.of(URI.create("unix:///nowhere"), nowhere);
-    engine = new DockerEngine(clients.answeredBy(answering), new MemoryFiles(List.of(), true));
+    engine = new DockerEngine(clients.withTransport(answering), new MemoryFiles(List.of(), true));
     answers("GET /networks", Stream.of(INGRESS, APP, VAULT).map(this::listed).toList().toString());
     answers("POST /containers/create", "{'Id':'c1'}");
     answers(
@@ -71,7 +71,7 @@ class NetworkRequestsTest {
   }
 
   private String created(NetworkForm form, AssignedTask task) {
-    engine.networked(form).create(task);
+    engine.enableNetworks(form).create(task);
     return lastBody();
   }
 
@@ -87,7 +87,7 @@ class NetworkRequestsTest {
       String api, NetworkForm form, boolean opened) {
     answering.speaks(api);
     answers("GET /networks", "[]");
-    engine.networked(form).bridges().keep(site(INGRESS));
+    engine.enableNetworks(form).bridges().reconcile(site(INGRESS));
     assertThat(lastBody()).contains("bridge.name':'wb-000wwwwwwwww'", "'IPRange':'10.9.0.1/32'");
     assertThat(lastBody().contains("gateway_mode_ipv4':'nat-unprotected'")).isEqualTo(opened);
     assertThat(lastBody().contains("enable_icc':'false'")).isEqualTo(form == LOCAL);
@@ -98,15 +98,15 @@ class NetworkRequestsTest {
     answers("GET /networks", "[]");
     Site own = site(APP);
     NetworkRow sliced = APP.withSlices(Map.of(own.self().value(), "10.9.1.192/29"));
-    Bridges bridges = engine.networked(MESH).bridges();
+    Bridges bridges = engine.enableNetworks(MESH).bridges();
     Site idle = new Site(own.swarm(), own.self(), site(sliced).table(), List.of(APP.id()));
-    assertThat(bridges.keep(idle).unready()).isEmpty();
+    assertThat(bridges.reconcile(idle).unready()).isEmpty();
     assertThat(answering.bodies).noneMatch(body -> body.contains("IPRange"));
 
-    bridges.keep(site(sliced));
+    bridges.reconcile(site(sliced));
     assertThat(lastBody()).contains("'IPRange':'10.9.1.192/29'");
     NetworkRow.Leasing recall = new NetworkRow.Leasing(List.of(own.self()), List.of(), List.of());
-    bridges.keep(site(sliced.withLeasing(Optional.of(recall))));
+    bridges.reconcile(site(sliced.withLeasing(Optional.of(recall))));
     assertThat(lastBody()).contains("'IPRange':'10.9.1.1/32'");
   }
 
@@ -116,7 +116,7 @@ class NetworkRequestsTest {
         "GET /containers/json",
         "[{'Id':'c2','Names':['/db'],'State':'created','NetworkSettings':{'Networks':{'app':"
             + "{'IPAddress':'10.9.1.9','IPAMConfig':{'IPv4Address':'10.9.1.9'}}}}}]");
-    assertThat(engine.networked(MESH).standaloneAddresses().on(List.of(APP)).values())
+    assertThat(engine.enableNetworks(MESH).standaloneAddresses().on(List.of(APP)).values())
         .flatMap(AddressUse::containers)
         .containsExactly(
             new AddressUse.StandaloneEndpoint(
@@ -250,7 +250,7 @@ class NetworkRequestsTest {
         "{'Id':'g','NetworkSettings':{'Networks':{'app':{'NetworkID':'e4097','IPAddress':'10.9.1.9','MacAddress':'7a:01:02:03:04:05'}}}}";
     answers("GET /containers/json", "[" + standalone + "]");
     answers("GET /containers/g/json", standalone);
-    Bridges bridges = engine.networked(MESH).bridges();
+    Bridges bridges = engine.enableNetworks(MESH).bridges();
     Site open = site(APP.withAttachable(true));
     assertThat(bridges.standaloneContainers(open).get(0).addresses().get(0).mac())
         .contains("7a:01:02:03:04:05");

@@ -56,7 +56,7 @@ class NetworksEngineIT {
 
   private final DockerEngine engine =
       new DockerEngine(dockerd.orElseThrow().address(), dockerd.orElseThrow().directory())
-          .networked(NetworkForm.MESH);
+          .enableNetworks(NetworkForm.MESH);
   private final Bridges bridges = engine.bridges();
 
   @BeforeAll
@@ -103,7 +103,7 @@ class NetworksEngineIT {
   /** Engines 28.0 to 29.2 draw a MAC address at random when a container is connected again. */
   private List<String> macsKnownToTheMesh(int task) {
     Site site = LocalSites.web(List.of(), LocalSites.member(task, MemberRow.Duty.SERVING));
-    Audit audit = bridges.audit(site, bridges.keep(site));
+    Audit audit = bridges.audit(site, bridges.reconcile(site));
     return site.table().members().get(0).addresses().stream()
         .map(MemberRow.Address::ip)
         .map(ip -> audit.strangeMacs().getOrDefault(ip, Ipv4.mac(ip)))
@@ -125,7 +125,7 @@ class NetworksEngineIT {
     AssignedTask task =
         Attached.withHostPort(task(5, to(INGRESS, 5), to(APP, 5), toLocal("bridge", "bridge", "")));
     assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
-    assertThat(bridges.keep(site(INGRESS, APP)).unready()).isEmpty();
+    assertThat(bridges.reconcile(site(INGRESS, APP)).unready()).isEmpty();
     assertThat(engine.create(task)).isEqualTo(engine.create(task));
 
     ContainerView running = engine.start(task);
@@ -140,7 +140,7 @@ class NetworksEngineIT {
   @Test
   void a_start_waits_for_an_address_that_is_held_and_for_networks_that_were_pruned()
       throws IOException {
-    bridges.keep(site(INGRESS, APP));
+    bridges.reconcile(site(INGRESS, APP));
     AssignedTask holder = task(4, to(APP, 5));
     AssignedTask task = task(5, to(INGRESS, 5), to(APP, 5));
     run(holder);
@@ -149,31 +149,31 @@ class NetworksEngineIT {
 
     docker("network prune -f; docker network create zz-ingress");
     assertThatThrownBy(() -> engine.start(task)).isInstanceOf(EngineFailure.Unclear.class);
-    assertThat(bridges.keep(site(INGRESS, APP)).unready()).isEmpty();
+    assertThat(bridges.reconcile(site(INGRESS, APP)).unready()).isEmpty();
     assertThat(addresses(engine.start(task)))
         .contains("10.9.0.5/24", "10.9.1.5/24")
         .contains(macsKnownToTheMesh(5))
         .doesNotContain("inet 172.");
 
     stop(task);
-    bridges.keep(site());
+    bridges.reconcile(site());
     assertThat(networks()).as("the user's own stays").containsExactly("zz-ingress");
   }
 
   @Test
   void a_network_in_use_stays_beside_its_successor_and_keeps_its_subnet() throws IOException {
-    bridges.keep(site(APP));
+    bridges.reconcile(site(APP));
     AssignedTask old = task(5, to(APP, 5));
     run(old);
     NetworkRow moved = APP.withSubnet("10.9.3.0/24").withGateway("10.9.3.1");
     Site next = site(moved, LocalSites.network(2, "app"));
-    assertThat(bridges.keep(next).unready()).containsOnlyKeys(APP.id());
+    assertThat(bridges.reconcile(next).unready()).containsOnlyKeys(APP.id());
     assertThat(networks()).containsExactly("app", "app-002wwwwwwwww");
     AssignedTask task = task(6, to(moved, 6));
     assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
 
     stop(old);
-    assertThat(bridges.keep(next).unready()).isEmpty();
+    assertThat(bridges.reconcile(next).unready()).isEmpty();
     assertThat(addresses(run(task))).contains("10.9.3.6/24");
   }
 
@@ -188,7 +188,7 @@ class NetworksEngineIT {
     EngineSocket.of(dockerd.orElseThrow().address())
         .post("/networks/create", new ObjectMapper().writeValueAsString(old));
     docker(STANDALONE.formatted("--ip 10.9.1.4"));
-    Bridges.Kept inUse = bridges.keep(site);
+    Bridges.Kept inUse = bridges.reconcile(site);
     assertThat(inUse.unready()).isEmpty();
     assertThat(inUse.troubles()).hasSize(upgraded ? 1 : 0);
     AssignedTask task = task(5, to(APP, 5));
@@ -196,7 +196,7 @@ class NetworksEngineIT {
 
     docker("rm -f guest");
     stop(task);
-    Bridges.Kept idle = bridges.keep(site);
+    Bridges.Kept idle = bridges.reconcile(site);
     assertThat(idle.unready()).isEmpty();
     assertThat(idle.troubles()).isEmpty();
     assertThat(docker("network inspect app").contains("nat-unprotected")).isEqualTo(upgraded);
@@ -205,14 +205,14 @@ class NetworksEngineIT {
   @Test
   void a_subnet_that_the_engine_has_already_is_told() throws IOException {
     docker("network create --subnet 10.9.1.0/25 mine");
-    assertThat(bridges.keep(site(INGRESS, APP)).unready()).containsOnlyKeys(APP.id());
+    assertThat(bridges.reconcile(site(INGRESS, APP)).unready()).containsOnlyKeys(APP.id());
   }
 
   @Test
   void standalone_containers_get_addresses_of_the_slice_only_and_are_told() throws IOException {
-    bridges.keep(site(APP.withAttachable(true)));
+    bridges.reconcile(site(APP.withAttachable(true)));
     assertThat(docker(STANDALONE.formatted("--rm"))).contains("no available IPv4 addresses");
-    bridges.keep(site(OPEN));
+    bridges.reconcile(site(OPEN));
     run(task(5, to(APP, 5)));
     String id = docker(STANDALONE.formatted("-h box --network-alias db"));
 
@@ -227,13 +227,13 @@ class NetworksEngineIT {
 
   @Test
   void another_mtu_waits_for_a_stopped_standalone_container() throws IOException {
-    bridges.keep(site(OPEN));
+    bridges.reconcile(site(OPEN));
     docker(STANDALONE.formatted("") + "; docker stop -t 0 guest");
-    assertThat(bridges.keep(site(OPEN.withMtu(1300))).unready()).isEmpty();
+    assertThat(bridges.reconcile(site(OPEN.withMtu(1300))).unready()).isEmpty();
     assertThat(docker("start guest")).isEqualTo("guest");
 
     docker("rm -f guest");
-    bridges.keep(site(OPEN.withMtu(1300)));
+    bridges.reconcile(site(OPEN.withMtu(1300)));
     assertThat(docker("network inspect -f {{.Options}} app")).contains("mtu:1300");
   }
 
@@ -241,7 +241,7 @@ class NetworksEngineIT {
   void the_watch_tells_of_networks_and_standalone_containers_but_not_of_tasks() throws IOException {
     AtomicInteger told = new AtomicInteger();
     bridges.watch(told::incrementAndGet);
-    bridges.keep(site(OPEN));
+    bridges.reconcile(site(OPEN));
     await().until(() -> told.get() == 1);
     run(task(5, to(APP, 5)));
     docker(STANDALONE.formatted(""));
@@ -252,7 +252,7 @@ class NetworksEngineIT {
   void a_standalone_container_is_found_when_the_watch_has_told_of_it() throws IOException {
     AtomicInteger found = new AtomicInteger();
     bridges.watch(() -> found.set(bridges.standaloneContainers(site(OPEN)).size()));
-    bridges.keep(site(OPEN));
+    bridges.reconcile(site(OPEN));
     docker(STANDALONE.formatted(""));
     await().until(() -> found.get() == 1);
   }
@@ -265,25 +265,25 @@ class NetworksEngineIT {
     Site own = site(INGRESS, OPEN.withSlices(slices));
     Site theirs = new Site(own.swarm(), LocalSites.MATE, own.table());
     Bridges behind = engine.bridges();
-    behind.keep(site());
-    CompletableFuture<?> race = CompletableFuture.runAsync(() -> mates.keep(theirs));
-    bridges.keep(own);
+    behind.reconcile(site());
+    CompletableFuture<?> race = CompletableFuture.runAsync(() -> mates.reconcile(theirs));
+    bridges.reconcile(own);
     race.join();
     assertThat(networks()).containsExactly("app", "zz-ingress");
 
     String made = docker("network ls -q");
-    assertThat(bridges.keep(own).unready()).isEmpty();
-    assertThat(mates.keep(theirs).unready()).isEmpty();
-    assertThat(engine.bridges().keep(own).unready()).isEmpty();
-    assertThat(engine.bridges().keep(theirs).unready()).isEmpty();
-    behind.keep(site());
+    assertThat(bridges.reconcile(own).unready()).isEmpty();
+    assertThat(mates.reconcile(theirs).unready()).isEmpty();
+    assertThat(engine.bridges().reconcile(own).unready()).isEmpty();
+    assertThat(engine.bridges().reconcile(theirs).unready()).isEmpty();
+    behind.reconcile(site());
     assertThat(docker("network ls -q")).isEqualTo(made);
     assertThat(addresses(run(task(5, to(INGRESS, 5), to(APP, 5))))).contains("10.9.1.5/24");
   }
 
   @Test
   void aliases_come_and_go_and_a_network_that_was_taken_away_comes_back() throws IOException {
-    bridges.keep(site(INGRESS, APP));
+    bridges.reconcile(site(INGRESS, APP));
     ContainerView task = run(task(5, to(INGRESS, 5), to(APP, 5)));
     String lookUp = "exec " + task.id() + " busybox nslookup -type=a tasks.www.";
     TaskAliases aliases = engine.aliases();
@@ -313,11 +313,11 @@ class NetworksEngineIT {
     Network lan = toLocal("lan", "bridge", ",'ConfigFrom':{'Network':'plan'}").network();
     Site without = new Site(TestTasks.SWARM, TestTasks.NODE, NetworkTable.EMPTY);
     Site with = without.with(NetworkTable.EMPTY.withLocalNetworks(List.of(lan)));
-    String standIn = EngineNetworkNames.marked("lan", lan.key());
+    String standIn = EngineNetworkNames.withId("lan", lan.key());
     docker("network create --config-only --subnet 10.9.8.0/24 plan");
     try {
       engine.provide(lan);
-      bridges.keep(with);
+      bridges.reconcile(with);
       docker(
           "run -d --name guest --network %s %s sleep 600".formatted(standIn, LocalDockerd.IMAGE));
       assertThat(bridges.standaloneContainers(with))
@@ -325,10 +325,10 @@ class NetworksEngineIT {
           .containsExactly(Optional.of("10.9.8.2"));
 
       docker("kill guest");
-      bridges.keep(without);
+      bridges.reconcile(without);
       assertThat(docker("start guest")).isEqualTo("guest");
       docker("rm -f guest");
-      bridges.keep(without);
+      bridges.reconcile(without);
       assertThat(networks()).containsExactly("plan");
     } finally {
       docker("network rm plan");

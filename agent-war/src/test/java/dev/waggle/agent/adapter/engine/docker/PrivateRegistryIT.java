@@ -216,7 +216,7 @@ class PrivateRegistryIT {
       }
       inItsNetwork("nft flush chain ip stall pick");
       assertThat(pull.get()).isEmpty();
-      assertThat(new EngineQuestions(http).hasImage(large)).isTrue();
+      assertThat(new EngineQueries(http).hasImage(large)).isTrue();
     } finally {
       inItsNetwork("nft delete table ip stall");
     }

@@ -55,12 +55,12 @@ class SocketKeeperTest {
             return List.of();
           }
         };
-    SocketKeeper keeper = new SocketKeeper(socket, new EngineQuestions(engine), proc);
-    keeper.round();
-    assertThat(keeper.hasLost("c1")).as("after one try").isFalse();
-    keeper.round();
-    keeper.round();
-    return keeper.hasLost("c1");
+    SocketKeeper keeper = new SocketKeeper(socket, new EngineQueries(engine), proc);
+    keeper.checkAll();
+    assertThat(keeper.lostSocket("c1")).as("after one try").isFalse();
+    keeper.checkAll();
+    keeper.checkAll();
+    return keeper.lostSocket("c1");
   }
 
   @Test

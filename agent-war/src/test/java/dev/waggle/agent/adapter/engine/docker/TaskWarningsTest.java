@@ -52,14 +52,14 @@ class TaskWarningsTest {
     answering.answers("GET /info", 200, json("'NCPU':1" + info));
     try (DockerEngine engine =
         new DockerEngine(
-            EngineClients.of(URI.create("unix:///nowhere"), nowhere).answeredBy(answering),
+            EngineClients.of(URI.create("unix:///nowhere"), nowhere).withTransport(answering),
             new MemoryFiles(List.of(), true))) {
       engine.describe();
       engine.create(task);
     }
     ObjectNode container = (ObjectNode) JSON.readTree(json("'State':{'Status':'running'}"));
     container.set("Config", JSON.readTree(answering.bodies.get(0)));
-    EngineView view = EngineView.UNKNOWN.showing(Optional.of(EngineAnswers.view(container)));
+    EngineView view = EngineView.UNKNOWN.updated(Optional.of(EngineAnswers.view(container)));
     LocalTask starting = TestTasks.local(1, TaskState.RUNNING, TaskState.STARTING);
     TaskAction.Advance step = (TaskAction.Advance) TaskStepper.next(starting, view);
     assertThat(step.state()).isEqualTo(TaskState.RUNNING);

@@ -93,7 +93,7 @@ class UsageEngineIT {
 
   private UsageReport sample(Gauges gauges, ContainerStatus container) {
     Map<TaskId, Counters> read = new HashMap<>(gauges.read(Map.of(BY_CGROUP, container)));
-    gauges.ask(container).ifPresent(counters -> read.put(BY_ENGINE, counters));
+    gauges.queryEngine(container).ifPresent(counters -> read.put(BY_ENGINE, counters));
     return rates.next(gauges.machine(), gauges.disk(), read.keySet(), read);
   }
 

@@ -42,11 +42,11 @@ class HostPathsTest {
     Files.createSymbolicLink(root.resolve("link"), Path.of("/my nas"));
     Files.createSymbolicLink(root.resolve("loop"), Path.of("loop"));
     HostPaths files = new HostPaths(root, () -> MOUNTS);
-    assertThat(files.look(path))
-        .isEqualTo(new HostPath(path, content, anchor, files.look(anchor).identity(), network));
-    assertThat(files.look("/link").identity())
-        .isEqualTo(files.look("/my nas").identity())
-        .isNotEqualTo(files.look("/").identity());
+    assertThat(files.inspect(path))
+        .isEqualTo(new HostPath(path, content, anchor, files.inspect(anchor).identity(), network));
+    assertThat(files.inspect("/link").identity())
+        .isEqualTo(files.inspect("/my nas").identity())
+        .isNotEqualTo(files.inspect("/").identity());
   }
 
   @Test
@@ -61,7 +61,7 @@ class HostPathsTest {
         await()
             .ignoreExceptions()
             .until(
-                () -> reads.read("/dev/null", HostPaths.own()::look),
+                () -> reads.read("/dev/null", HostPaths.ofThisProcess()::inspect),
                 found -> found.content() == Content.SPECIAL);
     server.complete(device);
     await()

@@ -318,7 +318,7 @@ class ProcessEngineTest extends EngineContractTest {
     Engine rebooted = new ProcessEngine(data.resolve("tasks"), "boot-2");
     ContainerView view = rebooted.inspect(TaskRef.of(task)).orElseThrow();
     assertThat(view.phase()).isEqualTo(Phase.EXITED);
-    assertThat(view.exitCode()).isEqualTo(ProcessEngine.LOST);
+    assertThat(view.exitCode()).isEqualTo(ProcessEngine.UNKNOWN_EXIT);
     assertThat(view.error()).contains("the machine was restarted");
   }
 
@@ -333,7 +333,7 @@ class ProcessEngineTest extends EngineContractTest {
     await().atMost(BUDGET).until(() -> ProcStat.of(supervisor).filter(ProcStat::isAlive).isEmpty());
     assertThat(view(task).phase()).isEqualTo(Phase.RUNNING);
     ContainerView after = engine().stop(TaskRef.of(task), StopRule.DEFAULT).orElseThrow();
-    assertThat(after.exitCode()).isEqualTo(ProcessEngine.LOST);
+    assertThat(after.exitCode()).isEqualTo(ProcessEngine.UNKNOWN_EXIT);
     assertThat(after.error()).contains("its supervisor was killed");
   }
 
@@ -342,7 +342,7 @@ class ProcessEngineTest extends EngineContractTest {
     AssignedTask task = running("setsid sleep 100 & echo $!; wait");
     Path out = directory(task).resolve("stdout.log");
     await().atMost(BUDGET).until(() -> Files.size(out) > 0);
-    String mark = ProcessLaunch.MARK + "=" + task.id();
+    String mark = ProcessLaunch.TASK_ID_ENV + "=" + task.id();
     assertThat(Signals.processesOf(Optional.empty(), mark)).hasSizeGreaterThanOrEqualTo(2);
     engine().stop(TaskRef.of(task), StopRule.DEFAULT);
     await().atMost(BUDGET).until(() -> Signals.processesOf(Optional.empty(), mark).isEmpty());
@@ -354,7 +354,7 @@ class ProcessEngineTest extends EngineContractTest {
     AssignedTask task = running("(setsid sh -c 'sleep 100; true' &); echo; exec sleep 100");
     Path out = directory(task).resolve("stdout.log");
     await().atMost(BUDGET).until(() -> Files.size(out) > 0);
-    String mark = ProcessLaunch.MARK + "=" + task.id();
+    String mark = ProcessLaunch.TASK_ID_ENV + "=" + task.id();
     await().atMost(BUDGET).until(() -> Signals.processesOf(Optional.empty(), mark).size() == 3);
     engine().stop(TaskRef.of(task), StopRule.DEFAULT);
     await().atMost(BUDGET).until(() -> Signals.processesOf(Optional.empty(), mark).isEmpty());

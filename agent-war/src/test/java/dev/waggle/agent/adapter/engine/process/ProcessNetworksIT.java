@@ -107,7 +107,7 @@ class ProcessNetworksIT {
 
   @Test
   void a_bridge_stays_while_a_task_is_on_it_and_another_swarms_for_ever() {
-    engine.bridges().keep(site(new ClusterId("x".repeat(25)), INNER));
+    engine.bridges().reconcile(site(new ClusterId("x".repeat(25)), INNER));
     keep(OUTER);
     AssignedTask task = started("exec sleep 100", OUTER);
     engine.start(task);
@@ -146,7 +146,7 @@ class ProcessNetworksIT {
 
   @Test
   void a_bridge_that_cannot_be_made_does_not_hold_up_the_others() {
-    assertThat(engine.bridges().keep(site(TestTasks.SWARM, INNER.withMtu(1), OUTER)).unready())
+    assertThat(engine.bridges().reconcile(site(TestTasks.SWARM, INNER.withMtu(1), OUTER)).unready())
         .containsOnlyKeys(INNER.id());
     assertThat(host.links()).map(HostLinks.Link::name).contains(bridge(OUTER));
   }
@@ -161,7 +161,7 @@ class ProcessNetworksIT {
   }
 
   private void keep(NetworkRow... networks) {
-    assertThat(engine.bridges().keep(site(TestTasks.SWARM, networks)).unready()).isEmpty();
+    assertThat(engine.bridges().reconcile(site(TestTasks.SWARM, networks)).unready()).isEmpty();
   }
 
   private static Site site(ClusterId swarm, NetworkRow... networks) {
@@ -170,7 +170,7 @@ class ProcessNetworksIT {
 
   private List<String> masters() {
     return host.links().stream()
-        .filter(link -> link.name().startsWith(ProcessNetworks.LINKS))
+        .filter(link -> link.name().startsWith(ProcessNetworks.LINK_PREFIX))
         .map(HostLinks.Link::master)
         .toList();
   }

@@ -34,7 +34,7 @@ class ProcessOutputTest {
       write(out, "two\n", 30);
       read.until(output, TaskOutput.Flow.IDLE);
       write(out, "thr", 40);
-      Files.move(out, OutputFile.older(out));
+      Files.move(out, OutputFile.rotated(out));
       write(out, "ee\n", 50);
       read.until(output, TaskOutput.Flow.IDLE);
     }
@@ -50,12 +50,12 @@ class ProcessOutputTest {
     TaskDirectory task = TaskDirectory.of(tasks, new TaskId("t".repeat(25)));
     Files.createDirectory(task.path());
     Path out = task.outputFile(false);
-    write(OutputFile.older(out), "a\nb\n", 10);
+    write(OutputFile.rotated(out), "a\nb\n", 10);
     write(out, "c\n", 20);
     TaskOutput output =
         new ProcessOutput(task, new LogSelection(true, true, false, 0, 1), () -> false);
     output.read((error, nanos, details, text) -> {});
-    Files.move(out, OutputFile.older(out), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(out, OutputFile.rotated(out), StandardCopyOption.ATOMIC_MOVE);
     write(out, "d\n", 30);
 
     assertThat(ReadLines.of(output).lines).containsExactly("d");
@@ -70,7 +70,7 @@ class ProcessOutputTest {
     for (int second = 1; second <= lines; second++) {
       write(out, "line\n", second);
       if (second == lines / 2) {
-        Files.move(out, OutputFile.older(out));
+        Files.move(out, OutputFile.rotated(out));
       }
     }
 
@@ -88,6 +88,6 @@ class ProcessOutputTest {
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);
     Files.setLastModifiedTime(log, FileTime.from(second, TimeUnit.SECONDS));
-    OutputTimes.note(log);
+    OutputTimes.addMark(log);
   }
 }

@@ -19,7 +19,7 @@ class ProcessWatchTest {
   void a_task_that_cannot_be_checked_costs_the_others_nothing_and_is_asked_for_again()
       throws InterruptedException {
     AtomicInteger checks = new AtomicInteger();
-    Map<TaskId, BooleanSupplier> running = ProcessWatch.noTasks();
+    Map<TaskId, BooleanSupplier> running = ProcessWatch.newExitChecks();
     running.put(
         TestTasks.id(1),
         () -> {

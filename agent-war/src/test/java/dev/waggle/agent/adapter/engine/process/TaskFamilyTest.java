@@ -86,7 +86,7 @@ class TaskFamilyTest {
 
   @Test
   void all_that_the_task_has_begun_is_found_and_nothing_else() {
-    assertThat(family().running(machine.stat(TASK)))
+    assertThat(family().runningPids(machine.stat(TASK)))
         .containsExactlyInAnyOrder(TASK, 32L, 33L, 40L, 50L, 51L);
   }
 
@@ -94,7 +94,7 @@ class TaskFamilyTest {
   @Test
   void orphans_are_found_where_the_agent_does_not_descend_from_the_first_process() {
     machine.run(SHELL, 0, SHELL, "");
-    assertThat(family().running(machine.stat(TASK)))
+    assertThat(family().runningPids(machine.stat(TASK)))
         .containsExactlyInAnyOrder(TASK, 32L, 33L, 40L, 50L, 51L);
   }
 
@@ -104,12 +104,12 @@ class TaskFamilyTest {
     TaskFamily family = family();
     machine.processes.remove(TASK);
     machine.run(32, INIT, TASK, MARK);
-    assertThat(family.running(Optional.empty())).containsExactlyInAnyOrder(32L, 33L, 50L, 51L);
+    assertThat(family.runningPids(Optional.empty())).containsExactlyInAnyOrder(32L, 33L, 50L, 51L);
   }
 
   @Test
   void the_other_tasks_of_the_machine_are_not_checked() {
-    assertThat(family().running(machine.stat(TASK))).isNotEmpty();
+    assertThat(family().runningPids(machine.stat(TASK))).isNotEmpty();
     assertThat(machine.checkedAt).hasSizeLessThan(20);
   }
 }

@@ -23,7 +23,7 @@ public sealed interface Caller {
 
   /** A process on this host, known by the kernel through the unix socket. */
   record Local(int uid, int pid) implements Caller {
-    private static final Pattern FORM = Pattern.compile("local uid=(\\d{1,10}) pid=(\\d{1,9})");
+    private static final Pattern PATTERN = Pattern.compile("local uid=(\\d{1,10}) pid=(\\d{1,9})");
     private static final Pattern FORWARDED = Pattern.compile("uid \\d{1,10} @ [\\w.-]{1,64}");
 
     @Override
@@ -34,13 +34,13 @@ public sealed interface Caller {
 
   /** A member of the swarm, known by a certificate that the swarm's CA signed. */
   record Node(String id, Role role, String cluster) implements Caller {
-    private static final Pattern FORM =
+    private static final Pattern PATTERN =
         Pattern.compile("node ([\\w.-]{1,64}) (manager|worker) ([\\w.-]{1,64})");
     private static final Pattern NAME = Pattern.compile("[\\w.-]{1,64}");
 
     @Override
     public String text() {
-      return "node " + id + " " + role.word + " " + cluster;
+      return "node " + id + " " + role.apiName + " " + cluster;
     }
 
     /**
@@ -67,9 +67,9 @@ public sealed interface Caller {
       if (!NAME.matcher(id).matches() || !NAME.matcher(cluster).matches()) {
         return Optional.empty();
       }
-      for (Role known : Role.values()) {
-        if (role.equals("swarm-" + known.word)) {
-          return Optional.of(new Node(id, known, cluster));
+      for (Role candidate : Role.values()) {
+        if (role.equals("swarm-" + candidate.apiName)) {
+          return Optional.of(new Node(id, candidate, cluster));
         }
       }
       return Optional.empty();
@@ -113,7 +113,7 @@ public sealed interface Caller {
    * @param key the digest of its key: a name may be given again after it was revoked
    */
   record Client(String name, String key) implements Caller {
-    private static final Pattern FORM =
+    private static final Pattern PATTERN =
         Pattern.compile("client (" + RemoteClient.NAME + ") ([0-9a-f]{64})");
     private static final Pattern SUBJECT =
         Pattern.compile("CN=(" + RemoteClient.NAME + "),OU=" + RemoteClient.UNIT + ",O=\\w+");
@@ -124,11 +124,12 @@ public sealed interface Caller {
     }
 
     /** Returns the client that the certificate names; empty if it is no client certificate. */
-    public static Optional<Caller> of(X509Certificate shown) {
-      Matcher subject = SUBJECT.matcher(shown.getSubjectX500Principal().getName());
+    public static Optional<Caller> of(X509Certificate certificate) {
+      Matcher subject = SUBJECT.matcher(certificate.getSubjectX500Principal().getName());
       return subject.matches()
           ? Optional.of(
-              new Client(subject.group(1), RemoteClient.digest(shown.getPublicKey().getEncoded())))
+              new Client(
+                  subject.group(1), RemoteClient.digest(certificate.getPublicKey().getEncoded())))
           : Optional.empty();
     }
   }
@@ -141,7 +142,7 @@ public sealed interface Caller {
    */
   record Person(String name, ConsoleRole role, ConsoleSessionId session, String host, boolean local)
       implements Caller {
-    private static final Pattern FORM =
+    private static final Pattern PATTERN =
         Pattern.compile(
             "person ("
                 + ConsoleSession.NAME
@@ -149,8 +150,8 @@ public sealed interface Caller {
 
     /** Sanitizes the host name, so that the header can always be parsed. */
     public Person {
-      String plain = host.replaceAll("[^\\w.-]", "_");
-      host = plain.isEmpty() ? "_" : plain.substring(0, Math.min(plain.length(), 64));
+      String safe = host.replaceAll("[^\\w.-]", "_");
+      host = safe.isEmpty() ? "_" : safe.substring(0, Math.min(safe.length(), 64));
     }
 
     @Override
@@ -186,7 +187,7 @@ public sealed interface Caller {
 
   /** Anyone on the network who showed no certificate of the swarm. */
   record Anonymous(String address) implements Caller {
-    private static final Pattern FORM = Pattern.compile("anonymous ([0-9A-Za-z.:%-]{1,64})");
+    private static final Pattern PATTERN = Pattern.compile("anonymous ([0-9A-Za-z.:%-]{1,64})");
 
     @Override
     public String text() {
@@ -199,10 +200,10 @@ public sealed interface Caller {
     MANAGER("manager"),
     WORKER("worker");
 
-    public final String word;
+    public final String apiName;
 
-    Role(String word) {
-      this.word = word;
+    Role(String apiName) {
+      this.apiName = apiName;
     }
   }
 
@@ -287,21 +288,21 @@ public sealed interface Caller {
 
   /** The caller that {@link #text} wrote; empty for any other line. */
   static Optional<Caller> parse(String text) {
-    Matcher local = Local.FORM.matcher(text);
+    Matcher local = Local.PATTERN.matcher(text);
     if (local.matches()) {
       return Optional.of(
           new Local(Integer.parseUnsignedInt(local.group(1)), Integer.parseInt(local.group(2))));
     }
-    Matcher node = Node.FORM.matcher(text);
+    Matcher node = Node.PATTERN.matcher(text);
     if (node.matches()) {
-      Role role = node.group(2).equals(Role.MANAGER.word) ? Role.MANAGER : Role.WORKER;
+      Role role = node.group(2).equals(Role.MANAGER.apiName) ? Role.MANAGER : Role.WORKER;
       return Optional.of(new Node(node.group(1), role, node.group(3)));
     }
-    Matcher client = Client.FORM.matcher(text);
+    Matcher client = Client.PATTERN.matcher(text);
     if (client.matches()) {
       return Optional.of(new Client(client.group(1), client.group(2)));
     }
-    Matcher person = Person.FORM.matcher(text);
+    Matcher person = Person.PATTERN.matcher(text);
     if (person.matches()) {
       return Optional.of(
           new Person(
@@ -311,7 +312,7 @@ public sealed interface Caller {
               person.group(4),
               person.group(5).equals("local")));
     }
-    Matcher anonymous = Anonymous.FORM.matcher(text);
+    Matcher anonymous = Anonymous.PATTERN.matcher(text);
     return anonymous.matches() ? Optional.of(new Anonymous(anonymous.group(1))) : Optional.empty();
   }
 }

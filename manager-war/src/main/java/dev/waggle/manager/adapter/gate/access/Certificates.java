@@ -28,10 +28,10 @@ public interface Certificates {
     NO_NODE
   }
 
-  CertificateStatus of(X509Certificate shown);
+  CertificateStatus of(X509Certificate certificate);
 
   /** Looks the certificate up in the cluster state. Without a state, all count as listed. */
-  default Listing listing(X509Certificate shown) {
+  default Listing listing(X509Certificate certificate) {
     return Listing.LISTED;
   }
 

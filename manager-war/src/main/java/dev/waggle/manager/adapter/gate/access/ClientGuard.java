@@ -21,7 +21,7 @@ public final class ClientGuard {
   private ClientGuard() {}
 
   /** Returns the caller, or a {@code Barred} one if it is a client that must be refused now. */
-  public static Caller checked(Caller caller, Clients clients) {
+  public static Caller check(Caller caller, Clients clients) {
     if (caller instanceof Caller.Client && !clients.isUpToDate()) {
       return NO_LEADER;
     }
@@ -30,7 +30,7 @@ public final class ClientGuard {
 
   static Optional<Caller> barred(Caller caller, Clients clients) {
     return caller instanceof Caller.Client client
-        ? clients.refusal(client.name(), client.key()).map(why -> new Caller.Barred(403, why))
+        ? clients.refusal(client.name(), client.key()).map(reason -> new Caller.Barred(403, reason))
         : Optional.empty();
   }
 
@@ -41,7 +41,7 @@ public final class ClientGuard {
   public static void watch(Channel channel, Caller.Client client, Clients clients) {
     Runnable poll =
         () -> {
-          if (channel.isOpen() && checked(client, clients) instanceof Caller.Barred) {
+          if (channel.isOpen() && check(client, clients) instanceof Caller.Barred) {
             reset(channel);
           }
         };

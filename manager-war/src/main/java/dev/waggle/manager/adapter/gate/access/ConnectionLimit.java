@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionLimit {
   private static final AttributeKey<@Nullable Runnable> RELEASE = AttributeKey.valueOf("release");
 
-  private final int inAll;
-  private final int perClient;
-  private final Map<String, Integer> open = new HashMap<>();
+  private final int maxTotal;
+  private final int maxPerClient;
+  private final Map<String, Integer> countByClient = new HashMap<>();
   private int count;
 
-  public ConnectionLimit(int inAll, int perClient) {
-    this.inAll = inAll;
-    this.perClient = perClient;
+  public ConnectionLimit(int maxTotal, int maxPerClient) {
+    this.maxTotal = maxTotal;
+    this.maxPerClient = maxPerClient;
   }
 
   /** Counts the connection until it closes or is released. Returns false if over the limit. */
@@ -38,17 +38,17 @@ public final class ConnectionLimit {
   }
 
   private synchronized boolean enter(String client) {
-    int ofClient = open.getOrDefault(client, 0);
-    if (count >= inAll || ofClient >= perClient) {
+    int clientCount = countByClient.getOrDefault(client, 0);
+    if (count >= maxTotal || clientCount >= maxPerClient) {
       return false;
     }
     count++;
-    open.put(client, ofClient + 1);
+    countByClient.put(client, clientCount + 1);
     return true;
   }
 
   private synchronized void leave(String client) {
     count--;
-    open.computeIfPresent(client, (key, n) -> n == 1 ? null : n - 1);
+    countByClient.computeIfPresent(client, (key, n) -> n == 1 ? null : n - 1);
   }
 }

@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
  * request. Only a manager may send the headers that describe a forwarded request.
  */
 public final class GateHeaders {
-  private static final List<String> OURS = List.of(Headers.GATE, Headers.CALLER, Headers.BUILDER);
-  private static final List<String> MANAGERS =
+  private static final List<String> GATE_ONLY =
+      List.of(Headers.GATE, Headers.CALLER, Headers.BUILDER);
+  private static final List<String> MANAGER_ONLY =
       List.of(
           Headers.PEER, Headers.FORWARDED_FOR, Headers.HOPS, Headers.REQUEST, Headers.API_VERSION);
   private static final List<AsciiString> HOP_BY_HOP =
@@ -36,12 +37,12 @@ public final class GateHeaders {
   private GateHeaders() {}
 
   /** Returns a copy of the request without the headers that the caller may not set. */
-  public static HttpRequest cleaned(HttpRequest request, Caller caller) {
+  public static HttpRequest sanitize(HttpRequest request, Caller caller) {
     HttpHeaders headers = request.headers().copy();
     removeHopByHop(headers);
-    OURS.forEach(headers::remove);
+    GATE_ONLY.forEach(headers::remove);
     if (!caller.isManager()) {
-      MANAGERS.forEach(headers::remove);
+      MANAGER_ONLY.forEach(headers::remove);
     }
     headers.remove(HttpHeaderNames.EXPECT);
     for (String name : List.copyOf(headers.names())) {
@@ -58,12 +59,12 @@ public final class GateHeaders {
   public static void removeHopByHop(HttpHeaders headers) {
     for (String line : headers.getAll(HttpHeaderNames.CONNECTION)) {
       for (String name : line.split(",")) {
-        String named = name.trim();
+        String trimmed = name.trim();
         // Removing a header that frames the body would change where the message ends.
-        if (!named.isEmpty()
-            && !named.equalsIgnoreCase("content-length")
-            && !named.equalsIgnoreCase("transfer-encoding")) {
-          headers.remove(named);
+        if (!trimmed.isEmpty()
+            && !trimmed.equalsIgnoreCase("content-length")
+            && !trimmed.equalsIgnoreCase("transfer-encoding")) {
+          headers.remove(trimmed);
         }
       }
     }
@@ -97,11 +98,11 @@ public final class GateHeaders {
   /** Whether the leader's response says that it did not process the request. */
   public static boolean isUndecided(HttpObject answer) {
     return answer instanceof HttpResponse head && head.headers().contains(Headers.UNDECIDED)
-        || missedBody(answer);
+        || isBodyTimeout(answer);
   }
 
   /** Whether the leader's gate timed out waiting for a body that was sent in full. */
-  public static boolean missedBody(HttpObject answer) {
+  public static boolean isBodyTimeout(HttpObject answer) {
     return answer instanceof HttpResponse head
         && head.status().equals(HttpResponseStatus.REQUEST_TIMEOUT);
   }

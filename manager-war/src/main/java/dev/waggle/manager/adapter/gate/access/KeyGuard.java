@@ -28,29 +28,31 @@ public final class KeyGuard {
       AgentDirectory.UNLISTED_REFUSAL
           + ": if no manager does, run \"docker swarm leave --force\" on the node and join it again";
 
-  private static final AttributeKey<@Nullable Shown> SHOWN = AttributeKey.valueOf("shown");
+  private static final AttributeKey<@Nullable PeerCert> PEER = AttributeKey.valueOf("shown");
 
-  private record Shown(X509Certificate certificate, String header) {}
+  private record PeerCert(X509Certificate certificate, String header) {}
 
   private KeyGuard() {}
 
   /** Stores the peer's certificate on the channel. Call it after the handshake. */
   public static void remember(Channel channel, SSLSession session) {
     try {
-      X509Certificate own = (X509Certificate) session.getPeerCertificates()[0];
-      channel.attr(SHOWN).set(new Shown(own, Base64.getEncoder().encodeToString(own.getEncoded())));
+      X509Certificate leaf = (X509Certificate) session.getPeerCertificates()[0];
+      channel
+          .attr(PEER)
+          .set(new PeerCert(leaf, Base64.getEncoder().encodeToString(leaf.getEncoded())));
     } catch (SSLPeerUnverifiedException | CertificateException e) {
       // An anonymous caller has no key to check.
     }
   }
 
   /** Returns the caller, or an {@code Unlisted} one if the state lacks its node or key. */
-  public static Caller checked(Channel channel, Caller caller, Certificates certificates) {
-    Shown shown = channel.attr(SHOWN).get();
-    if (shown == null || !(caller instanceof Caller.Node node)) {
+  public static Caller check(Channel channel, Caller caller, Certificates certificates) {
+    PeerCert peer = channel.attr(PEER).get();
+    if (peer == null || !(caller instanceof Caller.Node node)) {
       return caller;
     }
-    Listing listing = certificates.listing(shown.certificate());
+    Listing listing = certificates.listing(peer.certificate());
     return listing == Listing.LISTED
         ? caller
         : new Caller.Unlisted(node.id(), node.cluster(), listing == Listing.NO_NODE);
@@ -60,7 +62,7 @@ public final class KeyGuard {
    * Adds the calling node's certificate to the request as a header. In a forwarded request, checks
    * the certificate in that header instead: the leader's state may be newer.
    */
-  public static Caller stamped(
+  public static Caller stampOrCheck(
       Channel channel, Caller caller, HttpRequest request, Certificates certificates) {
     if (caller.isManager() && request.headers().contains(Headers.FORWARDED_FOR)) {
       return Optional.ofNullable(request.headers().get(Headers.CERTIFICATE))
@@ -71,9 +73,9 @@ public final class KeyGuard {
           : caller;
     }
     request.headers().remove(Headers.CERTIFICATE);
-    Shown shown = channel.attr(SHOWN).get();
-    if (shown != null && !caller.nodeId().isEmpty()) {
-      request.headers().set(Headers.CERTIFICATE, shown.header());
+    PeerCert peer = channel.attr(PEER).get();
+    if (peer != null && !caller.nodeId().isEmpty()) {
+      request.headers().set(Headers.CERTIFICATE, peer.header());
     }
     return caller;
   }
@@ -92,18 +94,18 @@ public final class KeyGuard {
 
   /** Calls back when the node is removed, so that its connection does not use up the limit. */
   public static void watch(
-      Channel channel, Caller caller, Certificates certificates, Runnable removed) {
-    Runnable check =
+      Channel channel, Caller caller, Certificates certificates, Runnable onRemoved) {
+    Runnable recheck =
         () -> {
-          if (checked(channel, caller, certificates) instanceof Caller.Unlisted gone
-              && gone.absent()) {
-            removed.run();
+          if (check(channel, caller, certificates) instanceof Caller.Unlisted unlisted
+              && unlisted.absent()) {
+            onRemoved.run();
           }
         };
     Runnable checkOnLoop =
         () -> {
           try {
-            channel.eventLoop().execute(check);
+            channel.eventLoop().execute(recheck);
           } catch (RejectedExecutionException e) {
             // The gate has stopped, and has closed the connection.
           }

@@ -16,7 +16,7 @@ public final class OriginGuard {
   private OriginGuard() {}
 
   /** Returns the caller, or a {@code Barred} one if the origin may not send the request. */
-  public static Caller checked(Caller caller, HttpRequest request, Trust trust) {
+  public static Caller check(Caller caller, HttpRequest request, Trust trust) {
     String forwardedFor = caller.isManager() ? request.headers().get(Headers.FORWARDED_FOR) : null;
     if (forwardedFor == null || Caller.namesSocketOfManager(forwardedFor)) {
       return caller;
@@ -26,27 +26,27 @@ public final class OriginGuard {
         Caller.parse(forwardedFor)
             .orElseGet(() -> new Caller.Anonymous(""))
             .withCurrentRole(trust.managers());
-    Caller known =
+    Caller verified =
         origin instanceof Caller.Person person
-            ? PersonGuard.forwarded(person, trust)
+            ? PersonGuard.checkForwarded(person, trust)
             : ClientGuard.barred(origin, trust.clients()).orElse(origin);
-    return refusal(known, request)
+    return refusal(verified, request)
         .<Caller>map(refused -> new Caller.Barred(refused.status(), refused.message()))
         .orElse(caller);
   }
 
   /** Rechecks a manager's running request. Returns the refusal that it would get now, if any. */
-  public static Optional<Route.Refused> expired(Caller caller, HttpRequest request, Trust trust) {
+  public static Optional<Route.Refused> recheck(Caller caller, HttpRequest request, Trust trust) {
     if (!caller.isManager()) {
       return Optional.empty();
     }
-    Caller now = checked(caller.withCurrentRole(trust.managers()), request, trust);
-    if (now instanceof Caller.Node
-        && !now.isManager()
+    Caller current = check(caller.withCurrentRole(trust.managers()), request, trust);
+    if (current instanceof Caller.Node
+        && !current.isManager()
         && request.headers().contains(Headers.FORWARDED_FOR)) {
       return Optional.of(new Route.Refused(503, NO_MANAGER));
     }
-    return now.isManager() ? Optional.empty() : refusal(now, request);
+    return current.isManager() ? Optional.empty() : refusal(current, request);
   }
 
   static Optional<Route.Refused> refusal(Caller caller, HttpRequest request) {

@@ -29,7 +29,7 @@ public interface People {
         }
 
         @Override
-        public void refused(String what) {}
+        public void onRefused(String description) {}
       };
 
   /** Returns the user whose valid session has this cookie and this key. */
@@ -45,5 +45,5 @@ public interface People {
   boolean isViewOnly(String key);
 
   /** Reports that a request to the console got 401 or 403. */
-  void refused(String what);
+  void onRefused(String description);
 }

@@ -22,18 +22,20 @@ public final class PersonGuard {
   private static final Route.Refused STARTING =
       new Route.Refused(503, "this manager is starting: try again in a moment");
   private static final String OTHER_SITE = "the console refuses requests from other sites";
-  private static final Caller CUT_OFF =
+  private static final Caller NO_LEADER =
       new Caller.Barred(
           503,
           "this manager has no contact to a leader, so every session is view-only: start the other managers, or use one of them");
-  private static final Caller PORT_WAS_FREE =
+  private static final Caller VIEW_ONLY =
       new Caller.Barred(
           403,
           "this session is view-only, because its manager has restarted or is another one, and plain HTTP cannot tell who had the port meanwhile: run \"waggle console\" for a new link");
 
   private PersonGuard() {}
 
-  /** Whether the request's key is view-only. Call it before {@link #caller} removes the key. */
+  /**
+   * Whether the request's key is view-only. Call it before {@link #identifyCaller} removes the key.
+   */
   public static boolean isViewOnly(HttpRequest request, Trust trust) {
     String key = request.headers().get(Headers.KEY);
     return key != null && trust.people().isViewOnly(key);
@@ -45,7 +47,8 @@ public final class PersonGuard {
    *
    * @param starting whether this manager may not have loaded the session yet
    */
-  public static Caller caller(HttpRequest request, String address, Trust trust, boolean starting) {
+  public static Caller identifyCaller(
+      HttpRequest request, String address, Trust trust, boolean starting) {
     HttpHeaders headers = request.headers();
     Optional<Caller.Person> person = identify(headers, trust.people());
     boolean viewOnly = isViewOnly(request, trust);
@@ -66,10 +69,10 @@ public final class PersonGuard {
       return new Caller.Visitor(address, starting ? STARTING : NO_SESSION);
     }
     if (viewOnly) {
-      return asViewer(person.get(), request, PORT_WAS_FREE);
+      return asViewer(person.get(), request, VIEW_ONLY);
     }
     // Without a leader the session may have been revoked. A viewer can still see the outage.
-    return trust.clients().isUpToDate() ? person.get() : asViewer(person.get(), request, CUT_OFF);
+    return trust.clients().isUpToDate() ? person.get() : asViewer(person.get(), request, NO_LEADER);
   }
 
   /** Tries every Waggle cookie, because each manager behind a proxy uses its own cookie name. */
@@ -89,22 +92,22 @@ public final class PersonGuard {
         .findFirst();
   }
 
-  /** Downgrades the user to viewer. Returns {@code why} if the request needs a higher role. */
-  private static Caller asViewer(Caller.Person person, HttpRequest request, Caller why) {
+  /** Downgrades the user to viewer. Returns {@code barred} if the request needs a higher role. */
+  private static Caller asViewer(Caller.Person person, HttpRequest request, Caller barred) {
     Caller.Person viewer = person.asViewer();
     return OriginGuard.refusal(viewer, request).isPresent()
             && OriginGuard.refusal(person, request).isEmpty()
-        ? why
+        ? barred
         : viewer;
   }
 
   /** Checks the session of a forwarded request. Returns {@code Barred} if it is not valid. */
-  static Caller forwarded(Caller.Person person, Trust trust) {
+  static Caller checkForwarded(Caller.Person person, Trust trust) {
     if (person.local() ? person.role() == ConsoleRole.VIEWER : trust.people().isValid(person)) {
       return person;
     }
     // A stale state may lack the session, so answer 503: a 401 would log the user out.
-    Route.Refused unknown = trust.clients().isUpToDate() ? NO_SESSION : STARTING;
-    return new Caller.Barred(unknown.status(), unknown.message());
+    Route.Refused error = trust.clients().isUpToDate() ? NO_SESSION : STARTING;
+    return new Caller.Barred(error.status(), error.message());
   }
 }

@@ -34,7 +34,7 @@ public final class RootGuard {
     }
   }
 
-  public static boolean bars(Channel channel, Caller caller) {
+  public static boolean isUntrusted(Channel channel, Caller caller) {
     BooleanSupplier trusted = caller.nodeId().isEmpty() ? null : channel.attr(TRUSTED).get();
     return trusted != null && !trusted.getAsBoolean();
   }

@@ -6,9 +6,9 @@ public sealed interface Route {
   /**
    * To the server on this node's loopback.
    *
-   * @param atOnce whether it is served even while the manager is starting
+   * @param duringStart whether it is served even while the manager is starting
    */
-  record Here(boolean atOnce) implements Route {
+  record Here(boolean duringStart) implements Route {
     public Here() {
       this(false);
     }

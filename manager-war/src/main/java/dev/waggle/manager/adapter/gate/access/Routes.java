@@ -16,7 +16,7 @@ import java.util.Optional;
  * last column.
  */
 public final class Routes {
-  private enum Open {
+  private enum Allow {
     /** Console callers only. The row is skipped for all others. */
     CONSOLE,
     LOCAL,
@@ -33,7 +33,7 @@ public final class Routes {
     FORMER_NODES,
     ANYONE;
 
-    boolean to(Caller caller) {
+    boolean permits(Caller caller) {
       if (caller instanceof Caller.Local) {
         return true;
       }
@@ -82,7 +82,7 @@ public final class Routes {
      * Here, also while the manager is starting: the request is about the process, or repairs a
      * manager that finds no leader.
      */
-    AT_ONCE,
+    HERE_EARLY,
     AT_LEADER,
     /** At the leader, but the gate does not retry: the caller does. */
     AT_LEADER_ONCE,
@@ -97,38 +97,43 @@ public final class Routes {
    * A row of the route table.
    *
    * @param method may be "*"
-   * @param path the segments, a prefix if {@code below} is set; "*" matches any one segment
+   * @param path the segments, a prefix if {@code isPrefix} is set; "*" matches any one segment
    */
   record Row(
-      String method, List<String> path, boolean below, Open open, Served served, Console console) {
-    private static final String BELOW = "**";
+      String method,
+      List<String> path,
+      boolean isPrefix,
+      Allow allow,
+      Served served,
+      Console console) {
+    private static final String ANY_SUFFIX = "**";
 
     /** A path that ends in "/**" means itself and all below. */
-    Row(String method, String path, Open open, Served served, Console console) {
-      this(method, segments(path), path.endsWith(BELOW), open, served, console);
+    Row(String method, String path, Allow allow, Served served, Console console) {
+      this(method, segments(path), path.endsWith(ANY_SUFFIX), allow, served, console);
     }
 
     /** Creates a row that is closed to the console. */
-    Row(String method, String path, Open open, Served served) {
-      this(method, path, open, served, Console.NOBODY);
+    Row(String method, String path, Allow allow, Served served) {
+      this(method, path, allow, served, Console.NOBODY);
     }
 
     private static List<String> segments(String path) {
       return Arrays.stream(path.split("/"))
-          .filter(segment -> !segment.isEmpty() && !segment.equals(BELOW))
+          .filter(segment -> !segment.isEmpty() && !segment.equals(ANY_SUFFIX))
           .toList();
     }
 
-    boolean fits(String askedMethod, List<String> asked) {
-      return (method.equals("*") || method.equals(askedMethod)) && fits(asked);
+    boolean matches(String actualMethod, List<String> actual) {
+      return (method.equals("*") || method.equals(actualMethod)) && matches(actual);
     }
 
-    private boolean fits(List<String> asked) {
-      if (below ? asked.size() < path.size() : asked.size() != path.size()) {
+    private boolean matches(List<String> actual) {
+      if (isPrefix ? actual.size() < path.size() : actual.size() != path.size()) {
         return false;
       }
       for (int i = 0; i < path.size(); i++) {
-        if (!path.get(i).equals("*") && !path.get(i).equals(asked.get(i))) {
+        if (!path.get(i).equals("*") && !path.get(i).equals(actual.get(i))) {
           return false;
         }
       }
@@ -138,128 +143,128 @@ public final class Routes {
 
   static final List<Row> TABLE =
       List.of(
-          new Row("GET", "", Open.CONSOLE, Served.HERE, Console.ANYONE),
-          new Row("GET", "ui/**", Open.CONSOLE, Served.HERE, Console.ANYONE),
-          new Row("*", "_ping", Open.MANAGERS, Served.AT_ONCE),
-          new Row("*", "version", Open.MANAGERS, Served.AT_ONCE),
-          new Row("*", "info", Open.MANAGERS, Served.HERE),
-          new Row("*", "swarm/init", Open.LOCAL, Served.AT_ONCE),
-          new Row("*", "swarm/join", Open.LOCAL, Served.AT_ONCE),
-          new Row("*", "swarm/leave", Open.LOCAL, Served.AT_ONCE),
-          new Row("*", "swarm/unlock", Open.LOCAL, Served.AT_ONCE),
-          new Row("*", "swarm/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("GET", "services/*/logs", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
-          new Row("GET", "tasks/*/logs", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
-          new Row("*", "nodes/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
-          new Row("*", "services/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
-          new Row("*", "tasks/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
-          new Row("*", "secrets/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
-          new Row("*", "configs/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
-          new Row("GET", "networks/**", Open.MANAGERS, Served.WITH_ENGINE, Console.ADMINISTRATOR),
-          new Row("*", "networks/**", Open.MANAGERS, Served.WITH_ENGINE),
-          new Row("GET", Paths.ROOT, Open.ANYONE, Served.HERE),
-          new Row("POST", Paths.JOIN, Open.ANYONE, Served.AT_LEADER_ONCE),
-          new Row("*", Paths.RENEW, Open.RENEWABLE_NODES, Served.AT_LEADER_ONCE),
-          new Row("*", Paths.AGENT + "/**", Open.NODES, Served.HERE_OR_RELAYED),
+          new Row("GET", "", Allow.CONSOLE, Served.HERE, Console.ANYONE),
+          new Row("GET", "ui/**", Allow.CONSOLE, Served.HERE, Console.ANYONE),
+          new Row("*", "_ping", Allow.MANAGERS, Served.HERE_EARLY),
+          new Row("*", "version", Allow.MANAGERS, Served.HERE_EARLY),
+          new Row("*", "info", Allow.MANAGERS, Served.HERE),
+          new Row("*", "swarm/init", Allow.LOCAL, Served.HERE_EARLY),
+          new Row("*", "swarm/join", Allow.LOCAL, Served.HERE_EARLY),
+          new Row("*", "swarm/leave", Allow.LOCAL, Served.HERE_EARLY),
+          new Row("*", "swarm/unlock", Allow.LOCAL, Served.HERE_EARLY),
+          new Row("*", "swarm/**", Allow.MANAGERS, Served.AT_LEADER),
+          new Row("GET", "services/*/logs", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("GET", "tasks/*/logs", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("*", "nodes/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("*", "services/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("*", "tasks/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("*", "secrets/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("*", "configs/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("GET", "networks/**", Allow.MANAGERS, Served.WITH_ENGINE, Console.ADMINISTRATOR),
+          new Row("*", "networks/**", Allow.MANAGERS, Served.WITH_ENGINE),
+          new Row("GET", Paths.ROOT, Allow.ANYONE, Served.HERE),
+          new Row("POST", Paths.JOIN, Allow.ANYONE, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.RENEW, Allow.RENEWABLE_NODES, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.AGENT + "/**", Allow.NODES, Served.HERE_OR_RELAYED),
           // A manager that was down for long must learn that the swarm was recreated without it.
-          new Row("GET", Paths.EPOCH, Open.FORMER_NODES, Served.HERE),
-          new Row("*", Paths.RAFT + "/**", Open.PEERS, Served.HERE),
-          new Row("*", Paths.SEAT + "/**", Open.PEERS, Served.AT_LEADER_ONCE),
-          new Row("*", Paths.FOLLOWED, Open.PEERS, Served.AT_ONCE),
+          new Row("GET", Paths.EPOCH, Allow.FORMER_NODES, Served.HERE),
+          new Row("*", Paths.RAFT + "/**", Allow.PEERS, Served.HERE),
+          new Row("*", Paths.SEAT + "/**", Allow.PEERS, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.FOLLOWED, Allow.PEERS, Served.HERE_EARLY),
           // A backup holds the CA's key, which outlasts any client certificate or console session.
-          new Row("*", Paths.BACKUP + "/**", Open.PEERS, Served.AT_LEADER),
-          new Row("*", Paths.V1 + "/local/**", Open.LOCAL, Served.HERE),
-          new Row("GET", Paths.OPENAPI, Open.MANAGERS, Served.HERE, Console.VIEWER),
-          new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE, Console.VIEWER),
-          new Row("GET", "events", Open.OPERATORS, Served.HERE),
+          new Row("*", Paths.BACKUP + "/**", Allow.PEERS, Served.AT_LEADER),
+          new Row("*", Paths.V1 + "/local/**", Allow.LOCAL, Served.HERE),
+          new Row("GET", Paths.OPENAPI, Allow.MANAGERS, Served.HERE, Console.VIEWER),
+          new Row("GET", Paths.HISTORY, Allow.MANAGERS, Served.HERE, Console.VIEWER),
+          new Row("GET", "events", Allow.OPERATORS, Served.HERE),
           // Sends history rows as stored, and old ones may quote a service's environment.
-          new Row("GET", Paths.V1 + "/events", Open.OPERATORS, Served.HERE, Console.ADMINISTRATOR),
+          new Row("GET", Paths.V1 + "/events", Allow.OPERATORS, Served.HERE, Console.ADMINISTRATOR),
           // A client or user that could create certificates or links could outlive its own access.
-          new Row("POST", Paths.CLIENTS + "/**", Open.PEERS, Served.AT_LEADER),
-          new Row("POST", Paths.CONSOLE_LINKS, Open.LOCAL, Served.HERE, Console.ADMINISTRATOR),
-          new Row("POST", Paths.CONSOLE_SESSION, Open.LOCAL, Served.HERE, Console.ANYONE),
-          new Row("*", Paths.CONSOLE_SESSION, Open.LOCAL, Served.HERE, Console.VIEWER),
+          new Row("POST", Paths.CLIENTS + "/**", Allow.PEERS, Served.AT_LEADER),
+          new Row("POST", Paths.CONSOLE_LINKS, Allow.LOCAL, Served.HERE, Console.ADMINISTRATOR),
+          new Row("POST", Paths.CONSOLE_SESSION, Allow.LOCAL, Served.HERE, Console.ANYONE),
+          new Row("*", Paths.CONSOLE_SESSION, Allow.LOCAL, Served.HERE, Console.VIEWER),
           new Row(
-              "*", Paths.CONSOLE_SESSIONS + "/**", Open.LOCAL, Served.HERE, Console.ADMINISTRATOR),
-          new Row("*", Paths.CONSOLE_CHANGES, Open.PEERS, Served.AT_LEADER_ONCE),
-          new Row("GET", Paths.V1 + "/view/**", Open.MANAGERS, Served.HERE, Console.VIEWER),
-          new Row("GET", Paths.V1 + "/past/**", Open.MANAGERS, Served.HERE, Console.VIEWER),
+              "*", Paths.CONSOLE_SESSIONS + "/**", Allow.LOCAL, Served.HERE, Console.ADMINISTRATOR),
+          new Row("*", Paths.CONSOLE_CHANGES, Allow.PEERS, Served.AT_LEADER_ONCE),
+          new Row("GET", Paths.V1 + "/view/**", Allow.MANAGERS, Served.HERE, Console.VIEWER),
+          new Row("GET", Paths.V1 + "/past/**", Allow.MANAGERS, Served.HERE, Console.VIEWER),
           // Shows the task's raw error, which may quote a variable or an argument.
           new Row(
               "GET",
               Paths.V1 + "/tasks/*/explain",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.ADMINISTRATOR),
           new Row(
               "GET",
               Paths.V1 + "/services/*/explain",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.VIEWER),
           new Row(
               "GET",
               Paths.V1 + "/services/*/compose",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.ADMINISTRATOR),
           new Row(
-              "GET", Paths.STACKS + "/*/status", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+              "GET", Paths.STACKS + "/*/status", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row(
               "GET",
               Paths.STACKS + "/*/revisions",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.VIEWER),
           new Row(
-              "*", Paths.STACKS + "/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+              "*", Paths.STACKS + "/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           // Shows mount sources and standalone containers, which viewers must not see.
           new Row(
-              "GET", Paths.LOCAL_VOLUMES, Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
-          new Row("GET", Paths.USAGE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
-          new Row("GET", Paths.REBALANCE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
-          new Row("GET", Paths.SETTINGS, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
-          new Row("POST", Paths.V1 + "/plan", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
-          new Row("POST", Paths.V1 + "/what-if", Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+              "GET", Paths.LOCAL_VOLUMES, Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("GET", Paths.USAGE, Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("GET", Paths.REBALANCE, Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("GET", Paths.SETTINGS, Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("POST", Paths.V1 + "/plan", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
+          new Row("POST", Paths.V1 + "/what-if", Allow.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row(
               "POST",
               Paths.V1 + "/services/*/update",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.OPERATOR),
           new Row(
               "POST",
               Paths.V1 + "/nodes/*/update",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.OPERATOR),
           new Row(
-              "POST", Paths.V1 + "/apply", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+              "POST", Paths.V1 + "/apply", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row(
               "POST",
               Paths.V1 + "/secrets/*/replace",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.ADMINISTRATOR),
           new Row(
               "POST",
               Paths.V1 + "/configs/*/replace",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.ADMINISTRATOR),
-          new Row("POST", Paths.SETTINGS, Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
-          new Row("GET", Paths.CLIENTS, Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("POST", Paths.SETTINGS, Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          new Row("GET", Paths.CLIENTS, Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row(
               "DELETE",
               Paths.CLIENTS + "/*",
-              Open.MANAGERS,
+              Allow.MANAGERS,
               Served.AT_LEADER,
               Console.ADMINISTRATOR),
-          new Row("*", "waggle/**", Open.MANAGERS, Served.AT_LEADER),
-          new Row("*", "health/**", Open.OPERATORS, Served.AT_ONCE),
-          new Row("*", "metrics/**", Open.OPERATORS, Served.AT_ONCE),
-          new Row("*", "openapi/**", Open.LOCAL, Served.HERE),
-          new Row("*", "**", Open.OPERATORS, Served.AT_ENGINE));
+          new Row("*", "waggle/**", Allow.MANAGERS, Served.AT_LEADER),
+          new Row("*", "health/**", Allow.OPERATORS, Served.HERE_EARLY),
+          new Row("*", "metrics/**", Allow.OPERATORS, Served.HERE_EARLY),
+          new Row("*", "openapi/**", Allow.LOCAL, Served.HERE),
+          new Row("*", "**", Allow.OPERATORS, Served.AT_ENGINE));
 
   /** The routing preference in a request's headers. */
   public enum Preference {
@@ -287,24 +292,26 @@ public final class Routes {
       return new Route.Refused(400, "the path must not contain an encoded /");
     }
     for (Row row : TABLE) {
-      if (row.fits(method, path.segments())) {
+      if (row.matches(method, path.segments())) {
         if (caller.isAtConsole()) {
-          return atConsole(row, caller).orElseGet(() -> served(row, method, preference));
+          return consoleRefusal(row, caller).orElseGet(() -> served(row, method, preference));
         }
-        if (row.open() == Open.CONSOLE) {
+        if (row.allow() == Allow.CONSOLE) {
           continue;
         }
         if (row.served() == Served.WITH_ENGINE && caller.isOperator()) {
           return new Route.AtEngine();
         }
-        return row.open().to(caller) ? served(row, method, preference) : refused(row, caller);
+        return row.allow().permits(caller)
+            ? served(row, method, preference)
+            : refusalFor(row, caller);
       }
     }
     throw new AssertionError("the last row fits every path: " + target);
   }
 
   /** The refusal of a caller at the console; empty if the row is open to it. */
-  private static Optional<Route> atConsole(Row row, Caller caller) {
+  private static Optional<Route> consoleRefusal(Row row, Caller caller) {
     Optional<ConsoleRole> needed = row.console().role();
     if (row.console() == Console.ANYONE || needed.filter(caller::has).isPresent()) {
       return Optional.empty();
@@ -328,7 +335,7 @@ public final class Routes {
   private static Route served(Row row, String method, Preference preference) {
     return switch (row.served()) {
       case HERE -> new Route.Here();
-      case AT_ONCE -> new Route.Here(true);
+      case HERE_EARLY -> new Route.Here(true);
       case AT_LEADER, WITH_ENGINE ->
           preference == Preference.STALE_READ && method.equals("GET")
               ? new Route.Here()
@@ -340,8 +347,8 @@ public final class Routes {
     };
   }
 
-  private static Route refused(Row row, Caller caller) {
-    if (row.open() == Open.LOCAL || row.open() == Open.OPERATORS || caller.isOperator()) {
+  private static Route refusalFor(Row row, Caller caller) {
+    if (row.allow() == Allow.LOCAL || row.allow() == Allow.OPERATORS || caller.isOperator()) {
       return new Route.Refused(
           403, "this route is not served over the network: use the API socket on the node itself");
     }
@@ -353,7 +360,7 @@ public final class Routes {
     if (caller instanceof Caller.Unlisted unlisted && !unlisted.absent()) {
       // Only agent and renewal routes get 503, to make the node try another manager. From a 503 to
       // a ping it would conclude that its new certificate's dates are wrong.
-      boolean triesElsewhere = row.open() == Open.NODES || row.open() == Open.RENEWABLE_NODES;
+      boolean triesElsewhere = row.allow() == Allow.NODES || row.allow() == Allow.RENEWABLE_NODES;
       return new Route.Refused(triesElsewhere ? 503 : 403, KeyGuard.OTHER_KEY);
     }
     return new Route.Refused(

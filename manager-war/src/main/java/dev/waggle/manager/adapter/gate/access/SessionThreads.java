@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public final class SessionThreads {
   /** Running requests per session: too few to fill any queue in the server. */
-  private static final int RUNNING = 3;
+  private static final int MAX_RUNNING = 3;
 
   /** Running and waiting requests per session. A browser sends six at once. */
   private static final int PER_SESSION = 8;
@@ -23,26 +23,26 @@ public final class SessionThreads {
    * The limit for all sessions: half of the server's threads (64; a shared server may have 32). The
    * rest serve the nodes and the API socket, so that a stolen session can always be revoked.
    */
-  private static final int IN_ALL = Hosting.shared() ? 16 : 32;
+  private static final int MAX_TOTAL = Hosting.shared() ? 16 : 32;
 
-  private static final int BELOW_ADMINISTRATOR = Hosting.shared() ? 10 : 20;
+  private static final int MAX_NON_ADMIN = Hosting.shared() ? 10 : 20;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  private final SharedPool threads = SharedPool.ofPeople(IN_ALL, BELOW_ADMINISTRATOR, PER_SESSION);
+  private final SharedPool threads = SharedPool.consoleOnly(MAX_TOTAL, MAX_NON_ADMIN, PER_SESSION);
   private final Map<ConsoleSessionId, WorkLimiter> sessions = new HashMap<>();
 
   /** Waits for a permit of the session. Returns its release action; empty if overloaded. */
-  public Optional<Runnable> take(Caller.Person person) {
-    Optional<WorkLimiter> entered = enter(person);
-    if (entered.isPresent() && !entered.get().take()) {
+  public Optional<Runnable> acquire(Caller.Person person) {
+    Optional<WorkLimiter> limiter = enter(person);
+    if (limiter.isPresent() && !limiter.get().tryAcquire()) {
       leave(person);
       return Optional.empty();
     }
-    return entered.map(
-        turns ->
+    return limiter.map(
+        permits ->
             () -> {
-              turns.giveBack();
+              permits.release();
               leave(person);
             });
   }
@@ -52,7 +52,7 @@ public final class SessionThreads {
         ? Optional.of(
             sessions.computeIfAbsent(
                 person.session(),
-                first -> new WorkLimiter(RUNNING, PER_SESSION - RUNNING, TIMEOUT)))
+                id -> new WorkLimiter(MAX_RUNNING, PER_SESSION - MAX_RUNNING, TIMEOUT)))
         : Optional.empty();
   }
 

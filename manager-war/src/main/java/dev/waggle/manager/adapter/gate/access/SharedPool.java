@@ -11,42 +11,42 @@ import java.util.Map;
  * administrator can create more sessions. Thread-safe.
  */
 public final class SharedPool {
-  private final int inAll;
-  private final int ofPeople;
-  private final int belowAdministrator;
+  private final int max;
+  private final int maxConsole;
+  private final int maxNonAdmin;
   private final int perSession;
-  private final Map<ConsoleSessionId, Integer> ofSessions = new HashMap<>();
-  private int taken;
-  private int takenByPeople;
-  private int takenBelow;
+  private final Map<ConsoleSessionId, Integer> usedBySession = new HashMap<>();
+  private int used;
+  private int usedByConsole;
+  private int usedByNonAdmins;
 
   /** Creates a pool of which one session may hold a quarter. */
-  public SharedPool(int inAll) {
-    this(inAll, Math.max(1, inAll / 4));
+  public SharedPool(int max) {
+    this(max, Math.max(1, max / 4));
   }
 
   /** Creates a pool of which non-administrators may hold 3/4, and all console users 7/8. */
-  public SharedPool(int inAll, int perSession) {
-    this(inAll, inAll - inAll / 8, inAll - inAll / 4, perSession);
+  public SharedPool(int max, int perSession) {
+    this(max, max - max / 8, max - max / 4, perSession);
   }
 
-  private SharedPool(int inAll, int ofPeople, int belowAdministrator, int perSession) {
-    this.inAll = inAll;
-    this.ofPeople = ofPeople;
-    this.belowAdministrator = belowAdministrator;
+  private SharedPool(int max, int maxConsole, int maxNonAdmin, int perSession) {
+    this.max = max;
+    this.maxConsole = maxConsole;
+    this.maxNonAdmin = maxNonAdmin;
     this.perSession = perSession;
   }
 
-  public static SharedPool ofPeople(int inAll, int belowAdministrator, int perSession) {
-    return new SharedPool(inAll, inAll, belowAdministrator, perSession);
+  public static SharedPool consoleOnly(int max, int maxNonAdmin, int perSession) {
+    return new SharedPool(max, max, maxNonAdmin, perSession);
   }
 
   public synchronized boolean hasRoom(Caller caller) {
-    return taken < inAll
+    return used < max
         && (!(caller instanceof Caller.Person person)
             || heldBy(person) < perSession
-                && takenByPeople < ofPeople
-                && (isAdministrator(person) || takenBelow < belowAdministrator));
+                && usedByConsole < maxConsole
+                && (isAdministrator(person) || usedByNonAdmins < maxNonAdmin));
   }
 
   /** Takes a permit until {@link #leave}. Returns false if the caller's quota is used up. */
@@ -63,20 +63,20 @@ public final class SharedPool {
   }
 
   public synchronized boolean isEmpty() {
-    return taken == 0;
+    return used == 0;
   }
 
   synchronized int heldBy(Caller.Person person) {
-    return ofSessions.getOrDefault(person.session(), 0);
+    return usedBySession.getOrDefault(person.session(), 0);
   }
 
-  private void count(Caller caller, int places) {
-    taken += places;
+  private void count(Caller caller, int delta) {
+    used += delta;
     if (caller instanceof Caller.Person person) {
-      takenByPeople += places;
-      takenBelow += isAdministrator(person) ? 0 : places;
-      ofSessions.merge(person.session(), places, Integer::sum);
-      ofSessions.remove(person.session(), 0);
+      usedByConsole += delta;
+      usedByNonAdmins += isAdministrator(person) ? 0 : delta;
+      usedBySession.merge(person.session(), delta, Integer::sum);
+      usedBySession.remove(person.session(), 0);
     }
   }
 

@@ -12,7 +12,7 @@ public final class TlsPeers {
   private TlsPeers() {}
 
   /** Returns this node's identity, from the certificate that it presented. */
-  public static Optional<Caller.Node> own(SSLEngine engine) {
+  public static Optional<Caller.Node> self(SSLEngine engine) {
     return node(engine.getSession().getLocalCertificates());
   }
 
@@ -44,8 +44,8 @@ public final class TlsPeers {
   private static Certificates.CertificateStatus status(
       SSLEngine engine, Certificates certificates) {
     try {
-      return engine.getSession().getPeerCertificates()[0] instanceof X509Certificate shown
-          ? certificates.of(shown)
+      return engine.getSession().getPeerCertificates()[0] instanceof X509Certificate leaf
+          ? certificates.of(leaf)
           : Certificates.CertificateStatus.NOT_RENEWABLE;
     } catch (SSLPeerUnverifiedException e) {
       return Certificates.CertificateStatus.NOT_RENEWABLE;

@@ -29,7 +29,7 @@ final class AssignmentEvent {
   private final ManagerMessage message;
   private final TableBase base;
   private final Executor encoders;
-  private final Map<Packing.Form, Shared> forms = new ConcurrentHashMap<>();
+  private final Map<Packing.Form, Encoding> forms = new ConcurrentHashMap<>();
   private byte @Nullable [] keepAlive;
 
   AssignmentEvent(ManagerMessage message, TableBase base, Executor encoders) {
@@ -39,7 +39,7 @@ final class AssignmentEvent {
   }
 
   @SuppressWarnings("ReferenceEquality") // comparing tables costs as much as encoding one
-  boolean isOf(ManagerMessage other) {
+  boolean wraps(ManagerMessage other) {
     return message == other;
   }
 
@@ -54,7 +54,7 @@ final class AssignmentEvent {
       return CompletableFuture.completedFuture(List.of(keepAlive()).iterator());
     }
     if (message instanceof ManagerMessage.Networks) {
-      return forms.computeIfAbsent(form, Shared::new).read();
+      return forms.computeIfAbsent(form, Encoding::new).read();
     }
     return CompletableFuture.supplyAsync(this::withPayloads, encoders);
   }
@@ -67,34 +67,34 @@ final class AssignmentEvent {
   }
 
   /** One encoding of a network table, shared by all streams that wait for it. */
-  private final class Shared {
+  private final class Encoding {
     private final Packing.Form form;
     private @Nullable CompletableFuture<byte[]> bytes;
     private int readers;
 
-    Shared(Packing.Form form) {
+    Encoding(Packing.Form form) {
       this.form = form;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
     synchronized CompletableFuture<Iterator<byte[]>> read() {
       if (bytes == null) {
-        bytes = CompletableFuture.supplyAsync(this::encoded, encoders);
+        bytes = CompletableFuture.supplyAsync(this::encode, encoders);
       }
-      CompletableFuture<Iterator<byte[]>> own = bytes.thenApply(all -> List.of(all).iterator());
+      CompletableFuture<Iterator<byte[]>> result = bytes.thenApply(all -> List.of(all).iterator());
       readers++;
-      own.whenComplete((done, failure) -> leave());
-      return own;
+      result.whenComplete((done, failure) -> removeReader());
+      return result;
     }
 
-    private synchronized void leave() {
+    private synchronized void removeReader() {
       readers--;
       if (readers == 0 && bytes != null && bytes.cancel(false)) {
         bytes = null;
       }
     }
 
-    private byte[] encoded() {
+    private byte[] encode() {
       return framed(
           switch (form) {
             case PLAIN -> json(message);
@@ -111,8 +111,8 @@ final class AssignmentEvent {
     if (json.length < MIN_PACKED) {
       return json;
     }
-    ManagerMessage.Packed smaller = Packing.pack(json);
-    return smaller.deflated().size() > Packing.MAX_BYTES ? json : json(smaller);
+    ManagerMessage.Packed compressed = Packing.pack(json);
+    return compressed.deflated().size() > Packing.MAX_BYTES ? json : json(compressed);
   }
 
   private static byte[] json(ManagerMessage message) {

@@ -42,7 +42,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private static final Logger LOG = System.getLogger(AssignmentStream.class.getName());
 
   /** The most bytes per write, so that the loop's other connections get their turn. */
-  private static final int SLICE = 64 << 10;
+  private static final int MAX_WRITE = 64 << 10;
 
   /** How late the leader's keep-alive may be before the gate sends one itself. */
   private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -58,9 +58,9 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private final ClientConnection client;
   private final Packing.Form form;
   private final BiFunction<ManagerMessage, TableBase, AssignmentEvent> events;
-  private final Consumer<AssignmentStream> request;
-  private final Queue<AssignmentEvent> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
-  private volatile boolean over;
+  private final Consumer<AssignmentStream> register;
+  private final Queue<AssignmentEvent> queue = new LinkedBlockingQueue<>(MAX_WAITING);
+  private volatile boolean closed;
   private volatile int keepAliveSeconds = 1;
 
   // The fields below are confined to the event loop.
@@ -68,27 +68,28 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private Iterator<byte[]> parts = Collections.emptyIterator();
   private ByteBuf part = Unpooled.EMPTY_BUFFER;
   private @Nullable Future<?> timer;
-  private long wroteNanos;
+  private long lastWriteNanos;
   private boolean writing;
   private boolean stopped;
 
   /**
-   * @param request registers the stream with the leader, which then calls {@link #onSessionChecked}
+   * @param register registers the stream with the leader, which then calls {@link
+   *     #onSessionChecked}
    */
   AssignmentStream(
       ClientConnection client,
       Packing.Form form,
       BiFunction<ManagerMessage, TableBase, AssignmentEvent> events,
-      Consumer<AssignmentStream> request) {
+      Consumer<AssignmentStream> register) {
     this.client = client;
     this.form = form;
     this.events = events;
-    this.request = request;
+    this.register = register;
   }
 
   @Override
   public void start() {
-    request.accept(this);
+    register.accept(this);
   }
 
   /** Starts the response, or refuses a session that is not current. Precedes all messages. */
@@ -104,7 +105,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
     HttpUtil.setTransferEncodingChunked(head, true);
     client.answer(head);
     client.flush();
-    wroteNanos = System.nanoTime();
+    lastWriteNanos = System.nanoTime();
     keepAlive();
   }
 
@@ -115,11 +116,11 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
 
   @Override
   public boolean offer(ManagerMessage message, TableBase base) {
-    if (over || !waiting.offer(events.apply(message, base))) {
+    if (closed || !queue.offer(events.apply(message, base))) {
       return false;
     }
     onLoop(this::write);
-    return !over;
+    return !closed;
   }
 
   @Override
@@ -129,7 +130,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
 
   @Override
   public void close() {
-    over = true;
+    closed = true;
     onLoop(this::end);
   }
 
@@ -146,8 +147,8 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   @Override
   public void stop() {
     stopped = true;
-    over = true;
-    waiting.clear();
+    closed = true;
+    queue.clear();
     parts = Collections.emptyIterator();
     part = Unpooled.EMPTY_BUFFER;
     if (encoding != null) {
@@ -164,15 +165,15 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
       return;
     }
     writing = true;
-    wroteNanos = System.nanoTime();
+    lastWriteNanos = System.nanoTime();
     client
-        .write(part.readRetainedSlice(Math.min(SLICE, part.readableBytes())))
+        .write(part.readRetainedSlice(Math.min(MAX_WRITE, part.readableBytes())))
         .addListener(
             written -> {
               writing = !written.isSuccess();
               if (writing) {
                 client.close();
-              } else if (part.isReadable() || parts.hasNext() || !waiting.isEmpty()) {
+              } else if (part.isReadable() || parts.hasNext() || !queue.isEmpty()) {
                 onLoop(this::write);
               }
             });
@@ -193,7 +194,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private boolean nextEvent() {
     CompletableFuture<Iterator<byte[]>> next = encoding;
     if (next == null) {
-      AssignmentEvent event = waiting.poll();
+      AssignmentEvent event = queue.poll();
       if (event == null) {
         return false;
       }
@@ -217,25 +218,25 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
    */
   private void keepAlive() {
     long now = System.nanoTime();
-    long quiet = TimeUnit.SECONDS.toNanos(keepAliveSeconds) + SLACK_NANOS;
-    long due = wroteNanos + quiet - now;
-    if (due <= 0) {
-      due = quiet;
+    long interval = TimeUnit.SECONDS.toNanos(keepAliveSeconds) + SLACK_NANOS;
+    long delay = lastWriteNanos + interval - now;
+    if (delay <= 0) {
+      delay = interval;
       boolean betweenEvents = !writing && !part.isReadable() && !parts.hasNext();
-      if (betweenEvents && now - wroteNanos < MAX_QUIET_NANOS) {
+      if (betweenEvents && now - lastWriteNanos < MAX_QUIET_NANOS) {
         client.write(Unpooled.wrappedBuffer(COMMENT));
         client.flush();
       }
     }
-    due += Math.floorMod(-(now + due), GRID_NANOS);
-    timer = client.loop().schedule(() -> run(this::keepAlive), due, TimeUnit.NANOSECONDS);
+    delay += Math.floorMod(-(now + delay), GRID_NANOS);
+    timer = client.loop().schedule(() -> run(this::keepAlive), delay, TimeUnit.NANOSECONDS);
   }
 
   private void onLoop(Runnable action) {
     try {
       client.loop().execute(() -> run(action));
     } catch (RejectedExecutionException e) {
-      over = true; // the gate has closed, and the connection with it
+      closed = true; // the gate has closed, and the connection with it
     }
   }
 

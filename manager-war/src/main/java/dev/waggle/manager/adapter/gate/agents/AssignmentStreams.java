@@ -35,7 +35,7 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
           new ThreadPoolExecutor.DiscardPolicy());
 
   /** One cached event is enough: the leader offers a message to all streams before the next. */
-  private WeakReference<AssignmentEvent> last = new WeakReference<>(null);
+  private WeakReference<AssignmentEvent> lastEvent = new WeakReference<>(null);
 
   public AssignmentStreams(Assignments source) {
     this.source = source;
@@ -44,11 +44,11 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
 
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
-    Optional<NodeId> node = HeartbeatHandler.servedNode(request);
+    Optional<NodeId> node = HeartbeatHandler.callingNode(request);
     if (node.isEmpty()) {
       return NextHop.unchanged();
     }
-    Packing.Form form = Packing.Form.askedBy(request.value(Packing.PARAMETER));
+    Packing.Form form = Packing.Form.fromQuery(request.value(Packing.PARAMETER));
     SessionId session = new SessionId(request.name());
     return NextHop.takenOver(
         client ->
@@ -60,10 +60,10 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
   }
 
   private synchronized AssignmentEvent event(ManagerMessage message, TableBase base) {
-    AssignmentEvent event = last.get();
-    if (event == null || !event.isOf(message)) {
+    AssignmentEvent event = lastEvent.get();
+    if (event == null || !event.wraps(message)) {
       event = new AssignmentEvent(message, base, encoders);
-      last = new WeakReference<>(event);
+      lastEvent = new WeakReference<>(event);
     }
     return event;
   }

@@ -21,7 +21,7 @@ final class BrokenExecs {
   }
 
   /** Returns true once per broken exec. A second inspect shows the process's real state. */
-  synchronized boolean take(String exec) {
+  synchronized boolean consume(String exec) {
     return ids.remove(exec);
   }
 }

@@ -13,12 +13,12 @@ public record CallOffer(NodeCalls calls) implements Handler {
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     NodeId node =
         calls
-            .member(request.caller())
+            .memberId(request.caller())
             .filter(any -> !request.isForwarded())
             .orElseThrow(
                 () ->
                     new Refusal(
                         403, "this route needs the certificate of a node that this manager knows"));
-    return NextHop.takenOver(client -> () -> calls.keep(node, client));
+    return NextHop.takenOver(client -> () -> calls.addIdle(node, client));
   }
 }

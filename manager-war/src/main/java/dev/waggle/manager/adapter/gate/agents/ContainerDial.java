@@ -23,7 +23,7 @@ final class ContainerDial {
   private static final int POLL_MILLIS = 10;
 
   /** How long to wait for a node to connect: twice the agent's reconnect delay. */
-  private static final int OFFER_MILLIS = 2_000;
+  private static final int CONNECT_MILLIS = 2_000;
 
   /** How long to wait for a busy node, because clients queue for its one idle connection. */
   private static final int QUEUE_MILLIS = 30_000;
@@ -37,10 +37,10 @@ final class ContainerDial {
 
   private final Promise<BackHandler> ready;
   private int waitedMillis;
-  private boolean calledAgain;
+  private boolean retried;
 
   ContainerDial(RemoteContainer target, Channel client) {
-    this.calls = target.reach().calls();
+    this.calls = target.context().calls();
     this.target = target;
     this.client = client;
 
@@ -50,7 +50,7 @@ final class ContainerDial {
   /** Succeeds when the agent has found the container; fails with a {@link Refusal}. */
   Future<BackHandler> dial() {
     if (target.operation() == ContainerOperation.EXEC_INSPECT
-        && target.exec().filter(target.reach().brokenExecs()::take).isPresent()) {
+        && target.exec().filter(target.context().brokenExecs()::consume).isPresent()) {
       fail("was lost while the command ran: its output may be cut short, and it may still run");
     } else {
       poll();
@@ -62,19 +62,19 @@ final class ContainerDial {
     NodeId node = target.node();
     if (calls.isDown(node)) {
       fail("is down: docker service ps shows where its tasks run now");
-    } else if (calls.hasNoRoom(node, target.by())) {
+    } else if (calls.hasNoRoom(node, target.caller())) {
       fail(
           "was not contacted, because too many exec, attach and log streams are open through this manager: close some, or use another manager");
     } else if (!client.isActive()) {
       fail("was not contacted, because the client has disconnected");
     } else {
-      calls.take(node, target.by()).ifPresentOrElse(this::open, this::pollAgain);
+      calls.take(node, target.caller()).ifPresentOrElse(this::open, this::pollAgain);
     }
   }
 
   private void pollAgain() {
     waitedMillis += POLL_MILLIS;
-    if (waitedMillis > (calls.wasJustTaken(target.node()) ? QUEUE_MILLIS : OFFER_MILLIS)) {
+    if (waitedMillis > (calls.expectsConnection(target.node()) ? QUEUE_MILLIS : CONNECT_MILLIS)) {
       fail(
           "is not connected to this manager: it is stopped, frozen, unreachable or runs an older version; use the docker command on that node");
     } else {
@@ -83,23 +83,23 @@ final class ContainerDial {
   }
 
   private void open(NodeCall call) {
-    call.moveTo(client.eventLoop(), this::setUpPipeline, this::hungUp);
+    call.moveTo(client.eventLoop(), this::setUpPipeline, this::onClosed);
   }
 
   private void setUpPipeline(Channel call) {
-    BackHandler back = new BackHandler(target);
-    Promise<BackHandler> answered = client.eventLoop().newPromise();
-    answered.addListener(
+    BackHandler backend = new BackHandler(target);
+    Promise<BackHandler> opened = client.eventLoop().newPromise();
+    opened.addListener(
         done -> {
           if (done.isSuccess()) {
-            ready.trySuccess(back);
+            ready.trySuccess(backend);
           } else if (done.cause() instanceof Refusal) {
             ready.tryFailure(done.cause());
           } else {
-            hungUp();
+            onClosed();
           }
         });
-    ContainerStream stream = new ContainerStream(target, client, back, answered);
+    ContainerStream stream = new ContainerStream(target, client, backend, opened);
     ContainerOperation operation = target.operation();
     call.pipeline()
         .addLast(
@@ -115,16 +115,16 @@ final class ContainerDial {
         || operation == ContainerOperation.EXEC_INSPECT) {
       call.pipeline().addLast(new HttpObjectAggregator(MAX_EXEC_BYTES), new ExecId.Writer(target));
     }
-    call.pipeline().addLast(back);
+    call.pipeline().addLast(backend);
     call.read();
   }
 
   /** Retries once: a node closes its idle connection when it gets a new certificate. */
-  private void hungUp() {
-    if (calledAgain) {
+  private void onClosed() {
+    if (retried) {
       fail("has closed the connection: try again, and upgrade it if it runs an older version");
     } else {
-      calledAgain = true;
+      retried = true;
       pollAgain();
     }
   }

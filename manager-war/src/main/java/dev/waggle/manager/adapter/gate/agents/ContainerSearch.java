@@ -27,15 +27,15 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class ContainerSearch implements Handler {
   private static final int SHORT_ID = 12;
-  private static final Duration OWN_ENGINE = Duration.ofSeconds(3);
+  private static final Duration ENGINE_WAIT = Duration.ofSeconds(3);
 
-  private final RemoteContainer.Reach reach;
+  private final RemoteContainer.Context context;
 
   /**
    * @param timeout how long to wait for a node's first response
    */
   public ContainerSearch(NodeCalls calls, Duration timeout) {
-    this.reach = new RemoteContainer.Reach(calls, new BrokenExecs(), timeout);
+    this.context = new RemoteContainer.Context(calls, new BrokenExecs(), timeout);
   }
 
   @Override
@@ -46,18 +46,18 @@ public final class ContainerSearch implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     List<String> path = RequestPath.ofRouted(request.target()).segments();
-    Optional<ClusterState> state = reach.calls().state();
+    Optional<ClusterState> state = context.calls().state();
     Optional<ContainerOperation> operation =
         ContainerOperation.of(request.head().method().name(), path);
     if (state.isEmpty() || operation.isEmpty()) {
       return NextHop.unchanged();
     }
     return operation.get().isOfExec()
-        ? completedFuture(ofExec(request, state.get(), operation.get(), path.get(1)))
-        : ofContainer(request, state.get(), operation.get(), path.get(1));
+        ? completedFuture(routeExec(request, state.get(), operation.get(), path.get(1)))
+        : routeContainer(request, state.get(), operation.get(), path.get(1));
   }
 
-  private NextHop ofExec(
+  private NextHop routeExec(
       ApiRequest request, ClusterState state, ContainerOperation operation, String id) {
     return ExecId.parse(id)
         .map(
@@ -73,48 +73,49 @@ public final class ContainerSearch implements Handler {
                                 state,
                                 task,
                                 operation,
-                                Optional.of(exec.ofEngine())))
+                                Optional.of(exec.engineId())))
                     .orElseGet(() -> refused(404, "No such exec instance: " + id)))
         .orElseGet(NextHop.Unchanged::new);
   }
 
-  private CompletableFuture<NextHop> ofContainer(
+  private CompletableFuture<NextHop> routeContainer(
       ApiRequest request, ClusterState state, ContainerOperation operation, String reference) {
     List<Task> tasks = ContainerLookup.tasksOf(state, reference);
     if (tasks.isEmpty()) {
       return NextHop.unchanged();
     }
-    NextHop elsewhere =
+    NextHop remoteHop =
         tasks.size() == 1
             ? toNode(request.origin(), state, tasks.get(0), operation, Optional.empty())
             : refused(400, "multiple IDs found with provided prefix: " + reference);
     return isUnknownHere(reference, request.upstreams())
-        .thenApply(unknown -> unknown ? elsewhere : new NextHop.Unchanged());
+        .thenApply(unknown -> unknown ? remoteHop : new NextHop.Unchanged());
   }
 
   /** Asks the local engine. If it is down, a reference of 12+ characters counts as unknown. */
   private static CompletableFuture<Boolean> isUnknownHere(String reference, Upstreams upstreams) {
-    boolean unmistakable = reference.length() >= SHORT_ID;
+    boolean isLong = reference.length() >= SHORT_ID;
     CompletableFuture<Boolean> unknown =
         upstreams
             .engine(HttpMethod.GET, ContainerOperation.INSPECT.path(reference.replace("/", "")))
-            .thenApply(own -> own.status() == 404 || unmistakable && own.status() == 502);
-    return unmistakable
-        ? unknown.applyToEither(upstreams.pause(OWN_ENGINE).thenApply(over -> true), first -> first)
+            .thenApply(local -> local.status() == 404 || isLong && local.status() == 502);
+    return isLong
+        ? unknown.applyToEither(
+            upstreams.pause(ENGINE_WAIT).thenApply(done -> true), first -> first)
         : unknown;
   }
 
   private NextHop toNode(
-      Caller by,
+      Caller caller,
       ClusterState state,
       Task task,
       ContainerOperation operation,
       Optional<String> exec) {
     NodeId node = task.nodeId().orElseThrow();
-    String host = state.nodes().get(node).map(known -> known.hostname()).orElse(node.value());
-    String place = "container " + TaskNames.of(state, task) + " belongs to node " + host;
+    String host = state.nodes().get(node).map(it -> it.hostname()).orElse(node.value());
+    String location = "container " + TaskNames.of(state, task) + " belongs to node " + host;
     return new NextHop.ToNode(
-        new RemoteContainer(reach, by, node, task.id(), operation, exec, place));
+        new RemoteContainer(context, caller, node, task.id(), operation, exec, location));
   }
 
   private static NextHop refused(int status, String message) {

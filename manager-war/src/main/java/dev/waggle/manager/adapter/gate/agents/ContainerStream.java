@@ -50,25 +50,25 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
   private final Channel client;
   private final Duration timeout;
   private final BrokenExecs brokenExecs;
-  private final BackHandler back;
+  private final BackHandler backend;
   private final Promise<BackHandler> ready;
   private EngineDialect dialect = EngineDialect.UNKNOWN;
   private boolean awaitsFrame;
-  private boolean over;
-  private boolean inputUnderWay;
+  private boolean finished;
+  private boolean inputPending;
   private int silentSeconds;
   private int secondsWithoutClient;
 
   /**
-   * @param ready gets {@code back} when the agent has found the container
+   * @param ready gets {@code backend} when the agent has found the container
    */
   ContainerStream(
-      RemoteContainer target, Channel client, BackHandler back, Promise<BackHandler> ready) {
+      RemoteContainer target, Channel client, BackHandler backend, Promise<BackHandler> ready) {
     this.target = target;
     this.client = client;
-    this.timeout = target.reach().timeout();
-    this.brokenExecs = target.reach().brokenExecs();
-    this.back = back;
+    this.timeout = target.context().timeout();
+    this.brokenExecs = target.context().brokenExecs();
+    this.backend = backend;
     this.ready = ready;
   }
 
@@ -90,16 +90,16 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
         new ExecFrame.Open(target.task(), target.operation().name(), target.exec());
     ctx.writeAndFlush(
         Unpooled.wrappedBuffer(
-            new byte[] {ExecFrame.PURPOSE},
+            new byte[] {ExecFrame.CALL_TYPE},
             ExecFrame.OPEN.encode(EngineJson.log().toJsonBytes(open))));
   }
 
   /** Checks the timeouts each second. The node's silence counts only while the gate reads. */
   private void tick(ChannelHandlerContext ctx) {
     long max = timeout.toSeconds() * (ready.isDone() ? OPEN_TIMEOUT_FACTOR : 1);
-    if (hasLeft(client) && (!inputUnderWay || ++secondsWithoutClient > DELIVERY_SECONDS)) {
-      if (inputUnderWay) {
-        noteLoss();
+    if (isDisconnected(client) && (!inputPending || ++secondsWithoutClient > DELIVERY_SECONDS)) {
+      if (inputPending) {
+        markBroken();
       }
       client.close();
       ctx.channel().close();
@@ -119,17 +119,17 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
    * closed its input, and the process may never print again. An empty write tells them apart; over
    * TCP only after a keep-alive has failed.
    */
-  private static boolean hasLeft(Channel client) {
+  private static boolean isDisconnected(Channel client) {
     if (client.isActive()
         && client instanceof AbstractEpollStreamChannel socket
         && socket.isInputShutdown()) {
-      ByteBuf nothing = client.alloc().directBuffer(1);
+      ByteBuf emptyBuffer = client.alloc().directBuffer(1);
       try {
-        socket.fd().write(nothing.nioBuffer(0, 1), 0, 0);
+        socket.fd().write(emptyBuffer.nioBuffer(0, 1), 0, 0);
       } catch (IOException e) {
         return true;
       } finally {
-        nothing.release();
+        emptyBuffer.release();
       }
     }
     return !client.isActive();
@@ -149,7 +149,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     try {
       ExecFrame.of(frame.getByte(frame.readerIndex()))
           .ifPresentOrElse(
-              kind -> take(ctx, kind, frame.skipBytes(ExecFrame.HEADER_BYTES)),
+              kind -> onFrame(ctx, kind, frame.skipBytes(ExecFrame.HEADER_BYTES)),
               () -> protocolError(ctx));
     } catch (MalformedJsonException e) {
       protocolError(ctx);
@@ -158,7 +158,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     }
   }
 
-  private void take(ChannelHandlerContext ctx, ExecFrame kind, ByteBuf content) {
+  private void onFrame(ChannelHandlerContext ctx, ExecFrame kind, ByteBuf content) {
     boolean open = ready.isSuccess();
     if (kind == ExecFrame.REFUSAL) {
       ExecFrame.Refusal refusal = parse(content, ExecFrame.Refusal.class);
@@ -169,13 +169,13 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
           new EngineDialect(
               ApiVersion.parse(engine.lowestApi()).orElse(dialect.lowest()),
               ApiVersion.parse(engine.highestApi()).orElse(dialect.highest()));
-      ready.trySuccess(back);
+      ready.trySuccess(backend);
     } else if (kind == ExecFrame.DATA && open) {
       ctx.fireChannelRead(content.retain());
     } else if (kind == ExecFrame.END && open) {
       ctx.channel().close();
     } else if (kind == ExecFrame.DELIVERED && open) {
-      inputUnderWay = false;
+      inputPending = false;
     } else if (kind != ExecFrame.ALIVE || !open) {
       protocolError(ctx);
     }
@@ -192,7 +192,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
       return;
     }
     ByteBuf bytes = msg instanceof HttpContent part ? part.content() : (ByteBuf) msg;
-    inputUnderWay |= msg instanceof ByteBuf && bytes.isReadable();
+    inputPending |= msg instanceof ByteBuf && bytes.isReadable();
     ByteBuf frames = ctx.alloc().buffer(bytes.readableBytes() + 2 * ExecFrame.HEADER_BYTES);
     while (bytes.isReadable()) {
       int length = Math.min(bytes.readableBytes(), ExecFrame.MAX_BYTES);
@@ -230,37 +230,37 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
   /** Bypasses TLS, whose close would wait behind input that the process does not read. */
   @Override
   public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
-    over = true;
+    finished = true;
     ctx.pipeline().firstContext().close(promise);
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
-      noteLoss();
+      markBroken();
     }
     ctx.fireUserEventTriggered(event);
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    noteLoss();
+    markBroken();
     ctx.fireExceptionCaught(cause);
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
-    noteLoss();
+    markBroken();
     ready.tryFailure(new IOException("the node has closed the connection"));
     ctx.fireChannelInactive();
   }
 
   /** Records a broken exec, unless the gate closed the connection, as it does on success. */
-  private void noteLoss() {
-    if (!over && ready.isSuccess() && target.operation() == ContainerOperation.EXEC_START) {
+  private void markBroken() {
+    if (!finished && ready.isSuccess() && target.operation() == ContainerOperation.EXEC_START) {
       target.exec().ifPresent(brokenExecs::add);
     }
-    over = true;
+    finished = true;
   }
 
   private void protocolError(ChannelHandlerContext ctx) {

@@ -27,59 +27,55 @@ final class DataReports {
   static Optional<DataReport> read(byte[] json, DataQuery query) {
     try {
       return Optional.of(EngineJson.log().fromJson(json, DataReport.class))
-          .filter(reported -> !reported.storage().isEmpty())
-          .filter(reported -> each(reported.paths(), HostPath::path).equals(query.paths()))
-          .map(reported -> sanitized(reported, query));
+          .filter(raw -> !raw.storage().isEmpty())
+          .filter(raw -> mapAll(raw.paths(), HostPath::path).equals(query.paths()))
+          .map(raw -> sanitized(raw, query));
     } catch (RuntimeException malformed) {
       return Optional.empty();
     }
   }
 
-  private static DataReport sanitized(DataReport reported, DataQuery query) {
-    Map<String, List<String>> images = new TreeMap<>(reported.imageVolumes());
+  private static DataReport sanitized(DataReport raw, DataQuery query) {
+    Map<String, List<String>> images = new TreeMap<>(raw.imageVolumes());
     images.keySet().retainAll(Set.copyOf(query.images()));
-    images.replaceAll((image, targets) -> each(targets, DataReports::text));
+    images.replaceAll((image, targets) -> mapAll(targets, DataReports::text));
     return new DataReport(
-        text(reported.storage()),
-        each(reported.volumes(), it -> new VolumeCopy(text(it.name()), it.empty(), it.anonymous())),
-        each(reported.paths(), DataReports::sanitized),
-        each(reported.containers(), DataReports::sanitized),
+        text(raw.storage()),
+        mapAll(raw.volumes(), it -> new VolumeCopy(text(it.name()), it.empty(), it.anonymous())),
+        mapAll(raw.paths(), DataReports::sanitized),
+        mapAll(raw.containers(), DataReports::sanitized),
         images,
-        each(reported.remoteVolumes(), DataReports::text));
+        mapAll(raw.remoteVolumes(), DataReports::text));
   }
 
-  private static HostPath sanitized(HostPath reported) {
+  private static HostPath sanitized(HostPath raw) {
     return new HostPath(
-        reported.path(),
-        Objects.requireNonNull(reported.content()),
-        text(reported.anchor()),
-        text(reported.identity()),
-        reported.network());
+        raw.path(),
+        Objects.requireNonNull(raw.content()),
+        text(raw.anchor()),
+        text(raw.identity()),
+        raw.network());
   }
 
-  private static DataUser sanitized(DataUser reported) {
+  private static DataUser sanitized(DataUser raw) {
     return new DataUser(
-        text(reported.name()),
-        reported.running(),
-        text(reported.task()),
-        text(reported.project()),
-        text(reported.service()),
-        each(reported.mounts(), DataReports::sanitized));
+        text(raw.name()),
+        raw.running(),
+        text(raw.task()),
+        text(raw.project()),
+        text(raw.service()),
+        mapAll(raw.mounts(), DataReports::sanitized));
   }
 
-  private static UsedMount sanitized(UsedMount reported) {
-    return new UsedMount(
-        text(reported.source()),
-        text(reported.target()),
-        reported.writable(),
-        reported.anonymous());
+  private static UsedMount sanitized(UsedMount raw) {
+    return new UsedMount(text(raw.source()), text(raw.target()), raw.writable(), raw.anonymous());
   }
 
-  private static String text(String reported) {
-    return Printable.line(Printable.cut(reported, MAX_TEXT));
+  private static String text(String raw) {
+    return Printable.line(Printable.cut(raw, MAX_TEXT));
   }
 
-  private static <T, R> List<R> each(List<T> all, Function<T, R> change) {
-    return all.stream().map(change).toList();
+  private static <T, R> List<R> mapAll(List<T> items, Function<T, R> mapper) {
+    return items.stream().map(mapper).toList();
   }
 }

@@ -41,57 +41,57 @@ final class DataRound {
   private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
   private final Calls calls;
   private final DataQuery query;
-  private final byte[] question;
-  private final Set<NodeId> uncalled = new LinkedHashSet<>();
-  private final Set<NodeId> calledAgain = new HashSet<>();
-  private final Map<NodeId, Calls.Call> open = new HashMap<>();
+  private final byte[] queryFrame;
+  private final Set<NodeId> pending = new LinkedHashSet<>();
+  private final Set<NodeId> retried = new HashSet<>();
+  private final Map<NodeId, Calls.Call> openCalls = new HashMap<>();
   private final Map<NodeId, DataReport> reports = new HashMap<>();
-  private final Map<NodeId, String> silent = new HashMap<>();
-  private int room = MAX_BYTES;
+  private final Map<NodeId, String> failures = new HashMap<>();
+  private int bytesLeft = MAX_BYTES;
 
   DataRound(Function<Executor, Calls> calls, DataQuery query) {
     this.calls = calls.apply(events::add);
     this.query = query;
-    this.question = DataFrame.of(DataFrame.PURPOSE, EngineJson.log().toJsonBytes(query));
+    this.queryFrame = DataFrame.of(DataFrame.CALL_TYPE, EngineJson.log().toJsonBytes(query));
   }
 
-  Inventory ask(Collection<Node> nodes, Duration timeout) {
+  Inventory collect(Collection<Node> nodes, Duration timeout) {
     nodes.forEach(this::add);
-    long end = System.nanoTime() + timeout.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     try {
-      while (!(uncalled.isEmpty() && open.isEmpty()) && System.nanoTime() - end < 0) {
-        uncalled.removeIf(node -> open.size() < MAX_CALLS && call(node));
+      while (!(pending.isEmpty() && openCalls.isEmpty()) && System.nanoTime() - deadline < 0) {
+        pending.removeIf(node -> openCalls.size() < MAX_CALLS && call(node));
         Optional.ofNullable(events.poll(POLL_MILLIS, TimeUnit.MILLISECONDS))
             .ifPresent(Runnable::run);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      open.values().forEach(Calls.Call::hangUp);
+      openCalls.values().forEach(Calls.Call::close);
     }
-    silent.keySet().removeAll(reports.keySet());
-    return new Inventory(reports, silent);
+    failures.keySet().removeAll(reports.keySet());
+    return new Inventory(reports, failures);
   }
 
   private void add(Node node) {
     if (node.status().state() == NodeState.DOWN) {
-      silent.put(node.id(), "is Down");
+      failures.put(node.id(), "is Down");
     } else if (!node.supports(Feature.LOCAL_DATA)) {
-      silent.put(node.id(), "runs an older version");
-    } else if (question.length > DataFrame.MAX_BYTES) {
-      silent.put(node.id(), TOO_LARGE);
+      failures.put(node.id(), "runs an older version");
+    } else if (queryFrame.length > DataFrame.MAX_BYTES) {
+      failures.put(node.id(), TOO_LARGE);
     } else {
-      silent.put(node.id(), NO_ANSWER);
-      uncalled.add(node.id());
+      failures.put(node.id(), NO_ANSWER);
+      pending.add(node.id());
     }
   }
 
   private boolean call(NodeId node) {
     Optional<Calls.Call> call = calls.call(node, new Answer(node));
     call.ifPresent(
-        taken -> {
-          open.put(node, taken);
-          taken.send(question);
+        opened -> {
+          openCalls.put(node, opened);
+          opened.send(queryFrame);
         });
     return call.isPresent();
   }
@@ -107,31 +107,31 @@ final class DataRound {
 
     @Override
     public void onData(byte[] bytes) {
-      int ofHeader = Math.min(header.remaining(), bytes.length);
-      header.put(bytes, 0, ofHeader);
-      json.write(bytes, ofHeader, bytes.length - ofHeader);
-      room -= bytes.length;
-      Calls.Call call = Objects.requireNonNull(open.get(node));
-      if (room < 0 || header.getInt(1) > DataFrame.MAX_BYTES) {
-        silent.put(node, TOO_LARGE);
+      int headerBytes = Math.min(header.remaining(), bytes.length);
+      header.put(bytes, 0, headerBytes);
+      json.write(bytes, headerBytes, bytes.length - headerBytes);
+      bytesLeft -= bytes.length;
+      Calls.Call call = Objects.requireNonNull(openCalls.get(node));
+      if (bytesLeft < 0 || header.getInt(1) > DataFrame.MAX_BYTES) {
+        failures.put(node, TOO_LARGE);
       } else if (header.hasRemaining() || json.size() < header.getInt(1)) {
         call.read();
         return;
       } else {
-        take();
+        parseReply();
       }
-      open.remove(node);
-      call.hangUp();
+      openCalls.remove(node);
+      call.close();
     }
 
-    private void take() {
+    private void parseReply() {
       switch (header.get(0)) {
         case DataFrame.REPORT ->
             DataReports.read(json.toByteArray(), query)
                 .ifPresent(report -> reports.put(node, report));
-        case DataFrame.NO_ENGINE -> silent.put(node, "cannot reach its engine");
-        case DataFrame.NO_DISK -> silent.put(node, "cannot read its disk");
-        case DataFrame.TOO_LARGE -> silent.put(node, TOO_LARGE);
+        case DataFrame.NO_ENGINE -> failures.put(node, "cannot reach its engine");
+        case DataFrame.NO_DISK -> failures.put(node, "cannot read its disk");
+        case DataFrame.TOO_LARGE -> failures.put(node, TOO_LARGE);
         default -> {}
       }
     }
@@ -139,9 +139,9 @@ final class DataRound {
     /** Retries once: a node closes its idle connection when it gets a new certificate. */
     @Override
     public void onClosed() {
-      open.remove(node);
-      if (calledAgain.add(node)) {
-        uncalled.add(node);
+      openCalls.remove(node);
+      if (retried.add(node)) {
+        pending.add(node);
       }
     }
   }

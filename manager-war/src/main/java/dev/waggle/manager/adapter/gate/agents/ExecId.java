@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
  * The id that clients get for an exec on another node: the engine's exec id, followed by the task
  * id in hexadecimal. So any manager can locate the exec without keeping state.
  */
-record ExecId(String ofEngine, TaskId task) {
-  private static final Pattern FORM = Pattern.compile("([0-9a-f]{64})([0-9a-f]{50})");
+record ExecId(String engineId, TaskId task) {
+  private static final Pattern PATTERN = Pattern.compile("([0-9a-f]{64})([0-9a-f]{50})");
 
   /** Parses the id. Returns empty for the id of an exec on this host. */
   static Optional<ExecId> parse(String text) {
-    Matcher parts = FORM.matcher(text);
+    Matcher parts = PATTERN.matcher(text);
     if (!parts.matches()) {
       return Optional.empty();
     }
@@ -38,7 +38,7 @@ record ExecId(String ofEngine, TaskId task) {
   }
 
   String text() {
-    return ofEngine + HexFormat.of().formatHex(task.value().getBytes(StandardCharsets.US_ASCII));
+    return engineId + HexFormat.of().formatHex(task.value().getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Replaces the engine's exec id by an {@link ExecId} in an aggregated response. */
@@ -50,7 +50,7 @@ record ExecId(String ofEngine, TaskId task) {
     }
 
     /** Rebuilds the create response, so that the node cannot point the client at another task. */
-    private String created(String json) {
+    private String rebuildCreateResponse(String json) {
       String id =
           new ExecId(
                   JsonTree.text(JsonTree.parse(json.getBytes(StandardCharsets.UTF_8)), "Id"),
@@ -62,22 +62,22 @@ record ExecId(String ofEngine, TaskId task) {
       return "{\"Id\":\"" + id + "\"}\n";
     }
 
-    private String rewritten(String json) {
+    private String rewrite(String json) {
       return target
           .exec()
           .map(id -> json.replace(id, new ExecId(id, target.task()).text()))
-          .orElseGet(() -> created(json));
+          .orElseGet(() -> rebuildCreateResponse(json));
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse whole) {
-      String json = whole.content().toString(StandardCharsets.UTF_8);
+    protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse full) {
+      String json = full.content().toString(StandardCharsets.UTF_8);
       ByteBuf body =
           Unpooled.copiedBuffer(
-              whole.status().code() / 100 == 2 ? rewritten(json) : json, StandardCharsets.UTF_8);
+              full.status().code() / 100 == 2 ? rewrite(json) : json, StandardCharsets.UTF_8);
       HttpResponse head =
-          new DefaultHttpResponse(whole.protocolVersion(), whole.status(), whole.headers());
-      head.setDecoderResult(whole.decoderResult());
+          new DefaultHttpResponse(full.protocolVersion(), full.status(), full.headers());
+      head.setDecoderResult(full.decoderResult());
       HttpUtil.setContentLength(head, body.readableBytes());
       ctx.fireChannelRead(head).fireChannelRead(new DefaultLastHttpContent(body));
     }

@@ -29,7 +29,7 @@ public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler 
 
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
-    Optional<NodeId> node = servedNode(request);
+    Optional<NodeId> node = callingNode(request);
     if (node.isEmpty()) {
       return NextHop.unchanged();
     }
@@ -46,7 +46,7 @@ public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler 
   }
 
   /** Returns the calling node; empty if the request is invalid or must go to the leader. */
-  static Optional<NodeId> servedNode(ApiRequest request) {
+  static Optional<NodeId> callingNode(ApiRequest request) {
     Caller origin = request.origin();
     if (request.route() instanceof Route.AtLeader && request.upstreams().isFollower()
         || !(origin instanceof Caller.Node node)

@@ -38,7 +38,7 @@ public final class HeartbeatStreams implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     NodeId node =
-        HeartbeatHandler.servedNode(request)
+        HeartbeatHandler.callingNode(request)
             .filter(any -> request.origin().equals(request.caller()))
             .orElseThrow(
                 () ->
@@ -66,10 +66,10 @@ public final class HeartbeatStreams implements Handler {
     }
 
     void start() {
-      Reader before = readers.put(node, this);
+      Reader previous = readers.put(node, this);
       channel.closeFuture().addListener(closed -> readers.remove(node, this));
-      if (before != null) {
-        before.channel.eventLoop().execute(before::reset);
+      if (previous != null) {
+        previous.channel.eventLoop().execute(previous::reset);
       }
       ConnectionLimit.release(channel);
       KeepAlive.enable(channel);
@@ -87,7 +87,7 @@ public final class HeartbeatStreams implements Handler {
         while (bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == '\n') {
           bytes.skipBytes(1);
         }
-        if (line.length > Heartbeat.MAX_BYTES || !isTaken(line)) {
+        if (line.length > Heartbeat.MAX_BYTES || !deliver(line)) {
           reset();
         }
       } else if (bytes.readableBytes() > Heartbeat.MAX_BYTES) {
@@ -96,12 +96,12 @@ public final class HeartbeatStreams implements Handler {
       return null;
     }
 
-    private boolean isTaken(byte[] line) {
+    private boolean deliver(byte[] line) {
       if (!channel.isOpen() || !agent.isStillNode()) {
         return false;
       }
       HeartbeatCodec.Read read = codec.read(line);
-      return heartbeats.receiveOneWay(node, session, read.beat(), read.hasNews());
+      return heartbeats.receiveOneWay(node, session, read.beat(), read.changed());
     }
 
     /** Resets the stream. The agent falls back to a request, whose response names the error. */

@@ -40,37 +40,37 @@ final class LogAnswer implements Responder, LogMerge.Output {
           "too many clients read logs through this manager: try again, or use another manager");
 
   private static final Logger LOG = System.getLogger(LogAnswer.class.getName());
-  private static final long TURN_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
   private static final int CHUNK_BYTES = 32 << 10;
 
   private final ClientConnection client;
   private final HttpVersion protocol;
   private final Caller origin;
-  private final HttpResponse ordered;
+  private final HttpResponse leaderHead;
   private final NodeCalls calls;
   private final LogMerge merge;
-  private final long beganNanos = System.nanoTime();
-  private @Nullable Future<?> turns;
+  private final long startNanos = System.nanoTime();
+  private @Nullable Future<?> pollTimer;
   private @Nullable ByteBuf chunk;
   private boolean writing;
-  private boolean due;
+  private boolean pollQueued;
 
-  LogAnswer(ClientConnection client, ApiRequest request, NodeCalls calls, HttpResponse ordered) {
+  LogAnswer(ClientConnection client, ApiRequest request, NodeCalls calls, HttpResponse leaderHead) {
     this.client = client;
     this.protocol = request.head().protocolVersion();
     this.origin = request.origin();
-    this.ordered = ordered;
+    this.leaderHead = leaderHead;
     this.calls = calls;
     // Check the role here: an older leader gives console users the forwarding manager's rights.
     boolean idsOnly = !origin.has(ConsoleRole.ADMINISTRATOR);
-    byte[] order = ordered.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
+    byte[] order = leaderHead.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
     this.merge =
         new LogMerge(
             EngineJson.log().fromJson(order, LogOrder.class),
             idsOnly,
-            calls.from(client.loop(), origin),
+            calls.forCaller(client.loop(), origin),
             this,
-            this::scheduleTurn,
+            this::schedulePoll,
             Instant.now());
   }
 
@@ -80,10 +80,11 @@ final class LogAnswer implements Responder, LogMerge.Output {
     if (!calls.readers().enter(origin)) {
       throw new Refusal(TOO_MANY);
     }
-    turns = client.loop().scheduleWithFixedDelay(this::turn, 0, TURN_MILLIS, TimeUnit.MILLISECONDS);
+    pollTimer =
+        client.loop().scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     head.headers()
-        .set(ordered.headers())
+        .set(leaderHead.headers())
         .remove(Headers.LOGS)
         .remove(HttpHeaderNames.CONTENT_LENGTH);
     HttpUtil.setTransferEncodingChunked(head, !protocol.equals(HttpVersion.HTTP_1_0));
@@ -94,28 +95,28 @@ final class LogAnswer implements Responder, LogMerge.Output {
   /** Closes all connections to nodes. */
   @Override
   public void stop() {
-    if (turns != null) {
-      turns.cancel(false);
-      turns = null;
+    if (pollTimer != null) {
+      pollTimer.cancel(false);
+      pollTimer = null;
       calls.readers().leave(origin);
       merge.close();
     }
   }
 
-  private void scheduleTurn() {
-    if (!due) {
-      due = true;
-      client.loop().execute(this::turn);
+  private void schedulePoll() {
+    if (!pollQueued) {
+      pollQueued = true;
+      client.loop().execute(this::poll);
     }
   }
 
-  private void turn() {
-    due = false;
-    if (turns == null) {
+  private void poll() {
+    pollQueued = false;
+    if (pollTimer == null) {
       return;
     }
     try {
-      calls.state().ifPresentOrElse(this::turnIn, client::close);
+      calls.state().ifPresentOrElse(this::pollMerge, client::close);
     } catch (RuntimeException e) {
       LOG.log(Level.ERROR, "a log stream failed; closing its connection", e);
       send();
@@ -123,9 +124,9 @@ final class LogAnswer implements Responder, LogMerge.Output {
     }
   }
 
-  private void turnIn(ClusterState state) {
+  private void pollMerge(ClusterState state) {
     boolean complete =
-        merge.turn(state, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos));
+        merge.pump(state, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
     send();
     if (complete) {
       client.answer(LastHttpContent.EMPTY_LAST_CONTENT);
@@ -133,17 +134,17 @@ final class LogAnswer implements Responder, LogMerge.Output {
   }
 
   private void send() {
-    ByteBuf full = chunk;
+    ByteBuf pending = chunk;
     chunk = null;
-    if (full != null) {
+    if (pending != null) {
       writing = true;
       client
-          .write(full)
+          .write(pending)
           .addListener(
               written -> {
                 if (written.isSuccess()) {
                   writing = false;
-                  scheduleTurn();
+                  schedulePoll();
                 } else {
                   client.close();
                 }

@@ -58,21 +58,22 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
 
   /**
    * Moves the connection, with only TLS in its pipeline, to a client's event loop, because both
-   * share state. Then calls either {@code moved} or {@code closed} on that loop.
+   * share state. Then calls either {@code onMoved} or {@code closed} on that loop.
    */
-  void moveTo(EventLoop loop, Consumer<Channel> moved, Runnable closed) {
-    Runnable arrived =
+  void moveTo(EventLoop loop, Consumer<Channel> onMoved, Runnable closed) {
+    Runnable onRegistered =
         () -> {
           if (channel.isActive()) {
             channel.pipeline().remove(this);
-            moved.accept(channel);
+            onMoved.accept(channel);
           } else {
             closed.run();
           }
         };
     channel
         .deregister()
-        .addListener(left -> loop.register(channel).addListener(done -> notifyOn(loop, arrived)));
+        .addListener(
+            left -> loop.register(channel).addListener(done -> notifyOn(loop, onRegistered)));
   }
 
   private void notifyOn(Executor loop, Runnable callback) {
@@ -106,16 +107,16 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
   }
 
   @Override
-  public void hangUp() {
+  public void close() {
     hungUp = true;
     channel.close();
   }
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object msg) {
-    Consumer<byte[]> to = onBytes;
-    if (to != null && msg instanceof ByteBuf bytes) {
-      to.accept(ByteBufUtil.getBytes(bytes));
+    Consumer<byte[]> consumer = onBytes;
+    if (consumer != null && msg instanceof ByteBuf bytes) {
+      consumer.accept(ByteBufUtil.getBytes(bytes));
     } else {
       ctx.close();
     }

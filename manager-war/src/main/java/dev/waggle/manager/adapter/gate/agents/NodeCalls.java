@@ -22,11 +22,11 @@ import java.util.function.Supplier;
  */
 public final class NodeCalls {
   static final int MAX_PER_NODE = 128;
-  private static final Duration REDIAL = Duration.ofSeconds(4);
+  private static final Duration RECONNECT_TIME = Duration.ofSeconds(4);
   private static final Duration DATA_TIMEOUT = Duration.ofSeconds(5);
   private static final Caller THIS_MANAGER = new Caller.Local(0, 0);
 
-  private final Map<NodeId, NodeCall> waiting = new HashMap<>();
+  private final Map<NodeId, NodeCall> idle = new HashMap<>();
   private final Map<NodeId, SharedPool> inUse = new HashMap<>();
   private final Map<NodeId, Long> takenNanos = new HashMap<>();
   private final SharedPool allInUse;
@@ -42,13 +42,13 @@ public final class NodeCalls {
     this.readers = new SharedPool(max);
   }
 
-  public void follow(Supplier<Optional<ClusterState>> known) {
-    state = known;
+  public void setStateSource(Supplier<Optional<ClusterState>> it) {
+    state = it;
   }
 
   public NodeDisks disks() {
     return (nodes, query) ->
-        new DataRound(loop -> from(loop, THIS_MANAGER), query).ask(nodes, DATA_TIMEOUT);
+        new DataRound(loop -> forCaller(loop, THIS_MANAGER), query).collect(nodes, DATA_TIMEOUT);
   }
 
   /** Returns the cluster state; empty while this node is not a manager. */
@@ -57,28 +57,28 @@ public final class NodeCalls {
   }
 
   /** Returns the caller's node id, if the node is a member of the swarm. */
-  Optional<NodeId> member(Caller caller) {
+  Optional<NodeId> memberId(Caller caller) {
     return caller instanceof Caller.Node node && Ids.isWellFormed(node.id())
         ? state().flatMap(now -> now.nodes().get(new NodeId(node.id()))).map(found -> found.id())
         : Optional.empty();
   }
 
   /** Upgrades an agent's request and keeps its connection, replacing the previous one. */
-  void keep(NodeId node, ClientConnection agent) {
+  void addIdle(NodeId node, ClientConnection agent) {
     NodeCall call = NodeCall.takeOver(agent);
-    NodeCall before;
+    NodeCall previous;
     synchronized (this) {
-      before = waiting.put(node, call);
+      previous = idle.put(node, call);
       takenNanos.remove(node);
     }
     call.whenClosed(() -> forget(node, call));
-    if (before != null) {
-      before.hangUp();
+    if (previous != null) {
+      previous.close();
     }
   }
 
   private synchronized void forget(NodeId node, NodeCall call) {
-    waiting.remove(node, call);
+    idle.remove(node, call);
   }
 
   /** Returns the pool from which each client that reads logs takes a permit. */
@@ -87,11 +87,11 @@ public final class NodeCalls {
   }
 
   /** Returns the calls for one caller. Its listeners run on {@code loop}. */
-  Calls from(Executor loop, Caller by) {
+  Calls forCaller(Executor loop, Caller caller) {
     return new Calls() {
       @Override
       public Optional<Calls.Call> call(NodeId node, Calls.Listener listener) {
-        return take(node, by)
+        return take(node, caller)
             .map(
                 call -> {
                   call.begin(loop, listener);
@@ -101,12 +101,12 @@ public final class NodeCalls {
 
       @Override
       public boolean isRedialing(NodeId node) {
-        return wasJustTaken(node);
+        return expectsConnection(node);
       }
 
       @Override
       public boolean isFull(NodeId node) {
-        return hasNoRoom(node, by);
+        return hasNoRoom(node, caller);
       }
     };
   }
@@ -114,40 +114,40 @@ public final class NodeCalls {
   boolean isDown(NodeId node) {
     return state()
         .flatMap(now -> now.nodes().get(node))
-        .filter(known -> known.status().state() != NodeState.DOWN)
+        .filter(it -> it.status().state() != NodeState.DOWN)
         .isEmpty();
   }
 
   /** Takes the node's idle connection, which counts as in use until it is closed. */
-  synchronized Optional<NodeCall> take(NodeId node, Caller by) {
-    NodeCall call = hasNoRoom(node, by) ? null : waiting.remove(node);
+  synchronized Optional<NodeCall> take(NodeId node, Caller caller) {
+    NodeCall call = hasNoRoom(node, caller) ? null : idle.remove(node);
     if (call != null) {
-      allInUse.enter(by);
-      inUse.computeIfAbsent(node, first -> new SharedPool(MAX_PER_NODE)).enter(by);
+      allInUse.enter(caller);
+      inUse.computeIfAbsent(node, first -> new SharedPool(MAX_PER_NODE)).enter(caller);
       takenNanos.put(node, System.nanoTime());
-      call.whenClosed(() -> release(node, by));
+      call.whenClosed(() -> release(node, caller));
     }
     return Optional.ofNullable(call);
   }
 
-  private synchronized void release(NodeId node, Caller by) {
-    allInUse.leave(by);
+  private synchronized void release(NodeId node, Caller caller) {
+    allInUse.leave(caller);
     inUse.computeIfPresent(
         node,
         (id, calls) -> {
-          calls.leave(by);
+          calls.leave(caller);
           return calls.isEmpty() ? null : calls;
         });
   }
 
-  synchronized boolean wasJustTaken(NodeId node) {
+  synchronized boolean expectsConnection(NodeId node) {
     long now = System.nanoTime();
-    takenNanos.values().removeIf(taken -> now - taken > REDIAL.toNanos());
-    return takenNanos.containsKey(node) || waiting.containsKey(node);
+    takenNanos.values().removeIf(taken -> now - taken > RECONNECT_TIME.toNanos());
+    return takenNanos.containsKey(node) || idle.containsKey(node);
   }
 
-  synchronized boolean hasNoRoom(NodeId node, Caller by) {
-    SharedPool ofNode = inUse.get(node);
-    return !allInUse.hasRoom(by) || ofNode != null && !ofNode.hasRoom(by);
+  synchronized boolean hasNoRoom(NodeId node, Caller caller) {
+    SharedPool nodePool = inUse.get(node);
+    return !allInUse.hasRoom(caller) || nodePool != null && !nodePool.hasRoom(caller);
   }
 }

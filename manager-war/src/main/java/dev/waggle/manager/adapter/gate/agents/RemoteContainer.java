@@ -17,16 +17,16 @@ import java.util.Optional;
  * A task's container on another node, reached through that node's agent.
  *
  * @param exec the remote engine's id of the exec that the request is about
- * @param place names the container and its node, for error messages
+ * @param location names the container and its node, for error messages
  */
 record RemoteContainer(
-    Reach reach,
-    Caller by,
+    Context context,
+    Caller caller,
     NodeId node,
     TaskId task,
     ContainerOperation operation,
     Optional<String> exec,
-    String place)
+    String location)
     implements Target.RemoteEngine {
 
   /**
@@ -34,7 +34,7 @@ record RemoteContainer(
    *
    * @param timeout how long to wait for a node's first response
    */
-  record Reach(NodeCalls calls, BrokenExecs brokenExecs, Duration timeout) {}
+  record Context(NodeCalls calls, BrokenExecs brokenExecs, Duration timeout) {}
 
   @Override
   public Future<BackHandler> dial(Channel client) {
@@ -54,6 +54,6 @@ record RemoteContainer(
 
   @Override
   public Refusal failure(int status, String reason) {
-    return new Refusal(status, place + ", which " + reason);
+    return new Refusal(status, location + ", which " + reason);
   }
 }

@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 public final class BuildPrune implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
-    String kept = request.value("reserved-space");
-    return request.lacks("1.48") && !kept.isEmpty()
+    String space = request.value("reserved-space");
+    return request.engineLacks("1.48") && !space.isEmpty()
         ? completedFuture(
-            new NextHop.Rewritten(request.targetWith("keep-storage", kept), request.body()))
+            new NextHop.Rewritten(request.targetWith("keep-storage", space), request.body()))
         : NextHop.unchanged();
   }
 }

@@ -35,13 +35,14 @@ public final class ClusterVolumes {
   private ClusterVolumes() {}
 
   public static CompletableFuture<NextHop> create(ApiRequest request) {
-    return request.isBelow(SINCE) || JsonTree.parse(request.body()).get("ClusterVolumeSpec") == null
+    return request.isApiBelow(SINCE)
+            || JsonTree.parse(request.body()).get("ClusterVolumeSpec") == null
         ? NextHop.unchanged()
         : completedFuture(new NextHop.ToLeader(Paths.VOLUMES));
   }
 
   public static CompletableFuture<NextHop> update(ApiRequest request) {
-    if (request.isBelow(SINCE)) {
+    if (request.isApiBelow(SINCE)) {
       return NextHop.unchanged();
     }
     if (!request.upstreams().isManager()) {
@@ -58,30 +59,30 @@ public final class ClusterVolumes {
     return read(request.upstreams(), Paths.VOLUMES + query(request))
         .thenCompose(
             swarm -> {
-              List<?> ofSwarm = swarm.status() == 200 ? JsonTree.parseList(swarm) : List.of();
-              return ofSwarm.isEmpty()
+              List<?> volumes = swarm.status() == 200 ? JsonTree.parseList(swarm) : List.of();
+              return volumes.isEmpty()
                   ? NextHop.unchanged()
                   : request
                       .upstreams()
                       .engine(HttpMethod.GET, request.target())
-                      .thenApply(host -> merged(host, ofSwarm));
+                      .thenApply(host -> merged(host, volumes));
             });
   }
 
-  private static NextHop merged(DockerAnswer host, List<?> ofSwarm) {
-    Map<String, @Nullable Object> all = JsonTree.parse(host.required());
-    all.put(
+  private static NextHop merged(DockerAnswer host, List<?> volumes) {
+    Map<String, @Nullable Object> listing = JsonTree.parse(host.requireOk());
+    listing.put(
         "Volumes",
-        Stream.concat(JsonTree.list(all.get("Volumes")).stream(), ofSwarm.stream()).toList());
-    return NextHop.json(all);
+        Stream.concat(JsonTree.list(listing.get("Volumes")).stream(), volumes.stream()).toList());
+    return NextHop.json(listing);
   }
 
   public static CompletableFuture<NextHop> inspect(ApiRequest request) {
-    return unlessOnHost(request, NextHop.Answered::new);
+    return findOnHostOrSwarm(request, NextHop.Answered::new);
   }
 
   public static CompletableFuture<NextHop> remove(ApiRequest request) {
-    return unlessOnHost(
+    return findOnHostOrSwarm(
         request,
         found -> {
           if (found.status() == 200) {
@@ -94,8 +95,8 @@ public final class ClusterVolumes {
   }
 
   /** Asks the engine first, so that local volumes work without a leader or with an older one. */
-  private static CompletableFuture<NextHop> unlessOnHost(
-      ApiRequest request, Function<DockerAnswer, NextHop> then) {
+  private static CompletableFuture<NextHop> findOnHostOrSwarm(
+      ApiRequest request, Function<DockerAnswer, NextHop> onAnswer) {
     if (!supportsClusterVolumes(request) || request.name().isEmpty()) {
       return NextHop.unchanged();
     }
@@ -112,7 +113,7 @@ public final class ClusterVolumes {
                                 swarm.status() == 200
                                         || JsonTree.text(JsonTree.parse(swarm), "message")
                                             .startsWith("volume ")
-                                    ? then.apply(swarm)
+                                    ? onAnswer.apply(swarm)
                                     : new NextHop.Unchanged()));
   }
 
@@ -122,23 +123,23 @@ public final class ClusterVolumes {
     return answer.applyToEither(
         upstreams
             .pause(TIMEOUT)
-            .thenCompose(over -> answer.isDone() ? answer : unlessThereIsNone(upstreams, answer)),
+            .thenCompose(done -> answer.isDone() ? answer : failFastIfEmpty(upstreams, answer)),
         Function.identity());
   }
 
-  private static CompletableFuture<DockerAnswer> unlessThereIsNone(
+  private static CompletableFuture<DockerAnswer> failFastIfEmpty(
       Upstreams upstreams, CompletableFuture<DockerAnswer> answer) {
     return upstreams
         .replica(Paths.VOLUMES)
         .thenCompose(
-            own ->
-                own.status() == 200 && JsonTree.parseList(own).isEmpty()
+            local ->
+                local.status() == 200 && JsonTree.parseList(local).isEmpty()
                     ? completedFuture(DockerAnswer.error(404, "no cluster volumes"))
                     : answer);
   }
 
   private static boolean supportsClusterVolumes(ApiRequest request) {
-    return !request.isBelow(SINCE) && request.upstreams().isManager();
+    return !request.isApiBelow(SINCE) && request.upstreams().isManager();
   }
 
   private static String path(ApiRequest request) {

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param socket this node's socket for containers, once it is open
  */
 public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) implements Handler {
-  private static final String SEVERAL_NETWORKS = "1.44";
+  private static final String MULTI_NETWORK_API = "1.44";
 
   @Override
   public boolean applies(ApiRequest request) {
-    return request.lacks(SEVERAL_NETWORKS) || socket.get().isPresent();
+    return request.engineLacks(MULTI_NETWORK_API) || socket.get().isPresent();
   }
 
   @Override
@@ -32,37 +32,37 @@ public record ContainerCreation(Supplier<Optional<SharedSocket>> socket) impleme
     Map<String, @Nullable Object> fields = JsonTree.parse(request.body());
     return socket
         .get()
-        .map(ours -> new SocketLinks(request.upstreams(), ours).donors(fields))
+        .map(shared -> new SocketLinks(request.upstreams(), shared).inspectDonors(fields))
         .orElseGet(() -> CompletableFuture.completedFuture(Map.of()))
-        .thenCompose(donors -> create(request, fields, donors));
+        .thenCompose(sources -> create(request, fields, sources));
   }
 
   private CompletableFuture<NextHop> create(
-      ApiRequest request, Map<String, @Nullable Object> fields, Map<String, Object> donors) {
-    if (request.lacks(SEVERAL_NETWORKS) && ContainerEndpoints.needTranslation(fields)) {
+      ApiRequest request, Map<String, @Nullable Object> fields, Map<String, Object> sources) {
+    if (request.engineLacks(MULTI_NETWORK_API) && ContainerEndpoints.needTranslation(fields)) {
       ContainerEndpoints endpoints = new ContainerEndpoints(fields, request.upstreams());
-      byte[] first = endpoints.withFirstOnly();
-      return changed(request, first, donors)
-          .orElseGet(() -> request.upstreams().engine(HttpMethod.POST, request.target(), first))
+      byte[] firstBody = endpoints.withFirstOnly();
+      return createRewritten(request, firstBody, sources)
+          .orElseGet(() -> request.upstreams().engine(HttpMethod.POST, request.target(), firstBody))
           .thenCompose(endpoints::connectOthers)
           .thenApply(NextHop.Answered::new);
     }
-    return changed(request, request.body(), donors)
+    return createRewritten(request, request.body(), sources)
         .map(created -> created.<NextHop>thenApply(NextHop.Answered::new))
         .orElseGet(NextHop::unchanged);
   }
 
   /** Creates the container from the rewritten request; empty if no rewrite is needed. */
-  private Optional<CompletableFuture<DockerAnswer>> changed(
-      ApiRequest request, byte[] body, Map<String, Object> donors) {
+  private Optional<CompletableFuture<DockerAnswer>> createRewritten(
+      ApiRequest request, byte[] body, Map<String, Object> sources) {
     return socket
         .get()
         .flatMap(
-            ours ->
-                ContainerRequest.of(body, ours, donors)
+            shared ->
+                ContainerRequest.of(body, shared, sources)
                     .map(
                         container ->
-                            new SocketLinks(request.upstreams(), ours)
+                            new SocketLinks(request.upstreams(), shared)
                                 .create(request.target(), container)));
   }
 }

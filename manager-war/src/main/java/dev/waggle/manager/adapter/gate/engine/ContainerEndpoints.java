@@ -58,28 +58,27 @@ final class ContainerEndpoints {
   }
 
   byte[] withFirstOnly() {
-    Map<String, @Nullable Object> older = JsonTree.object(container);
-    older.put("NetworkingConfig", Map.of("EndpointsConfig", Map.of(first, firstSettings)));
+    Map<String, @Nullable Object> legacy = JsonTree.object(container);
+    legacy.put("NetworkingConfig", Map.of("EndpointsConfig", Map.of(first, firstSettings)));
     if (hasMac(firstSettings)) {
-      older.put(MAC, firstSettings.get(MAC));
+      legacy.put(MAC, firstSettings.get(MAC));
     }
-    return EngineJson.api().toJsonBytes(older);
+    return EngineJson.api().toJsonBytes(legacy);
   }
 
   /** Connects the other networks and returns the response. On failure, removes the container. */
-  CompletableFuture<DockerAnswer> connectOthers(DockerAnswer made) {
-    CompletableFuture<DockerAnswer> last = completedFuture(made);
+  CompletableFuture<DockerAnswer> connectOthers(DockerAnswer created) {
+    CompletableFuture<DockerAnswer> chain = completedFuture(created);
     for (String network : others.keySet()) {
-      last =
-          last.thenCompose(
-              before ->
-                  before.status() == 201 ? connect(network, before) : completedFuture(before));
+      chain =
+          chain.thenCompose(
+              prior -> prior.status() == 201 ? connect(network, prior) : completedFuture(prior));
     }
-    return last;
+    return chain;
   }
 
-  private CompletableFuture<DockerAnswer> connect(String network, DockerAnswer made) {
-    String id = JsonTree.text(JsonTree.parse(made), "Id");
+  private CompletableFuture<DockerAnswer> connect(String network, DockerAnswer created) {
+    String id = JsonTree.text(JsonTree.parse(created), "Id");
     Map<String, @Nullable Object> settings = JsonTree.object(others.get(network));
     String name = URLEncoder.encode(network, StandardCharsets.UTF_8).replace("+", "%20");
     byte[] body = EngineJson.api().toJsonBytes(Map.of("Container", id, "EndpointConfig", settings));
@@ -88,20 +87,20 @@ final class ContainerEndpoints {
         .thenCompose(
             answer ->
                 answer.status() == 200
-                    ? completedFuture(hasMac(settings) ? warned(made, network) : made)
+                    ? completedFuture(hasMac(settings) ? withMacWarning(created, network) : created)
                     : undo(id, answer));
   }
 
-  private CompletableFuture<DockerAnswer> undo(String id, DockerAnswer why) {
+  private CompletableFuture<DockerAnswer> undo(String id, DockerAnswer error) {
     // Turn 404 into 400, because clients interpret 404 as a missing image.
     return upstreams
         .engine(HttpMethod.DELETE, "/containers/" + id + "?force=1&v=1")
-        .thenApply(removed -> why.status() == 404 ? new DockerAnswer(400, why.body()) : why);
+        .thenApply(removed -> error.status() == 404 ? new DockerAnswer(400, error.body()) : error);
   }
 
   /** Only warns: tools that recreate a container send all MAC addresses of the old one. */
-  private static DockerAnswer warned(DockerAnswer made, String network) {
-    Map<String, @Nullable Object> answer = JsonTree.parse(made);
+  private static DockerAnswer withMacWarning(DockerAnswer created, String network) {
+    Map<String, @Nullable Object> answer = JsonTree.parse(created);
     List<Object> warnings = new ArrayList<>(JsonTree.list(answer.get("Warnings")));
     warnings.add(
         "this host's engine sets the MAC address on the first network only, not on " + network);

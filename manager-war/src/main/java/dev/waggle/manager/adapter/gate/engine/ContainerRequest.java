@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * A rewritten request to create a container. The engine's socket is replaced by this node's ({@link
  * SocketPlan}), and a task's volumes are listed explicitly ({@link TaskVolumes}).
  *
- * @param asked the original body
+ * @param original the original body
  * @param body the rewritten body
  * @param links the paths at which the new container needs symlinks to the socket
  */
-record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
+record ContainerRequest(byte[] original, byte[] body, List<String> links) {
   /** The usual path of the socket. Tasks of 0.2 have symlinks, but no label that lists them. */
   private static final String USUAL_LINK = "/var/run/docker.sock";
 
@@ -35,18 +35,18 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
    */
   static Optional<ContainerRequest> of(byte[] json, SharedSocket socket, Map<String, ?> donors) {
     try {
-      return changed(json, socket, donors);
+      return rewrite(json, socket, donors);
     } catch (InvalidPathException e) {
       return Optional.empty(); // the engine reports the invalid path
     }
   }
 
-  private static Optional<ContainerRequest> changed(
+  private static Optional<ContainerRequest> rewrite(
       byte[] json, SharedSocket socket, Map<String, ?> donors) {
     Map<String, @Nullable Object> container = JsonTree.parse(json);
     Map<String, @Nullable Object> host = object(container.get("HostConfig"));
-    List<String> own = mountsOf(host).stream().map(Bind::target).toList();
-    boolean spelledOut = TaskVolumes.spellOut(host, donors, own);
+    List<String> ownTargets = mountsOf(host).stream().map(Bind::target).toList();
+    boolean expanded = TaskVolumes.expand(host, donors, ownTargets);
     List<Bind> mounts = mountsOf(host);
     object(container.get("Volumes")).keySet().forEach(target -> mounts.add(new Bind("", target)));
     // Some tools recreate a container from the inspect output of the old one.
@@ -55,10 +55,10 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     donors.values().forEach(donor -> inherit(donor, socket, mounts));
 
     // With a restart policy, the container starts at boot before the node's socket exists.
-    boolean early = !List.of("", "no").contains(text(host, "RestartPolicy", "Name"));
+    boolean atBoot = !List.of("", "no").contains(text(host, "RestartPolicy", "Name"));
     boolean readOnly = Boolean.TRUE.equals(host.get("ReadonlyRootfs"));
-    SocketPlan plan = SocketPlan.of(socket, mounts, readOnly, early && !socket.canBeRemounted());
-    if (!spelledOut && plan.equals(SocketPlan.NONE)) {
+    SocketPlan plan = SocketPlan.of(socket, mounts, readOnly, atBoot && !socket.canBeRemounted());
+    if (!expanded && plan.equals(SocketPlan.NONE)) {
       return Optional.empty();
     }
     apply(plan, host);
@@ -102,7 +102,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
   private static List<String> links(String label, SharedSocket socket, List<Bind> mounts) {
     boolean hasSocket =
         mounts.stream()
-            .filter(mount -> mount.isAt(SharedSocket.INSIDE))
+            .filter(mount -> mount.isAt(SharedSocket.LINK_DIR))
             .anyMatch(mount -> SharedSocket.isSame(mount.source(), socket.directory()));
     return hasSocket && !label.isEmpty() ? List.of(label.split(",")) : List.of();
   }

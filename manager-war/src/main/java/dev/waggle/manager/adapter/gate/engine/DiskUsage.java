@@ -18,10 +18,10 @@ import java.util.concurrent.CompletableFuture;
 /** Translates an older engine's {@code GET /system/df}, which has no totals, for the client. */
 public record DiskUsage(ApiRequest request) {
   /** Since this version a client can ask for some types only. */
-  private static final String TYPES = "1.42";
+  private static final String TYPES_API = "1.42";
 
   /** Since this version the response has totals, and a verbose one has no plain lists. */
-  private static final String SUMS = "1.52";
+  private static final String TOTALS_API = "1.52";
 
   private static final Set<String> LIVE = Set.of("running", "paused", "restarting");
 
@@ -75,41 +75,43 @@ public record DiskUsage(ApiRequest request) {
   }
 
   public static CompletableFuture<NextHop> handle(ApiRequest request) {
-    return request.lacks(TYPES) || request.lacks(SUMS) || !request.upstreams().hasEngine()
-        ? new DiskUsage(request).ask()
+    return request.engineLacks(TYPES_API)
+            || request.engineLacks(TOTALS_API)
+            || !request.upstreams().hasEngine()
+        ? new DiskUsage(request).fetch()
         : NextHop.unchanged();
   }
 
-  private CompletableFuture<NextHop> ask() {
-    List<Kind> named = request.values("type").stream().map(Kind::of).toList();
-    List<Kind> kinds = named.isEmpty() ? List.of(Kind.values()) : named;
+  private CompletableFuture<NextHop> fetch() {
+    List<Kind> requested = request.values("type").stream().map(Kind::of).toList();
+    List<Kind> kinds = requested.isEmpty() ? List.of(Kind.values()) : requested;
     return request
         .upstreams()
         .engine(HttpMethod.GET, request.target(), new byte[0])
-        .thenApply(usage -> NextHop.json(shown(JsonTree.parse(usage.required()), kinds)));
+        .thenApply(usage -> NextHop.json(convert(JsonTree.parse(usage.requireOk()), kinds)));
   }
 
-  private Map<String, Object> shown(Object usage, List<Kind> kinds) {
+  private Map<String, Object> convert(Object usage, List<Kind> kinds) {
     boolean verbose = GoBoolean.loose(request.value("verbose"));
-    boolean lists =
-        !verbose || request.isBelow(SUMS) || ApiVersion.split(request.target()).isEmpty();
+    boolean withLists =
+        !verbose || request.isApiBelow(TOTALS_API) || ApiVersion.split(request.target()).isEmpty();
     long layers = kinds.contains(Kind.IMAGE) ? JsonTree.number(usage, "LayersSize") : 0;
-    Map<String, Object> shown = new LinkedHashMap<>();
-    if (lists) {
-      shown.put("LayersSize", layers);
+    Map<String, Object> result = new LinkedHashMap<>();
+    if (withLists) {
+      result.put("LayersSize", layers);
       Optional.ofNullable(JsonTree.at(usage, "BuilderSize"))
-          .ifPresent(size -> shown.put("BuilderSize", size));
+          .ifPresent(size -> result.put("BuilderSize", size));
     }
     for (Kind kind : kinds) {
       List<?> items = JsonTree.list(JsonTree.at(usage, kind.list));
-      if (lists) {
-        shown.put(kind.list, items);
+      if (withLists) {
+        result.put(kind.list, items);
       }
-      if (!request.isBelow(SUMS)) {
-        shown.put(kind.sums, sums(kind, items, layers, verbose));
+      if (!request.isApiBelow(TOTALS_API)) {
+        result.put(kind.sums, sums(kind, items, layers, verbose));
       }
     }
-    return shown;
+    return result;
   }
 
   private static Map<String, Object> sums(Kind kind, List<?> items, long layers, boolean verbose) {

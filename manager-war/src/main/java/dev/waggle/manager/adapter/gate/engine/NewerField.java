@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record NewerField(String path, String since) implements Handler {
   @Override
   public boolean applies(ApiRequest request) {
-    return request.lacks(since);
+    return request.engineLacks(since);
   }
 
   @Override
@@ -31,15 +31,15 @@ public record NewerField(String path, String since) implements Handler {
     return NextHop.unchanged();
   }
 
-  private static boolean isSet(@Nullable Object at, List<String> path) {
-    if (at == null || path.isEmpty()) {
-      return at != null && NewerOptions.isSet(at);
+  private static boolean isSet(@Nullable Object node, List<String> path) {
+    if (node == null || path.isEmpty()) {
+      return node != null && NewerOptions.isSet(node);
     }
     List<String> rest = path.subList(1, path.size());
     if (!path.get(0).equals("*")) {
-      return isSet(JsonTree.object(at).get(path.get(0)), rest);
+      return isSet(JsonTree.object(node).get(path.get(0)), rest);
     }
-    Collection<?> elements = at instanceof Map<?, ?> map ? map.values() : JsonTree.list(at);
+    Collection<?> elements = node instanceof Map<?, ?> map ? map.values() : JsonTree.list(node);
     return elements.stream().anyMatch(element -> isSet(element, rest));
   }
 }

@@ -17,10 +17,10 @@ final class NewerOptions {
     return !UNSET.contains(value);
   }
 
-  static Refusal refusal(ApiRequest request, String what, String since) {
+  static Refusal refusal(ApiRequest request, String option, String since) {
     return new Refusal(
         400,
         "%s requires API version %s, but this host's engine has %s: leave it out, or upgrade the engine"
-            .formatted(what, since, request.dialect().highest()));
+            .formatted(option, since, request.dialect().highest()));
   }
 }

@@ -20,7 +20,7 @@ public record NewerParameter(String name, String since) implements Handler {
 
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
-    if (request.lacks(since) && request.values(name).stream().anyMatch(NewerOptions::isSet)) {
+    if (request.engineLacks(since) && request.values(name).stream().anyMatch(NewerOptions::isSet)) {
       throw NewerOptions.refusal(request, name, since);
     }
     return NextHop.unchanged();

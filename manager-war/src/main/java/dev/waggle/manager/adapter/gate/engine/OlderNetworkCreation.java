@@ -16,10 +16,10 @@ public final class OlderNetworkCreation implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     Map<String, @Nullable Object> fields = JsonTree.parse(request.body());
-    if (request.lacks("1.48") && Boolean.FALSE.equals(fields.get("EnableIPv4"))) {
+    if (request.engineLacks("1.48") && Boolean.FALSE.equals(fields.get("EnableIPv4"))) {
       throw NewerOptions.refusal(request, "a network without IPv4", "1.48");
     }
-    if (!request.lacks("1.44") || fields.isEmpty()) {
+    if (!request.engineLacks("1.44") || fields.isEmpty()) {
       return NextHop.unchanged();
     }
     // Without this an older engine creates a second network of the same name.

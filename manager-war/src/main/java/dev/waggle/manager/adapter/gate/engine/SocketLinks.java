@@ -27,24 +27,24 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
    * Inspects the containers in the request's {@code VolumesFrom}, called donors. If one is missing,
    * the engine will refuse the request itself.
    */
-  CompletableFuture<Map<String, Object>> donors(Map<String, @Nullable Object> request) {
-    CompletableFuture<Map<String, Object>> shown = completedFuture(new LinkedHashMap<>());
+  CompletableFuture<Map<String, Object>> inspectDonors(Map<String, @Nullable Object> request) {
+    CompletableFuture<Map<String, Object>> result = completedFuture(new LinkedHashMap<>());
     List<?> names = JsonTree.list(JsonTree.at(request, "HostConfig", "VolumesFrom"));
     for (Object name : names.subList(0, Math.min(names.size(), MAX_DONORS))) {
       Matcher donor = DONOR.matcher(String.valueOf(name));
       if (donor.matches()) {
-        shown = shown.thenCompose(others -> add(donor, others));
+        result = result.thenCompose(others -> add(donor, others));
       }
     }
-    return shown;
+    return result;
   }
 
   private CompletableFuture<Map<String, Object>> add(Matcher donor, Map<String, Object> others) {
     return upstreams
         .engine(HttpMethod.GET, "/containers/" + donor.group(1) + "/json")
         .thenApply(
-            shown -> {
-              others.put(donor.group(), JsonTree.parse(shown));
+            result -> {
+              others.put(donor.group(), JsonTree.parse(result));
               return others;
             });
   }
@@ -62,7 +62,7 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
                 switch (created.status()) {
                   case 201 -> link(container.links(), created);
                   // The engine may not see the node's directory: try the original request.
-                  case 400 -> upstreams.engine(HttpMethod.POST, target, container.asked());
+                  case 400 -> upstreams.engine(HttpMethod.POST, target, container.original());
                   default -> completedFuture(created);
                 });
   }
@@ -77,7 +77,7 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
             HttpMethod.PUT,
             container + "/archive?path=/",
             "application/x-tar",
-            socket.link(links.get(0)))
+            socket.linkTar(links.get(0)))
         .thenCompose(
             linked ->
                 linked.status() == 200

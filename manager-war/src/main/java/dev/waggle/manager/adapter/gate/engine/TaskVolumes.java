@@ -29,19 +29,19 @@ final class TaskVolumes {
    * Replaces tasks in {@code VolumesFrom} by explicit mounts. Returns whether it replaced any.
    *
    * @param donors the inspected containers, by their entries in {@code VolumesFrom}
-   * @param own the targets of the request's own mounts, which override inherited ones
+   * @param ownTargets the targets of the request's own mounts, which override inherited ones
    */
-  static boolean spellOut(
-      Map<String, @Nullable Object> host, Map<String, ?> donors, Collection<String> own) {
-    List<?> asked = list(host.get("VolumesFrom"));
+  static boolean expand(
+      Map<String, @Nullable Object> host, Map<String, ?> donors, Collection<String> ownTargets) {
+    List<?> requested = list(host.get("VolumesFrom"));
     List<@Nullable Object> kept = new ArrayList<>();
-    Map<String, Object> named = new LinkedHashMap<>();
-    for (Object entry : asked) {
+    Map<String, Object> byTarget = new LinkedHashMap<>();
+    for (Object entry : requested) {
       Object donor = donors.get(String.valueOf(entry));
       List<?> mounts = list(at(donor, "Mounts"));
       String mode = String.valueOf(entry).replaceFirst("^[^:]*:?", "");
       // If two containers mount the same target, the later one wins.
-      mounts.forEach(mount -> named.remove(text(mount, "Destination")));
+      mounts.forEach(mount -> byTarget.remove(text(mount, "Destination")));
       if (!List.of("", "ro", "rw").contains(mode)
           || mounts.stream().noneMatch(mount -> isPrivate(mount, donor))) {
         kept.add(entry);
@@ -49,16 +49,16 @@ final class TaskVolumes {
       }
       for (Object mount : mounts) {
         if (!isPrivate(mount, donor)) {
-          named.put(text(mount, "Destination"), request(mount, donor, mode.equals("ro")));
+          byTarget.put(text(mount, "Destination"), mountSpec(mount, donor, mode.equals("ro")));
         }
       }
     }
-    if (kept.size() == asked.size()) {
+    if (kept.size() == requested.size()) {
       return false;
     }
-    own.forEach(target -> named.remove(clean(target)));
+    ownTargets.forEach(target -> byTarget.remove(clean(target)));
     List<@Nullable Object> mounts = new ArrayList<>(list(host.get("Mounts")));
-    mounts.addAll(named.values());
+    mounts.addAll(byTarget.values());
     host.put("Mounts", mounts);
     host.put("VolumesFrom", kept);
     return true;
@@ -75,13 +75,14 @@ final class TaskVolumes {
   }
 
   /** Returns the mount as the task requested it, but with a volume's actual name. */
-  private static Object request(@Nullable Object mount, @Nullable Object donor, boolean readOnly) {
+  private static Object mountSpec(
+      @Nullable Object mount, @Nullable Object donor, boolean readOnly) {
     String target = text(mount, "Destination");
-    Optional<?> asked =
+    Optional<?> requested =
         list(at(donor, "HostConfig", "Mounts")).stream()
             .filter(one -> clean(text(one, "Target")).equals(target))
             .findFirst();
-    Map<String, @Nullable Object> request = object(asked.orElse(null));
+    Map<String, @Nullable Object> request = object(requested.orElse(null));
     request.put("Type", text(mount, "Type"));
     request.put("Target", target);
     request.put("ReadOnly", readOnly || !Boolean.TRUE.equals(at(mount, "RW")));
@@ -91,7 +92,7 @@ final class TaskVolumes {
       options.put("DriverConfig", Map.of("Name", text(mount, "Driver")));
       request.put("VolumeOptions", options);
       request.put("Source", text(mount, "Name"));
-    } else if (asked.isEmpty()) {
+    } else if (requested.isEmpty()) {
       request.put("Source", text(mount, "Source"));
     }
     return request;

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * all} is set. An older engine would remove them, so the gate picks the anonymous ones itself.
  */
 public final class VolumePrune {
-  private static final String SPARES_NAMED = "1.42";
+  private static final String KEEPS_NAMED_API = "1.42";
   private static final String ALL = "all";
-  private static final byte[] NOTHING = {};
+  private static final byte[] NO_BODY = {};
   private static final String UNUSED =
       "/volumes?filters=" + URLEncoder.encode("{\"dangling\":[\"true\"]}", StandardCharsets.UTF_8);
 
@@ -57,8 +57,8 @@ public final class VolumePrune {
   }
 
   private CompletableFuture<NextHop> prune() {
-    boolean olderClient = request.dialect().imposes(request.target(), SPARES_NAMED);
-    if (!olderClient && !request.lacks(SPARES_NAMED)) {
+    boolean olderClient = request.dialect().forcesAtLeast(request.target(), KEEPS_NAMED_API);
+    if (!olderClient && !request.engineLacks(KEEPS_NAMED_API)) {
       return NextHop.unchanged();
     }
     Map<String, List<String>> filters = new LinkedHashMap<>(request.filters());
@@ -69,7 +69,7 @@ public final class VolumePrune {
     }
     return completedFuture(
         new NextHop.Rewritten(
-            request.targetWith("filters", EngineJson.api().toJson(filters)), NOTHING));
+            request.targetWith("filters", EngineJson.api().toJson(filters)), NO_BODY));
   }
 
   private static boolean isTrue(@Nullable List<String> all) {
@@ -85,12 +85,12 @@ public final class VolumePrune {
     Predicate<Map<String, String>> filter =
         matching(filters)
             .and(labels -> !labels.containsKey("com.docker.compose.volume"))
-            .and(sparingEach(filters));
+            .and(exclusionFilter(filters));
     return upstreams
-        .engine(HttpMethod.GET, UNUSED, NOTHING)
+        .engine(HttpMethod.GET, UNUSED, NO_BODY)
         .thenApply(
             unused ->
-                volumes(unused.required()).stream()
+                volumes(unused.requireOk()).stream()
                     .filter(volume -> isPrunable(volume, filter))
                     .map(volume -> JsonTree.text(volume, "Name"))
                     .toList())
@@ -101,17 +101,17 @@ public final class VolumePrune {
   }
 
   /** Keeps a volume that has any of the {@code label!} labels. An empty list keeps all. */
-  private static Predicate<Map<String, String>> sparingEach(Map<String, List<String>> filters) {
-    return filters.getOrDefault(PruneFilter.SPARED, List.of()).stream()
-        .map(label -> matching(Map.of(PruneFilter.SPARED, List.of(label))))
+  private static Predicate<Map<String, String>> exclusionFilter(Map<String, List<String>> filters) {
+    return filters.getOrDefault(PruneFilter.EXCLUDE_KEY, List.of()).stream()
+        .map(label -> matching(Map.of(PruneFilter.EXCLUDE_KEY, List.of(label))))
         .reduce(Predicate::and)
-        .orElse(labels -> !filters.containsKey(PruneFilter.SPARED));
+        .orElse(labels -> !filters.containsKey(PruneFilter.EXCLUDE_KEY));
   }
 
   private static Predicate<Map<String, String>> matching(Map<String, List<String>> filters) {
     PruneFilter filter =
         PruneFilter.of(filters, OffsetDateTime.now(ZoneId.systemDefault())).orThrow();
-    return labels -> filter.takes(Instant.EPOCH, labels);
+    return labels -> filter.prunes(Instant.EPOCH, labels);
   }
 
   private static List<?> volumes(DockerAnswer list) {
@@ -129,15 +129,15 @@ public final class VolumePrune {
   }
 
   private CompletableFuture<?> removeEach(List<String> names) {
-    CompletableFuture<?> last = names.isEmpty() ? completedFuture(deleted) : measure();
+    CompletableFuture<?> chain = names.isEmpty() ? completedFuture(deleted) : fetchSizes();
     for (String name : names) {
-      last = last.thenCompose(before -> remove(name));
+      chain = chain.thenCompose(before -> remove(name));
     }
-    return last;
+    return chain;
   }
 
   /** Fetches the volumes' sizes. If the engine takes too long, they stay unknown. */
-  private CompletableFuture<?> measure() {
+  private CompletableFuture<?> fetchSizes() {
     return upstreams
         .engine(HttpMethod.GET, "/system/df")
         .thenAccept(

@@ -28,16 +28,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The engine's events for one client, in whole lines. Used on that client's event loop only. */
 final class EngineEvents implements BackHandler.Receiver {
-  private static final int LONGEST_LINE = 4 << 20;
+  private static final int MAX_LINE = 4 << 20;
   private static final Pattern TIME = Pattern.compile("\"timeNano\":(\\d{1,10})(\\d{9})");
 
   interface Reader {
-    void engineAnswers();
+    void onEngineConnected();
 
     /** Writes an event. The next read from the engine waits for the returned future. */
-    ChannelFuture engineEvent(String line, Instant time);
+    ChannelFuture onEngineEvent(String line, Instant time);
 
-    void engineEnded();
+    void onEngineEnded();
   }
 
   private final EventOutlet out;
@@ -49,7 +49,7 @@ final class EngineEvents implements BackHandler.Receiver {
 
   private @Nullable ChannelFuture lastWrite;
   private ByteArrayOutputStream line = new ByteArrayOutputStream();
-  private @Nullable BackHandler back;
+  private @Nullable BackHandler backend;
   private boolean refused;
   private boolean closed;
 
@@ -68,15 +68,16 @@ final class EngineEvents implements BackHandler.Receiver {
         .addListener(
             dialed -> {
               if (dialed.isSuccess()) {
-                ask((BackHandler) dialed.getNow(), request.dialect().target(networks.begin()));
+                sendRequest(
+                    (BackHandler) dialed.getNow(), request.dialect().target(networks.begin()));
               } else {
                 failed(dialed.cause());
               }
             });
   }
 
-  private void ask(BackHandler engine, String target) {
-    back = engine;
+  private void sendRequest(BackHandler engine, String target) {
+    backend = engine;
     if (closed) {
       engine.close();
       return;
@@ -95,17 +96,17 @@ final class EngineEvents implements BackHandler.Receiver {
       return out.client().answer(part);
     }
     if (!(part instanceof HttpContent content)) {
-      reader.engineAnswers();
+      reader.onEngineConnected();
       return null;
     }
     byte[] bytes = ByteBufUtil.getBytes(content.content());
     content.release();
-    lines(bytes);
-    if (line.size() > LONGEST_LINE) {
-      failed(new IOException("an event is over " + LONGEST_LINE + " bytes"));
+    splitLines(bytes);
+    if (line.size() > MAX_LINE) {
+      failed(new IOException("an event is over " + MAX_LINE + " bytes"));
     } else if (part instanceof LastHttpContent && !closed) {
       hangUp();
-      afterLines(reader::engineEnded);
+      afterLines(reader::onEngineEnded);
     }
     return delivered.isDone() && !delivered.isCompletedExceptionally()
         ? lastWrite
@@ -129,8 +130,8 @@ final class EngineEvents implements BackHandler.Receiver {
   private void afterLines(Runnable action) {
     delivered =
         delivered.whenComplete(
-            (done, bug) -> {
-              if (bug != null) {
+            (done, error) -> {
+              if (error != null) {
                 out.client().close();
               } else if (!closed) {
                 action.run();
@@ -141,15 +142,15 @@ final class EngineEvents implements BackHandler.Receiver {
   private void deliver(String event) {
     delivered =
         delivered
-            .thenCompose(before -> networks.shown(event))
+            .thenCompose(before -> networks.translate(event))
             .thenAccept(
-                shown ->
-                    shown
+                result ->
+                    result
                         .filter(open -> !closed)
-                        .ifPresent(text -> lastWrite = reader.engineEvent(text, time(text))));
+                        .ifPresent(text -> lastWrite = reader.onEngineEvent(text, time(text))));
   }
 
-  private void lines(byte[] bytes) {
+  private void splitLines(byte[] bytes) {
     int from = 0;
     for (int i = 0; i < bytes.length && !closed; i++) {
       if (bytes[i] == '\n') {
@@ -189,8 +190,8 @@ final class EngineEvents implements BackHandler.Receiver {
   }
 
   private void hangUp() {
-    if (back != null) {
-      back.close();
+    if (backend != null) {
+      backend.close();
     }
   }
 }

@@ -16,39 +16,39 @@ import java.util.concurrent.ConcurrentHashMap;
  * at its own position, so a stalled client holds no memory. Thread-safe.
  */
 public final class EventJournal {
-  static final int KEPT = 4_096;
+  static final int CAPACITY = 4_096;
 
   /**
    * An event in the ring.
    *
    * @param live false if the Raft log only replayed it, after a restart or on a new manager
    */
-  record Noted(SwarmEvent event, boolean live) {}
+  record JournalItem(SwarmEvent event, boolean live) {}
 
   private final InstantSource clock;
-  private final Noted[] ring = new Noted[KEPT];
+  private final JournalItem[] ring = new JournalItem[CAPACITY];
   private final Set<Runnable> readers = ConcurrentHashMap.newKeySet();
   private long end;
   private String swarm = "";
-  private long through;
-  private Optional<ClusterState> followed = Optional.empty();
+  private long lastIndex;
+  private Optional<ClusterState> liveState = Optional.empty();
 
   public EventJournal(InstantSource clock) {
     this.clock = clock;
   }
 
   /** Called before a swarm's Raft log opens, which may replay entries already recorded. */
-  public synchronized void opening(String swarmId) {
+  public synchronized void onOpening(String swarmId) {
     if (!swarm.equals(swarmId)) {
       swarm = swarmId;
-      through = 0;
-      followed = Optional.empty();
+      lastIndex = 0;
+      liveState = Optional.empty();
     }
   }
 
   /** Called on demotion. Events that this node misses from now on are never sent as live. */
-  public synchronized void retired() {
-    followed = Optional.empty();
+  public synchronized void onDemoted() {
+    liveState = Optional.empty();
   }
 
   /**
@@ -56,17 +56,17 @@ public final class EventJournal {
    *
    * @param caughtUp whether the log has finished replaying old entries
    */
-  public synchronized void applied(Applied entry, boolean caughtUp) {
-    if (entry.state().appliedIndex() > through) {
-      note(SwarmEvents.of(entry, clock.instant()), entry.state(), caughtUp);
+  public synchronized void onApplied(Applied entry, boolean caughtUp) {
+    if (entry.state().appliedIndex() > lastIndex) {
+      append(SwarmEvents.of(entry, clock.instant()), entry.state(), caughtUp);
     }
   }
 
-  /** Like {@link #applied}, for a snapshot: records its difference to the previous state. */
-  public synchronized void restored(ClusterState state, boolean caughtUp) {
-    if (state.appliedIndex() > through) {
-      note(
-          followed
+  /** Like {@link #onApplied}, for a snapshot: records its difference to the previous state. */
+  public synchronized void onRestored(ClusterState state, boolean caughtUp) {
+    if (state.appliedIndex() > lastIndex) {
+      append(
+          liveState
               .map(before -> SwarmEvents.between(before, state, clock.instant()))
               .orElse(List.of()),
           state,
@@ -74,12 +74,12 @@ public final class EventJournal {
     }
   }
 
-  private void note(List<SwarmEvent> events, ClusterState state, boolean caughtUp) {
-    boolean live = caughtUp || followed.isPresent();
-    followed = live ? Optional.of(state) : Optional.empty();
-    through = state.appliedIndex();
+  private void append(List<SwarmEvent> events, ClusterState state, boolean caughtUp) {
+    boolean live = caughtUp || liveState.isPresent();
+    liveState = live ? Optional.of(state) : Optional.empty();
+    lastIndex = state.appliedIndex();
     for (SwarmEvent event : events) {
-      ring[(int) (end++ % KEPT)] = new Noted(event, live);
+      ring[(int) (end++ % CAPACITY)] = new JournalItem(event, live);
     }
     if (!events.isEmpty()) {
       readers.forEach(Runnable::run);
@@ -92,8 +92,10 @@ public final class EventJournal {
   }
 
   /** Returns the event with a number below {@link #end}; empty if it was overwritten. */
-  synchronized Optional<Noted> at(long number) {
-    return number < end - KEPT ? Optional.empty() : Optional.of(ring[(int) (number % KEPT)]);
+  synchronized Optional<JournalItem> at(long number) {
+    return number < end - CAPACITY
+        ? Optional.empty()
+        : Optional.of(ring[(int) (number % CAPACITY)]);
   }
 
   /** Registers a callback for new events. It runs on the log's thread and must not block. */

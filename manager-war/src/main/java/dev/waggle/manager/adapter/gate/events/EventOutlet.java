@@ -15,14 +15,14 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
 
-/** The client's end of an event stream. Confined to its event loop, except {@link #later}. */
+/** The client's end of an event stream. Confined to its event loop, except {@link #execute}. */
 record EventOutlet(ClientConnection client, ApiRequest request) {
 
   void begin(String contentType) {
-    FullHttpResponse usual = new DockerAnswer(200, "").response();
+    FullHttpResponse base = new DockerAnswer(200, "").response();
     HttpResponse head =
-        new DefaultHttpResponse(usual.protocolVersion(), usual.status(), usual.headers());
-    usual.release();
+        new DefaultHttpResponse(base.protocolVersion(), base.status(), base.headers());
+    base.release();
     head.headers()
         .remove(HttpHeaderNames.CONTENT_LENGTH)
         .set(HttpHeaderNames.CONTENT_TYPE, contentType);
@@ -33,7 +33,7 @@ record EventOutlet(ClientConnection client, ApiRequest request) {
   }
 
   /** Writes the line as its own chunk: some clients treat each chunk as one event. */
-  ChannelFuture line(String text) {
+  ChannelFuture writeLine(String text) {
     return client.write(Unpooled.wrappedBuffer((text + "\n").getBytes(StandardCharsets.UTF_8)));
   }
 
@@ -48,7 +48,7 @@ record EventOutlet(ClientConnection client, ApiRequest request) {
   }
 
   /** Runs the action on the event loop. May be called from any thread. */
-  void later(Runnable action) {
+  void execute(Runnable action) {
     try {
       client.loop().execute(action);
     } catch (RejectedExecutionException e) {

@@ -26,7 +26,7 @@ public final class HistoryEvents implements Responder {
   private final EventSources sources;
 
   private final EventOutlet out;
-  private HistoryTail.Wanted wanted;
+  private HistoryTail.ReadRequest query;
   private boolean hasPermit;
   private boolean reading;
   private boolean stopped;
@@ -39,11 +39,11 @@ public final class HistoryEvents implements Responder {
   private HistoryEvents(EventSources sources, EventOutlet out) {
     this.sources = sources;
     this.out = out;
-    this.wanted =
-        wanted(name -> Optional.of(out.request().value(name)).filter(text -> !text.isEmpty()));
+    this.query =
+        parseQuery(name -> Optional.of(out.request().value(name)).filter(text -> !text.isEmpty()));
   }
 
-  private static HistoryTail.Wanted wanted(Function<String, Optional<String>> parameter) {
+  private static HistoryTail.ReadRequest parseQuery(Function<String, Optional<String>> parameter) {
     for (String name : List.of("until", "swarm", "limit")) {
       if (parameter.apply(name).isPresent()) {
         throw invalid(name, "not supported for a stream, use /waggle/v1/history");
@@ -53,7 +53,7 @@ public final class HistoryEvents implements Responder {
     if (since.isPresent() && !since.get().matches("\\d{1,18}")) {
       throw invalid("since", since.get() + " is not an index of the Raft log");
     }
-    return new HistoryTail.Wanted(
+    return new HistoryTail.ReadRequest(
         parameter
             .apply("cursor")
             .map(text -> HistoryCursor.parse(text).orElseThrow(() -> invalid("cursor", text))),
@@ -72,8 +72,8 @@ public final class HistoryEvents implements Responder {
         false);
   }
 
-  private static Refusal invalid(String name, String why) {
-    return new Refusal(400, "invalid value for " + name + ": " + why);
+  private static Refusal invalid(String name, String reason) {
+    return new Refusal(400, "invalid value for " + name + ": " + reason);
   }
 
   @Override
@@ -97,18 +97,18 @@ public final class HistoryEvents implements Responder {
       return;
     }
     reading = true;
-    sources.history().read(wanted, found -> out.later(() -> take(found)));
+    sources.history().read(query, result -> out.execute(() -> onPage(result)));
   }
 
-  private void take(HistoryTail.Found found) {
+  private void onPage(HistoryTail.ReadResult result) {
     reading = false;
     if (stopped) {
       releasePermit();
-    } else if (found instanceof HistoryTail.Rows rows) {
+    } else if (result instanceof HistoryTail.Rows rows) {
       write(rows);
-    } else if (found instanceof HistoryTail.Gone gone) {
+    } else if (result instanceof HistoryTail.Gone gone) {
       out.fail(410, gone.why());
-    } else if (found instanceof HistoryTail.Unreadable unreadable) {
+    } else if (result instanceof HistoryTail.Unreadable unreadable) {
       out.fail(503, "the history of this node cannot be read: " + unreadable.why());
     }
   }
@@ -119,14 +119,14 @@ public final class HistoryEvents implements Responder {
     }
     ChannelFuture written = out.client().channel().newSucceededFuture();
     for (HistoryRow row : page.rows()) {
-      String members = EngineJson.api().toJson(row).substring(1);
-      written = out.line("{\"Cursor\":\"" + row.key().cursor().text() + "\"," + members);
+      String fields = EngineJson.api().toJson(row).substring(1);
+      written = out.writeLine("{\"Cursor\":\"" + row.key().cursor().text() + "\"," + fields);
     }
     out.client().flush();
-    wanted =
-        new HistoryTail.Wanted(
-            Optional.of(page.next()), OptionalLong.empty(), wanted.filter(), page.reached());
-    long pause = page.rows().size() < wanted.filter().limit() ? PAUSE_MILLIS : 0;
+    query =
+        new HistoryTail.ReadRequest(
+            Optional.of(page.next()), OptionalLong.empty(), query.filter(), page.caughtUp());
+    long pause = page.rows().size() < query.filter().limit() ? PAUSE_MILLIS : 0;
     written.addListener(
         done -> out.client().loop().schedule(this::read, pause, TimeUnit.MILLISECONDS));
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MergedEvents implements Responder, EngineEvents.Reader {
   /** Fewer than the journal keeps, so that new events do not overwrite those being replayed. */
-  private static final int REPLAYED = 1_024;
+  private static final int MAX_REPLAY = 1_024;
 
   private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -38,13 +38,13 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
   private final EventFormat format;
   private final EngineEvents engine;
   private final Runnable wake = this::wake;
-  private final AtomicBoolean woken = new AtomicBoolean();
+  private final AtomicBoolean wakeQueued = new AtomicBoolean();
   private final boolean onlyPast;
   private final long firstLive;
   private long next;
   private long end = Long.MAX_VALUE;
   private @Nullable Future<?> timer;
-  private boolean flowing;
+  private boolean streaming;
   private boolean awaitsClient;
   private boolean stopped;
 
@@ -61,7 +61,7 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
     ApiRequest request = out.request();
     Optional<ApiVersion> version =
         ApiVersion.split(request.target()).map(ApiVersion.Versioned::version);
-    Optional<String> refusal = version.flatMap(asked -> asked.refusal(ApiVersion.HIGHEST));
+    Optional<String> refusal = version.flatMap(it -> it.refusal(ApiVersion.HIGHEST));
     if (refusal.isPresent()) {
       throw new Refusal(400, refusal.get());
     }
@@ -69,74 +69,76 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
     query = EventQuery.parse(request.value("since"), request.value("until"), request.filters());
     onlyPast = query.until().filter(journal.now()::isAfter).isPresent();
     firstLive = journal.end();
-    next = query.replays() ? Math.max(0, firstLive - REPLAYED) : firstLive;
+    next = query.replays() ? Math.max(0, firstLive - MAX_REPLAY) : firstLive;
     engine = new EngineEvents(out, new NetworkEvents(networks, request), this);
   }
 
   @Override
   public void start() {
     journal.watch(wake);
-    if (out.request().upstreams().hasEngine() && query.concernsEngine()) {
-      after(ENGINE_TIMEOUT, () -> engine.failed(new IOException("it does not answer")));
+    if (out.request().upstreams().hasEngine() && query.includesEngine()) {
+      schedule(ENGINE_TIMEOUT, () -> engine.failed(new IOException("it does not answer")));
       engine.open();
     } else {
-      query.until().ifPresent(until -> after(Duration.between(journal.now(), until), this::finish));
+      query
+          .until()
+          .ifPresent(until -> schedule(Duration.between(journal.now(), until), this::finish));
       out.begin(format.contentType());
-      flow();
+      startStreaming();
     }
   }
 
   @Override
-  public void engineAnswers() {
+  public void onEngineConnected() {
     stopTimer();
     if (!onlyPast) {
-      after(query.replays() ? ENGINE_REPLAY_WAIT : Duration.ZERO, this::flow);
+      schedule(query.replays() ? ENGINE_REPLAY_WAIT : Duration.ZERO, this::startStreaming);
     }
     out.begin(format.contentType());
   }
 
   @Override
-  public ChannelFuture engineEvent(String line, Instant time) {
-    while (!flowing
+  public ChannelFuture onEngineEvent(String line, Instant time) {
+    while (!streaming
         && !stopped
         && next < firstLive
         && journal
             .at(next)
-            .filter(noted -> !isWanted(noted) || !noted.event().time().isAfter(time))
+            .filter(item -> !isWanted(item) || !item.event().time().isAfter(time))
             .isPresent()) {
       writeNext();
     }
-    return out.line(format.ofEngine(line));
+    return out.writeLine(format.ofEngine(line));
   }
 
   /** Called when the engine has reached {@code until}, or shuts down. */
   @Override
-  public void engineEnded() {
+  public void onEngineEnded() {
     finish();
   }
 
   private void finish() {
     end = journal.end();
-    flow();
+    startStreaming();
   }
 
-  private void flow() {
-    flowing = true;
+  private void startStreaming() {
+    streaming = true;
     pump();
   }
 
   private void wake() {
-    if (woken.compareAndSet(false, true)) {
-      out.later(
+    if (wakeQueued.compareAndSet(false, true)) {
+      out.execute(
           () -> {
-            woken.set(false);
+            wakeQueued.set(false);
             pump();
           });
     }
   }
 
   private void pump() {
-    if (!flowing || stopped) {
+    if (!streaming || stopped) {
       return;
     }
     long available = Math.min(end, journal.end());
@@ -150,14 +152,14 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
   }
 
   private void writeNext() {
-    Optional<EventJournal.Noted> noted = journal.at(next);
-    if (noted.isEmpty()) {
+    Optional<EventJournal.JournalItem> item = journal.at(next);
+    if (item.isEmpty()) {
       stop();
-      out.fail(500, "the client is more than " + EventJournal.KEPT + " events behind");
+      out.fail(500, "the client is more than " + EventJournal.CAPACITY + " events behind");
       return;
     }
-    if (isWanted(noted.get())) {
-      ChannelFuture written = out.line(format.ofSwarm(noted.get().event()));
+    if (isWanted(item.get())) {
+      ChannelFuture written = out.writeLine(format.ofSwarm(item.get().event()));
       if (!awaitsClient && !out.client().channel().isWritable()) {
         awaitsClient = true;
         written.addListener(
@@ -171,13 +173,13 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
   }
 
   /** Live events skip the time filter: the leader's clock may differ from the client's. */
-  private boolean isWanted(EventJournal.Noted atNext) {
-    SwarmEvent event = atNext.event();
-    boolean live = next >= firstLive && atNext.live() && !onlyPast;
+  private boolean isWanted(EventJournal.JournalItem item) {
+    SwarmEvent event = item.event();
+    boolean live = next >= firstLive && item.live() && !onlyPast;
     return (live || query.covers(event.time())) && query.matches(event);
   }
 
-  private void after(Duration time, Runnable action) {
+  private void schedule(Duration time, Runnable action) {
     timer = out.client().loop().schedule(action, time.toMillis(), TimeUnit.MILLISECONDS);
   }
 

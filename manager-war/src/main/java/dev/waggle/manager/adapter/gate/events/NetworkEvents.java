@@ -28,62 +28,64 @@ final class NetworkEvents {
   private static final String LABEL = "label";
   private static final Pattern REWRITTEN_ATTRIBUTE = Pattern.compile("(?s)(name|type)(=.*)?");
 
-  private final KnownNetworks known;
+  private final KnownNetworks networks;
   private final ApiRequest request;
-  private final Map<String, List<String>> ofEngine;
-  private final Map<String, List<String>> ofGate = new TreeMap<>();
+  private final Map<String, List<String>> engineFilters;
+  private final Map<String, List<String>> gateFilters = new TreeMap<>();
 
-  NetworkEvents(KnownNetworks known, ApiRequest request) {
-    this.known = known;
+  NetworkEvents(KnownNetworks networks, ApiRequest request) {
+    this.networks = networks;
     this.request = request;
-    this.ofEngine = new TreeMap<>(request.filters());
-    if (ofEngine.containsKey(NETWORK)) {
-      ofGate.put(NETWORK, ofEngine.remove(NETWORK));
+    this.engineFilters = new TreeMap<>(request.filters());
+    if (engineFilters.containsKey(NETWORK)) {
+      gateFilters.put(NETWORK, engineFilters.remove(NETWORK));
     }
-    if (ofEngine.getOrDefault(LABEL, List.of()).stream()
+    if (engineFilters.getOrDefault(LABEL, List.of()).stream()
         .anyMatch(REWRITTEN_ATTRIBUTE.asMatchPredicate())) {
-      ofGate.put(LABEL, ofEngine.remove(LABEL));
+      gateFilters.put(LABEL, engineFilters.remove(LABEL));
     }
   }
 
   /** Caches the engine's network ids, and returns the URI of the request to the engine. */
   String begin() {
-    known.lookup(request.upstreams()).learn();
-    return ofGate.isEmpty()
+    networks.lookup(request.upstreams()).warmCache();
+    return gateFilters.isEmpty()
         ? request.target()
-        : request.targetWith("filters", EngineJson.api().toJson(ofEngine));
+        : request.targetWith("filters", EngineJson.api().toJson(engineFilters));
   }
 
   /** Returns an engine event as the client sees it; empty if the client's filters exclude it. */
-  CompletableFuture<Optional<String>> shown(String line) {
+  CompletableFuture<Optional<String>> translate(String line) {
     boolean labelled = line.contains(AddedDns.LABEL);
-    if (ofGate.isEmpty() && !labelled && !line.contains("\"Type\":\"network\"")) {
+    if (gateFilters.isEmpty() && !labelled && !line.contains("\"Type\":\"network\"")) {
       return completedFuture(Optional.of(line));
     }
     Map<String, @Nullable Object> event = JsonTree.parse(line.getBytes(UTF_8));
-    CompletableFuture<Optional<SwarmNetwork>> meant =
+    CompletableFuture<Optional<SwarmNetwork>> match =
         JsonTree.text(event, "Type").equals(NETWORK)
-            ? known
+            ? networks
                 .lookup(request.upstreams())
                 .find(
                     JsonTree.text(event, "Actor", "ID"),
                     JsonTree.text(event, "Actor", "Attributes", "name"))
             : completedFuture(Optional.empty());
-    return meant.thenApply(
+    return match.thenApply(
         network -> {
           if (network.isEmpty() && !labelled) {
-            return Optional.of(line).filter(same -> passes(event));
+            return Optional.of(line).filter(same -> matchesFilters(event));
           }
           rewrite(event, network);
-          return passes(event) ? Optional.of(EngineJson.api().toJson(event)) : Optional.empty();
+          return matchesFilters(event)
+              ? Optional.of(EngineJson.api().toJson(event))
+              : Optional.empty();
         });
   }
 
-  private static void rewrite(Map<String, @Nullable Object> event, Optional<SwarmNetwork> meant) {
+  private static void rewrite(Map<String, @Nullable Object> event, Optional<SwarmNetwork> match) {
     Map<String, @Nullable Object> actor = JsonTree.object(event.get("Actor"));
     Map<String, @Nullable Object> attributes = JsonTree.object(actor.get("Attributes"));
     attributes.remove(AddedDns.LABEL);
-    meant.ifPresent(
+    match.ifPresent(
         network -> {
           attributes.put("name", network.name());
           network.driver().ifPresent(driver -> attributes.put("type", driver));
@@ -93,11 +95,11 @@ final class NetworkEvents {
     event.put("Actor", actor);
   }
 
-  private boolean passes(Map<String, @Nullable Object> event) {
+  private boolean matchesFilters(Map<String, @Nullable Object> event) {
     Map<String, String> attributes = new HashMap<>();
     JsonTree.object(JsonTree.at(event, "Actor", "Attributes"))
         .forEach((key, value) -> attributes.put(key, String.valueOf(value)));
-    return new EventQuery(Optional.empty(), Optional.empty(), ofGate)
+    return new EventQuery(Optional.empty(), Optional.empty(), gateFilters)
         .matchesActor(JsonTree.text(event, "Actor", "ID"), attributes);
   }
 }

@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ViewStream implements Responder {
   /** In refresh periods of the views. By default the heartbeat is 1 s, the stall limit 30 s. */
-  private static final int HEARTBEAT = 2;
+  private static final int HEARTBEAT_PERIODS = 2;
 
-  private static final int STALL = 60;
+  private static final int STALL_PERIODS = 60;
   private static final byte[] COMMENT = ": alive\n\n".getBytes(StandardCharsets.UTF_8);
 
   /** An encoded view, shared by all streams with the same query. */
   static final class Event {
     private final byte[] bytes;
-    private final int content;
+    private final int bodyStart;
 
     private Event(String text) {
       bytes = text.getBytes(StandardCharsets.UTF_8);
-      content = text.indexOf(',');
+      bodyStart = text.indexOf(',');
     }
 
     static Event of(ViewAnswer answer) {
@@ -41,32 +41,32 @@ final class ViewStream implements Responder {
     }
 
     /** Compares all but the first field, the log index, which changes with every entry. */
-    boolean showsTheSameAs(Event other) {
+    boolean hasSameContent(Event other) {
       return Arrays.equals(
-          bytes, content, bytes.length, other.bytes, other.content, other.bytes.length);
+          bytes, bodyStart, bytes.length, other.bytes, other.bodyStart, other.bytes.length);
     }
   }
 
-  private final ViewStreams all;
+  private final ViewStreams streams;
   private final ViewQuery query;
   private final EventOutlet out;
   private final Caller origin;
   private final long periodNanos;
   private volatile boolean writing;
-  private volatile long servedNanos = System.nanoTime();
+  private volatile long lastRoundNanos = System.nanoTime();
 
   // Confined to the thread of ViewStreams.
-  private ViewSource.@Nullable Moment seen;
-  private @Nullable Event sent;
-  private long wroteNanos;
+  private ViewSource.@Nullable Moment lastMoment;
+  private @Nullable Event lastEvent;
+  private long lastWriteNanos;
 
   // Confined to the event loop.
   private boolean stopped;
-  private boolean beating;
+  private boolean beatPending;
   private @Nullable Future<?> heartbeat;
 
-  ViewStream(ViewStreams all, ViewQuery query, EventOutlet out, Duration period) {
-    this.all = all;
+  ViewStream(ViewStreams streams, ViewQuery query, EventOutlet out, Duration period) {
+    this.streams = streams;
     this.query = query;
     this.out = out;
     this.origin = out.request().origin();
@@ -75,7 +75,7 @@ final class ViewStream implements Responder {
 
   @Override
   public void start() {
-    if (!all.add(this)) {
+    if (!streams.add(this)) {
       out.fail(
           503,
           "too many streams of views are open on this manager, or in this session: close a tab, or use another manager");
@@ -88,7 +88,7 @@ final class ViewStream implements Responder {
     if (heartbeat != null) {
       heartbeat.cancel(false);
     }
-    all.remove(this);
+    streams.remove(this);
   }
 
   Caller origin() {
@@ -100,17 +100,17 @@ final class ViewStream implements Responder {
   }
 
   boolean isNew() {
-    return sent == null;
+    return lastEvent == null;
   }
 
   /** Whether the last event has been written. Disconnects a client that stalls for too long. */
-  boolean takesMore() {
-    servedNanos = System.nanoTime();
+  boolean checkWritable() {
+    lastRoundNanos = System.nanoTime();
     if (writing) {
       // Do not keep an old state in memory for a slow client.
-      seen = null;
-      if (hasStalledSince(wroteNanos)) {
-        all.remove(this);
+      lastMoment = null;
+      if (hasStalledSince(lastWriteNanos)) {
+        streams.remove(this);
         onLoop(out.client()::close);
       }
       return false;
@@ -119,37 +119,37 @@ final class ViewStream implements Responder {
   }
 
   boolean hasSeen(ViewSource.Moment moment) {
-    return moment.equals(seen);
+    return moment.equals(lastMoment);
   }
 
   void offer(ViewSource.Moment moment, Event event) {
-    seen = moment;
-    if (sent == null || !sent.showsTheSameAs(event)) {
-      sent = event;
+    lastMoment = moment;
+    if (lastEvent == null || !lastEvent.hasSameContent(event)) {
+      lastEvent = event;
       write(event.bytes);
     }
   }
 
   /** Sends a heartbeat, even while views are slow to compute, unless their thread is stuck. */
   private void beat() {
-    if (!beating && !hasStalledSince(servedNanos)) {
-      beating = true;
+    if (!beatPending && !hasStalledSince(lastRoundNanos)) {
+      beatPending = true;
       out.client()
           .write(Unpooled.wrappedBuffer(COMMENT))
-          .addListener(done -> beating = !done.isSuccess());
+          .addListener(done -> beatPending = !done.isSuccess());
       out.client().flush();
     }
   }
 
   /** Ends the stream with an HTTP error or, after the first event, with an error event. */
   void fail(int status, String message) {
-    all.remove(this);
+    streams.remove(this);
     onLoop(
         () -> {
           stop();
           if (out.client().hasAnswerStarted()) {
-            String members = DockerAnswer.error(status, message).body().substring(1);
-            out.line("event: error\ndata: {\"Status\":" + status + "," + members);
+            String fields = DockerAnswer.error(status, message).body().substring(1);
+            out.writeLine("event: error\ndata: {\"Status\":" + status + "," + fields);
             out.end();
           } else {
             out.fail(status, message);
@@ -158,21 +158,21 @@ final class ViewStream implements Responder {
   }
 
   private boolean hasStalledSince(long nanos) {
-    return System.nanoTime() - nanos >= STALL * periodNanos;
+    return System.nanoTime() - nanos >= STALL_PERIODS * periodNanos;
   }
 
   private void write(byte[] bytes) {
     writing = true;
-    wroteNanos = System.nanoTime();
+    lastWriteNanos = System.nanoTime();
     onLoop(
         () -> {
           if (!out.client().hasAnswerStarted()) {
             out.begin(ViewStreams.EVENT_STREAM);
-            long every = HEARTBEAT * periodNanos;
+            long delay = HEARTBEAT_PERIODS * periodNanos;
             heartbeat =
                 out.client()
                     .loop()
-                    .scheduleWithFixedDelay(this::beat, every, every, TimeUnit.NANOSECONDS);
+                    .scheduleWithFixedDelay(this::beat, delay, delay, TimeUnit.NANOSECONDS);
           }
           out.client()
               .write(Unpooled.wrappedBuffer(bytes))
@@ -182,7 +182,7 @@ final class ViewStream implements Responder {
   }
 
   private void onLoop(Runnable action) {
-    out.later(
+    out.execute(
         () -> {
           if (!stopped) {
             action.run();

@@ -51,15 +51,15 @@ public final class ViewStreams implements Handler, AutoCloseable {
       () -> {
         throw new RejectedException(Rejection.unavailable(LocalSwarm.IN_NO_SWARM));
       };
-  private volatile boolean used;
+  private volatile boolean threadStarted;
 
   /** Confined to {@link #thread}. */
   private boolean scheduled;
 
   /** Sets the source and the time between rounds. No thread starts before the first stream. */
-  public void follow(ViewSource views, Duration between) {
+  public void setSource(ViewSource views, Duration interval) {
     source = views;
-    period = between;
+    period = interval;
   }
 
   @Override
@@ -85,7 +85,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
     if (!permits.enter(stream.origin())) {
       return false;
     }
-    used = true;
+    threadStarted = true;
     streams.add(stream);
     // One task serves all new streams, so that reconnecting clients do not pile up tasks.
     if (serveNewQueued.compareAndSet(false, true)) {
@@ -108,7 +108,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
 
   private void round() {
     scheduled = false;
-    serve(streams.stream().filter(ViewStream::takesMore).toList());
+    serve(streams.stream().filter(ViewStream::checkWritable).toList());
     schedule();
   }
 
@@ -130,31 +130,31 @@ public final class ViewStreams implements Handler, AutoCloseable {
       fail(ready, e);
       return;
     }
-    Map<ViewQuery, List<ViewStream>> behind = new HashMap<>();
+    Map<ViewQuery, List<ViewStream>> outdated = new HashMap<>();
     for (ViewStream stream : ready) {
       if (!stream.hasSeen(moment)) {
-        behind.computeIfAbsent(stream.query(), first -> new ArrayList<>()).add(stream);
+        outdated.computeIfAbsent(stream.query(), first -> new ArrayList<>()).add(stream);
       }
     }
-    behind.forEach((query, alike) -> answer(moment, query, alike));
+    outdated.forEach((query, group) -> publish(moment, query, group));
   }
 
-  private static void answer(ViewSource.Moment moment, ViewQuery query, List<ViewStream> alike) {
+  private static void publish(ViewSource.Moment moment, ViewQuery query, List<ViewStream> group) {
     try {
       ViewStream.Event event = ViewStream.Event.of(moment.answer(query));
-      alike.forEach(stream -> stream.offer(moment, event));
+      group.forEach(stream -> stream.offer(moment, event));
     } catch (RuntimeException e) {
-      fail(alike, e);
+      fail(group, e);
     }
   }
 
-  private static void fail(List<ViewStream> those, RuntimeException e) {
+  private static void fail(List<ViewStream> group, RuntimeException e) {
     if (e instanceof RejectedException refused) {
-      those.forEach(
+      group.forEach(
           stream -> stream.fail(status(refused.rejection()), refused.rejection().message()));
     } else {
       LOG.log(Level.ERROR, "cannot compute a view", e);
-      those.forEach(stream -> stream.fail(500, "cannot compute the view: see this manager's log"));
+      group.forEach(stream -> stream.fail(500, "cannot compute the view: see this manager's log"));
     }
   }
 
@@ -173,7 +173,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
   @Override
   public void close() {
     // Shutting down an unused executor would start its thread.
-    if (used) {
+    if (threadStarted) {
       thread.shutdownGracefully(0, 2, TimeUnit.SECONDS);
     }
   }

@@ -40,7 +40,7 @@ public record ApiRequest(
     return new ApiRequest(head, caller, route, head.uri(), "", new byte[0], dialect, upstreams);
   }
 
-  ApiRequest named(String matched) {
+  ApiRequest withName(String matched) {
     return new ApiRequest(head, caller, route, target, matched, body, dialect, upstreams);
   }
 
@@ -60,17 +60,17 @@ public record ApiRequest(
 
   /** Returns the path's version prefix, such as {@code /v1.41}; "" if there is none. */
   public String version() {
-    return ApiVersion.split(target).map(asked -> "/v" + asked.version().text()).orElse("");
+    return ApiVersion.split(target).map(it -> "/v" + it.version().text()).orElse("");
   }
 
-  /** Whether the client's API version is at least {@code change}, but the engine's is older. */
-  public boolean lacks(String change) {
-    return dialect.lacks(target, change);
+  /** Whether the client's API version is at least {@code apiVersion}, but the engine's is older. */
+  public boolean engineLacks(String apiVersion) {
+    return dialect.lacks(target, apiVersion);
   }
 
   /** Whether the client names an API version that is older than the given one. */
-  public boolean isBelow(String version) {
-    return ApiVersion.split(target).filter(asked -> asked.version().isBelow(version)).isPresent();
+  public boolean isApiBelow(String version) {
+    return ApiVersion.split(target).filter(it -> it.version().isBelow(version)).isPresent();
   }
 
   /**

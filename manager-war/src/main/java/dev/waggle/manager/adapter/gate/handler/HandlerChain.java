@@ -19,7 +19,7 @@ public final class HandlerChain {
     /** Never completes if the body is refused or the client leaves. */
     CompletableFuture<byte[]> wholeBody();
 
-    boolean hasLeft();
+    boolean isDisconnected();
   }
 
   /** A handler, and the part of the path that the {@code *} in its pattern matched. */
@@ -36,33 +36,33 @@ public final class HandlerChain {
 
   /** Runs the handlers until one decides. Never fails: a refusal is an answer. */
   public CompletableFuture<NextHop> run(Client client) {
-    return from(0, client).thenCompose(this::filtered).exceptionally(NextHop::failed);
+    return runFrom(0, client).thenCompose(this::applyFilter).exceptionally(NextHop::failed);
   }
 
   /** Returns the first non-empty result of {@link Handler#filterAnswer}. */
   public Optional<AnswerFilter> filterAnswer() {
     return steps.stream()
-        .flatMap(step -> step.handler().filterAnswer(original.named(step.name())).stream())
+        .flatMap(step -> step.handler().filterAnswer(original.withName(step.name())).stream())
         .findFirst();
   }
 
-  private CompletableFuture<NextHop> filtered(NextHop hop) {
-    if (!(hop instanceof NextHop.Answered own) || own.answer().status() != 200) {
+  private CompletableFuture<NextHop> applyFilter(NextHop hop) {
+    if (!(hop instanceof NextHop.Answered local) || local.answer().status() != 200) {
       return completedFuture(hop);
     }
     return filterAnswer()
         .map(
             filter ->
                 filter
-                    .apply(own.answer().body().getBytes(UTF_8), true)
+                    .apply(local.answer().body().getBytes(UTF_8), true)
                     .<NextHop>thenApply(
                         body ->
                             new NextHop.Answered(new DockerAnswer(200, new String(body, UTF_8)))))
         .orElseGet(() -> completedFuture(hop));
   }
 
-  private CompletableFuture<NextHop> from(int index, Client client) {
-    if (index == steps.size() || client.hasLeft()) {
+  private CompletableFuture<NextHop> runFrom(int index, Client client) {
+    if (index == steps.size() || client.isDisconnected()) {
       return rewritten == null ? NextHop.unchanged() : completedFuture(rewritten);
     }
     return completedFuture(steps.get(index))
@@ -74,7 +74,7 @@ public final class HandlerChain {
               } else if (!(hop instanceof NextHop.Unchanged)) {
                 return completedFuture(hop);
               }
-              return from(index + 1, client);
+              return runFrom(index + 1, client);
             },
             client);
   }
@@ -83,7 +83,7 @@ public final class HandlerChain {
     Handler handler = step.handler();
     ApiRequest request =
         (rewritten == null ? original : original.with(rewritten.target(), rewritten.body()))
-            .named(step.name());
+            .withName(step.name());
     if (!handler.applies(request)) {
       return NextHop.unchanged();
     }
@@ -98,7 +98,7 @@ public final class HandlerChain {
   public Optional<CompletableFuture<NextHop>> replaceAnswer(HttpResponse answer) {
     for (Step step : steps) {
       Optional<CompletableFuture<NextHop>> replaced =
-          step.handler().replaceAnswer(original.named(step.name()), answer);
+          step.handler().replaceAnswer(original.withName(step.name()), answer);
       if (replaced.isPresent()) {
         return replaced.map(hop -> hop.exceptionally(NextHop::failed));
       }

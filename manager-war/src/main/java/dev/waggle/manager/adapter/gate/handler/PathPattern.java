@@ -15,18 +15,18 @@ record PathPattern(String method, String prefix, boolean hasName, String suffix)
         || parts[1].indexOf('*') != parts[1].lastIndexOf('*')) {
       throw new IllegalArgumentException("not a method and a path with one * at most: " + text);
     }
-    String[] around = parts[1].split("\\*", -1);
+    String[] affixes = parts[1].split("\\*", -1);
     return new PathPattern(
-        parts[0], around[0], around.length > 1, around.length > 1 ? around[1] : "");
+        parts[0], affixes[0], affixes.length > 1, affixes.length > 1 ? affixes[1] : "");
   }
 
   /**
    * @param path decoded, with a leading slash
    * @return the name, or the empty text if the pattern has none; empty if it does not match
    */
-  Optional<String> match(String askedMethod, String path) {
+  Optional<String> match(String actualMethod, String path) {
     int nameLength = path.length() - prefix.length() - suffix.length();
-    return (method.equals("*") || method.equals(askedMethod))
+    return (method.equals("*") || method.equals(actualMethod))
             && (hasName ? nameLength > 0 : nameLength == 0)
             && path.startsWith(prefix)
             && path.endsWith(suffix)

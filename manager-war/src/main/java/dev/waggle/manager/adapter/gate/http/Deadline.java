@@ -10,11 +10,11 @@ public final class Deadline {
   private Deadline() {}
 
   /** Cancels the timer if the connection closes earlier, so that its memory is freed. */
-  public static void closeAfter(Channel channel, Duration after) {
+  public static void closeAfter(Channel channel, Duration delay) {
     Future<?> timer =
         channel
             .eventLoop()
-            .schedule(() -> channel.close(), after.toMillis(), TimeUnit.MILLISECONDS);
+            .schedule(() -> channel.close(), delay.toMillis(), TimeUnit.MILLISECONDS);
     channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 }

@@ -32,7 +32,7 @@ public record DockerAnswer(int status, String body, boolean undecided) {
   }
 
   /** Returns this answer if its status is 200; otherwise throws it as a {@link Refusal}. */
-  public DockerAnswer required() {
+  public DockerAnswer requireOk() {
     if (status != 200) {
       throw new Refusal(this);
     }

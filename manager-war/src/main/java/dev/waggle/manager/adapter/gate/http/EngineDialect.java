@@ -12,42 +12,42 @@ public record EngineDialect(ApiVersion lowest, ApiVersion highest) {
   /** Returns the target with its API version clamped to the engine's range. */
   public String target(String target) {
     return ApiVersion.split(target)
-        .map(asked -> "/v" + nearest(asked.version()) + asked.path())
+        .map(client -> "/v" + clamp(client.version()) + client.path())
         .orElse(target);
   }
 
-  private ApiVersion nearest(ApiVersion asked) {
-    if (asked.refusal(ApiVersion.HIGHEST).isPresent()) {
-      return asked; // unknown to Waggle: let the engine decide
+  private ApiVersion clamp(ApiVersion client) {
+    if (client.refusal(ApiVersion.HIGHEST).isPresent()) {
+      return client; // unknown to Waggle: let the engine decide
     }
-    if (asked.compareTo(lowest) < 0) {
+    if (client.compareTo(lowest) < 0) {
       return lowest;
     }
-    return asked.compareTo(highest) > 0 ? highest : asked;
+    return client.compareTo(highest) > 0 ? highest : client;
   }
 
-  /** Whether the client's API version is at least {@code change}, but the engine's is older. */
-  public boolean lacks(String target, String change) {
-    return asked(target)
-        .filter(asked -> !asked.isBelow(change) && nearest(asked).isBelow(change))
+  /** Whether the client's API version is at least {@code since}, but the engine's is older. */
+  public boolean lacks(String target, String since) {
+    return clientVersion(target)
+        .filter(client -> !client.isBelow(since) && clamp(client).isBelow(since))
         .isPresent();
   }
 
-  /** Whether the client's API version is below {@code change}, but the engine's lowest isn't. */
-  public boolean imposes(String target, String change) {
-    return asked(target)
-        .filter(asked -> asked.isBelow(change) && !nearest(asked).isBelow(change))
+  /** Whether the client's API version is below {@code since}, but the engine's lowest isn't. */
+  public boolean forcesAtLeast(String target, String since) {
+    return clientVersion(target)
+        .filter(client -> client.isBelow(since) && !clamp(client).isBelow(since))
         .isPresent();
   }
 
   /** Docker's refusal of a version that is too new both for Waggle and for the engine. */
-  public Optional<String> tooNew(String target) {
-    return asked(target)
-        .filter(asked -> asked.compareTo(highest) > 0)
-        .flatMap(asked -> asked.refusal(ApiVersion.HIGHEST));
+  public Optional<String> tooNewError(String target) {
+    return clientVersion(target)
+        .filter(client -> client.compareTo(highest) > 0)
+        .flatMap(client -> client.refusal(ApiVersion.HIGHEST));
   }
 
-  private static Optional<ApiVersion> asked(String target) {
+  private static Optional<ApiVersion> clientVersion(String target) {
     return ApiVersion.split(target).map(ApiVersion.Versioned::version);
   }
 }

@@ -12,9 +12,9 @@ import java.time.Duration;
  * @param connectionsPerNode open connections of one node on the cluster port
  * @param unauthenticated open unauthenticated connections
  * @param unauthenticatedPerAddress open unauthenticated connections from one address
- * @param head the timeout for a request's head, a TLS handshake, and an unauthenticated body
- * @param body bytes of one request body that goes to the server or the leader
- * @param bodyTime the timeout from such a request's head to its body's last byte
+ * @param headTimeout the timeout for a request's head, a TLS handshake, and an unauthenticated body
+ * @param maxBody bytes of one request body that goes to the server or the leader
+ * @param bodyTimeout the timeout from such a request's head to its body's last byte
  * @param bodiesInFlight bytes of all such bodies that await an answer, except small and
  *     unauthenticated ones. Workers and administrators' sessions each have a separate budget of
  *     this size, of which one sender may use half
@@ -27,9 +27,9 @@ public record GateLimits(
     int connectionsPerNode,
     int unauthenticated,
     int unauthenticatedPerAddress,
-    Duration head,
-    long body,
-    Duration bodyTime,
+    Duration headTimeout,
+    long maxBody,
+    Duration bodyTimeout,
     long bodiesInFlight,
     Duration leaderWait,
     Duration linger,

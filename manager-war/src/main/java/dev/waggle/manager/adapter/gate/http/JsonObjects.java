@@ -16,9 +16,9 @@ public final class JsonObjects {
   public record Part(byte[] bytes, boolean isObject) {}
 
   private final boolean inLists;
-  private ByteArrayOutputStream held = new ByteArrayOutputStream();
-  private long openLists;
-  private long openInObject;
+  private ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+  private long listDepth;
+  private long objectDepth;
   private boolean tooLarge;
   private boolean inString;
   private boolean escaped;
@@ -39,20 +39,20 @@ public final class JsonObjects {
     List<Part> parts = new ArrayList<>();
     int from = 0;
     for (int i = 0; i < bytes.length; i++) {
-      boolean wasInObject = openInObject > 0;
+      boolean wasInObject = objectDepth > 0;
       scan(bytes[i]);
-      if (wasInObject != (openInObject > 0)) {
+      if (wasInObject != (objectDepth > 0)) {
         int end = wasInObject ? i + 1 : i;
-        held.write(bytes, from, end - from);
+        buffer.write(bytes, from, end - from);
         from = end;
-        release(parts, wasInObject && !tooLarge && held.size() <= MAX_BYTES);
+        emit(parts, wasInObject && !tooLarge && buffer.size() <= MAX_BYTES);
         tooLarge = false;
       }
     }
-    held.write(bytes, from, bytes.length - from);
-    tooLarge |= held.size() > MAX_BYTES;
-    if (openInObject == 0 || tooLarge || last) {
-      release(parts, false);
+    buffer.write(bytes, from, bytes.length - from);
+    tooLarge |= buffer.size() > MAX_BYTES;
+    if (objectDepth == 0 || tooLarge || last) {
+      emit(parts, false);
     }
     return parts;
   }
@@ -63,19 +63,19 @@ public final class JsonObjects {
       escaped = !escaped && next == '\\';
     } else if (next == '"') {
       inString = true;
-    } else if (openInObject > 0) {
-      openInObject += next == '{' ? 1 : next == '}' ? -1 : 0;
-    } else if (next == '{' && (openLists > 0 || !inLists)) {
-      openInObject = 1;
+    } else if (objectDepth > 0) {
+      objectDepth += next == '{' ? 1 : next == '}' ? -1 : 0;
+    } else if (next == '{' && (listDepth > 0 || !inLists)) {
+      objectDepth = 1;
     } else {
-      openLists += next == '[' ? 1 : next == ']' ? -1 : 0;
+      listDepth += next == '[' ? 1 : next == ']' ? -1 : 0;
     }
   }
 
-  private void release(List<Part> parts, boolean isObject) {
-    if (held.size() > 0) {
-      parts.add(new Part(held.toByteArray(), isObject));
-      held = new ByteArrayOutputStream();
+  private void emit(List<Part> parts, boolean isObject) {
+    if (buffer.size() > 0) {
+      parts.add(new Part(buffer.toByteArray(), isObject));
+      buffer = new ByteArrayOutputStream();
     }
   }
 }

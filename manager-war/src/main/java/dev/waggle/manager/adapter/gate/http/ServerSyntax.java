@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 
 /** Repairs or refuses requests that the application server would answer with an HTML error. */
 public final class ServerSyntax {
-  private static final String WORD = "[\\w!#$%&'*+.^`|~-]++";
+  private static final String TOKEN = "[\\w!#$%&'*+.^`|~-]++";
   private static final String TYPE =
-      WORD + "/" + WORD + "(?: *+; *+(?:" + WORD + "=(?:" + WORD + "|\"[^\"\\\\]*+\"))?+)*+";
+      TOKEN + "/" + TOKEN + "(?: *+; *+(?:" + TOKEN + "=(?:" + TOKEN + "|\"[^\"\\\\]*+\"))?+)*+";
   private static final Pattern ONE_TYPE = Pattern.compile(TYPE);
   private static final Pattern TYPES = Pattern.compile(TYPE + "(?: *+, *+" + TYPE + ")*+");
   private static final Pattern NOT_IN_PATHS = Pattern.compile("[\"<>\\[\\]^`{|}]");
@@ -46,7 +46,7 @@ public final class ServerSyntax {
     parts[0] =
         NOT_IN_PATHS
             .matcher(SLASHES.matcher(parts[0]).replaceAll("/"))
-            .replaceAll(sign -> URLEncoder.encode(sign.group(), StandardCharsets.UTF_8));
+            .replaceAll(match -> URLEncoder.encode(match.group(), StandardCharsets.UTF_8));
     return head.setUri(String.join("?", parts));
   }
 }

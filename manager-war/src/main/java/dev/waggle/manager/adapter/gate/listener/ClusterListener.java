@@ -29,18 +29,18 @@ public final class ClusterListener {
     this.port = port;
   }
 
-  /** Binds the port. Clients wait in the kernel's backlog until {@link #letIn}. */
+  /** Binds the port. Clients wait in the kernel's backlog until {@link #startAccepting}. */
   public static ClusterListener bind(
-      InetSocketAddress listen, GateContext context, EventLoopGroup accepting, EventLoopGroup io) {
+      InetSocketAddress listen, GateContext context, EventLoopGroup acceptor, EventLoopGroup io) {
     TcpPort port = FrontInitializer.clusterPort(context);
-    port.bind(listen, "--listen", accepting, io);
+    port.bind(listen, "--listen", acceptor, io);
     return new ClusterListener(port);
   }
 
   /** The server's side of TLS for a connection; empty while the node has no certificate. */
   static Optional<SSLEngine> engine(Trust trust, Channel channel) {
     return Optional.ofNullable((InetSocketAddress) channel.localAddress())
-        .flatMap(here -> trust.clients().tls(NetUtil.toAddressString(here.getAddress())))
+        .flatMap(local -> trust.clients().tls(NetUtil.toAddressString(local.getAddress())))
         .map(tls -> engine(tls, PROTOCOL, OLDER_PROTOCOL))
         .or(() -> trust.serverTls().get().map(tls -> engine(tls, PROTOCOL)));
   }
@@ -61,8 +61,8 @@ public final class ClusterListener {
     return port.address();
   }
 
-  public void letIn() {
-    port.letIn();
+  public void startAccepting() {
+    port.startAccepting();
   }
 
   public void close() {

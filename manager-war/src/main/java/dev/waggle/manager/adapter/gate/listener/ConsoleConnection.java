@@ -32,9 +32,9 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private static final long POLL_MILLIS = 250;
 
   /** How many polls a write request may outlast its session: it may be the sign-out itself. */
-  private static final int POLLS_FOR_A_WRITE = 40;
+  private static final int WRITE_GRACE_POLLS = 40;
 
-  private static final int LOGGED_PATH = 100;
+  private static final int MAX_LOGGED = 100;
   private static final String POLICY = "Content-Security-Policy";
   private static final Caller TOO_MANY =
       new Caller.Barred(503, "too many connections to the console: close some of its tabs");
@@ -71,14 +71,14 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   /** Starts serving HTTP. The connection is closed unless it authenticates in time. */
   void serve() {
     long timeoutMillis = gate.limits().unauthenticatedTimeout().toMillis();
-    untilClosed(
+    cancelOnClose(
         channel
             .eventLoop()
             .schedule(this::closeIfUnauthenticated, timeoutMillis, TimeUnit.MILLISECONDS));
-    FrontHandler.install(channel, gate, peer, this::sender, this);
+    FrontHandler.install(channel, gate, peer, this::authenticate, this);
   }
 
-  private void untilClosed(Future<?> timer) {
+  private void cancelOnClose(Future<?> timer) {
     channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
@@ -88,33 +88,33 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     }
   }
 
-  private Caller sender(HttpRequest request) {
+  private Caller authenticate(HttpRequest request) {
     boolean starting = gate.backends().leaderChanges().isStartingWithin(gate.limits().startWait());
     viewOnly = PersonGuard.isViewOnly(request, gate.trust());
-    Caller caller = PersonGuard.caller(request, peer, gate.trust(), starting);
+    Caller caller = PersonGuard.identifyCaller(request, peer, gate.trust(), starting);
     lastRequest = request.method().name() + " " + request.uri();
-    lastRequest = lastRequest.substring(0, Math.min(lastRequest.length(), LOGGED_PATH));
+    lastRequest = lastRequest.substring(0, Math.min(lastRequest.length(), MAX_LOGGED));
     reading = false;
-    if (caller instanceof Caller.Person shown) {
-      if (person == null && !admit(shown)) {
+    if (caller instanceof Caller.Person user) {
+      if (person == null && !admit(user)) {
         return TOO_MANY;
       }
-      person = shown;
+      person = user;
       reading = request.method().equals(HttpMethod.GET);
       pollsWithoutSession = 0;
     }
     return caller;
   }
 
-  private boolean admit(Caller.Person shown) {
-    if (!permits.enter(shown)) {
+  private boolean admit(Caller.Person user) {
+    if (!permits.enter(user)) {
       return false;
     }
-    channel.closeFuture().addListener(closed -> permits.leave(shown));
+    channel.closeFuture().addListener(closed -> permits.leave(user));
     unauthenticated.leave(channel);
     KeepAlive.enable(channel);
     // Poll, because no event signals that a session has expired.
-    untilClosed(
+    cancelOnClose(
         channel
             .eventLoop()
             .scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS));
@@ -122,8 +122,8 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   }
 
   private void poll() {
-    if (hasLostSession() && (reading || ++pollsWithoutSession > POLLS_FOR_A_WRITE)) {
-      cut();
+    if (hasLostSession() && (reading || ++pollsWithoutSession > WRITE_GRACE_POLLS)) {
+      reset();
     }
   }
 
@@ -131,7 +131,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     return person != null && !gate.trust().people().isValid(person);
   }
 
-  private void cut() {
+  private void reset() {
     if (channel.isOpen()) {
       ClientGuard.reset(channel);
     }
@@ -143,21 +143,21 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
       ReferenceCountUtil.release(part);
       promise.tryFailure(new ClosedChannelException());
       // Close later: the writer does not expect the connection to close during its call.
-      channel.eventLoop().execute(this::cut);
+      channel.eventLoop().execute(this::reset);
       return;
     }
     if (part instanceof HttpResponse answer) {
-      protect(answer.headers());
+      addSecurityHeaders(answer.headers());
       if (viewOnly) {
         answer.headers().set(Headers.VIEW_ONLY, true);
       }
-      noteRefusal(answer.status().code());
+      logRefusal(answer.status().code());
     }
     context.write(part, promise);
   }
 
   /** Adds the security headers. The console's static files set their own content policy. */
-  private static void protect(HttpHeaders headers) {
+  private static void addSecurityHeaders(HttpHeaders headers) {
     headers
         .set("X-Content-Type-Options", "nosniff")
         .set("Cross-Origin-Resource-Policy", "same-origin");
@@ -169,12 +169,12 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     }
   }
 
-  private void noteRefusal(int status) {
+  private void logRefusal(int status) {
     if (status == 401 || status == 403) {
       // Log no query, because it may hold a secret, and no control characters.
-      String shown = lastRequest.replaceFirst("(?s)[?#].*", "").replaceAll("[^ -~]", "?");
-      String who = person == null || status == 401 ? peer : person.name() + " at " + peer;
-      gate.trust().people().refused(shown + " from " + who + " with status " + status);
+      String line = lastRequest.replaceFirst("(?s)[?#].*", "").replaceAll("[^ -~]", "?");
+      String source = person == null || status == 401 ? peer : person.name() + " at " + peer;
+      gate.trust().people().onRefused(line + " from " + source + " with status " + status);
     }
   }
 }

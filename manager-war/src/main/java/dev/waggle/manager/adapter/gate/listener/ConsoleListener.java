@@ -34,16 +34,16 @@ public final class ConsoleListener {
       InetSocketAddress listen,
       Optional<Supplier<SSLContext>> tls,
       GateContext context,
-      EventLoopGroup accepting,
+      EventLoopGroup acceptor,
       EventLoopGroup io) {
     Front front = new Front(context.withOwnUnauthenticatedBudget(), tls);
     TcpPort port = new TcpPort(front.unauthenticated, front::serve);
-    port.bind(listen, OPTION, accepting, io);
+    port.bind(listen, OPTION, acceptor, io);
     if (tls.isEmpty()) {
       // Also bind ::1, which browsers try first for *.localhost, so no other program can.
       try {
-        InetSocketAddress twin = new InetSocketAddress(NetUtil.LOCALHOST6, listen.getPort());
-        port.bind(twin, OPTION, accepting, io);
+        InetSocketAddress ipv6 = new InetSocketAddress(NetUtil.LOCALHOST6, listen.getPort());
+        port.bind(ipv6, OPTION, acceptor, io);
       } catch (GateException e) {
         // Any other failure means that the machine has no IPv6.
         if (TcpPort.isInUse(e)) {
@@ -52,7 +52,7 @@ public final class ConsoleListener {
         }
       }
     }
-    port.letIn();
+    port.startAccepting();
     return new ConsoleListener(port);
   }
 
@@ -78,20 +78,20 @@ public final class ConsoleListener {
       this.unauthenticated =
           new UnauthenticatedLimit(limits.unauthenticated(), limits.unauthenticatedPerAddress());
       int max = limits.connections() / 4;
-      this.permits = SharedPool.ofPeople(max, max - max / 4, limits.connectionsPerNode());
+      this.permits = SharedPool.consoleOnly(max, max - max / 4, limits.connectionsPerNode());
     }
 
     void serve(Channel channel, String peer) {
-      tls.ifPresent(current -> channel.pipeline().addLast(handshake(current.get())));
+      tls.ifPresent(provided -> channel.pipeline().addLast(handshake(provided.get())));
       new ConsoleConnection(channel, peer, context, unauthenticated, permits).serve();
     }
 
-    private SslHandler handshake(SSLContext current) {
-      SSLEngine engine = current.createSSLEngine();
+    private SslHandler handshake(SSLContext provided) {
+      SSLEngine engine = provided.createSSLEngine();
       engine.setUseClientMode(false);
       engine.setEnabledProtocols(new String[] {ClusterListener.PROTOCOL});
       SslHandler ssl = new SslHandler(engine);
-      ssl.setHandshakeTimeout(context.limits().head().toMillis(), TimeUnit.MILLISECONDS);
+      ssl.setHandshakeTimeout(context.limits().headTimeout().toMillis(), TimeUnit.MILLISECONDS);
       return ssl;
     }
   }

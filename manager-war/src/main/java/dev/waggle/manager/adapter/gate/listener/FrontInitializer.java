@@ -26,7 +26,7 @@ import javax.net.ssl.SSLEngine;
 /** Sets up each connection of the API socket or the cluster port, and counts them by caller. */
 final class FrontInitializer {
   private final GateContext context;
-  private final ConnectionLimit known;
+  private final ConnectionLimit members;
   private final ConnectionLimit clients;
   private final UnauthenticatedLimit unauthenticated;
 
@@ -36,7 +36,7 @@ final class FrontInitializer {
   private FrontInitializer(GateContext context, boolean local) {
     this.context = context;
     GateLimits limits = context.limits();
-    this.known =
+    this.members =
         new ConnectionLimit(
             limits.connections(), local ? limits.connections() : limits.connectionsPerNode());
     // A separate limit, so that remote clients cannot use up the agents' connections.
@@ -65,7 +65,7 @@ final class FrontInitializer {
 
   void serveLocal(EpollDomainSocketChannel channel) throws IOException {
     PeerCredentials process = channel.peerCredentials();
-    letIn(channel, new Caller.Local(process.uid(), process.pid()), "");
+    admit(channel, new Caller.Local(process.uid(), process.pid()), "");
   }
 
   private void startHandshake(Channel channel, String peer) {
@@ -78,7 +78,7 @@ final class FrontInitializer {
         unauthenticated.isInBurst(peer)
             ? new SslHandler(tls.get(), handshakes)
             : new SslHandler(tls.get());
-    ssl.setHandshakeTimeout(context.limits().head().toMillis(), TimeUnit.MILLISECONDS);
+    ssl.setHandshakeTimeout(context.limits().headTimeout().toMillis(), TimeUnit.MILLISECONDS);
     channel
         .pipeline()
         .addLast(
@@ -88,11 +88,11 @@ final class FrontInitializer {
                 caller -> onHandshake(channel, caller.orElse(new Caller.Anonymous(peer)), peer)));
   }
 
-  private void onHandshake(Channel channel, Caller shown, String peer) {
+  private void onHandshake(Channel channel, Caller presented, String peer) {
     Certificates certificates = context.trust().certificates();
     Caller caller =
-        KeyGuard.checked(
-            channel, ClientGuard.checked(shown, context.trust().clients()), certificates);
+        KeyGuard.check(
+            channel, ClientGuard.check(presented, context.trust().clients()), certificates);
     if (caller.isUnauthenticated()) {
       Deadline.closeAfter(channel, context.limits().unauthenticatedTimeout());
       FrontHandler.install(channel, context, caller, peer);
@@ -105,13 +105,13 @@ final class FrontInitializer {
             certificates,
             () -> Deadline.closeAfter(channel, context.limits().linger()));
       }
-      letIn(channel, caller, peer);
+      admit(channel, caller, peer);
     }
   }
 
-  private void letIn(Channel channel, Caller caller, String peer) {
+  private void admit(Channel channel, Caller caller, String peer) {
     if (caller.withCurrentRole(context.trust().managers()).isManager()) {
-      unauthenticated.favour(peer);
+      unauthenticated.addManagerAddress(peer);
       // No limit for a manager, because it has already counted the clients it forwards for.
       FrontHandler.install(channel, context, caller, peer);
       return;
@@ -119,13 +119,13 @@ final class FrontInitializer {
     if (caller instanceof Caller.Client client) {
       KeepAlive.enable(channel);
       ClientGuard.watch(channel, client, context.trust().clients());
-      letInCounted(channel, caller, peer, clients, client.name());
+      admitLimited(channel, caller, peer, clients, client.name());
     } else {
-      letInCounted(channel, caller, peer, known, caller.nodeId());
+      admitLimited(channel, caller, peer, members, caller.nodeId());
     }
   }
 
-  private void letInCounted(
+  private void admitLimited(
       Channel channel, Caller caller, String peer, ConnectionLimit limit, String client) {
     if (limit.admit(channel, client)) {
       FrontHandler.install(channel, context, caller, peer);

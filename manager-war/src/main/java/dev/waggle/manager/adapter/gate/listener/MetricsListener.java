@@ -32,12 +32,12 @@ public final class MetricsListener {
   }
 
   /**
-   * Binds the port, but accepts no connection before {@link #letIn}.
+   * Binds the port, but accepts no connection before {@link #startAccepting}.
    *
    * @throws GateException if the port cannot be bound
    */
   public static MetricsListener bind(
-      InetSocketAddress listen, GateContext context, EventLoopGroup accepting, EventLoopGroup io) {
+      InetSocketAddress listen, GateContext context, EventLoopGroup acceptor, EventLoopGroup io) {
     EventLoop loop = io.next();
     SideCalls server =
         new SideCalls(context.backends(), Duration.ZERO, loop, new Caller.Local(0, 0));
@@ -46,12 +46,12 @@ public final class MetricsListener {
         new TcpPort(
             new UnauthenticatedLimit(CONNECTIONS, PER_ADDRESS),
             (channel, peer) -> serve(channel, pages));
-    port.bind(listen, "--metrics", accepting, loop);
+    port.bind(listen, "--metrics", acceptor, loop);
     return new MetricsListener(port);
   }
 
-  public void letIn() {
-    port.letIn();
+  public void startAccepting() {
+    port.startAccepting();
   }
 
   public InetSocketAddress address() {
@@ -73,7 +73,7 @@ public final class MetricsListener {
 
   private static final class OneRequest extends SimpleChannelInboundHandler<HttpRequest> {
     private final MonitoringPages pages;
-    private boolean taken;
+    private boolean received;
 
     OneRequest(MonitoringPages pages) {
       this.pages = pages;
@@ -81,11 +81,11 @@ public final class MetricsListener {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, HttpRequest request) {
-      if (taken) {
+      if (received) {
         ctx.close(); // pipelined requests would pile up in the codec
         return;
       }
-      taken = true;
+      received = true;
       pages
           .answer(request)
           .thenAccept(

@@ -33,7 +33,7 @@ final class MonitoringPages {
   private static final String METRICS = "/metrics";
   private static final Set<String> PATHS =
       Set.of(METRICS, "/health", "/health/ready", "/health/live", "/health/started");
-  private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final String JSON = "application/json";
   private static final Page NO_ANSWER = Page.error(503, "the node does not answer: see its log");
 
@@ -81,24 +81,24 @@ final class MonitoringPages {
       return completedFuture(Page.error(400, "malformed request"));
     }
     String path = request.uri().split("\\?", 2)[0];
-    boolean reads = Set.of(HttpMethod.GET, HttpMethod.HEAD).contains(request.method());
-    if (!reads || !PATHS.contains(path)) {
+    boolean isRead = Set.of(HttpMethod.GET, HttpMethod.HEAD).contains(request.method());
+    if (!isRead || !PATHS.contains(path)) {
       return completedFuture(Page.error(404, "this port serves only GET /metrics and /health"));
     }
     CompletableFuture<Page> page = pages.get(path);
     if (page == null
         || (page.isDone()
-            && nanoTime.getAsLong() - fetchedAt.getOrDefault(path, 0L) >= KEPT_NANOS)) {
-      page = server.apply(path).thenApply(answer -> fetched(path, answer));
+            && nanoTime.getAsLong() - fetchedAt.getOrDefault(path, 0L) >= CACHE_NANOS)) {
+      page = server.apply(path).thenApply(answer -> toPage(path, answer));
       pages.put(path, page);
     }
     return page;
   }
 
-  private Page fetched(String path, DockerAnswer answer) {
+  private Page toPage(String path, DockerAnswer answer) {
     fetchedAt.put(path, nanoTime.getAsLong());
     if (!path.equals(METRICS)) {
-      return withoutReasons(answer);
+      return withoutDetails(answer);
     }
     return answer.status() == 200
         ? new Page(200, Exposition.CONTENT_TYPE, withoutFaultTolerance(answer.body()))
@@ -111,7 +111,7 @@ final class MonitoringPages {
   }
 
   /** Strips the health checks' details, which may quote paths, addresses and engine errors. */
-  private static Page withoutReasons(DockerAnswer answer) {
+  private static Page withoutDetails(DockerAnswer answer) {
     Health health;
     try {
       health = EngineJson.api().fromJson(answer.body(), Health.class);

@@ -44,10 +44,11 @@ public final class SocketListener {
   private final Path socket;
   private final ServerBootstrap bootstrap;
   private final FrontInitializer front;
-  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+  private final ChannelGroup connections =
+      new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final Optional<Path> permissionsFrom;
-  private Optional<Channel> listening = Optional.empty();
-  private Optional<Object> file = Optional.empty();
+  private Optional<Channel> serverChannel = Optional.empty();
+  private Optional<Object> fileKey = Optional.empty();
   private boolean closed;
 
   /**
@@ -58,7 +59,7 @@ public final class SocketListener {
       Path socket,
       Optional<Path> permissionsFrom,
       GateContext context,
-      EventLoopGroup accepting,
+      EventLoopGroup acceptor,
       EventLoopGroup io) {
     this.permissionsFrom = permissionsFrom;
     this.socket = socket.toAbsolutePath();
@@ -75,7 +76,7 @@ public final class SocketListener {
     this.front = FrontInitializer.local(context);
     this.bootstrap =
         new ServerBootstrap()
-            .group(accepting, io)
+            .group(acceptor, io)
             .channel(EpollServerDomainSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, 1024)
             .childOption(ChannelOption.AUTO_READ, false)
@@ -84,7 +85,7 @@ public final class SocketListener {
                 new ChannelInitializer<EpollDomainSocketChannel>() {
                   @Override
                   protected void initChannel(EpollDomainSocketChannel channel) throws IOException {
-                    open.add(channel);
+                    connections.add(channel);
                     front.serveLocal(channel);
                   }
                 });
@@ -105,16 +106,16 @@ public final class SocketListener {
       clear(bound);
       bindPrivately(bound);
       Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-------"));
-      permissionsFrom.ifPresent(other -> copyPermissions(bound, other));
+      permissionsFrom.ifPresent(source -> copyPermissions(bound, source));
       if (group.isPresent()) {
         Files.setAttribute(bound, "posix:group", group.get());
         Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-rw----"));
       }
-      file = Optional.of(key(bound));
+      fileKey = Optional.of(key(bound));
       Files.move(bound, socket, StandardCopyOption.ATOMIC_MOVE);
 
     } catch (IOException e) {
-      listening.ifPresent(Channel::close);
+      serverChannel.ifPresent(Channel::close);
       throw new GateException("cannot open the socket " + socket + ": " + e.getMessage(), e);
     }
   }
@@ -126,7 +127,7 @@ public final class SocketListener {
   private void bindPrivately(Path path) throws IOException {
     EpollServerDomainSocketChannel channel =
         (EpollServerDomainSocketChannel) await(bootstrap.register());
-    listening = Optional.of(channel);
+    serverChannel = Optional.of(channel);
     Files.setPosixFilePermissions(
         Path.of("/proc/self/fd/" + channel.fd().intValue()),
         PosixFilePermissions.fromString("rw-------"));
@@ -142,23 +143,23 @@ public final class SocketListener {
 
   /** Copies the engine socket's permissions again: the engine may start after the node. */
   public void refreshPermissions() {
-    permissionsFrom.ifPresent(other -> copyPermissions(socket, other));
+    permissionsFrom.ifPresent(source -> copyPermissions(socket, source));
   }
 
   /** Copies group and mode. If the node may not change the group, only the owner has access. */
-  private static void copyPermissions(Path bound, Path other) {
+  private static void copyPermissions(Path bound, Path source) {
     try {
-      Object group = Files.getAttribute(other, "unix:gid");
-      Set<PosixFilePermission> open = PosixFilePermissions.fromString("rw-rw-rw-");
-      open.retainAll(Files.getPosixFilePermissions(other));
-      open.addAll(PosixFilePermissions.fromString("rw-------"));
-      boolean asOpen = Files.getPosixFilePermissions(bound).equals(open);
-      if (!(asOpen && group.equals(Files.getAttribute(bound, "unix:gid")))) {
+      Object group = Files.getAttribute(source, "unix:gid");
+      Set<PosixFilePermission> mode = PosixFilePermissions.fromString("rw-rw-rw-");
+      mode.retainAll(Files.getPosixFilePermissions(source));
+      mode.addAll(PosixFilePermissions.fromString("rw-------"));
+      boolean sameMode = Files.getPosixFilePermissions(bound).equals(mode);
+      if (!(sameMode && group.equals(Files.getAttribute(bound, "unix:gid")))) {
         Files.setAttribute(bound, "unix:gid", group);
-        Files.setPosixFilePermissions(bound, open);
+        Files.setPosixFilePermissions(bound, mode);
       }
     } catch (IOException e) {
-      LOG.log(Level.DEBUG, "the group of " + other + " may not use " + bound, e);
+      LOG.log(Level.DEBUG, "the group of " + source + " may not use " + bound, e);
     }
   }
 
@@ -181,15 +182,15 @@ public final class SocketListener {
   public synchronized void close() {
     closed = true;
     try {
-      boolean removes = file.isPresent() && permissionsFrom.isEmpty();
-      if (removes && Files.exists(socket) && key(socket).equals(file.get())) {
+      boolean ownsFile = fileKey.isPresent() && permissionsFrom.isEmpty();
+      if (ownsFile && Files.exists(socket) && key(socket).equals(fileKey.get())) {
         Files.delete(socket);
       }
     } catch (IOException e) {
       throw new GateException("cannot remove the socket " + socket + ": " + e.getMessage(), e);
     } finally {
-      listening.ifPresent(channel -> channel.close().awaitUninterruptibly());
-      open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+      serverChannel.ifPresent(channel -> channel.close().awaitUninterruptibly());
+      connections.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
   }
 }

@@ -33,8 +33,9 @@ final class TcpPort {
 
   private static final int NO_SUCH_ADDRESS = 99;
 
-  private final List<Channel> listening = new CopyOnWriteArrayList<>();
-  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+  private final List<Channel> serverChannels = new CopyOnWriteArrayList<>();
+  private final ChannelGroup connections =
+      new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final UnauthenticatedLimit unauthenticated;
   private final BiConsumer<Channel, String> serve;
 
@@ -50,20 +51,20 @@ final class TcpPort {
   }
 
   /**
-   * Binds one more address. Clients wait in the kernel's queue until {@link #letIn}.
+   * Binds one more address. Clients wait in the kernel's queue until {@link #startAccepting}.
    *
    * @param option the command-line option that sets the address, for the error message
    * @throws GateException if the port cannot be bound
    */
-  void bind(InetSocketAddress listen, String option, EventLoopGroup accepting, EventLoopGroup io) {
+  void bind(InetSocketAddress listen, String option, EventLoopGroup acceptor, EventLoopGroup io) {
     // Request IPv6 explicitly: the server's JVM may be set to prefer IPv4.
     ChannelFactory<EpollServerSocketChannel> sockets =
-        listen.getAddress() instanceof Inet6Address only && only.isLoopbackAddress()
+        listen.getAddress() instanceof Inet6Address ipv6 && ipv6.isLoopbackAddress()
             ? () -> new EpollServerSocketChannel(InternetProtocolFamily.IPv6)
             : EpollServerSocketChannel::new;
     ChannelFuture binding =
         new ServerBootstrap()
-            .group(accepting, io)
+            .group(acceptor, io)
             .channelFactory(sockets)
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.SO_BACKLOG, 1024)
@@ -82,49 +83,49 @@ final class TcpPort {
             .bind(listen);
     binding.awaitUninterruptibly();
     if (!binding.isSuccess()) {
-      throw new GateException(why(listen, option, binding.cause()), binding.cause());
+      throw new GateException(bindError(listen, option, binding.cause()), binding.cause());
     }
-    listening.add(binding.channel());
+    serverChannels.add(binding.channel());
   }
 
   private void admit(Channel channel) {
-    open.add(channel);
+    connections.add(channel);
     // Require an address, because later code treats a peer without one as the local socket.
-    if (!(channel.remoteAddress() instanceof InetSocketAddress from)
-        || !unauthenticated.enter(channel, NetUtil.toAddressString(from.getAddress()))) {
+    if (!(channel.remoteAddress() instanceof InetSocketAddress peer)
+        || !unauthenticated.enter(channel, NetUtil.toAddressString(peer.getAddress()))) {
       channel.close();
       return;
     }
     channel.closeFuture().addListener(closed -> unauthenticated.leave(channel));
-    serve.accept(channel, NetUtil.toAddressString(from.getAddress()));
+    serve.accept(channel, NetUtil.toAddressString(peer.getAddress()));
   }
 
-  void letIn() {
-    listening.forEach(socket -> socket.config().setAutoRead(true));
+  void startAccepting() {
+    serverChannels.forEach(socket -> socket.config().setAutoRead(true));
   }
 
   /** The address that was bound first. */
   InetSocketAddress address() {
-    return (InetSocketAddress) listening.get(0).localAddress();
+    return (InetSocketAddress) serverChannels.get(0).localAddress();
   }
 
   /** Closes the port and all its connections, and waits until they are closed. */
   void close() {
-    listening.forEach(socket -> socket.close().awaitUninterruptibly());
-    open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+    serverChannels.forEach(socket -> socket.close().awaitUninterruptibly());
+    connections.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
   }
 
   static boolean isInUse(GateException failure) {
-    return number(failure.getCause()) == ADDRESS_IN_USE;
+    return errno(failure.getCause()) == ADDRESS_IN_USE;
   }
 
   /** Returns the errno. The error's text is localized and cannot be matched. */
-  private static int number(@Nullable Throwable cause) {
+  private static int errno(@Nullable Throwable cause) {
     return cause instanceof NativeIoException nativeError ? -nativeError.expectedErr() : 0;
   }
 
-  private static String why(InetSocketAddress listen, String option, Throwable cause) {
-    int error = number(cause);
+  private static String bindError(InetSocketAddress listen, String option, Throwable cause) {
+    int error = errno(cause);
     if (error == ADDRESS_IN_USE) {
       return "port "
           + listen.getPort()

@@ -32,23 +32,23 @@ final class UnauthenticatedLimit {
    */
   private static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private static final int MAX_FAVOURED = 16;
-  private static final int CONNECTIONS_PER_FAVOURED = 16;
+  private static final int MAX_MANAGERS = 16;
+  private static final int EXTRA_PER_MANAGER = 16;
 
   /** More concurrent handshakes than this delay an event loop noticeably. */
   private static final int BURST = 16;
 
   private record CountedConnection(Channel channel, String address, long since) {}
 
-  private final int inAll;
+  private final int maxTotal;
   private final int perAddress;
-  private final List<CountedConnection> taken = new ArrayList<>();
+  private final List<CountedConnection> counted = new ArrayList<>();
 
   /** The managers' addresses, the most recently seen one last. */
-  private final Set<String> favoured = new LinkedHashSet<>();
+  private final Set<String> managerAddresses = new LinkedHashSet<>();
 
-  UnauthenticatedLimit(int inAll, int perAddress) {
-    this.inAll = inAll;
+  UnauthenticatedLimit(int maxTotal, int perAddress) {
+    this.maxTotal = maxTotal;
     this.perAddress = perAddress;
   }
 
@@ -58,61 +58,61 @@ final class UnauthenticatedLimit {
   }
 
   synchronized boolean enter(Channel channel, String source, long now) {
-    String address = countedAs(source);
-    Map<String, Long> held =
-        taken.stream().collect(groupingBy(CountedConnection::address, counting()));
-    long own = held.getOrDefault(address, 0L);
-    Optional<CountedConnection> inTheWay = Optional.empty();
-    if (own >= perAddress) {
-      inTheWay = oldest(connection -> connection.address().equals(address));
-    } else if (taken.size() >= inAll && !isFavoured(address, own + 1)) {
-      held.entrySet().removeIf(one -> isFavoured(one.getKey(), one.getValue()));
-      long max = held.values().stream().max(Long::compare).orElse(0L);
-      inTheWay = oldest(connection -> held.getOrDefault(connection.address(), 0L) == max);
+    String address = addressKey(source);
+    Map<String, Long> counts =
+        counted.stream().collect(groupingBy(CountedConnection::address, counting()));
+    long ownCount = counts.getOrDefault(address, 0L);
+    Optional<CountedConnection> victim = Optional.empty();
+    if (ownCount >= perAddress) {
+      victim = oldest(connection -> connection.address().equals(address));
+    } else if (counted.size() >= maxTotal && !isExempt(address, ownCount + 1)) {
+      counts.entrySet().removeIf(one -> isExempt(one.getKey(), one.getValue()));
+      long max = counts.values().stream().max(Long::compare).orElse(0L);
+      victim = oldest(connection -> counts.getOrDefault(connection.address(), 0L) == max);
     }
-    if (inTheWay.isPresent()) {
-      CountedConnection connection = inTheWay.get();
-      boolean hasMore = held.getOrDefault(connection.address(), 0L) > own + 1;
+    if (victim.isPresent()) {
+      CountedConnection connection = victim.get();
+      boolean hasMore = counts.getOrDefault(connection.address(), 0L) > ownCount + 1;
       if (!hasMore && now - connection.since() < MIN_AGE_NANOS) {
         return false;
       }
-      taken.remove(connection);
+      counted.remove(connection);
       connection.channel().close();
     }
-    taken.add(new CountedConnection(channel, address, now));
+    counted.add(new CountedConnection(channel, address, now));
     return true;
   }
 
   /** Groups IPv6 addresses by /64, because one client can use all of them. */
-  private String countedAs(String source) {
-    return Ipv6.is(source) && !favoured.contains(source)
+  private String addressKey(String source) {
+    return Ipv6.isIpv6(source) && !managerAddresses.contains(source)
         ? Ipv6.parse(source).map(number -> number.shiftRight(64) + "/64").orElse(source)
         : source;
   }
 
-  private Optional<CountedConnection> oldest(Predicate<CountedConnection> which) {
-    return taken.stream().filter(which).findFirst();
+  private Optional<CountedConnection> oldest(Predicate<CountedConnection> filter) {
+    return counted.stream().filter(filter).findFirst();
   }
 
   synchronized void leave(Channel channel) {
-    taken.removeIf(connection -> connection.channel() == channel);
+    counted.removeIf(connection -> connection.channel() == channel);
   }
 
   /** Records that a manager has authenticated from this address. */
-  synchronized void favour(String address) {
-    favoured.remove(address);
-    favoured.add(address);
-    if (favoured.size() > MAX_FAVOURED) {
-      favoured.remove(favoured.iterator().next());
+  synchronized void addManagerAddress(String address) {
+    managerAddresses.remove(address);
+    managerAddresses.add(address);
+    if (managerAddresses.size() > MAX_MANAGERS) {
+      managerAddresses.remove(managerAddresses.iterator().next());
     }
   }
 
-  private boolean isFavoured(String address, long connections) {
-    return favoured.contains(address) && connections <= CONNECTIONS_PER_FAVOURED;
+  private boolean isExempt(String address, long connections) {
+    return managerAddresses.contains(address) && connections <= EXTRA_PER_MANAGER;
   }
 
   /** Whether a handshake from this address is part of a burst, and may be queued. */
   synchronized boolean isInBurst(String address) {
-    return taken.size() > BURST && !favoured.contains(address);
+    return counted.size() > BURST && !managerAddresses.contains(address);
   }
 }

@@ -32,30 +32,30 @@ public final class AddedDns {
   /**
    * Records the DNS additions in a label of the request that creates the container.
    *
-   * @param asked its {@code HostConfig} as the client sent it
+   * @param original its {@code HostConfig} as the client sent it
    * @param filled its {@code HostConfig} with the additions
    */
-  static void note(
+  static void addLabel(
       Map<String, @Nullable Object> request,
-      Map<String, @Nullable Object> asked,
+      Map<String, @Nullable Object> original,
       Map<String, @Nullable Object> filled) {
-    Object given = request.get("Labels");
-    if (given != null && !(given instanceof Map)) {
+    Object rawLabels = request.get("Labels");
+    if (rawLabels != null && !(rawLabels instanceof Map)) {
       return; // let the engine report the malformed labels
     }
-    Map<String, @Nullable Object> noted = new LinkedHashMap<>();
-    SETTINGS.forEach(setting -> noted.put(setting, asked.get(setting)));
-    noted.put(StandaloneDns.FILLED, filled.get("Dns"));
+    Map<String, @Nullable Object> saved = new LinkedHashMap<>();
+    SETTINGS.forEach(setting -> saved.put(setting, original.get(setting)));
+    saved.put(StandaloneDns.FILLED, filled.get("Dns"));
     JsonTree.list(filled.get("Binds")).stream()
-        .filter(bind -> !JsonTree.list(asked.get("Binds")).contains(bind))
-        .forEach(bind -> noted.put(FILE, source(bind)));
-    Map<String, @Nullable Object> labels = JsonTree.object(given);
-    labels.put(LABEL, EngineJson.api().toJson(noted));
+        .filter(bind -> !JsonTree.list(original.get("Binds")).contains(bind))
+        .forEach(bind -> saved.put(FILE, source(bind)));
+    Map<String, @Nullable Object> labels = JsonTree.object(rawLabels);
+    labels.put(LABEL, EngineJson.api().toJson(saved));
     request.put("Labels", labels);
   }
 
   /** Whether an inspected or listed container has the label, also after it left its overlays. */
-  static boolean isNoted(Map<String, @Nullable Object> container) {
+  static boolean hasLabel(Map<String, @Nullable Object> container) {
     return JsonTree.at(container, "Labels", LABEL) != null
         || JsonTree.at(container, "Config", "Labels", LABEL) != null;
   }
@@ -68,24 +68,24 @@ public final class AddedDns {
    */
   static void hide(Map<String, @Nullable Object> container, String task, List<String> gateways) {
     Map<String, @Nullable Object> config = JsonTree.object(container.get("Config"));
-    String label = takeLabel(container) + takeLabel(config);
+    String label = removeLabel(container) + removeLabel(config);
     container.replace("Config", config);
-    Map<String, @Nullable Object> noted = JsonTree.parse(label.getBytes(UTF_8));
+    Map<String, @Nullable Object> saved = JsonTree.parse(label.getBytes(UTF_8));
     Map<String, @Nullable Object> host = JsonTree.object(container.get("HostConfig"));
-    if (noted.isEmpty()) {
+    if (saved.isEmpty()) {
       List<String> added = new ArrayList<>(gateways);
       added.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
-      ServerPair.in(JsonTree.list(host.get("Dns")).stream().map(String::valueOf).toList())
+      ServerPair.fromDns(JsonTree.list(host.get("Dns")).stream().map(String::valueOf).toList())
           .ifPresent(pair -> added.add(pair.relay()));
       remove(host, "Dns", added::contains, true);
     } else if (!gateways.isEmpty()
-        || Objects.equals(noted.get(StandaloneDns.FILLED), host.get("Dns"))) {
-      SETTINGS.forEach(setting -> host.replace(setting, noted.get(setting)));
+        || Objects.equals(saved.get(StandaloneDns.FILLED), host.get("Dns"))) {
+      SETTINGS.forEach(setting -> host.replace(setting, saved.get(setting)));
     }
     Predicate<Object> isAdded =
         mount ->
             task.isEmpty()
-                ? source(mount).equals(noted.get(FILE))
+                ? source(mount).equals(saved.get(FILE))
                 : source(mount).contains("/" + AgentDirectory.NAME + "/etc/" + task + "/");
     remove(host, "Binds", isAdded, true);
     remove(host, "Mounts", isAdded, true);
@@ -93,13 +93,13 @@ public final class AddedDns {
     container.replace("HostConfig", host);
   }
 
-  private static String takeLabel(Map<String, @Nullable Object> owner) {
+  private static String removeLabel(Map<String, @Nullable Object> owner) {
     Map<String, @Nullable Object> labels = JsonTree.object(owner.get("Labels"));
-    if (!(labels.remove(LABEL) instanceof String noted)) {
+    if (!(labels.remove(LABEL) instanceof String saved)) {
       return "";
     }
     owner.put("Labels", labels);
-    return noted;
+    return saved;
   }
 
   /** Returns the source of an entry of {@code Mounts} or {@code Binds}. */
@@ -113,9 +113,9 @@ public final class AddedDns {
       Predicate<Object> added,
       boolean emptyIsNull) {
     List<?> all = JsonTree.list(owner.get(list));
-    List<?> left = all.stream().filter(added.negate()).toList();
-    if (left.size() < all.size()) {
-      owner.put(list, left.isEmpty() && emptyIsNull ? null : left);
+    List<?> rest = all.stream().filter(added.negate()).toList();
+    if (rest.size() < all.size()) {
+      owner.put(list, rest.isEmpty() && emptyIsNull ? null : rest);
     }
   }
 }

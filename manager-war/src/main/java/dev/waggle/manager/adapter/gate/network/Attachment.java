@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attachment {
   private static final Set<String> MODES = Set.of("", "default", "bridge", "host", "none");
-  private static final Duration STEP = Duration.ofMillis(200);
+  private static final Duration POLL = Duration.ofMillis(200);
 
   /** How long the agent may take to make a stand-in; Docker waits as long for an attachment. */
   private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(20);
@@ -41,7 +41,7 @@ final class Attachment {
   private static final Duration UNKNOWN_NETWORK_WAIT = Duration.ofSeconds(3);
 
   private final Upstreams upstreams;
-  private final Map<String, Place> places = new HashMap<>();
+  private final Map<String, Binding> bindings = new HashMap<>();
   private final List<Attached> tickets = new ArrayList<>();
 
   /**
@@ -49,7 +49,7 @@ final class Attachment {
    *
    * @param ip empty if the engine is to choose
    */
-  record Place(ListedNetwork standIn, Optional<String> ip) {
+  record Binding(ListedNetwork standIn, Optional<String> ip) {
     Optional<String> ipv6() {
       return standIn
           .pools()
@@ -94,14 +94,18 @@ final class Attachment {
   }
 
   /** Joins a swarm network; empty for other networks. Fails with {@link Refusal} if denied. */
-  CompletableFuture<Optional<Place>> admit(String reference, @Nullable Object endpoint, Step step) {
+  CompletableFuture<Optional<Binding>> admit(
+      String reference, @Nullable Object endpoint, Step step) {
     return find(reference)
         .thenCompose(
             found ->
                 found
                     .map(
                         network ->
-                            join(network, PairedAddress.wanted(network.network(), endpoint), step)
+                            join(
+                                    network,
+                                    PairedAddress.requestedIpv4(network.network(), endpoint),
+                                    step)
                                 .thenApply(Optional::of))
                     .orElseGet(() -> completedFuture(Optional.empty())));
   }
@@ -114,21 +118,21 @@ final class Attachment {
   }
 
   /** Gets an address on the network. A network that the request names twice gets only one. */
-  CompletableFuture<Place> join(NetworkSearch.OfSwarm found, Optional<String> ip, Step step) {
+  CompletableFuture<Binding> join(NetworkSearch.OfSwarm found, Optional<String> ip, Step step) {
     NetworkInspect network = found.network();
-    Place known = places.get(network.id());
-    if (known != null) {
-      return completedFuture(known);
+    Binding cached = bindings.get(network.id());
+    if (cached != null) {
+      return completedFuture(cached);
     }
-    CompletableFuture<Place> place =
+    CompletableFuture<Binding> binding =
         network.driver().equals(OverlayLabels.DRIVER)
-            ? ticket(found, ip, step, Duration.ZERO)
+            ? getTicket(found, ip, step, Duration.ZERO)
             : new LocalDriverNetworks(upstreams)
                 .provide(network)
-                .thenApply(standIn -> new Place(standIn, ip));
-    return place.thenApply(
+                .thenApply(standIn -> new Binding(standIn, ip));
+    return binding.thenApply(
         joined -> {
-          places.put(network.id(), joined);
+          bindings.put(network.id(), joined);
           return joined;
         });
   }
@@ -151,9 +155,10 @@ final class Attachment {
         .exceptionally(NextHop::failed)
         .thenCompose(
             hop -> {
-              boolean open = hop instanceof NextHop.Answered own && own.answer().status() == 502;
+              boolean uncertain =
+                  hop instanceof NextHop.Answered own && own.answer().status() == 502;
               CompletableFuture<?> released = completedFuture(hop);
-              for (Attached ticket : open ? List.<Attached>of() : tickets) {
+              for (Attached ticket : uncertain ? List.<Attached>of() : tickets) {
                 released =
                     released.thenCompose(before -> upstreams.agent(AgentSocket.DONE, ticket));
               }
@@ -165,7 +170,7 @@ final class Attachment {
    * Gets a ticket, retrying while the agent starts or does not know the network yet. After a while
    * an existing stand-in is enough: the engine picks an address from this node's IP range.
    */
-  private CompletableFuture<Place> ticket(
+  private CompletableFuture<Binding> getTicket(
       NetworkSearch.OfSwarm found, Optional<String> ip, Step step, Duration waited) {
     NetworkInspect network = found.network();
     return upstreams
@@ -177,7 +182,7 @@ final class Attachment {
                 tickets.add(ticket);
                 return standInOf(network)
                     .thenCompose(standIn -> awaitStandIn(network, standIn, Duration.ZERO))
-                    .thenApply(standIn -> new Place(standIn.orElseThrow(), ticket.ip()));
+                    .thenApply(standIn -> new Binding(standIn.orElseThrow(), ticket.ip()));
               }
               if (answer.status() != 404 && answer.status() != 502) {
                 throw new Refusal(answer);
@@ -186,13 +191,13 @@ final class Attachment {
                 throw notSetUp(network);
               }
               return upstreams
-                  .pause(STEP)
-                  .thenCompose(over -> standInOf(network))
+                  .pause(POLL)
+                  .thenCompose(slept -> standInOf(network))
                   .thenCompose(
                       standIn ->
                           standIn.isPresent() && waited.compareTo(UNKNOWN_NETWORK_WAIT) >= 0
-                              ? completedFuture(new Place(standIn.get(), ip))
-                              : ticket(found, ip, step, waited.plus(STEP)));
+                              ? completedFuture(new Binding(standIn.get(), ip))
+                              : getTicket(found, ip, step, waited.plus(POLL)));
             });
   }
 
@@ -203,14 +208,14 @@ final class Attachment {
         .thenCompose(
             match -> {
               if (match instanceof NetworkSearch.OfSwarm found) {
-                check(reference, found.network());
+                requireAttachable(reference, found.network());
                 return completedFuture(Optional.of(found));
               }
               if (match instanceof NetworkSearch.Unknown unknown) {
                 if (!upstreams.isManager() && waited.compareTo(UNKNOWN_NETWORK_WAIT) < 0) {
                   return upstreams
-                      .pause(STEP)
-                      .thenCompose(over -> find(reference, waited.plus(STEP)));
+                      .pause(POLL)
+                      .thenCompose(slept -> find(reference, waited.plus(POLL)));
                 }
                 if (unknown.leftover().isPresent()) {
                   // Not 404, because clients interpret that as a missing image.
@@ -230,14 +235,14 @@ final class Attachment {
       throw notSetUp(network);
     }
     return upstreams
-        .pause(STEP)
-        .thenCompose(over -> standInOf(network))
-        .thenCompose(found -> awaitStandIn(network, found, waited.plus(STEP)));
+        .pause(POLL)
+        .thenCompose(slept -> standInOf(network))
+        .thenCompose(found -> awaitStandIn(network, found, waited.plus(POLL)));
   }
 
   private CompletableFuture<Optional<ListedNetwork>> standInOf(NetworkInspect network) {
     return new NetworkSearch(upstreams, "")
-        .onEngine()
+        .listEngine()
         .thenApply(all -> all.stream().filter(n -> n.swarmId().equals(network.id())).findFirst());
   }
 
@@ -248,7 +253,7 @@ final class Attachment {
         "this node has not set it up: docker node inspect self --pretty shows why");
   }
 
-  private static void check(String reference, NetworkInspect network) {
+  private static void requireAttachable(String reference, NetworkInspect network) {
     if (!network.attachable()) {
       throw refusal(
           403,
@@ -259,7 +264,7 @@ final class Attachment {
     }
   }
 
-  private static Refusal refusal(int status, String network, String why) {
-    return new Refusal(status, "Could not attach to network " + network + ": " + why);
+  private static Refusal refusal(int status, String network, String reason) {
+    return new Refusal(status, "Could not attach to network " + network + ": " + reason);
   }
 }

@@ -34,7 +34,7 @@ final class ChosenAddress {
   }
 
   /** A copy of the settings that asks for no address. */
-  static Map<String, @Nullable Object> without(Map<String, @Nullable Object> endpoint) {
+  static Map<String, @Nullable Object> withoutAddress(Map<String, @Nullable Object> endpoint) {
     Map<String, @Nullable Object> settings = JsonTree.object(endpoint);
     Map<String, @Nullable Object> ipam = JsonTree.object(settings.get("IPAMConfig"));
     ipam.remove("IPv4Address");

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** {@code docker ps --filter network=}: adds the engine's names of swarm networks. */
-public record ContainerList(KnownNetworks known) implements Handler {
+public record ContainerList(KnownNetworks lookup) implements Handler {
   private static final String NETWORK = "network";
 
   @Override
@@ -24,36 +24,38 @@ public record ContainerList(KnownNetworks known) implements Handler {
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     NetworkSearch search = new NetworkSearch(request.upstreams(), "");
     return search
-        .onEngine()
+        .listEngine()
         .thenCombine(
-            known.all(request.upstreams()),
-            (onEngine, ofSwarm) -> {
+            lookup.all(request.upstreams()),
+            (onEngine, swarmNetworks) -> {
               // Include networks that the engine lacks: a stopped container may name one.
               Stream<SwarmNetwork> all =
                   Stream.concat(
-                      search.standIns(onEngine).stream().map(SwarmNetwork::of), ofSwarm.stream());
-              List<String> own =
-                  search.hostsOwn(onEngine).stream().map(ListedNetwork::name).toList();
-              return new NextHop.Rewritten(withStandIns(request, all, own), request.body());
+                      search.standIns(onEngine).stream().map(SwarmNetwork::of),
+                      swarmNetworks.stream());
+              List<String> local =
+                  search.hostNetworks(onEngine).stream().map(ListedNetwork::name).toList();
+              return new NextHop.Rewritten(withStandIns(request, all, local), request.body());
             });
   }
 
   /** Extends the filter, whose values are ORed. A malformed filter is left to the engine. */
   private static String withStandIns(
-      ApiRequest request, Stream<SwarmNetwork> networks, List<String> hostsOwn) {
+      ApiRequest request, Stream<SwarmNetwork> networks, List<String> hostNames) {
     Map<String, List<String>> filters =
         new LinkedHashMap<>(FilterJson.parse(request.value("filters")).orElse(Map.of()));
-    List<String> named = filters.getOrDefault(NETWORK, List.of());
-    List<String> meant =
+    List<String> values = filters.getOrDefault(NETWORK, List.of());
+    List<String> engineNames =
         networks
-            .filter(it -> named.contains(it.name()) || named.stream().anyMatch(it.id()::startsWith))
+            .filter(
+                it -> values.contains(it.name()) || values.stream().anyMatch(it.id()::startsWith))
             .flatMap(it -> it.onEngine().stream())
-            .filter(name -> !hostsOwn.contains(name))
+            .filter(name -> !hostNames.contains(name))
             .toList();
-    if (meant.isEmpty()) {
+    if (engineNames.isEmpty()) {
       return request.target();
     }
-    filters.put(NETWORK, Stream.concat(named.stream(), meant.stream()).distinct().toList());
+    filters.put(NETWORK, Stream.concat(values.stream(), engineNames.stream()).distinct().toList());
     return request.targetWith("filters", EngineJson.api().toJson(filters));
   }
 }

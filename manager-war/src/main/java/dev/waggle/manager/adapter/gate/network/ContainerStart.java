@@ -7,7 +7,7 @@ import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
-import dev.waggle.manager.adapter.gate.network.Attachment.Place;
+import dev.waggle.manager.adapter.gate.network.Attachment.Binding;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.net.EngineNetworkNames;
 import dev.waggle.node.AgentSocket;
@@ -36,13 +36,13 @@ public final class ContainerStart implements Handler {
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     return InspectedContainer.of(request.upstreams(), request.name())
         .thenCompose(
-            shown ->
-                shown
+            found ->
+                found
                     .filter(container -> !container.isTask())
                     .filter(one -> !one.endpoints().keySet().stream().allMatch(Attachment::isMode))
                     .map(
                         container ->
-                            container.runs()
+                            container.isRunning()
                                 ? restart(request, container)
                                 : start(request, container))
                     .orElseGet(NextHop::unchanged));
@@ -54,7 +54,7 @@ public final class ContainerStart implements Handler {
     NetworkSearch search = NetworkSearch.of(request);
     return attachment.releaseTicketsAfter(
         search
-            .onEngine()
+            .listEngine()
             .thenCombine(
                 KnownOverlays.of(request.upstreams()),
                 (onEngine, known) -> overlays(container, onEngine, known))
@@ -62,35 +62,35 @@ public final class ContainerStart implements Handler {
             .thenCompose(
                 joined ->
                     attachment.hasTickets()
-                        ? startWithNames(request, attachment, container)
+                        ? startWithDns(request, attachment, container)
                         : NextHop.unchanged()));
   }
 
-  private static CompletableFuture<NextHop> startWithNames(
+  private static CompletableFuture<NextHop> startWithDns(
       ApiRequest request, Attachment attachment, InspectedContainer container) {
     Upstreams upstreams = request.upstreams();
-    Optional<Starting> late = container.lackingNameserver();
+    Optional<Starting> dnsSetup = container.pendingDnsSetup();
     CompletableFuture<?> ready =
-        late.isPresent()
-            ? upstreams.agent(AgentSocket.STARTING, late.get())
+        dnsSetup.isPresent()
+            ? upstreams.agent(AgentSocket.STARTING, dnsSetup.get())
             : attachment.awaitDns();
     return ready
         .thenCompose(any -> upstreams.engine(HttpMethod.POST, request.target(), request.body()))
         .whenComplete(
             (answer, failure) ->
-                late.ifPresent(start -> upstreams.agent(AgentSocket.STARTED, start)))
+                dnsSetup.ifPresent(start -> upstreams.agent(AgentSocket.STARTED, start)))
         .thenApply(NextHop.Answered::new);
   }
 
   /** Forwards a restart unchanged: stopping may outlast the timeout of the gate's own calls. */
   private static CompletableFuture<NextHop> restart(
       ApiRequest request, InspectedContainer container) {
-    Optional<Starting> late = container.lackingNameserver();
-    if (late.isEmpty() || !request.target().matches("[^?]*/restart(\\?.*)?")) {
+    Optional<Starting> dnsSetup = container.pendingDnsSetup();
+    if (dnsSetup.isEmpty() || !request.target().matches("[^?]*/restart(\\?.*)?")) {
       return NextHop.unchanged();
     }
     return NetworkSearch.of(request)
-        .onEngine()
+        .listEngine()
         .thenCompose(
             all ->
                 all.stream()
@@ -98,7 +98,7 @@ public final class ContainerStart implements Handler {
                             one -> one.isMesh() && container.endpoints().containsKey(one.name()))
                     ? request
                         .upstreams()
-                        .agent(AgentSocket.STARTING, late.get())
+                        .agent(AgentSocket.STARTING, dnsSetup.get())
                         .thenCompose(ready -> NextHop.unchanged())
                     : NextHop.unchanged());
   }
@@ -129,18 +129,19 @@ public final class ContainerStart implements Handler {
       Attachment attachment,
       InspectedContainer container,
       Map<String, NetworkSearch.OfSwarm> overlays) {
-    CompletableFuture<?> last = completedFuture(container);
+    CompletableFuture<?> chain = completedFuture(container);
     for (Map.Entry<String, NetworkSearch.OfSwarm> overlay : overlays.entrySet()) {
-      last =
-          last.thenCompose(
+      chain =
+          chain
+              .thenCompose(
                   before -> join(attachment, container, overlay.getKey(), overlay.getValue()))
-              .thenCompose(place -> adopt(container, overlay.getKey(), place));
+              .thenCompose(binding -> updateEndpoint(container, overlay.getKey(), binding));
     }
-    return last;
+    return chain;
   }
 
   /** Joins the overlay. Takes a new address if an auto-assigned one is taken or out of range. */
-  private static CompletableFuture<Place> join(
+  private static CompletableFuture<Binding> join(
       Attachment attachment,
       InspectedContainer container,
       String name,
@@ -153,27 +154,30 @@ public final class ContainerStart implements Handler {
                 ChosenAddress.isMarked(settings)
                         && Set.of(400, 409).contains(NextHop.failed(failure).answer().status())
                     ? attachment.join(overlay, Optional.empty(), Step.START)
-                    : CompletableFuture.<Place>failedFuture(failure));
+                    : CompletableFuture.<Binding>failedFuture(failure));
   }
 
   /** Reconnects the container if its address changed, or its network has a new engine id. */
-  private static CompletableFuture<?> adopt(
-      InspectedContainer container, String name, Place place) {
-    String noted = JsonTree.text(container.endpoints().get(name), "NetworkID");
+  private static CompletableFuture<?> updateEndpoint(
+      InspectedContainer container, String name, Binding binding) {
+    String networkId = JsonTree.text(container.endpoints().get(name), "NetworkID");
     Map<String, @Nullable Object> settings = container.settingsOn(name);
-    boolean keepsAddress = place.ip().equals(Attachment.addressOf(settings));
+    boolean keepsAddress = binding.ip().equals(Attachment.addressOf(settings));
     // A recreated network may have another IPv6 subnet, or none.
-    boolean paired =
-        place.ipv6().orElse("").equals(PairedAddress.of(settings)) || !place.standIn().isOverlay();
-    boolean fits =
-        keepsAddress && paired && (noted.isEmpty() || noted.equals(place.standIn().id()));
-    return fits
-        ? completedFuture(place)
+    boolean keepsIpv6 =
+        binding.ipv6().orElse("").equals(PairedAddress.of(settings))
+            || !binding.standIn().isOverlay();
+    boolean upToDate =
+        keepsAddress
+            && keepsIpv6
+            && (networkId.isEmpty() || networkId.equals(binding.standIn().id()));
+    return upToDate
+        ? completedFuture(binding)
         : container
             .reconnect(
                 name,
-                place.standIn().name(),
-                place.settings(keepsAddress ? settings : ChosenAddress.without(settings)))
-            .thenApply(DockerAnswer::required);
+                binding.standIn().name(),
+                binding.settings(keepsAddress ? settings : ChosenAddress.withoutAddress(settings)))
+            .thenApply(DockerAnswer::requireOk);
   }
 }

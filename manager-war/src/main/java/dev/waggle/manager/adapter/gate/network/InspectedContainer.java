@@ -32,20 +32,20 @@ record InspectedContainer(Upstreams upstreams, Object json) {
         .thenApply(
             answer ->
                 Optional.of(answer)
-                    .filter(shown -> shown.status() == 200)
-                    .map(shown -> new InspectedContainer(upstreams, JsonTree.parse(shown))));
+                    .filter(it -> it.status() == 200)
+                    .map(it -> new InspectedContainer(upstreams, JsonTree.parse(it))));
   }
 
   String name() {
     return JsonTree.text(json, "Name").replaceFirst("^/", "");
   }
 
-  boolean runs() {
+  boolean isRunning() {
     return Boolean.TRUE.equals(JsonTree.at(json, "State", "Running"));
   }
 
   /** Returns a request for the agent to add DNS at start; empty if it was added at creation. */
-  Optional<Starting> lackingNameserver() {
+  Optional<Starting> pendingDnsSetup() {
     long pid = JsonTree.at(json, "State", "Pid") instanceof Number number ? number.longValue() : 0;
     return Optional.of(new Starting(JsonTree.text(json, "Id"), pid))
         .filter(any -> JsonTree.text(json, "Config", "Labels", AddedDns.LABEL).isEmpty());
@@ -74,8 +74,8 @@ record InspectedContainer(Upstreams upstreams, Object json) {
   CompletableFuture<DockerAnswer> reconnect(
       String network, String standIn, Map<String, @Nullable Object> settings) {
     return post(network, "/disconnect", "Force", true)
-        .thenApply(DockerAnswer::required)
-        .thenCompose(gone -> post(standIn, "/connect", "EndpointConfig", settings))
+        .thenApply(DockerAnswer::requireOk)
+        .thenCompose(done -> post(standIn, "/connect", "EndpointConfig", settings))
         .thenCompose(
             answer ->
                 answer.status() == 200

@@ -27,16 +27,16 @@ public final class KnownNetworks {
   /** Ids are cached because events and stopped containers refer to removed networks. */
   private static final int MAX_IDS = 4_096;
 
-  private static final int ENGINE_ID = 64;
+  private static final int ENGINE_ID_LENGTH = 64;
 
   private final Map<String, Optional<SwarmNetwork>> byEngineId = new LinkedHashMap<>(16, 1, true);
-  private String idsOfSwarm = "";
+  private String cachedSwarmId = "";
   private volatile Supplier<Optional<ClusterState>> state = Optional::empty;
 
   /**
    * @param replica empty on a worker; must not block
    */
-  public void follow(Supplier<Optional<ClusterState>> replica) {
+  public void setStateSource(Supplier<Optional<ClusterState>> replica) {
     state = replica;
   }
 
@@ -52,7 +52,7 @@ public final class KnownNetworks {
                     .get(new TaskId(id))
                     .map(
                         task ->
-                            shown(
+                            convert(
                                 task.attachmentsOrEmpty().stream()
                                     .map(NetworkAttachment::network))));
   }
@@ -61,7 +61,7 @@ public final class KnownNetworks {
   CompletableFuture<List<SwarmNetwork>> all(Upstreams upstreams) {
     return state
         .get()
-        .map(known -> completedFuture(shown(known.networks().stream())))
+        .map(known -> completedFuture(convert(known.networks().stream())))
         .orElseGet(
             () ->
                 TableNetworks.of(upstreams, AgentSocket.NETWORKS)
@@ -69,7 +69,7 @@ public final class KnownNetworks {
                         rows -> rows.table().networks().stream().map(SwarmNetwork::of).toList()));
   }
 
-  private static List<SwarmNetwork> shown(Stream<Network> networks) {
+  private static List<SwarmNetwork> convert(Stream<Network> networks) {
     return networks
         .filter(it -> !PredefinedNetworks.isPredefined(it))
         .map(SwarmNetwork::of)
@@ -81,19 +81,19 @@ public final class KnownNetworks {
     return new Lookup(upstreams);
   }
 
-  private synchronized Optional<Optional<SwarmNetwork>> recall(String swarm, String engineId) {
-    return swarm.equals(idsOfSwarm)
+  private synchronized Optional<Optional<SwarmNetwork>> cached(String swarm, String engineId) {
+    return swarm.equals(cachedSwarmId)
         ? Optional.ofNullable(byEngineId.get(engineId))
         : Optional.empty();
   }
 
-  private synchronized void remember(
+  private synchronized void putInCache(
       String swarm, String engineId, Optional<SwarmNetwork> swarmNetwork) {
-    if (!swarm.equals(idsOfSwarm)) {
-      idsOfSwarm = swarm;
+    if (!swarm.equals(cachedSwarmId)) {
+      cachedSwarmId = swarm;
       byEngineId.clear();
     }
-    if (!engineId.isEmpty() && engineId.length() <= ENGINE_ID) {
+    if (!engineId.isEmpty() && engineId.length() <= ENGINE_ID_LENGTH) {
       byEngineId.put(engineId, swarmNetwork);
     }
     if (byEngineId.size() > MAX_IDS) {
@@ -105,7 +105,7 @@ public final class KnownNetworks {
   public final class Lookup {
     private final Upstreams upstreams;
     private final Optional<String> swarm;
-    private @Nullable CompletableFuture<List<ListedNetwork>> listed;
+    private @Nullable CompletableFuture<List<ListedNetwork>> listing;
 
     private Lookup(Upstreams upstreams) {
       this.upstreams = upstreams;
@@ -113,9 +113,9 @@ public final class KnownNetworks {
     }
 
     /** Caches the engine's network ids, so that they still resolve after a network's removal. */
-    public void learn() {
+    public void warmCache() {
       if (swarm.isPresent()) {
-        CompletableFuture<?> unused = listed();
+        CompletableFuture<?> unused = list();
       }
     }
 
@@ -128,9 +128,9 @@ public final class KnownNetworks {
       if (swarm.isEmpty()) {
         return completedFuture(Optional.empty());
       }
-      return recall(swarm.get(), id)
+      return cached(swarm.get(), id)
           .map(CompletableFuture::completedFuture)
-          .orElseGet(() -> listed().thenCompose(all -> find(id, name, all)));
+          .orElseGet(() -> list().thenCompose(all -> find(id, name, all)));
     }
 
     /** Matches by id, then by name: a container resolves its network by name at each start. */
@@ -146,30 +146,31 @@ public final class KnownNetworks {
                   all(upstreams)
                       .thenApply(
                           known ->
-                              SwarmNetwork.named(name, known).or(() -> SwarmNetwork.marked(name))))
+                              SwarmNetwork.byEngineName(name, known)
+                                  .or(() -> SwarmNetwork.fromEncodedName(name))))
           .thenApply(
               swarmNetwork -> {
                 // An empty list means that the engine did not answer, so cache nothing.
                 if (!onEngine.isEmpty()) {
-                  remember(swarm.orElse(""), id, swarmNetwork);
+                  putInCache(swarm.orElse(""), id, swarmNetwork);
                 }
                 return swarmNetwork;
               });
     }
 
-    private CompletableFuture<List<ListedNetwork>> listed() {
-      if (listed == null) {
-        listed =
+    private CompletableFuture<List<ListedNetwork>> list() {
+      if (listing == null) {
+        listing =
             new NetworkSearch(upstreams, "")
-                .onEngine()
+                .listEngine()
                 .exceptionally(unreadable -> List.of())
                 .thenApply(
                     all -> {
-                      all.forEach(it -> remember(swarm.orElse(""), it.id(), swarmNetwork(it)));
+                      all.forEach(it -> putInCache(swarm.orElse(""), it.id(), swarmNetwork(it)));
                       return all;
                     });
       }
-      return listed;
+      return listing;
     }
 
     private Optional<SwarmNetwork> swarmNetwork(ListedNetwork network) {

@@ -20,17 +20,17 @@ import java.util.stream.Stream;
 record KnownOverlays(List<NetworkInspect> all) {
   /** Fetches the networks from the agent; none if it does not answer. */
   static CompletableFuture<KnownOverlays> of(Upstreams upstreams) {
-    return TableNetworks.of(upstreams, AgentSocket.NETWORKS).thenApply(KnownOverlays::in);
+    return TableNetworks.of(upstreams, AgentSocket.NETWORKS).thenApply(KnownOverlays::from);
   }
 
-  static KnownOverlays in(TableNetworks rows) {
+  static KnownOverlays from(TableNetworks rows) {
     return new KnownOverlays(
         Stream.concat(
                 rows.table().networks().stream()
                     .filter(NetworkRow::attachable)
-                    .map(KnownOverlays::shown),
-                rows.table().localNetworks().stream().map(KnownOverlays::shown))
-            .map(network -> rows.completed(network, false))
+                    .map(KnownOverlays::toInspect),
+                rows.table().localNetworks().stream().map(KnownOverlays::toInspect))
+            .map(network -> rows.addDetails(network, false))
             .toList());
   }
 
@@ -46,7 +46,7 @@ record KnownOverlays(List<NetworkInspect> all) {
         .or(() -> prefixMatches.stream().findFirst().filter(any -> prefixMatches.size() == 1));
   }
 
-  private static NetworkInspect shown(Network local) {
+  private static NetworkInspect toInspect(Network local) {
     NetworkSpec spec = local.spec();
     return new ListedNetwork(
             Map.of(
@@ -57,11 +57,11 @@ record KnownOverlays(List<NetworkInspect> all) {
                     Map.of("Network", spec.configFrom().flatMap(ConfigFrom::network).orElse("")),
                 "Labels",
                     Map.of(OverlayLabels.NETWORK, local.key(), OverlayLabels.NAME, local.name())))
-        .asOfSwarm();
+        .toInspect();
   }
 
   /** Describes the network as if the engine had it. */
-  private static NetworkInspect shown(NetworkRow row) {
+  private static NetworkInspect toInspect(NetworkRow row) {
     Map<String, String> labels =
         Map.of(
             OverlayLabels.NETWORK,
@@ -79,6 +79,6 @@ record KnownOverlays(List<NetworkInspect> all) {
                 "Internal", row.internal(),
                 "IPAM", Map.of("Config", List.of(pool)),
                 "Labels", labels))
-        .asOfSwarm();
+        .toInspect();
   }
 }

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 record ListedNetwork(Object json) {
   /** Parses the engine's list. Returns no networks if the request failed. */
-  static List<ListedNetwork> listed(DockerAnswer answer) {
+  static List<ListedNetwork> parseAll(DockerAnswer answer) {
     return answer.status() == 200
         ? JsonTree.parseList(answer).stream().map(ListedNetwork::new).toList()
         : List.of();
@@ -46,12 +46,12 @@ record ListedNetwork(Object json) {
     return OffsetDateTime.parse(JsonTree.text(json, "Created")).toInstant();
   }
 
-  boolean is(String flag) {
+  boolean isSet(String flag) {
     return Boolean.TRUE.equals(JsonTree.object(json).get(flag));
   }
 
   Map<String, String> labels() {
-    return texts("Labels");
+    return stringMap("Labels");
   }
 
   private Map<String, String> usersLabels() {
@@ -60,12 +60,12 @@ record ListedNetwork(Object json) {
     return labels;
   }
 
-  private Map<String, String> texts(String field) {
-    Map<String, String> texts = new TreeMap<>();
+  private Map<String, String> stringMap(String field) {
+    Map<String, String> stringMap = new TreeMap<>();
     JsonTree.object(JsonTree.at(json, field))
         .keySet()
-        .forEach(key -> texts.put(key, JsonTree.text(json, field, key)));
-    return texts;
+        .forEach(key -> stringMap.put(key, JsonTree.text(json, field, key)));
+    return stringMap;
   }
 
   /** Whether this is a stand-in of the given swarm. Those of another count as host networks. */
@@ -76,11 +76,11 @@ record ListedNetwork(Object json) {
 
   /** The id of the swarm's network; empty unless this is a stand-in. */
   String swarmId() {
-    return mark().map(EngineNetworkNames.Mark::id).orElse(label(OverlayLabels.NETWORK));
+    return mark().map(EngineNetworkNames.NameAndId::id).orElse(label(OverlayLabels.NETWORK));
   }
 
   String swarmName() {
-    return mark().map(EngineNetworkNames.Mark::name).orElse(label(OverlayLabels.NAME));
+    return mark().map(EngineNetworkNames.NameAndId::name).orElse(label(OverlayLabels.NAME));
   }
 
   String swarmDriver() {
@@ -108,12 +108,12 @@ record ListedNetwork(Object json) {
     return PoolsLabel.read(label(PoolsLabel.NAME));
   }
 
-  static List<NetworkIpamConfig> shown(OverlayPools pools) {
+  static List<NetworkIpamConfig> toIpam(OverlayPools pools) {
     return pools.configs().stream().map(NetworkIpamConfig::of).toList();
   }
 
   /** Describes the swarm network from the data on this stand-in. */
-  NetworkInspect asOfSwarm() {
+  NetworkInspect toInspect() {
     NetworkIpamConfig pool =
         new NetworkIpamConfig(
             pool("Subnet"), Optional.empty(), pool("Gateway"), Optional.empty(), Extra.NONE);
@@ -123,20 +123,20 @@ record ListedNetwork(Object json) {
         created(),
         "swarm",
         swarmDriver(),
-        Optional.of(is("EnableIPv4")).filter(on -> on),
-        is("EnableIPv6"),
+        Optional.of(isSet("EnableIPv4")).filter(on -> on),
+        isSet("EnableIPv6"),
         new NetworkIpam(
             Optional.of("default"),
             Optional.empty(),
-            Optional.of(pools().map(ListedNetwork::shown).orElse(List.of(pool))),
+            Optional.of(pools().map(ListedNetwork::toIpam).orElse(List.of(pool))),
             Extra.NONE),
-        is("Internal"),
+        isSet("Internal"),
         isAttachable(),
         label(OverlayLabels.INGRESS).equals("true"),
         new ConfigFrom(Optional.of(configFrom()), Extra.NONE),
         false,
         Optional.of(Map.of()),
-        Optional.of(isOverlay() ? Map.of() : texts("Options")),
+        Optional.of(isOverlay() ? Map.of() : stringMap("Options")),
         Optional.of(isOverlay() ? Map.of() : usersLabels()),
         Optional.empty(),
         Extra.NONE);
@@ -147,8 +147,8 @@ record ListedNetwork(Object json) {
     return !label(OverlayLabels.SWARM).isEmpty();
   }
 
-  private Optional<EngineNetworkNames.Mark> mark() {
-    return EngineNetworkNames.mark(name()).filter(mark -> !configFrom().isEmpty());
+  private Optional<EngineNetworkNames.NameAndId> mark() {
+    return EngineNetworkNames.parse(name()).filter(mark -> !configFrom().isEmpty());
   }
 
   private String configFrom() {

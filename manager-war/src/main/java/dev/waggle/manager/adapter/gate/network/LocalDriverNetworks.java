@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Has the agent create an attachable swarm network with a local driver on the host's engine. */
 record LocalDriverNetworks(Upstreams upstreams) {
-  private static final Duration STEP = Duration.ofMillis(200);
+  private static final Duration POLL = Duration.ofMillis(200);
 
   /** How long it may take until the leader has told the agent about a new network. */
   private static final Duration PROPAGATION_TIMEOUT = Duration.ofSeconds(5);
@@ -28,7 +28,7 @@ record LocalDriverNetworks(Upstreams upstreams) {
               if (answer.status() == 500) {
                 throw new Refusal(answer);
               }
-              return new NetworkSearch(upstreams, "").onEngine();
+              return new NetworkSearch(upstreams, "").listEngine();
             })
         .thenCompose(
             all ->
@@ -36,10 +36,10 @@ record LocalDriverNetworks(Upstreams upstreams) {
                     .filter(standIn -> standIn.swarmId().equals(network.id()))
                     .findFirst()
                     .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> again(network, waited)));
+                    .orElseGet(() -> retry(network, waited)));
   }
 
-  private CompletableFuture<ListedNetwork> again(NetworkInspect network, Duration waited) {
+  private CompletableFuture<ListedNetwork> retry(NetworkInspect network, Duration waited) {
     if (waited.compareTo(PROPAGATION_TIMEOUT) >= 0) {
       throw new Refusal(
           503,
@@ -48,6 +48,6 @@ record LocalDriverNetworks(Upstreams upstreams) {
               + ": the leader has not told this node of it. Check that the leader is reachable and"
               + " upgraded");
     }
-    return upstreams.pause(STEP).thenCompose(over -> provide(network, waited.plus(STEP)));
+    return upstreams.pause(POLL).thenCompose(slept -> provide(network, waited.plus(POLL)));
   }
 }

@@ -35,23 +35,23 @@ public final class MissingNetwork implements Handler {
     NetworkSearch search = NetworkSearch.of(request);
     return Optional.of(
         search
-            .onEngine()
-            .thenApply(all -> new NextHop.Answered(refusal(reference, search.hostsOwn(all)))));
+            .listEngine()
+            .thenApply(all -> new NextHop.Answered(refusal(reference, search.hostNetworks(all)))));
   }
 
-  private static DockerAnswer refusal(String reference, List<ListedNetwork> ofHost) {
-    return ofHost.stream()
+  private static DockerAnswer refusal(String reference, List<ListedNetwork> hostNetworks) {
+    return hostNetworks.stream()
         .filter(
             n ->
                 n.name().equals(reference)
                     || reference.length() >= NetworkSearch.SHORT_ID && n.id().startsWith(reference))
         .findFirst()
         .map(
-            own ->
+            local ->
                 DockerAnswer.error(
                     403,
                     "The network "
-                        + own.name()
+                        + local.name()
                         + " cannot be used with services. Only networks scoped to the swarm can be"
                         + " used, such as those created with the overlay driver."))
         .orElse(DockerAnswer.error(500, "network " + reference + " not found"));

@@ -8,7 +8,7 @@ import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.adapter.gate.network.Attachment.Place;
+import dev.waggle.manager.adapter.gate.network.Attachment.Binding;
 import dev.waggle.protocol.network.Attach.Step;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.Map;
@@ -32,8 +32,7 @@ public final class NetworkConnect implements Handler {
                     found.isEmpty()
                         ? NextHop.unchanged()
                         : InspectedContainer.of(request.upstreams(), container)
-                            .thenCompose(
-                                shown -> connect(request, attachment, found.get(), shown))));
+                            .thenCompose(it -> connect(request, attachment, found.get(), it))));
   }
 
   private static CompletableFuture<NextHop> connect(
@@ -44,41 +43,42 @@ public final class NetworkConnect implements Handler {
     Map<String, @Nullable Object> body = JsonTree.parse(request.body());
     String network = found.standIn().map(ListedNetwork::name).orElse(found.network().name());
     Optional<InspectedContainer> attached =
-        container.filter(shown -> shown.endpoints().containsKey(network));
-    boolean runs = container.filter(InspectedContainer::runs).isPresent();
-    if (attached.isPresent() && runs) {
+        container.filter(it -> it.endpoints().containsKey(network));
+    boolean running = container.filter(InspectedContainer::isRunning).isPresent();
+    if (attached.isPresent() && running) {
       throw new Refusal(
           409, attached.get().name() + " is already attached to network " + found.network().name());
     }
     Optional<String> ip =
-        PairedAddress.wanted(found.network(), body.get(ENDPOINT))
-            .or(() -> attached.flatMap(shown -> Attachment.addressOf(shown.settingsOn(network))));
+        PairedAddress.requestedIpv4(found.network(), body.get(ENDPOINT))
+            .or(() -> attached.flatMap(it -> Attachment.addressOf(it.settingsOn(network))));
     return attachment
-        .join(found, ip, runs ? Step.CONNECT : Step.CREATE)
+        .join(found, ip, running ? Step.CONNECT : Step.CREATE)
         .thenCompose(
-            place ->
+            binding ->
                 attached.isPresent()
                     ? attached
                         .get()
                         .reconnect(
-                            network, place.standIn().name(), place.settings(body.get(ENDPOINT)))
+                            network, binding.standIn().name(), binding.settings(body.get(ENDPOINT)))
                         .<NextHop>thenApply(NextHop.Answered::new)
-                    : first(request, place, attachment.hasTickets()))
+                    : connectNew(request, binding, attachment.hasTickets()))
         .thenCompose(
             hop ->
-                runs && attachment.hasTickets()
+                running && attachment.hasTickets()
                     ? attachment.awaitDns().thenApply(ready -> hop)
                     : completedFuture(hop));
   }
 
-  private static CompletableFuture<NextHop> first(ApiRequest request, Place place, boolean waits) {
+  private static CompletableFuture<NextHop> connectNew(
+      ApiRequest request, Binding binding, boolean await) {
     Map<String, @Nullable Object> body = JsonTree.parse(request.body());
-    if (place.ip().isPresent()) {
-      body.put(ENDPOINT, place.settings(body.get(ENDPOINT)));
+    if (binding.ip().isPresent()) {
+      body.put(ENDPOINT, binding.settings(body.get(ENDPOINT)));
     }
-    String target = NetworkSearch.of(request).path(place.standIn().name()) + "/connect";
-    byte[] json = place.ip().isPresent() ? EngineJson.api().toJsonBytes(body) : request.body();
-    return waits
+    String target = NetworkSearch.of(request).path(binding.standIn().name()) + "/connect";
+    byte[] json = binding.ip().isPresent() ? EngineJson.api().toJsonBytes(body) : request.body();
+    return await
         ? request.upstreams().engine(HttpMethod.POST, target, json).thenApply(NextHop.Answered::new)
         : completedFuture(new NextHop.Rewritten(target, json));
   }

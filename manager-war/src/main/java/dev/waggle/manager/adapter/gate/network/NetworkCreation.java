@@ -20,9 +20,9 @@ public final class NetworkCreation implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     NextHop toLeader = new NextHop.ToLeader(request.target());
-    NetworkCreateRequest asked;
+    NetworkCreateRequest spec;
     try {
-      asked = EngineJson.api().fromJson(request.body(), NetworkCreateRequest.class);
+      spec = EngineJson.api().fromJson(request.body(), NetworkCreateRequest.class);
     } catch (MalformedJsonException e) {
       // Send overlays to the leader: the engine would only say that it is in no swarm.
       boolean overlay =
@@ -32,33 +32,33 @@ public final class NetworkCreation implements Handler {
           ? NextHop.unchanged()
           : completedFuture(toLeader);
     }
-    String name = asked.name().orElse("");
-    boolean ofSwarm =
-        !asked.configOnly().orElse(false)
-            && (asked.driver().orElse("").equals(OverlayLabels.DRIVER)
-                || asked.scope().orElse("").equals("swarm"));
+    String name = spec.name().orElse("");
+    boolean swarmScoped =
+        !spec.configOnly().orElse(false)
+            && (spec.driver().orElse("").equals(OverlayLabels.DRIVER)
+                || spec.scope().orElse("").equals("swarm"));
     // Engine and leader each check only their own names, so check the other side here.
     NetworkSearch search = NetworkSearch.of(request);
-    return (ofSwarm ? hostHas(search, name) : swarmHas(search, name))
+    return (swarmScoped ? hostHas(search, name) : swarmHas(search, name))
         .thenApply(
             taken -> {
               if (taken) {
                 throw new Refusal(409, NetworkCommands.nameTaken(name).message());
               }
-              return ofSwarm ? toLeader : new NextHop.Unchanged();
+              return swarmScoped ? toLeader : new NextHop.Unchanged();
             });
   }
 
   private static CompletableFuture<Boolean> hostHas(NetworkSearch search, String name) {
     return search
-        .onEngine()
+        .listEngine()
         .thenApply(
             all -> all.stream().anyMatch(n -> n.swarmId().isEmpty() && n.name().equals(name)));
   }
 
   private static CompletableFuture<Boolean> swarmHas(NetworkSearch search, String name) {
     return search
-        .read(name, "")
+        .readFromSwarm(name, "")
         .thenApply(
             found ->
                 found.status() == 200 && JsonTree.text(JsonTree.parse(found), "Name").equals(name));

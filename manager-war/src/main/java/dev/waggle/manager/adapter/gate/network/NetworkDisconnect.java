@@ -17,26 +17,26 @@ public final class NetworkDisconnect implements Handler {
     NetworkSearch search = NetworkSearch.of(request);
     return search
         .find(request.name())
-        .thenApply(match -> search.atStandIn(standIn(match), "/disconnect", request.body()))
+        .thenApply(match -> search.redirectToStandIn(standIn(match), "/disconnect", request.body()))
         .thenCompose(
             hop ->
-                hop instanceof NextHop.Rewritten sent
-                    ? disconnect(request, sent)
+                hop instanceof NextHop.Rewritten next
+                    ? disconnect(request, next)
                     : completedFuture(hop));
   }
 
-  private static CompletableFuture<NextHop> disconnect(ApiRequest request, NextHop.Rewritten sent) {
+  private static CompletableFuture<NextHop> disconnect(ApiRequest request, NextHop.Rewritten next) {
     String container = JsonTree.text(JsonTree.parse(request.body()), "Container");
     return InspectedContainer.of(request.upstreams(), container)
         .thenCompose(
-            shown ->
-                shown.filter(InspectedContainer::runs).isPresent()
-                    ? awaitingNames(request, sent.target())
-                    : completedFuture(sent));
+            found ->
+                found.filter(InspectedContainer::isRunning).isPresent()
+                    ? sendAndAwaitDns(request, next.target())
+                    : completedFuture(next));
   }
 
   /** Disconnects, then waits for DNS: the container may have lost its first nameserver. */
-  private static CompletableFuture<NextHop> awaitingNames(ApiRequest request, String target) {
+  private static CompletableFuture<NextHop> sendAndAwaitDns(ApiRequest request, String target) {
     Attachment attachment = new Attachment(request.upstreams());
     return request
         .upstreams()

@@ -28,7 +28,7 @@ public final class NetworkInspection implements Handler {
         .thenCompose(
             match -> {
               if (match instanceof NetworkSearch.OfSwarm found && (swarmOnly || scope.isEmpty())) {
-                return completed(request, found.network())
+                return addDetails(request, found.network())
                     .thenCompose(network -> withContainers(search, network, found.standIn()));
               }
               if (swarmOnly) {
@@ -39,14 +39,14 @@ public final class NetworkInspection implements Handler {
   }
 
   /** On a worker, adds the details from the agent's table that the engine's network lacks. */
-  private static CompletableFuture<NetworkInspect> completed(
+  private static CompletableFuture<NetworkInspect> addDetails(
       ApiRequest request, NetworkInspect network) {
     if (request.upstreams().isManager()) {
       return completedFuture(network);
     }
     boolean verbose = GoBoolean.loose(request.value("verbose"));
     return TableNetworks.of(request.upstreams(), AgentSocket.TABLE)
-        .thenApply(table -> table.completed(network, verbose));
+        .thenApply(table -> table.addDetails(network, verbose));
   }
 
   private static CompletableFuture<NextHop> withContainers(
@@ -60,16 +60,16 @@ public final class NetworkInspection implements Handler {
         .thenApply(
             answer -> {
               Map<String, @Nullable Object> onEngine = JsonTree.parse(answer);
-              Map<String, @Nullable Object> shown =
+              Map<String, @Nullable Object> result =
                   JsonTree.parse(EngineJson.api().toJsonBytes(network));
-              shown.put("Containers", JsonTree.object(onEngine.get("Containers")));
-              shown.put("Labels", JsonTree.object(shown.get("Labels")));
+              result.put("Containers", JsonTree.object(onEngine.get("Containers")));
+              result.put("Labels", JsonTree.object(result.get("Labels")));
               if (!standIn.get().isOverlay() && answer.status() == 200) {
                 // With a local driver each engine has its own addresses and options.
-                shown.put("IPAM", onEngine.get("IPAM"));
-                shown.put("Options", onEngine.get("Options"));
+                result.put("IPAM", onEngine.get("IPAM"));
+                result.put("Options", onEngine.get("Options"));
               }
-              return NextHop.json(shown);
+              return NextHop.json(result);
             });
   }
 }

@@ -30,11 +30,11 @@ public final class NetworkListing implements Handler {
     Map<String, List<String>> filters = request.filters();
     String target = request.version() + "/networks" + NetworkSearch.query(filters);
     NetworkSearch search = NetworkSearch.of(request);
-    CompletableFuture<DockerAnswer> ofHost = request.upstreams().engine(HttpMethod.GET, target);
+    CompletableFuture<DockerAnswer> hostList = request.upstreams().engine(HttpMethod.GET, target);
     return request
         .upstreams()
         .read(target)
-        .thenCompose(swarm -> ofHost.thenCompose(host -> merged(search, host, swarm, filters)));
+        .thenCompose(swarm -> hostList.thenCompose(host -> merged(search, host, swarm, filters)));
   }
 
   private static CompletableFuture<NextHop> merged(
@@ -46,31 +46,33 @@ public final class NetworkListing implements Handler {
     if (host.status() != 200 && !(host.status() == 502 && swarm.status() == 200)) {
       throw new Refusal(host);
     }
-    List<Object> shown = new ArrayList<>();
-    search.hostsOwn(ListedNetwork.listed(host)).forEach(network -> shown.add(network.json()));
+    List<Object> result = new ArrayList<>();
+    search
+        .hostNetworks(ListedNetwork.parseAll(host))
+        .forEach(network -> result.add(network.json()));
     if (swarm.status() == 200) {
-      shown.addAll(JsonTree.parseList(swarm));
-      return completedFuture(NextHop.json(shown));
+      result.addAll(JsonTree.parseList(swarm));
+      return completedFuture(NextHop.json(result));
     }
     return search
-        .onEngine()
+        .listEngine()
         .thenCombine(
             TableNetworks.of(search.upstreams(), AgentSocket.NETWORKS),
             (all, table) -> {
-              List<NetworkInspect> here =
+              List<NetworkInspect> inUse =
                   search.standIns(all).stream()
-                      .map(standIn -> table.completed(standIn.asOfSwarm(), false))
+                      .map(standIn -> table.addDetails(standIn.toInspect(), false))
                       .collect(Collectors.toCollection(ArrayList::new));
               // As in Docker, a worker lists only networks in use. But Compose looks unused ones up
               // by name.
               if (filters.containsKey("name")) {
-                KnownOverlays.in(table).all().stream()
-                    .filter(idle -> here.stream().noneMatch(one -> one.id().equals(idle.id())))
+                KnownOverlays.from(table).all().stream()
+                    .filter(it -> inUse.stream().noneMatch(one -> one.id().equals(it.id())))
                     .toList()
-                    .forEach(here::add);
+                    .forEach(inUse::add);
               }
-              shown.addAll(NetworkList.of(here, filters, network -> false).orThrow());
-              return NextHop.json(shown);
+              result.addAll(NetworkList.of(inUse, filters, network -> false).orThrow());
+              return NextHop.json(result);
             });
   }
 }

@@ -27,12 +27,12 @@ public final class NetworkPrune {
   private static final String DELETED = "NetworksDeleted";
 
   private final Upstreams upstreams;
-  private final String networks;
+  private final String basePath;
   private final List<Object> deleted = new ArrayList<>();
 
   private NetworkPrune(ApiRequest request) {
     this.upstreams = request.upstreams();
-    this.networks = request.version() + "/networks";
+    this.basePath = request.version() + "/networks";
   }
 
   /** If the filters are malformed, nothing is removed. */
@@ -46,8 +46,8 @@ public final class NetworkPrune {
     return pruneHost(filters, filter)
         .thenCompose(done -> upstreams.leader(HttpMethod.POST, target(filters)))
         .thenApply(
-            ofSwarm -> {
-              note(ofSwarm);
+            swarmReport -> {
+              addDeleted(swarmReport);
               Map<String, @Nullable Object> report = new LinkedHashMap<>();
               report.put(DELETED, deleted.isEmpty() ? null : deleted);
               return NextHop.json(report);
@@ -59,7 +59,7 @@ public final class NetworkPrune {
       return completedFuture(deleted);
     }
     return new NetworkSearch(upstreams, "")
-        .onEngine()
+        .listEngine()
         .thenCompose(all -> pruneHost(filters, filter, all));
   }
 
@@ -67,38 +67,38 @@ public final class NetworkPrune {
       Map<String, List<String>> filters, PruneFilter filter, List<ListedNetwork> all) {
     // Remove one by one if a "label!" filter cannot protect the stand-ins: the engine would AND it
     // with the client's own, and a stand-in with ConfigFrom has no labels.
-    if (filters.containsKey(PruneFilter.SPARED)
+    if (filters.containsKey(PruneFilter.EXCLUDE_KEY)
         || all.stream().anyMatch(it -> !it.swarmId().isEmpty() && it.labels().isEmpty())) {
       return upstreams
           .engine(
               HttpMethod.GET,
-              networks
+              basePath
                   + NetworkSearch.query(
                       Map.of("dangling", List.of("true"), "scope", List.of("local"))))
-          .thenCompose(unused -> removeEach(ListedNetwork.listed(unused.required()), filter));
+          .thenCompose(unused -> removeEach(ListedNetwork.parseAll(unused.requireOk()), filter));
     }
-    Map<String, List<String>> sparing = new LinkedHashMap<>(filters);
-    sparing.put(PruneFilter.SPARED, List.of(OverlayLabels.NETWORK));
+    Map<String, List<String>> withExclusion = new LinkedHashMap<>(filters);
+    withExclusion.put(PruneFilter.EXCLUDE_KEY, List.of(OverlayLabels.NETWORK));
     return upstreams
-        .engine(HttpMethod.POST, target(sparing))
-        .thenAccept(report -> note(report.required()));
+        .engine(HttpMethod.POST, target(withExclusion))
+        .thenAccept(report -> addDeleted(report.requireOk()));
   }
 
   private CompletableFuture<?> removeEach(List<ListedNetwork> unused, PruneFilter filter) {
-    CompletableFuture<?> last = completedFuture(deleted);
+    CompletableFuture<?> chain = completedFuture(deleted);
     for (ListedNetwork network : unused) {
       if (network.swarmId().isEmpty()
-          && !network.is("ConfigOnly")
-          && filter.takes(network.created(), network.labels())) {
-        last = last.thenCompose(before -> remove(network));
+          && !network.isSet("ConfigOnly")
+          && filter.prunes(network.created(), network.labels())) {
+        chain = chain.thenCompose(before -> remove(network));
       }
     }
-    return last;
+    return chain;
   }
 
   private CompletableFuture<?> remove(ListedNetwork network) {
     return upstreams
-        .engine(HttpMethod.DELETE, networks + "/" + network.id())
+        .engine(HttpMethod.DELETE, basePath + "/" + network.id())
         .thenAccept(
             answer -> {
               if (answer.status() == 204) {
@@ -108,10 +108,10 @@ public final class NetworkPrune {
   }
 
   private String target(Map<String, List<String>> filters) {
-    return networks + "/prune" + NetworkSearch.query(filters);
+    return basePath + "/prune" + NetworkSearch.query(filters);
   }
 
-  private void note(DockerAnswer report) {
+  private void addDeleted(DockerAnswer report) {
     deleted.addAll(JsonTree.list(JsonTree.parse(report).get(DELETED)));
   }
 }

@@ -69,7 +69,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
   }
 
   /** Sends a request for an action such as {@code /connect} to the stand-in, if there is one. */
-  NextHop atStandIn(Optional<ListedNetwork> standIn, String action, byte[] body) {
+  NextHop redirectToStandIn(Optional<ListedNetwork> standIn, String action, byte[] body) {
     return standIn.isEmpty()
         ? new NextHop.Unchanged()
         : new NextHop.Rewritten(path(standIn.get().name()) + action, body);
@@ -80,8 +80,8 @@ record NetworkSearch(Upstreams upstreams, String version) {
   }
 
   /** The engine's networks, stand-ins included; none if it does not answer. */
-  CompletableFuture<List<ListedNetwork>> onEngine() {
-    return upstreams.engine(HttpMethod.GET, "/networks").thenApply(ListedNetwork::listed);
+  CompletableFuture<List<ListedNetwork>> listEngine() {
+    return upstreams.engine(HttpMethod.GET, "/networks").thenApply(ListedNetwork::parseAll);
   }
 
   CompletableFuture<NetworkMatch> find(String reference) {
@@ -94,16 +94,16 @@ record NetworkSearch(Upstreams upstreams, String version) {
    * @param verbose the client's parameter of that name
    */
   CompletableFuture<NetworkMatch> find(String reference, boolean swarmOnly, String verbose) {
-    return onEngine()
+    return listEngine()
         .thenCompose(
             all -> {
-              List<ListedNetwork> own = swarmOnly ? List.of() : hostsOwn(all);
-              if (own.stream()
+              List<ListedNetwork> local = swarmOnly ? List.of() : hostNetworks(all);
+              if (local.stream()
                   .anyMatch(n -> n.id().equals(reference) || n.name().equals(reference))) {
                 return completedFuture(new OfHost());
               }
-              long prefixMatches = own.stream().filter(n -> n.id().startsWith(reference)).count();
-              return inSwarm(reference, standIns(all), verbose)
+              long prefixMatches = local.stream().filter(n -> n.id().startsWith(reference)).count();
+              return findInSwarm(reference, standIns(all), verbose)
                   .thenApply(
                       match ->
                           refuseUnknownIfStarting(
@@ -125,11 +125,11 @@ record NetworkSearch(Upstreams upstreams, String version) {
   }
 
   /** Chooses between the swarm's result and {@code prefixMatches} id prefix matches on the host. */
-  private static NetworkMatch choose(NetworkMatch inSwarm, String reference, long prefixMatches) {
+  private static NetworkMatch choose(NetworkMatch result, String reference, long prefixMatches) {
     if (prefixMatches == 0) {
-      return inSwarm;
+      return result;
     }
-    if (!(inSwarm instanceof OfSwarm found)) {
+    if (!(result instanceof OfSwarm found)) {
       return new OfHost();
     }
     if (found.network().name().equals(reference)) {
@@ -138,7 +138,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
     throw ambiguous(reference, prefixMatches + 1);
   }
 
-  List<ListedNetwork> hostsOwn(List<ListedNetwork> all) {
+  List<ListedNetwork> hostNetworks(List<ListedNetwork> all) {
     return all.stream().filter(network -> !network.standsInFor(upstreams.swarm())).toList();
   }
 
@@ -146,9 +146,9 @@ record NetworkSearch(Upstreams upstreams, String version) {
     return all.stream().filter(network -> network.standsInFor(upstreams.swarm())).toList();
   }
 
-  private CompletableFuture<NetworkMatch> inSwarm(
+  private CompletableFuture<NetworkMatch> findInSwarm(
       String reference, List<ListedNetwork> standIns, String verbose) {
-    return read(reference, verbose)
+    return readFromSwarm(reference, verbose)
         .thenCompose(
             answer -> {
               if (answer.status() == 200 || answer.status() == 400) {
@@ -159,7 +159,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
               }
               // The reference may be a stand-in's id or name, so retry with its swarm id.
               return standIn(reference, standIns)
-                  .map(known -> read(known.swarmId(), verbose))
+                  .map(known -> readFromSwarm(known.swarmId(), verbose))
                   .orElseGet(() -> completedFuture(answer))
                   .thenApply(second -> match(second, reference, standIns));
             });
@@ -183,7 +183,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
                     .orElseGet(() -> match(failure, reference, standIns)));
   }
 
-  CompletableFuture<DockerAnswer> read(String reference, String verbose) {
+  CompletableFuture<DockerAnswer> readFromSwarm(String reference, String verbose) {
     // No swarm name or id has other characters, and a server might read them as a path.
     return reference.matches("[\\w-]{1,100}")
         ? upstreams.read(
@@ -205,7 +205,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
         ? new Unknown(
             standIn.or(
                 () -> standIns.stream().filter(n -> n.id().startsWith(reference)).findFirst()))
-        : new OfSwarm(standIn.get().asOfSwarm(), standIn);
+        : new OfSwarm(standIn.get().toInspect(), standIn);
   }
 
   /** Finds a stand-in. Of two with one name, the older is a leftover of a removed network. */

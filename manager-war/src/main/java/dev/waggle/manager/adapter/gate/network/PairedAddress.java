@@ -19,23 +19,23 @@ final class PairedAddress {
    *
    * @throws Refusal if the container cannot have the requested IPv6 address
    */
-  static Optional<String> wanted(NetworkInspect network, @Nullable Object endpoint) {
+  static Optional<String> requestedIpv4(NetworkInspect network, @Nullable Object endpoint) {
     Optional<String> ipv4 = Attachment.addressOf(endpoint);
-    String asked = of(endpoint);
+    String ip6 = of(endpoint);
     Optional<Ipv6Pool> ipv6 =
         network.ipam().pools().ipv6().filter(any -> network.driver().equals(OverlayLabels.DRIVER));
-    if (asked.isEmpty() || ipv6.isEmpty()) {
+    if (ip6.isEmpty() || ipv6.isEmpty()) {
       return ipv4;
     }
     Ipv6Pool pool = ipv6.get();
     String paired =
-        pool.ipv4(asked)
+        pool.ipv4(ip6)
             .orElseThrow(
                 () ->
                     refusal(
                         network, "choose an IPv6 address within " + pool.addresses(pool.span())));
     if (!ipv4.orElse(paired).equals(paired)) {
-      throw refusal(network, "%s goes with %s: leave out --ip or --ip6".formatted(asked, paired));
+      throw refusal(network, "%s goes with %s: leave out --ip or --ip6".formatted(ip6, paired));
     }
     return Optional.of(paired);
   }
@@ -45,9 +45,9 @@ final class PairedAddress {
     return JsonTree.text(endpoint, "IPAMConfig", FIELD);
   }
 
-  private static Refusal refusal(NetworkInspect network, String why) {
+  private static Refusal refusal(NetworkInspect network, String reason) {
     return new Refusal(
         400,
-        "invalid config for network " + network.name() + ": invalid endpoint settings:\n" + why);
+        "invalid config for network " + network.name() + ": invalid endpoint settings:\n" + reason);
   }
 }

@@ -7,7 +7,7 @@ import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
-import dev.waggle.manager.adapter.gate.network.Attachment.Place;
+import dev.waggle.manager.adapter.gate.network.Attachment.Binding;
 import dev.waggle.node.dns.ContainerDns;
 import dev.waggle.node.dns.StandaloneDns;
 import dev.waggle.protocol.network.Attach.Step;
@@ -39,27 +39,29 @@ public record StandaloneContainers(Handler creation) implements Handler {
     Attachment attachment = new Attachment(request.upstreams());
     Map<String, @Nullable Object> container = JsonTree.parse(request.body());
     Map<String, @Nullable Object> endpoints = endpoints(container);
-    Set<String> named = new LinkedHashSet<>();
-    named.addAll(endpoints.keySet());
-    named.add(JsonTree.text(container, "HostConfig", "NetworkMode"));
-    Map<String, Place> places = new LinkedHashMap<>();
-    CompletableFuture<?> last = completedFuture(places);
-    for (String reference : named) {
+    Set<String> references = new LinkedHashSet<>();
+    references.addAll(endpoints.keySet());
+    references.add(JsonTree.text(container, "HostConfig", "NetworkMode"));
+    Map<String, Binding> bindings = new LinkedHashMap<>();
+    CompletableFuture<?> chain = completedFuture(bindings);
+    for (String reference : references) {
 
-      last =
-          last.thenCompose(
+      chain =
+          chain
+              .thenCompose(
                   before -> attachment.admit(reference, endpoints.get(reference), Step.CREATE))
-              .thenAccept(place -> place.ifPresent(found -> places.put(reference, found)));
+              .thenAccept(binding -> binding.ifPresent(found -> bindings.put(reference, found)));
     }
     return attachment.releaseTicketsAfter(
-        last.thenCompose(done -> areBridges(named, places, request))
+        chain
+            .thenCompose(done -> areBridges(references, bindings, request))
             .thenCompose(
                 onlyBridges -> {
-                  if (places.isEmpty()) {
+                  if (bindings.isEmpty()) {
                     return NextHop.unchanged();
                   }
                   byte[] body =
-                      rewritten(container, places, onlyBridges, request.upstreams().data());
+                      rewritten(container, bindings, onlyBridges, request.upstreams().data());
                   return attachment.hasTickets()
                       ? create(request.with(request.target(), body))
                       : completedFuture(new NextHop.Rewritten(request.target(), body));
@@ -68,25 +70,26 @@ public record StandaloneContainers(Handler creation) implements Handler {
 
   /** Whether none of the networks bypasses the host, as a macvlan does. */
   private static CompletableFuture<Boolean> areBridges(
-      Set<String> named, Map<String, Place> places, ApiRequest request) {
-    if (places.isEmpty()
-        || !places.values().stream().allMatch(place -> place.standIn().isBridge())) {
+      Set<String> references, Map<String, Binding> bindings, ApiRequest request) {
+    if (bindings.isEmpty()
+        || !bindings.values().stream().allMatch(binding -> binding.standIn().isBridge())) {
       return completedFuture(false);
     }
-    List<String> ofHost =
-        named.stream()
-            .filter(name -> !places.containsKey(name) && !Attachment.isMode(name))
+    List<String> hostRefs =
+        references.stream()
+            .filter(name -> !bindings.containsKey(name) && !Attachment.isMode(name))
             .toList();
-    if (ofHost.isEmpty()) {
+    if (hostRefs.isEmpty()) {
       return completedFuture(true);
     }
     return NetworkSearch.of(request)
-        .onEngine()
+        .listEngine()
         .thenApply(
             all ->
                 all.stream()
                     .filter(
-                        network -> ofHost.contains(network.name()) || ofHost.contains(network.id()))
+                        network ->
+                            hostRefs.contains(network.name()) || hostRefs.contains(network.id()))
                     .allMatch(ListedNetwork::isBridge));
   }
 
@@ -110,28 +113,28 @@ public record StandaloneContainers(Handler creation) implements Handler {
   /** Refers to stand-ins by name, because the id changes when the agent recreates one. */
   private static byte[] rewritten(
       Map<String, @Nullable Object> container,
-      Map<String, Place> places,
+      Map<String, Binding> bindings,
       boolean onlyBridges,
       Optional<Path> data) {
     Map<String, @Nullable Object> host = JsonTree.object(container.get("HostConfig"));
     Map<String, @Nullable Object> endpoints = endpoints(container);
     String mode = JsonTree.text(host, "NetworkMode");
-    if (endpoints.isEmpty() && places.containsKey(mode)) {
+    if (endpoints.isEmpty() && bindings.containsKey(mode)) {
       endpoints.put(mode, Map.of());
     }
-    places.forEach(
-        (reference, place) -> {
-          ListedNetwork standIn = place.standIn();
+    bindings.forEach(
+        (reference, binding) -> {
+          ListedNetwork standIn = binding.standIn();
           if (reference.equals(mode)) {
             host.put("NetworkMode", standIn.name());
           }
           if (endpoints.containsKey(reference)) {
-            endpoints.put(standIn.name(), place.settings(endpoints.remove(reference)));
+            endpoints.put(standIn.name(), binding.settings(endpoints.remove(reference)));
           }
         });
     List<ContainerDns.Overlay> overlays =
-        places.values().stream()
-            .map(Place::standIn)
+        bindings.values().stream()
+            .map(Binding::standIn)
             .filter(ListedNetwork::isMesh)
             .distinct()
             .map(
@@ -139,12 +142,12 @@ public record StandaloneContainers(Handler creation) implements Handler {
                     new ContainerDns.Overlay(
                         standIn.pool("Gateway").orElse(""),
                         standIn.pool("Subnet").orElse(""),
-                        standIn.is("Internal"),
+                        standIn.isSet("Internal"),
                         false))
             .toList();
     if (data.isPresent() && !overlays.isEmpty()) {
       StandaloneDns.fill(host, overlays, onlyBridges, data.get());
-      AddedDns.note(container, JsonTree.object(container.get("HostConfig")), host);
+      AddedDns.addLabel(container, JsonTree.object(container.get("HostConfig")), host);
     }
     container.put("HostConfig", host);
     container.put("NetworkingConfig", Map.of("EndpointsConfig", endpoints));

@@ -51,15 +51,15 @@ public record SwarmNetwork(
   }
 
   /** Returns the network that a stand-in's name encodes, if any. */
-  static Optional<SwarmNetwork> marked(String onEngine) {
-    return EngineNetworkNames.mark(onEngine)
+  static Optional<SwarmNetwork> fromEncodedName(String onEngine) {
+    return EngineNetworkNames.parse(onEngine)
         .map(
             mark ->
                 new SwarmNetwork(
                     mark.id(), mark.name(), Optional.empty(), Optional.empty(), List.of(onEngine)));
   }
 
-  static Optional<SwarmNetwork> named(String onEngine, List<SwarmNetwork> among) {
-    return among.stream().filter(network -> network.onEngine().contains(onEngine)).findFirst();
+  static Optional<SwarmNetwork> byEngineName(String onEngine, List<SwarmNetwork> all) {
+    return all.stream().filter(network -> network.onEngine().contains(onEngine)).findFirst();
   }
 }

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /** The swarm's overlay networks as a worker shows them: from the table that its agent keeps. */
 record TableNetworks(NetworkTable table) {
-  private static final int PEER_NAME = 12;
+  private static final int PEER_NAME_LENGTH = 12;
 
   /**
    * Fetches the agent's table, or an empty one if the agent does not answer.
@@ -50,26 +50,26 @@ record TableNetworks(NetworkTable table) {
    *
    * @param verbose adds {@code Services}, too
    */
-  NetworkInspect completed(NetworkInspect shown, boolean verbose) {
+  NetworkInspect addDetails(NetworkInspect base, boolean verbose) {
     return table.networks().stream()
-        .filter(row -> row.id().value().equals(shown.id()))
+        .filter(row -> row.id().value().equals(base.id()))
         .findFirst()
-        .map(row -> completed(shown, row, verbose))
-        .orElseGet(() -> ofLocalDriver(shown));
+        .map(row -> addDetails(base, row, verbose))
+        .orElseGet(() -> ofLocalDriver(base));
   }
 
   /** Takes the labels from the table, because the engine's network may have none. */
-  private NetworkInspect ofLocalDriver(NetworkInspect shown) {
+  private NetworkInspect ofLocalDriver(NetworkInspect base) {
     return table.localNetworks().stream()
-        .filter(network -> network.key().equals(shown.id()))
+        .filter(network -> network.key().equals(base.id()))
         .findFirst()
         .map(
             network ->
-                shown.withAttachable(true).withLabels(Optional.of(network.spec().labelsOrEmpty())))
-        .orElse(shown);
+                base.withAttachable(true).withLabels(Optional.of(network.spec().labelsOrEmpty())))
+        .orElse(base);
   }
 
-  private NetworkInspect completed(NetworkInspect shown, NetworkRow row, boolean verbose) {
+  private NetworkInspect addDetails(NetworkInspect base, NetworkRow row, boolean verbose) {
     List<MemberRow> members =
         table.members().stream()
             .filter(it -> !it.isLease() && it.duty() != MemberRow.Duty.COMING)
@@ -77,8 +77,8 @@ record TableNetworks(NetworkTable table) {
             .toList();
     Map<String, Object> services = verbose ? services(row, members) : Map.of();
     return row.description()
-        .map(description -> described(shown, row, description))
-        .orElse(shown)
+        .map(description -> describe(base, row, description))
+        .orElse(base)
         .withPeers(Optional.of(peers(row, members)).filter(all -> !all.isEmpty()))
         .withExtra(
             services.isEmpty()
@@ -86,8 +86,8 @@ record TableNetworks(NetworkTable table) {
                 : new Extra(Map.of("Services", EngineJson.api().toJson(services))));
   }
 
-  private static NetworkInspect described(
-      NetworkInspect shown, NetworkRow row, NetworkRow.Description description) {
+  private static NetworkInspect describe(
+      NetworkInspect base, NetworkRow row, NetworkRow.Description description) {
     NetworkIpamConfig pool =
         new NetworkIpamConfig(
             Optional.of(row.subnet()),
@@ -95,14 +95,13 @@ record TableNetworks(NetworkTable table) {
             Optional.of(row.gateway()),
             Optional.empty(),
             Extra.NONE);
-    return shown
-        .withCreated(description.created())
+    return base.withCreated(description.created())
         .withEnableIpv6(row.ipv6().isPresent())
         .withIpam(
             new NetworkIpam(
                 Optional.of("default"),
                 Optional.empty(),
-                Optional.of(row.pools().map(ListedNetwork::shown).orElse(List.of(pool))),
+                Optional.of(row.pools().map(ListedNetwork::toIpam).orElse(List.of(pool))),
                 Extra.NONE))
         .withOptions(Optional.of(description.options()))
         .withLabels(Optional.of(description.labels()));
@@ -115,7 +114,7 @@ record TableNetworks(NetworkTable table) {
       if (node.reachable() && (row.ingress() || hosts.contains(node.id()))) {
         byAddress.putIfAbsent(
             node.address(),
-            new NetworkPeer(node.id().value().substring(0, PEER_NAME), node.address()));
+            new NetworkPeer(node.id().value().substring(0, PEER_NAME_LENGTH), node.address()));
       }
     }
     return List.copyOf(byAddress.values());
@@ -142,14 +141,15 @@ record TableNetworks(NetworkTable table) {
               .filter(on -> on.network().equals(row.id()))
               .findFirst()
               .flatMap(ServiceRow.Presence::vip);
-      List<NetworkService.Member> own = tasks.getOrDefault(Optional.of(service.id()), List.of());
-      if (vip.isPresent() || !own.isEmpty()) {
+      List<NetworkService.Member> ownTasks =
+          tasks.getOrDefault(Optional.of(service.id()), List.of());
+      if (vip.isPresent() || !ownTasks.isEmpty()) {
         List<String> ports =
             service.ports().stream()
                 .filter(port -> row.ingress())
                 .map(port -> NetworkService.port(port.target(), port.published()))
                 .toList();
-        services.put(service.name(), new NetworkService(vip, ports, own).json());
+        services.put(service.name(), new NetworkService(vip, ports, ownTasks).json());
       }
     }
     Optional.ofNullable(tasks.get(Optional.<ServiceId>empty()))

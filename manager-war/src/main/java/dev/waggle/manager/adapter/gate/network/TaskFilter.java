@@ -34,24 +34,24 @@ public record TaskFilter() implements Handler {
     Map<String, List<String>> filters =
         new LinkedHashMap<>(FilterJson.parse(request.value("filters")).orElse(Map.of()));
     List<String> values = filters.getOrDefault(IS_TASK, List.of());
-    boolean tasks = values.stream().anyMatch(YES::contains);
-    if (tasks == values.stream().anyMatch(NO::contains)) {
+    boolean wantsTasks = values.stream().anyMatch(YES::contains);
+    if (wantsTasks == values.stream().anyMatch(NO::contains)) {
       return NextHop.unchanged(); // let the engine report the invalid filter
     }
     filters.remove(IS_TASK);
-    ApiRequest others = with(request, "filters", EngineJson.api().toJson(filters));
+    ApiRequest base = with(request, "filters", EngineJson.api().toJson(filters));
     String limit = request.value("limit");
     boolean limited = limit.matches("[1-9]\\d{0,8}");
     // Apply the limit after filtering. In Docker a limit implies all=1.
-    String target = (limited ? with(with(others, "limit", "0"), "all", "1") : others).target();
+    String target = (limited ? with(with(base, "limit", "0"), "all", "1") : base).target();
     return request
         .upstreams()
         .engine(HttpMethod.GET, target)
         .thenApply(
             answer ->
                 NextHop.json(
-                    JsonTree.parseList(answer.required()).stream()
-                        .filter(container -> isTask(container) == tasks)
+                    JsonTree.parseList(answer.requireOk()).stream()
+                        .filter(container -> isTask(container) == wantsTasks)
                         .limit(limited ? Long.parseLong(limit) : Long.MAX_VALUE)
                         .toList()));
   }

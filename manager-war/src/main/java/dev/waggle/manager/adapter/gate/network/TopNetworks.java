@@ -24,20 +24,20 @@ public final class TopNetworks implements Handler {
   @Override
   public boolean applies(ApiRequest request) {
     return request.dialect().highest().isBelow(IGNORED_SINCE)
-        && !request.isBelow(IGNORED_SINCE)
+        && !request.isApiBelow(IGNORED_SINCE)
         && !request.isForwarded();
   }
 
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
     return completedFuture(
-        moved(request.body())
+        moveNetworks(request.body())
             .<NextHop>map(spec -> new NextHop.Rewritten(request.target(), spec))
             .orElseGet(NextHop.Unchanged::new));
   }
 
   /** Returns the spec with the networks in its task template; empty if nothing changes. */
-  private static Optional<byte[]> moved(byte[] body) {
+  private static Optional<byte[]> moveNetworks(byte[] body) {
     ServiceSpec spec;
     try {
       spec = EngineJson.api().fromClient(body, ServiceSpec.class);

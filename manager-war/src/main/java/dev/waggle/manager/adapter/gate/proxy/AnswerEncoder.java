@@ -12,10 +12,10 @@ import java.util.Date;
  * counts requests, and an interim 100 response breaks that count.
  */
 final class AnswerEncoder extends HttpResponseEncoder {
-  private HttpMethod answering = HttpMethod.GET;
+  private HttpMethod requestMethod = HttpMethod.GET;
 
-  void answering(HttpMethod method) {
-    answering = method;
+  void setRequestMethod(HttpMethod method) {
+    requestMethod = method;
   }
 
   /** The server behind the gate sends no date. Docker does, and HTTP asks for it. */
@@ -29,6 +29,6 @@ final class AnswerEncoder extends HttpResponseEncoder {
 
   @Override
   protected boolean isContentAlwaysEmpty(HttpResponse response) {
-    return HttpMethod.HEAD.equals(answering) || super.isContentAlwaysEmpty(response);
+    return HttpMethod.HEAD.equals(requestMethod) || super.isContentAlwaysEmpty(response);
   }
 }

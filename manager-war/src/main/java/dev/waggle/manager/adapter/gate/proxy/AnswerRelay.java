@@ -30,11 +30,11 @@ final class AnswerRelay {
     /** Whether a tunnel is allowed: the target is an engine, and the request is complete. */
     boolean mayTunnel();
 
-    void started();
+    void onStarted();
 
-    void tunnel();
+    void startTunnel();
 
-    void ended();
+    void onEnded();
 
     void failed(Throwable cause);
   }
@@ -47,8 +47,8 @@ final class AnswerRelay {
   private boolean upgrading;
   private boolean rewritten;
   private boolean started;
-  private boolean closesBack;
-  private boolean closesFront;
+  private boolean closesBackend;
+  private boolean closesClient;
 
   /**
    * @param toManager whether the caller is a forwarding manager, which gets internal headers
@@ -58,7 +58,7 @@ final class AnswerRelay {
     this.request = request;
     this.progress = progress;
     this.toManager = toManager;
-    this.closesFront =
+    this.closesClient =
         !HttpUtil.isKeepAlive(request) || request.protocolVersion().equals(HttpVersion.HTTP_1_0);
   }
 
@@ -67,25 +67,25 @@ final class AnswerRelay {
     return started;
   }
 
-  boolean closesBack() {
-    return closesBack;
+  boolean closesBackend() {
+    return closesBackend;
   }
 
-  boolean closesFront() {
-    return closesFront;
+  boolean closesClient() {
+    return closesClient;
   }
 
   /** Writes an answer that the gate itself produced. */
   void write(DockerAnswer answer, boolean close) {
-    closesFront |= close;
+    closesClient |= close;
     HttpResponse response = answer.response();
-    cleaned(response);
-    HttpUtil.setKeepAlive(response, !closesFront);
+    removeInternalHeaders(response);
+    HttpUtil.setKeepAlive(response, !closesClient);
     front.write(response);
   }
 
   /** Removes the content length and rules out a tunnel, because the body will be rewritten. */
-  void forgetLength(HttpResponse head) {
+  void removeLength(HttpResponse head) {
     rewritten = true;
     head.headers().remove(HttpHeaderNames.CONTENT_LENGTH);
     HttpUtil.setTransferEncodingChunked(
@@ -93,9 +93,9 @@ final class AnswerRelay {
   }
 
   /** Relays a part. Returns the write that the next read must wait for, if any. */
-  @Nullable ChannelFuture part(HttpObject part) {
+  @Nullable ChannelFuture relay(HttpObject part) {
     if (part instanceof HttpResponse response) {
-      return head(response);
+      return relayHead(response);
     }
     HttpContent content = (HttpContent) part;
     boolean last = content instanceof LastHttpContent;
@@ -103,18 +103,18 @@ final class AnswerRelay {
       ReferenceCountUtil.release(content);
       interim &= !last;
       if (upgrading && last) {
-        progress.tunnel();
+        progress.startTunnel();
       }
       return null;
     }
     ChannelFuture written = front.write(content);
     if (last) {
-      progress.ended();
+      progress.onEnded();
     }
     return written;
   }
 
-  private @Nullable ChannelFuture head(HttpResponse response) {
+  private @Nullable ChannelFuture relayHead(HttpResponse response) {
     int status = response.status().code();
     if (status == 101) {
       return upgrade(response);
@@ -124,21 +124,21 @@ final class AnswerRelay {
       return null;
     }
     start();
-    boolean untilTheEnd = isUntilTheEnd(response);
-    if (untilTheEnd && !rewritten && progress.mayTunnel()) {
+    boolean endsAtClose = isCloseDelimited(response);
+    if (endsAtClose && !rewritten && progress.mayTunnel()) {
       ChannelFuture written = front.write(response);
-      progress.tunnel();
+      progress.startTunnel();
       return written;
     }
-    closesBack = untilTheEnd || !HttpUtil.isKeepAlive(response);
-    closesFront |= untilTheEnd;
+    closesBackend = endsAtClose || !HttpUtil.isKeepAlive(response);
+    closesClient |= endsAtClose;
     GateHeaders.removeHopByHop(response.headers());
-    cleaned(response);
-    HttpUtil.setKeepAlive(response, !closesFront);
+    removeInternalHeaders(response);
+    HttpUtil.setKeepAlive(response, !closesClient);
     return front.write(response);
   }
 
-  private void cleaned(HttpResponse response) {
+  private void removeInternalHeaders(HttpResponse response) {
     if (!toManager) {
       response.headers().remove(Headers.UNDECIDED);
     }
@@ -156,10 +156,10 @@ final class AnswerRelay {
 
   private void start() {
     started = true;
-    progress.started();
+    progress.onStarted();
   }
 
-  private boolean isUntilTheEnd(HttpResponse response) {
+  private boolean isCloseDelimited(HttpResponse response) {
     int status = response.status().code();
     return !HttpMethod.HEAD.equals(request.method())
         && status != 204

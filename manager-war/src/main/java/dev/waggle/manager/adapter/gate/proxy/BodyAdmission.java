@@ -18,20 +18,20 @@ final class BodyAdmission {
   private final HttpRequest request;
   private final BodyBudget budget;
   private final String sender;
-  private final boolean countsArrived;
+  private final boolean chargeOnReceipt;
   private final long limit;
   private final long declared;
-  private long taken;
+  private long reserved;
 
   BodyAdmission(HttpRequest request, Caller caller, GateContext context) {
     this.request = request;
     Caller origin = caller.onBehalfOf(request.headers().get(Headers.FORWARDED_FOR));
-    Terms terms = terms(caller.isUnauthenticated(), origin, context.bodies());
-    this.budget = terms.budget();
-    this.sender = terms.sender();
-    this.limit = Math.min(terms.limit(), context.limits().body());
+    Quota quota = quota(caller.isUnauthenticated(), origin, context.bodies());
+    this.budget = quota.budget();
+    this.sender = quota.sender();
+    this.limit = Math.min(quota.limit(), context.limits().maxBody());
     this.declared = HttpUtil.getContentLength(request, -1L);
-    this.countsArrived =
+    this.chargeOnReceipt =
         caller.isUnauthenticated()
             || declared < 0
             || !sender.isEmpty() && declared > GateLimits.SMALL_BODY;
@@ -40,20 +40,20 @@ final class BodyAdmission {
   /**
    * @param sender whose quota the body counts against; empty if the budget has no quotas
    */
-  private record Terms(BodyBudget budget, String sender, long limit) {}
+  private record Quota(BodyBudget budget, String sender, long limit) {}
 
-  private static Terms terms(boolean unauthenticated, Caller origin, BodyBudgets budgets) {
+  private static Quota quota(boolean unauthenticated, Caller origin, BodyBudgets budgets) {
     if (unauthenticated) {
-      return new Terms(budgets.unauthenticated(), "", GateLimits.UNAUTHENTICATED_BODY);
+      return new Quota(budgets.unauthenticated(), "", GateLimits.UNAUTHENTICATED_BODY);
     }
     if (origin instanceof Caller.Person person) {
       return person.has(ConsoleRole.ADMINISTRATOR)
-          ? new Terms(budgets.administrators(), person.session().value(), Long.MAX_VALUE)
-          : new Terms(budgets.viewers(), person.session().value(), GateLimits.VIEWERS_BODY);
+          ? new Quota(budgets.administrators(), person.session().value(), Long.MAX_VALUE)
+          : new Quota(budgets.viewers(), person.session().value(), GateLimits.VIEWERS_BODY);
     }
     return origin.nodeId().isEmpty() || origin.isManager()
-        ? new Terms(budgets.trusted(), "", Long.MAX_VALUE)
-        : new Terms(budgets.workers(), origin.nodeId(), Long.MAX_VALUE);
+        ? new Quota(budgets.trusted(), "", Long.MAX_VALUE)
+        : new Quota(budgets.workers(), origin.nodeId(), Long.MAX_VALUE);
   }
 
   boolean isEmpty() {
@@ -79,46 +79,46 @@ final class BodyAdmission {
    * unauthenticated callers are charged only for bytes received, so a false length blocks nobody.
    * Small bodies are free, so that stalled large ones cannot block heartbeats.
    */
-  Optional<DockerAnswer> refuseDeclared() {
+  Optional<DockerAnswer> reserveDeclared() {
     Optional<DockerAnswer> badType =
         isEmpty() ? Optional.empty() : ServerSyntax.refuseType(request);
     if (declared <= 0 || badType.isPresent()) {
       return badType;
     }
-    return countsArrived || declared <= GateLimits.SMALL_BODY
-        ? refuseLength(declared)
-        : refuse(declared);
+    return chargeOnReceipt || declared <= GateLimits.SMALL_BODY
+        ? checkLength(declared)
+        : reserve(declared);
   }
 
-  /** Charges a part that {@link #refuseDeclared} did not reserve, or returns a refusal. */
-  Optional<DockerAnswer> refusePart(int bytes) {
-    return countsArrived ? refuse(bytes) : Optional.empty();
+  /** Charges a part that {@link #reserveDeclared} did not reserve, or returns a refusal. */
+  Optional<DockerAnswer> reservePart(int bytes) {
+    return chargeOnReceipt ? reserve(bytes) : Optional.empty();
   }
 
-  private Optional<DockerAnswer> refuseLength(long bytes) {
+  private Optional<DockerAnswer> checkLength(long bytes) {
     return bytes <= limit
         ? Optional.empty()
         : Optional.of(
             DockerAnswer.error(413, "request body too large: at most " + limit + " bytes"));
   }
 
-  private Optional<DockerAnswer> refuse(long bytes) {
-    Optional<DockerAnswer> tooLong = refuseLength(taken + bytes);
+  private Optional<DockerAnswer> reserve(long bytes) {
+    Optional<DockerAnswer> tooLong = checkLength(reserved + bytes);
     if (tooLong.isPresent()) {
       return tooLong;
     }
-    if (!budget.take(sender, bytes)) {
+    if (!budget.tryReserve(sender, bytes)) {
       return Optional.of(
           DockerAnswer.undecided(503, "too many large requests at once: try again in a second"));
     }
-    taken += bytes;
+    reserved += bytes;
     return Optional.empty();
   }
 
   void release() {
-    if (taken > 0) {
-      budget.giveBack(sender, taken);
-      taken = 0;
+    if (reserved > 0) {
+      budget.release(sender, reserved);
+      reserved = 0;
     }
   }
 }

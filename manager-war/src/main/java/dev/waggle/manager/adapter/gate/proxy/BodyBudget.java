@@ -9,35 +9,35 @@ import java.util.Map;
  */
 final class BodyBudget {
 
-  private final long share;
-  private final Map<String, Long> taken = new HashMap<>();
+  private final long perSender;
+  private final Map<String, Long> reserved = new HashMap<>();
   private long free;
 
   BodyBudget(long bytes) {
     this(bytes, bytes);
   }
 
-  BodyBudget(long bytes, long share) {
+  BodyBudget(long bytes, long perSender) {
     this.free = bytes;
-    this.share = share;
+    this.perSender = perSender;
   }
 
   /** Reserves the bytes. Returns false, and reserves none, if they exceed the budget. */
-  synchronized boolean take(String sender, long bytes) {
-    if (bytes > free || taken.getOrDefault(sender, 0L) + bytes > share) {
+  synchronized boolean tryReserve(String sender, long bytes) {
+    if (bytes > free || reserved.getOrDefault(sender, 0L) + bytes > perSender) {
       return false;
     }
     count(sender, bytes);
     return true;
   }
 
-  synchronized void giveBack(String sender, long bytes) {
+  synchronized void release(String sender, long bytes) {
     count(sender, -bytes);
   }
 
   private void count(String sender, long bytes) {
     free -= bytes;
-    taken.merge(sender, bytes, Long::sum);
-    taken.remove(sender, 0L);
+    reserved.merge(sender, bytes, Long::sum);
+    reserved.remove(sender, 0L);
   }
 }

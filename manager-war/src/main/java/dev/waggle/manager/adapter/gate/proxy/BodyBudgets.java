@@ -20,7 +20,7 @@ record BodyBudgets(
     return new BodyBudgets(
         new BodyBudget(inFlight),
         new BodyBudget(inFlight, inFlight / 2),
-        new BodyBudget(inFlight, Math.max(limits.body(), inFlight / 2)),
+        new BodyBudget(inFlight, Math.max(limits.maxBody(), inFlight / 2)),
         new BodyBudget(GateLimits.VIEWERS_BODIES, GateLimits.VIEWERS_BODIES / 4),
         new BodyBudget(GateLimits.UNAUTHENTICATED_BODIES));
   }

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It finds the leader if needed, connects and sends. {@link Tries} limits the retries.
  */
-final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
-  private static final DockerAnswer UNKNOWN = DockerAnswer.error(500, Undecided.DEADLINE.message());
+final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver {
+  private static final DockerAnswer UNKNOWN_OUTCOME =
+      DockerAnswer.error(500, Undecided.DEADLINE.message());
 
   private final Exchange exchange;
   private final FrontHandler front;
@@ -46,44 +47,45 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   private final AnswerRelay answer;
   private Tries tries = Tries.once();
   private @Nullable LeaderSearch search;
-  private @Nullable BackHandler back;
+  private @Nullable BackHandler backend;
   private @Nullable FilteredBody filtered;
   private int dials;
 
-  Delivery(Exchange exchange, Exchange.Asked asked, IncomingBody body, AnswerRelay answer) {
+  Delivery(Exchange exchange, Exchange.RequestScope scope, IncomingBody body, AnswerRelay answer) {
     this.exchange = exchange;
-    this.front = asked.front();
-    this.backends = asked.context().backends();
-    this.leaderWait = asked.context().limits().leaderWait();
-    this.request = asked.request();
-    this.caller = asked.caller();
-    this.dialect = asked.dialect();
+    this.front = scope.front();
+    this.backends = scope.context().backends();
+    this.leaderWait = scope.context().limits().leaderWait();
+    this.request = scope.request();
+    this.caller = scope.caller();
+    this.dialect = scope.dialect();
     this.hops = GateHeaders.hops(request, caller);
     this.body = body;
     this.outgoing = body.outgoing();
     this.answer = answer;
   }
 
-  @Nullable BackHandler back() {
-    return back;
+  @Nullable BackHandler backend() {
+    return backend;
   }
 
   boolean isAtEngine() {
-    return back != null
-        && (back.target() instanceof Target.Engine || back.target() instanceof Target.RemoteEngine);
+    return backend != null
+        && (backend.target() instanceof Target.Engine
+            || backend.target() instanceof Target.RemoteEngine);
   }
 
-  void repeatIfRead() {
+  void allowRetryIfRead() {
     if (isRead() && body.admission().isEmpty()) {
       tries = Tries.ofRead();
-      outgoing.keep();
+      outgoing.keepForRetry();
     }
   }
 
   /** Sends the request without retries, even if it is a read. */
-  void askOnce(Target target) {
+  void sendOnce(Target target) {
     tries = Tries.once();
-    ask(target);
+    sendTo(target);
   }
 
   void searchLeader(boolean repeatable) {
@@ -92,26 +94,26 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
       tries = Tries.ofReadAtLeader();
     } else if (repeatable && !forwardedHere && !isRead()) {
       tries = Tries.ofDeduplicatedWrite();
-      outgoing.keep();
+      outgoing.keepForRetry();
     }
     search = new LeaderSearch(backends, leaderWait, front.loop(), this, forwardedHere);
     search.begin();
   }
 
   @Override
-  public void ask(Target target) {
-    BackHandler kept = front.back();
+  public void sendTo(Target target) {
+    BackHandler kept = front.backend();
     if (kept != null
         && kept.target().equals(target)
         && kept.isOpen()
         && !backends.dialer().isOutdated(kept)) {
-      connected(kept, false);
+      onConnected(kept, false);
       return;
     }
     BackHandler idle = mayUsePool(target) ? backends.pool().take(target) : null;
     if (idle != null) {
-      front.keep(idle);
-      connected(idle, true);
+      front.setBackend(idle);
+      onConnected(idle, true);
       return;
     }
     dial(target);
@@ -127,7 +129,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   }
 
   private void dial(Target target) {
-    front.keep(null);
+    front.setBackend(null);
     int dial = ++dials;
     (target instanceof Target.RemoteEngine remote
             ? remote.dial(front.channel())
@@ -140,8 +142,8 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
                   fresh.close();
                 }
               } else if (fresh != null) {
-                front.keep(fresh);
-                connected(fresh, false);
+                front.setBackend(fresh);
+                onConnected(fresh, false);
               } else {
                 dialFailed(target, dialed.cause());
               }
@@ -161,26 +163,26 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     }
   }
 
-  private void connected(BackHandler to, boolean pooled) {
-    back = to;
+  private void onConnected(BackHandler conn, boolean pooled) {
+    backend = conn;
     if (search != null) {
-      search.sent(to, pooled);
+      search.onSent(conn, pooled);
     }
-    to.begin(this, head(to));
-    body.sendTo(to);
+    conn.begin(this, head(conn));
+    body.sendTo(conn);
   }
 
-  private HttpRequest head(BackHandler to) {
+  private HttpRequest head(BackHandler conn) {
     OutgoingHead head = new OutgoingHead(request, caller);
-    if (to.target() instanceof Target.Engine) {
+    if (conn.target() instanceof Target.Engine) {
       return head.toEngine().setUri(dialect.target(request.uri()));
     }
-    if (to.target() instanceof Target.RemoteEngine) {
+    if (conn.target() instanceof Target.RemoteEngine) {
       return head.toEngine();
     }
     HttpRequest outgoing;
-    if (to.target() instanceof Target.Leader) {
-      outgoing = head.toLeader(to.ownNodeId(), hops, tries.forwarded());
+    if (conn.target() instanceof Target.Leader) {
+      outgoing = head.toLeader(conn.ownNodeId(), hops, tries.forwarded());
     } else {
       outgoing = head.toServer(backends.secret(), tries.forwarded());
       if (caller.isOperator()) {
@@ -198,21 +200,21 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
 
   @Override
   public @Nullable ChannelFuture answer(HttpObject part) {
-    if (back != null
-        && back.target() instanceof Target.RemoteEngine remote
+    if (backend != null
+        && backend.target() instanceof Target.RemoteEngine remote
         && part instanceof HttpResponse head
         && !remote.mayAnswer(request, head.status().code())) {
       failed(remote.failure(502, "answered with the unexpected status " + head.status().code()));
       return null;
     }
-    if (back != null && back.target() instanceof Target.Server && isServersOwnRefusal(part)) {
-      drop();
+    if (backend != null && backend.target() instanceof Target.Server && isServersOwnRefusal(part)) {
+      dropBackend();
       noLeader(503, "this node is stopping: try again at another manager, or in a moment");
       return null;
     }
     if (search != null
         && GateHeaders.isUndecided(part)
-        && askNextLeader(search, GateHeaders.missedBody(part))) {
+        && retryAtNextLeader(search, GateHeaders.isBodyTimeout(part))) {
       ReferenceCountUtil.release(part);
       return null;
     }
@@ -230,12 +232,12 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
       filtered =
           exchange.routing().answerFilter().map(it -> new FilteredBody(it, exchange)).orElse(null);
       if (filtered != null) {
-        answer.forgetLength(head);
+        answer.removeLength(head);
       }
     }
     return filtered != null && part instanceof HttpContent content
-        ? filtered.part(content)
-        : answer.part(part);
+        ? filtered.accept(content)
+        : answer.relay(part);
   }
 
   /** Whether this is the HTML page that a server sends while it stops an application. */
@@ -246,16 +248,16 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
   }
 
   /** Retries at the next leader, or reports an unknown outcome. False if it did neither. */
-  private boolean askNextLeader(LeaderSearch among, boolean missedBody) {
+  private boolean retryAtNextLeader(LeaderSearch leaderSearch, boolean bodyTimedOut) {
     if (!outgoing.isKept()) {
       return false;
     }
-    if (among.undecided()) {
+    if (leaderSearch.retryUndecided()) {
       prepareRetry();
       return true;
     }
-    if (tries.isUncertain() || missedBody) {
-      exchange.finishWith(UNKNOWN);
+    if (tries.isUncertain() || bodyTimedOut) {
+      exchange.finishWith(UNKNOWN_OUTCOME);
       return true;
     }
     return false;
@@ -263,27 +265,27 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
 
   @Override
   public void failed(Throwable cause) {
-    if (exchange.isFinished() || (filtered != null && filtered.isWhole())) {
+    if (exchange.isFinished() || (filtered != null && filtered.isComplete())) {
       return;
     }
-    Target target = back == null ? null : back.target();
+    Target target = backend == null ? null : backend.target();
     if (answer.isStarted()) {
       front.close();
-    } else if (target != null && tries.brokeOff()) {
+    } else if (target != null && tries.useRetry()) {
       prepareRetry();
       if (search != null) {
-        search.brokeOff();
+        search.onBroken();
       } else {
         dial(target);
       }
     } else {
-      drop();
-      exchange.finishWith(broken(target, cause));
+      dropBackend();
+      exchange.finishWith(brokenConnectionError(target, cause));
     }
   }
 
   private void prepareRetry() {
-    drop();
+    dropBackend();
     body.rewind();
   }
 
@@ -291,9 +293,9 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     return HttpMethod.GET.equals(request.method()) || HttpMethod.HEAD.equals(request.method());
   }
 
-  private DockerAnswer broken(@Nullable Target target, Throwable cause) {
+  private DockerAnswer brokenConnectionError(@Nullable Target target, Throwable cause) {
     if (tries.isUncertain()) {
-      return UNKNOWN;
+      return UNKNOWN_OUTCOME;
     }
     if (target instanceof Target.Leader leader) {
       return DockerAnswer.error(
@@ -309,33 +311,35 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
               : remote.failure(502, "broke off before it answered"))
           .answer();
     }
-    String who = target instanceof Target.Engine ? "the engine" : "this node's server";
-    return DockerAnswer.error(502, who + " broke off before it answered: " + cause.getMessage());
+    String peerName = target instanceof Target.Engine ? "the engine" : "this node's server";
+    return DockerAnswer.error(
+        502, peerName + " broke off before it answered: " + cause.getMessage());
   }
 
   @Override
   public void noLeader(int status, String message) {
-    exchange.finishWith(tries.isUncertain() ? UNKNOWN : DockerAnswer.undecided(status, message));
+    exchange.finishWith(
+        tries.isUncertain() ? UNKNOWN_OUTCOME : DockerAnswer.undecided(status, message));
   }
 
   @Override
-  public void abandon(Throwable why) {
-    BackHandler to = back;
-    if (to != null && !answer.isStarted()) {
-      to.close();
-      failed(why);
+  public void abandon(Throwable cause) {
+    BackHandler conn = backend;
+    if (conn != null && !answer.isStarted()) {
+      conn.close();
+      failed(cause);
     }
   }
 
   private void dropAnswer() {
     endSearch();
-    drop();
+    dropBackend();
   }
 
-  private void drop() {
-    back = null;
-    body.detach();
-    front.keep(null);
+  private void dropBackend() {
+    backend = null;
+    body.detachBackend();
+    front.setBackend(null);
   }
 
   void endSearch() {

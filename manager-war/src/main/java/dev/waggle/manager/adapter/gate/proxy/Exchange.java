@@ -36,7 +36,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
    *
    * @param dialect read once, so that the request is sent in the version it was translated for
    */
-  record Asked(
+  record RequestScope(
       FrontHandler front,
       GateContext context,
       HttpRequest request,
@@ -50,7 +50,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
   private final AnswerRelay answer;
   private final Delivery delivery;
   private final Routing routing;
-  private final long beganNanos = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private @Nullable Responder responder;
   private boolean finished;
 
@@ -58,12 +58,13 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
     this.front = front;
     this.context = context;
     this.request = request;
-    Asked asked =
-        new Asked(front, context, request, caller, context.backends().engineVersions().dialect());
-    this.body = new IncomingBody(this, asked);
+    RequestScope scope =
+        new RequestScope(
+            front, context, request, caller, context.backends().engineVersions().dialect());
+    this.body = new IncomingBody(this, scope);
     this.answer = new AnswerRelay(front, request, this, GateHeaders.isForwarded(request, caller));
-    this.delivery = new Delivery(this, asked, body, answer);
-    this.routing = new Routing(this, asked, body, delivery);
+    this.delivery = new Delivery(this, scope, body, answer);
+    this.routing = new Routing(this, scope, body, delivery);
   }
 
   IncomingBody body() {
@@ -88,16 +89,14 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
   }
 
   /** Records the answer's status in the metrics. */
-  void count(int status) {
-    context
-        .requests()
-        .answered(routing.api(), method().name(), status, System.nanoTime() - beganNanos);
+  void recordMetrics(int status) {
+    context.requests().add(routing.api(), method().name(), status, System.nanoTime() - startNanos);
   }
 
   /** Lets the responder write the answer, independently of the server and the leader. */
-  void respondWith(Responder own) {
-    responder = own;
-    own.start();
+  void respondWith(Responder reply) {
+    responder = reply;
+    reply.start();
   }
 
   @Override
@@ -107,7 +106,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
 
   @Override
   public @Nullable ChannelFuture answer(HttpObject part) {
-    return answer.part(part);
+    return answer.relay(part);
   }
 
   @Override
@@ -128,7 +127,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
   @Override
   public void upgrade(ChannelHandler handler) {
     finish();
-    front.keep(null);
+    front.setBackend(null);
     HttpResponse switching =
         new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.SWITCHING_PROTOCOLS);
     switching
@@ -137,7 +136,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
         .set(HttpHeaderNames.UPGRADE, "tcp");
     front.write(switching);
     front.flush();
-    front.become(handler);
+    front.switchTo(handler);
     front.handOver();
   }
 
@@ -157,26 +156,26 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
   }
 
   @Override
-  public void started() {
+  public void onStarted() {
     delivery.endSearch();
   }
 
   @Override
-  public void tunnel() {
-    BackHandler to = delivery.back();
-    if (to == null) {
+  public void startTunnel() {
+    BackHandler backend = delivery.backend();
+    if (backend == null) {
       throw new AssertionError("an answer without a connection: " + request.uri());
     }
     finish();
     front.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-    to.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-    Tunnel[] directions = Tunnel.between(front.channel(), to.channel());
-    front.become(directions[0]);
-    to.become(directions[1]);
+    backend.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    Tunnel[] directions = Tunnel.between(front.channel(), backend.channel());
+    front.switchTo(directions[0]);
+    backend.switchTo(directions[1]);
     front.handOver();
     front.channel().flush();
     front.channel().read();
-    to.channel().read();
+    backend.channel().read();
   }
 
   void refuse(int status, String message) {
@@ -184,7 +183,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
   }
 
   @Override
-  public void finishWith(DockerAnswer own) {
+  public void finishWith(DockerAnswer reply) {
     if (finished) {
       return;
     }
@@ -192,31 +191,33 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
       front.close();
       return;
     }
-    if (delivery.back() != null) {
-      front.keep(null);
+    if (delivery.backend() != null) {
+      front.setBackend(null);
     }
-    answer.write(own, !body.hasEnded());
-    ended();
+    answer.write(reply, !body.hasEnded());
+    onEnded();
   }
 
   @Override
-  public void ended() {
+  public void onEnded() {
     if (finished) {
       return;
     }
     finish();
-    BackHandler back = delivery.back();
-    if (back != null) {
-      if (answer.closesBack() || !body.hasEnded() || back.target() instanceof Target.RemoteEngine) {
-        front.keep(null);
+    BackHandler backend = delivery.backend();
+    if (backend != null) {
+      if (answer.closesBackend()
+          || !body.hasEnded()
+          || backend.target() instanceof Target.RemoteEngine) {
+        front.setBackend(null);
       } else {
-        back.release();
+        backend.release();
       }
     }
-    front.answered(answer.closesFront() || !body.hasEnded());
+    front.onAnswered(answer.closesClient() || !body.hasEnded());
   }
 
-  void gone() {
+  void onDisconnect() {
     if (!finished) {
       finish();
     }

@@ -27,7 +27,7 @@ final class FilteredBody {
   private final AnswerFilter filter;
   private final Exchange exchange;
   private CompletableFuture<?> previous = completedFuture(true);
-  private boolean whole;
+  private boolean complete;
 
   FilteredBody(AnswerFilter filter, Exchange exchange) {
     this.filter = filter;
@@ -35,26 +35,26 @@ final class FilteredBody {
   }
 
   /** Whether the last part has arrived, so that the engine may close the connection. */
-  boolean isWhole() {
-    return whole;
+  boolean isComplete() {
+    return complete;
   }
 
   /** Filters and releases a part. Returns the write that the next read must wait for. */
-  ChannelFuture part(HttpContent content) {
+  ChannelFuture accept(HttpContent content) {
     byte[] bytes = ByteBufUtil.getBytes(content.content());
     content.release();
     boolean last = content instanceof LastHttpContent;
-    whole = last;
+    complete = last;
     ChannelPromise written = exchange.channel().newPromise();
     previous =
         previous
             .thenCompose(done -> filter.apply(bytes, last))
             .whenCompleteAsync(
-                (shown, bug) -> {
-                  if (bug == null) {
-                    write(shown, last, written);
+                (output, error) -> {
+                  if (error == null) {
+                    write(output, last, written);
                   } else {
-                    LOG.log(Level.ERROR, "cannot rewrite an answer; closing its connection", bug);
+                    LOG.log(Level.ERROR, "cannot rewrite an answer; closing its connection", error);
                     exchange.close();
                   }
                 },
@@ -62,11 +62,11 @@ final class FilteredBody {
     return written;
   }
 
-  private void write(byte[] shown, boolean last, ChannelPromise written) {
+  private void write(byte[] output, boolean last, ChannelPromise written) {
     if (exchange.isFinished()) {
       return;
     }
-    ByteBuf bytes = Unpooled.wrappedBuffer(shown);
+    ByteBuf bytes = Unpooled.wrappedBuffer(output);
     ChannelFuture sent =
         exchange.answer(last ? new DefaultLastHttpContent(bytes) : new DefaultHttpContent(bytes));
     if (sent != null) {

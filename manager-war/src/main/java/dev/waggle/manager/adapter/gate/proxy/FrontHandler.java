@@ -48,22 +48,22 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   private final HeadTimeout headTimeout;
   private final String peer;
   private final Caller caller;
-  private final Function<HttpRequest, Caller> sender;
+  private final Function<HttpRequest, Caller> identify;
   private @Nullable ChannelHandlerContext ctx;
-  private @Nullable HttpRequest withoutBody;
+  private @Nullable HttpRequest bodylessHead;
   private @Nullable Exchange current;
-  private @Nullable BackHandler back;
+  private @Nullable BackHandler backend;
   private boolean closing;
 
   private FrontHandler(
-      GateContext gate, Caller caller, String peer, Function<HttpRequest, Caller> sender) {
+      GateContext gate, Caller caller, String peer, Function<HttpRequest, Caller> identify) {
     this.gate = gate;
     this.decoder = RequestDecoder.of(caller);
     this.encoder = new AnswerEncoder();
-    this.headTimeout = new HeadTimeout(gate.limits().head());
+    this.headTimeout = new HeadTimeout(gate.limits().headTimeout());
     this.caller = caller;
     this.peer = peer;
-    this.sender = sender;
+    this.identify = identify;
   }
 
   /**
@@ -76,14 +76,16 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder, front);
     if (caller.isManager()) {
       Future<?> polls =
-          channel.eventLoop().scheduleWithFixedDelay(front::cutIfExpired, 1, 1, TimeUnit.SECONDS);
+          channel
+              .eventLoop()
+              .scheduleWithFixedDelay(front::resetIfUnauthorized, 1, 1, TimeUnit.SECONDS);
       channel.closeFuture().addListener(closed -> polls.cancel(false));
     }
   }
 
   /** Resets a forwarded stream if the forwarding manager or the original caller lost access. */
-  private void cutIfExpired() {
-    if (current != null && channel().isOpen() && current.routing().isExpiredRead()) {
+  private void resetIfUnauthorized() {
+    if (current != null && channel().isOpen() && current.routing().isUnauthorizedRead()) {
       ClientGuard.reset(channel());
     }
   }
@@ -91,16 +93,16 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   /**
    * Serves HTTP on a connection where each request is authenticated separately.
    *
-   * @param sender authenticates a request by its head
+   * @param identify authenticates a request by its head
    * @param answers gets each part of an answer before it is encoded
    */
   public static void install(
       Channel channel,
       GateContext gate,
       String peer,
-      Function<HttpRequest, Caller> sender,
+      Function<HttpRequest, Caller> identify,
       ChannelHandler answers) {
-    FrontHandler front = new FrontHandler(gate, new Caller.Anonymous(peer), peer, sender);
+    FrontHandler front = new FrontHandler(gate, new Caller.Anonymous(peer), peer, identify);
     channel.pipeline().addLast(front.headTimeout, front.decoder, front.encoder, answers, front);
   }
 
@@ -133,23 +135,23 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     return peer.isEmpty();
   }
 
-  @Nullable BackHandler back() {
-    return back;
+  @Nullable BackHandler backend() {
+    return backend;
   }
 
   /** Keeps this backend connection for the next request and closes the one kept before. */
-  void keep(@Nullable BackHandler newBack) {
-    if (back != null && back != newBack) {
-      back.close();
+  void setBackend(@Nullable BackHandler replacement) {
+    if (backend != null && backend != replacement) {
+      backend.close();
     }
-    back = newBack;
+    backend = replacement;
   }
 
   ChannelFuture write(HttpObject part) {
     if (part instanceof HttpResponse head) {
-      encoder.answering(current == null ? HttpMethod.GET : current.method());
+      encoder.setRequestMethod(current == null ? HttpMethod.GET : current.method());
       if (current != null && !head.status().equals(HttpResponseStatus.CONTINUE)) {
-        current.count(head.status().code());
+        current.recordMetrics(head.status().code());
       }
     }
     return ctx().write(part);
@@ -181,30 +183,30 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     if (closing || (!isLocal() && !context.channel().isOpen())) {
       ReferenceCountUtil.release(msg);
     } else {
-      take((HttpObject) msg);
+      onPart((HttpObject) msg);
     }
   }
 
-  private void take(HttpObject part) {
+  private void onPart(HttpObject part) {
     if (part instanceof HttpRequest request) {
-      takeHead(request);
+      onHead(request);
     } else if (current != null) {
-      current.body().part((HttpContent) part);
-    } else if (withoutBody != null && part instanceof LastHttpContent last) {
-      HttpRequest request = withoutBody;
-      withoutBody = null;
-      current = new Exchange(this, gate, request, callerNow(request));
-      current.body().part(last);
+      current.body().onPart((HttpContent) part);
+    } else if (bodylessHead != null && part instanceof LastHttpContent last) {
+      HttpRequest request = bodylessHead;
+      bodylessHead = null;
+      current = new Exchange(this, gate, request, checkCaller(request));
+      current.body().onPart(last);
       current.start();
     } else {
       ReferenceCountUtil.release(part);
     }
   }
 
-  private void takeHead(HttpRequest request) {
-    headTimeout.headComplete();
-    if (RootGuard.bars(channel(), caller)) {
-      takeNoMore();
+  private void onHead(HttpRequest request) {
+    headTimeout.onHeadComplete();
+    if (RootGuard.isUntrusted(channel(), caller)) {
+      discardInput();
       close();
     } else if (request.decoderResult().isFailure()) {
       HttpResponse answer = malformed(request.decoderResult().cause()).response();
@@ -214,29 +216,29 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     } else if (HttpUtil.getContentLength(request, 0L) == 0
         && !HttpUtil.isTransferEncodingChunked(request)) {
       // The decoder emits the request's end next.
-      withoutBody = request;
+      bodylessHead = request;
     } else {
-      current = new Exchange(this, gate, request, callerNow(request));
+      current = new Exchange(this, gate, request, checkCaller(request));
       current.start();
     }
   }
 
   /** Rechecks the caller for each request: a connection may outlast its node's manager role. */
-  private Caller callerNow(HttpRequest request) {
+  private Caller checkCaller(HttpRequest request) {
     Trust trust = gate.trust();
-    Caller listed = KeyGuard.checked(channel(), sender.apply(request), trust.certificates());
+    Caller listed = KeyGuard.check(channel(), identify.apply(request), trust.certificates());
     if (caller instanceof Caller.Barred || listed instanceof Caller.Unlisted) {
       HttpUtil.setKeepAlive(request, false); // make the caller authenticate again
     }
-    Caller known =
-        KeyGuard.stamped(
+    Caller verified =
+        KeyGuard.stampOrCheck(
             channel(), listed.withCurrentRole(trust.managers()), request, trust.certificates());
-    return OriginGuard.checked(ClientGuard.checked(known, trust.clients()), request, trust);
+    return OriginGuard.check(ClientGuard.check(verified, trust.clients()), request, trust);
   }
 
   boolean isStillNode() {
-    return !RootGuard.bars(channel(), caller)
-        && KeyGuard.checked(channel(), caller, gate.trust().certificates()) instanceof Caller.Node;
+    return !RootGuard.isUntrusted(channel(), caller)
+        && KeyGuard.check(channel(), caller, gate.trust().certificates()) instanceof Caller.Node;
   }
 
   private static DockerAnswer malformed(Throwable cause) {
@@ -256,7 +258,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     if (!closing && current != null) {
       current.body().flush();
     }
-    if (!decoder.holdsNext()) {
+    if (!decoder.hasPipelined()) {
       context.read();
     }
   }
@@ -269,12 +271,12 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Called when the current request's answer is complete. */
-  void answered(boolean close) {
+  void onAnswered(boolean close) {
     Exchange done = current;
     current = null;
     if (close) {
       if (done != null && done.body().hasEnded()) {
-        takeNoMore();
+        discardInput();
         ctx().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
       } else {
         linger();
@@ -283,31 +285,31 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     }
     flush();
     // Defer, so that the backend connection's read returns first.
-    loop().execute(this::next);
+    loop().execute(this::nextRequest);
   }
 
   /** Starts the next request, unless the client is not reading its answers. */
-  private void next() {
-    ChannelHandlerContext before = channel().pipeline().context(headTimeout);
-    if (closing || current != null || before == null || !channel().isWritable()) {
+  private void nextRequest() {
+    ChannelHandlerContext headContext = channel().pipeline().context(headTimeout);
+    if (closing || current != null || headContext == null || !channel().isWritable()) {
       return;
     }
-    boolean begun = decoder.holdsNext();
-    headTimeout.awaitHead(ctx(), begun);
+    boolean pipelined = decoder.hasPipelined();
+    headTimeout.awaitHead(ctx(), pipelined);
     decoder.next();
-    if (begun) {
-      before.fireChannelRead(Unpooled.EMPTY_BUFFER).fireChannelReadComplete();
+    if (pipelined) {
+      headContext.fireChannelRead(Unpooled.EMPTY_BUFFER).fireChannelReadComplete();
     }
   }
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext context) {
-    loop().execute(this::next);
+    loop().execute(this::nextRequest);
   }
 
   /** Drains input before closing. Unread input would cause a reset, which loses the answer. */
   private void linger() {
-    takeNoMore();
+    discardInput();
     flush();
     if (channel() instanceof DuplexChannel duplex
         && channel().pipeline().get(SslHandler.class) == null) {
@@ -318,7 +320,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Discards all further input without decoding it. */
-  private void takeNoMore() {
+  private void discardInput() {
     closing = true;
     if (channel().pipeline().context(decoder) != null) {
       channel().pipeline().remove(decoder);
@@ -326,9 +328,9 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Replaces HTTP by the tunnel. The decoder stays until {@link #handOver}. */
-  void become(ChannelHandler tunnel) {
+  void switchTo(ChannelHandler tunnel) {
     current = null;
-    back = null;
+    backend = null;
     channel().pipeline().addLast(tunnel);
     channel().pipeline().remove(this);
     channel().pipeline().remove(headTimeout);
@@ -343,13 +345,13 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     if (current != null) {
-      current.gone();
+      current.onDisconnect();
       current = null;
-    } else if (back != null && isLocal()) {
-      gate.backends().pool().add(back);
-      back = null;
+    } else if (backend != null && isLocal()) {
+      gate.backends().pool().add(backend);
+      backend = null;
     }
-    keep(null);
+    setBackend(null);
   }
 
   @Override

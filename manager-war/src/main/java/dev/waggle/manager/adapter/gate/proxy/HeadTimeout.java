@@ -25,7 +25,7 @@ final class HeadTimeout extends ChannelInboundHandlerAdapter {
     ctx.fireChannelRead(bytes);
   }
 
-  void headComplete() {
+  void onHeadComplete() {
     awaitingHead = false;
     stop();
   }

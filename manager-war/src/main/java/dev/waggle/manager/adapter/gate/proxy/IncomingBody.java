@@ -34,22 +34,23 @@ final class IncomingBody {
   private final Duration readTimeout;
   private final BodyAdmission admission;
   private final OutgoingBody outgoing = new OutgoingBody();
-  private @Nullable Runnable whenWhole;
+  private @Nullable Runnable onComplete;
   private @Nullable Future<?> timeout;
-  private @Nullable BackHandler back;
+  private @Nullable BackHandler backend;
   private boolean unlimited;
-  private boolean gathering;
-  private boolean continued;
+  private boolean buffering;
+  private boolean sentContinue;
   private boolean paused;
   private boolean ended;
-  private boolean unwanted;
+  private boolean discarding;
 
-  IncomingBody(Exchange exchange, Exchange.Asked asked) {
+  IncomingBody(Exchange exchange, Exchange.RequestScope asked) {
     this.exchange = exchange;
     this.front = asked.front();
     this.request = asked.request();
     GateLimits limits = asked.context().limits();
-    this.readTimeout = asked.caller().isUnauthenticated() ? limits.head() : limits.bodyTime();
+    this.readTimeout =
+        asked.caller().isUnauthenticated() ? limits.headTimeout() : limits.bodyTimeout();
     this.admission = new BodyAdmission(request, asked.caller(), asked.context());
   }
 
@@ -65,7 +66,7 @@ final class IncomingBody {
     return ended;
   }
 
-  /** Lifts the size limit for a body that streams to an engine. {@link #gather} restores it. */
+  /** Lifts the size limit for a body that streams to an engine. {@link #buffer} restores it. */
   void allowAnySize() {
     unlimited = true;
   }
@@ -74,40 +75,40 @@ final class IncomingBody {
    * Buffers the whole body and then runs the action, or refuses the request. So a slow client ties
    * up no thread of the server or the leader, and an aborted request never reaches them.
    */
-  void gather(Runnable action) {
-    if (gathering) {
+  void buffer(Runnable action) {
+    if (buffering) {
       action.run(); // an earlier handler has buffered the body
       return;
     }
-    gathering = true;
+    buffering = true;
     unlimited = false;
-    Optional<DockerAnswer> refusal = admission.refuseDeclared();
+    Optional<DockerAnswer> refusal = admission.reserveDeclared();
     if (refusal.isPresent()) {
       exchange.finishWith(refusal.get());
       return;
     }
-    continueExpected();
+    sendContinueIfExpected();
     if (ended) {
       action.run();
       return;
     }
-    whenWhole = action;
-    outgoing.gather(front.channel().alloc());
-    timeout = front.loop().schedule(this::giveUp, readTimeout.toMillis(), TimeUnit.MILLISECONDS);
+    onComplete = action;
+    outgoing.startMerging(front.channel().alloc());
+    timeout = front.loop().schedule(this::onTimeout, readTimeout.toMillis(), TimeUnit.MILLISECONDS);
     if (paused) {
       flushAndRead();
     }
   }
 
   /** Times the request out, unless it was passed on and may be carried out. */
-  private void giveUp() {
-    if (whenWhole != null) {
+  private void onTimeout() {
+    if (onComplete != null) {
       exchange.refuse(408, "timed out reading the request body: send the request again");
     }
   }
 
-  private void gathered(Runnable action) {
-    whenWhole = null;
+  private void onBuffered(Runnable action) {
+    onComplete = null;
     stopTimeout();
     action.run();
   }
@@ -118,19 +119,19 @@ final class IncomingBody {
     }
   }
 
-  void continueExpected() {
-    if (!continued && HttpUtil.is100ContinueExpected(request)) {
-      continued = true;
+  void sendContinueIfExpected() {
+    if (!sentContinue && HttpUtil.is100ContinueExpected(request)) {
+      sentContinue = true;
       front.write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
       front.flush();
     }
   }
 
   /** Replaces a buffered body. */
-  void replace(byte[] whole) {
-    outgoing.replace(whole);
+  void replace(byte[] bytes) {
+    outgoing.replace(bytes);
     if (HttpUtil.isContentLengthSet(request)) {
-      HttpUtil.setContentLength(request, whole.length);
+      HttpUtil.setContentLength(request, bytes.length);
     }
   }
 
@@ -146,12 +147,12 @@ final class IncomingBody {
     }
   }
 
-  void part(HttpContent part) {
+  void onPart(HttpContent part) {
     boolean malformed = part.decoderResult().isFailure();
     if (part instanceof LastHttpContent && !malformed) {
       ended = true;
     }
-    if (exchange.isFinished() || unwanted && !outgoing.isKept()) {
+    if (exchange.isFinished() || discarding && !outgoing.isKept()) {
       ReferenceCountUtil.release(part);
       return;
     }
@@ -161,33 +162,33 @@ final class IncomingBody {
       return;
     }
     Optional<DockerAnswer> refusal =
-        unlimited ? Optional.empty() : admission.refusePart(part.content().readableBytes());
+        unlimited ? Optional.empty() : admission.reservePart(part.content().readableBytes());
     if (refusal.isPresent()) {
       ReferenceCountUtil.release(part);
       exchange.finishWith(refusal.get());
     } else {
       outgoing.add(part);
-      if (back != null) {
-        outgoing.sendTo(back);
+      if (backend != null) {
+        outgoing.sendTo(backend);
       }
-      if (ended && whenWhole != null) {
-        gathered(whenWhole);
+      if (ended && onComplete != null) {
+        onBuffered(onComplete);
       }
     }
   }
 
   /** Flushes the received parts, and reads more once they are written. */
   void flushAndRead() {
-    BackHandler to = back;
-    if (to == null) {
+    BackHandler conn = backend;
+    if (conn == null) {
       // No backend yet: unless the body is being buffered, the rest waits in the kernel.
-      paused = whenWhole == null;
+      paused = onComplete == null;
       if (!paused) {
         front.readBody(exchange);
       }
       return;
     }
-    to.flush();
+    conn.flush();
     ChannelFuture written = outgoing.lastWrite();
     if (written == null) {
       front.readBody(exchange);
@@ -196,34 +197,34 @@ final class IncomingBody {
     written.addListener(
         done -> {
           // The backend may refuse the rest and still answer: keep reading and discard it.
-          unwanted |= !done.isSuccess() && back == to;
+          discarding |= !done.isSuccess() && backend == conn;
           front.readBody(exchange);
         });
   }
 
   void flush() {
-    if (back != null) {
-      back.flush();
+    if (backend != null) {
+      backend.flush();
     }
   }
 
   /** Sends the parts received so far, and later ones as they arrive. */
-  void sendTo(BackHandler to) {
-    back = to;
-    outgoing.sendTo(to);
-    to.flush();
+  void sendTo(BackHandler conn) {
+    backend = conn;
+    outgoing.sendTo(conn);
+    conn.flush();
     if (!ended) {
       flushAndRead();
     }
   }
 
-  void detach() {
-    back = null;
+  void detachBackend() {
+    backend = null;
   }
 
   /** Prepares to send the whole body again. */
   void rewind() {
-    unwanted = false;
+    discarding = false;
     outgoing.rewind();
   }
 

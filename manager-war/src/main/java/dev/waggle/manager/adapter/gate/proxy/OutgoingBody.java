@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class OutgoingBody {
   private final Deque<HttpContent> unsent = new ArrayDeque<>();
   private final Deque<HttpContent> sent = new ArrayDeque<>();
-  private @Nullable ByteBuf gathered;
+  private @Nullable ByteBuf merged;
   private boolean kept;
   private @Nullable ChannelFuture lastWrite;
 
   /** Keeps sent parts for {@link #rewind}. Call it before the first send. */
-  void keep() {
+  void keepForRetry() {
     kept = true;
   }
 
@@ -34,13 +34,13 @@ final class OutgoingBody {
   }
 
   /** Merges further parts into one buffer: tiny parts would take many times their size. */
-  void gather(ByteBufAllocator allocator) {
-    gathered = allocator.buffer();
+  void startMerging(ByteBufAllocator allocator) {
+    merged = allocator.buffer();
   }
 
   /** Queues the part and takes ownership of it. */
   void add(HttpContent part) {
-    ByteBuf bytes = gathered;
+    ByteBuf bytes = merged;
     if (bytes == null) {
       unsent.add(part);
       return;
@@ -48,7 +48,7 @@ final class OutgoingBody {
     bytes.writeBytes(part.content());
     part.release();
     if (part instanceof LastHttpContent) {
-      gathered = null;
+      merged = null;
       unsent.add(new DefaultLastHttpContent(bytes));
     }
   }
@@ -56,11 +56,11 @@ final class OutgoingBody {
   /** A copy of what was not sent yet. */
   byte[] unsent() {
     byte[] bytes = new byte[unsent.stream().mapToInt(part -> part.content().readableBytes()).sum()];
-    int at = 0;
+    int offset = 0;
     for (HttpContent part : unsent) {
       int length = part.content().readableBytes();
-      part.content().getBytes(part.content().readerIndex(), bytes, at, length);
-      at += length;
+      part.content().getBytes(part.content().readerIndex(), bytes, offset, length);
+      offset += length;
     }
     return bytes;
   }
@@ -72,13 +72,13 @@ final class OutgoingBody {
   }
 
   /** Writes all queued parts, without a flush. */
-  void sendTo(BackHandler to) {
+  void sendTo(BackHandler backend) {
     while (!unsent.isEmpty()) {
       HttpContent part = unsent.remove();
       if (kept) {
         sent.add(part.retainedDuplicate());
       }
-      lastWrite = to.send(part);
+      lastWrite = backend.send(part);
     }
   }
 
@@ -99,9 +99,9 @@ final class OutgoingBody {
   }
 
   void release() {
-    if (gathered != null) {
-      gathered.release();
-      gathered = null;
+    if (merged != null) {
+      merged.release();
+      merged = null;
     }
     unsent.forEach(ReferenceCountUtil::release);
     unsent.clear();

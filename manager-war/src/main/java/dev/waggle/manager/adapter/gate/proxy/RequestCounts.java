@@ -39,9 +39,9 @@ public final class RequestCounts {
   /**
    * @param nanos the time until the response's head, because a stream may never end
    */
-  void answered(Api api, String method, int status, long nanos) {
+  void add(Api api, String method, int status, long nanos) {
     counts.merge(new Kind(api, METHODS.contains(method) ? method : "other", status), 1L, Long::sum);
-    times.compute(api, (same, before) -> (before == null ? Durations.NONE : before).plus(nanos));
+    times.compute(api, (key, old) -> (old == null ? Durations.NONE : old).plus(nanos));
   }
 
   public List<Metric> metrics() {

@@ -19,7 +19,7 @@ final class RequestDecoder extends HttpRequestDecoder {
   private static final int LINE_BYTES = 8 * 1024;
   private static final int HEAD_BYTES = 16 * 1024;
 
-  private boolean whole;
+  private boolean requestComplete;
 
   private RequestDecoder(int lineBytes, int headBytes) {
     super(
@@ -42,15 +42,15 @@ final class RequestDecoder extends HttpRequestDecoder {
   @Override
   protected void decode(ChannelHandlerContext ctx, ByteBuf bytes, List<Object> out)
       throws Exception {
-    if (!whole) {
+    if (!requestComplete) {
       super.decode(ctx, bytes, out);
-      whole = !out.isEmpty() && out.get(out.size() - 1) instanceof LastHttpContent;
+      requestComplete = !out.isEmpty() && out.get(out.size() - 1) instanceof LastHttpContent;
     }
   }
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
-    if (whole) {
+    if (requestComplete) {
       // The superclass would read more by itself, because nothing was decoded.
       ctx.fireChannelReadComplete();
     } else {
@@ -59,12 +59,12 @@ final class RequestDecoder extends HttpRequestDecoder {
   }
 
   /** Whether bytes of a pipelined request are waiting for {@link #next}. */
-  boolean holdsNext() {
-    return whole && actualReadableBytes() > 0;
+  boolean hasPipelined() {
+    return requestComplete && actualReadableBytes() > 0;
   }
 
   /** Allows the next request. Buffered bytes are decoded at the next read, even an empty one. */
   void next() {
-    whole = false;
+    requestComplete = false;
   }
 }

@@ -42,7 +42,7 @@ final class Routing implements HandlerChain.Client {
   private static final Logger LOG = System.getLogger(Routing.class.getName());
 
   private final Exchange exchange;
-  private final Exchange.Asked asked;
+  private final Exchange.RequestScope scope;
   private final FrontHandler front;
   private final Backends backends;
   private final HttpRequest request;
@@ -51,18 +51,18 @@ final class Routing implements HandlerChain.Client {
   private @Nullable HandlerChain handlers;
   private boolean forEngine;
 
-  Routing(Exchange exchange, Exchange.Asked asked, IncomingBody body, Delivery delivery) {
+  Routing(Exchange exchange, Exchange.RequestScope scope, IncomingBody body, Delivery delivery) {
     this.exchange = exchange;
-    this.asked = asked;
-    this.front = asked.front();
-    this.backends = asked.context().backends();
-    this.request = asked.request();
+    this.scope = scope;
+    this.front = scope.front();
+    this.backends = scope.context().backends();
+    this.request = scope.request();
     this.body = body;
     this.delivery = delivery;
   }
 
   void start() {
-    Caller caller = asked.caller();
+    Caller caller = scope.caller();
     Optional<String> fault = body.admission().framingFault();
     if (fault.isPresent()) {
       exchange.refuse(400, fault.get());
@@ -72,16 +72,16 @@ final class Routing implements HandlerChain.Client {
       exchange.finishWith(DockerAnswer.undecided(503, OriginGuard.NO_MANAGER));
       return;
     }
-    delivery.repeatIfRead();
+    delivery.allowRetryIfRead();
     Route route =
         Routes.of(caller, request.method().name(), request.uri(), GateHeaders.preference(request));
-    Optional<String> tooNew = asked.dialect().tooNew(request.uri());
+    Optional<String> tooNew = scope.dialect().tooNewError(request.uri());
     if (route instanceof Route.Refused refused) {
       exchange.refuse(refused.status(), reason(refused));
     } else if (tooNew.isPresent() && GateHeaders.hops(request, caller) == 0) {
       exchange.refuse(400, tooNew.get());
-    } else if (StartHold.concerns(route, caller, backends.leaders())) {
-      new StartHold(asked.context(), front.loop(), exchange).then(() -> runHandlers(route));
+    } else if (StartHold.applies(route, caller, backends.leaders())) {
+      new StartHold(scope.context(), front.loop(), exchange).whenReady(() -> runHandlers(route));
     } else {
       runHandlers(route);
     }
@@ -105,24 +105,24 @@ final class Routing implements HandlerChain.Client {
       forEngine = true;
       body.allowAnySize();
     }
-    Duration startWait = asked.context().limits().startWait();
-    Upstreams upstreams = new SideCalls(backends, startWait, front.loop(), asked.caller());
+    Duration startWait = scope.context().limits().startWait();
+    Upstreams upstreams = new SideCalls(backends, startWait, front.loop(), scope.caller());
     handlers =
-        asked
+        scope
             .context()
             .handlers()
-            .match(ApiRequest.of(request, asked.caller(), route, asked.dialect(), upstreams));
-    follow(handlers.run(this), route);
+            .match(ApiRequest.of(request, scope.caller(), route, scope.dialect(), upstreams));
+    whenDecided(handlers.run(this), route);
   }
 
   /** Whether a manager's running read has lost its authorization. Writes are never cut off. */
-  boolean isExpiredRead() {
+  boolean isUnauthorizedRead() {
     return request.method().equals(HttpMethod.GET)
-        && OriginGuard.expired(asked.caller(), request, asked.context().trust()).isPresent();
+        && OriginGuard.recheck(scope.caller(), request, scope.context().trust()).isPresent();
   }
 
   RequestCounts.Api api() {
-    if (!asked.caller().isOperator() && !asked.caller().isAtConsole()) {
+    if (!scope.caller().isOperator() && !scope.caller().isAtConsole()) {
       return RequestCounts.Api.CLUSTER;
     }
     return forEngine ? RequestCounts.Api.ENGINE : RequestCounts.Api.SWARM;
@@ -134,7 +134,7 @@ final class Routing implements HandlerChain.Client {
         handlers == null ? Optional.empty() : handlers.replaceAnswer(answer);
     if (replaced.isPresent()) {
       drop.run();
-      follow(replaced.get(), new Route.Refused(500, "a handler has dropped the answer"));
+      whenDecided(replaced.get(), new Route.Refused(500, "a handler has dropped the answer"));
     }
     return replaced.isPresent();
   }
@@ -143,29 +143,29 @@ final class Routing implements HandlerChain.Client {
     return handlers == null ? Optional.empty() : handlers.filterAnswer();
   }
 
-  private void follow(CompletableFuture<NextHop> decided, Route route) {
-    decided
-        .thenAcceptAsync(hop -> take(hop, route), this)
+  private void whenDecided(CompletableFuture<NextHop> decision, Route route) {
+    decision
+        .thenAcceptAsync(hop -> dispatch(hop, route), this)
         .exceptionally(
-            bug -> {
+            error -> {
               // Without this the client would wait for ever.
-              LOG.log(Level.ERROR, "a request failed in the gate; closing its connection", bug);
+              LOG.log(Level.ERROR, "a request failed in the gate; closing its connection", error);
               front.close();
               return null;
             });
   }
 
-  private void take(NextHop hop, Route route) {
+  private void dispatch(NextHop hop, Route route) {
     if (exchange.isFinished()) {
       return;
     }
-    if (hop instanceof NextHop.Answered own) {
-      exchange.finishWith(own.answer());
+    if (hop instanceof NextHop.Answered local) {
+      exchange.finishWith(local.answer());
     } else if (hop instanceof NextHop.TakenOver taken) {
       takeOver(taken);
     } else if (hop instanceof NextHop.ToNode to) {
-      body.continueExpected();
-      delivery.askOnce(to.target());
+      body.sendContinueIfExpected();
+      delivery.sendOnce(to.target());
     } else if (hop instanceof NextHop.ToLeader to) {
       request.setUri(to.target());
       send(new Route.AtLeader(true));
@@ -192,7 +192,7 @@ final class Routing implements HandlerChain.Client {
     } else if (route instanceof Route.AtEngine) {
       sendToEngine();
     } else {
-      body.gather(() -> sendToManager(route));
+      body.buffer(() -> sendToManager(route));
     }
   }
 
@@ -202,39 +202,39 @@ final class Routing implements HandlerChain.Client {
       exchange.finishWith(WithoutEngine.answer(request.method().name(), request.uri()));
       return;
     }
-    body.continueExpected();
-    delivery.ask(new Target.Engine(socket.get()));
+    body.sendContinueIfExpected();
+    delivery.sendTo(new Target.Engine(socket.get()));
   }
 
   private void sendToManager(Route route) {
     body.dropIfMeaningless();
     // Check again: the caller's rights may have expired while the body was arriving.
-    Trust trust = asked.context().trust();
-    Optional<Route.Refused> expired = OriginGuard.expired(asked.caller(), request, trust);
-    if (asked.caller() instanceof Caller.Person person && !trust.people().isValid(person)) {
+    Trust trust = scope.context().trust();
+    Optional<Route.Refused> expired = OriginGuard.recheck(scope.caller(), request, trust);
+    if (scope.caller() instanceof Caller.Person person && !trust.people().isValid(person)) {
       exchange.refuse(401, SessionCommands.NO_SESSION.message());
     } else if (expired.isPresent()) {
-      Route.Refused why = expired.get();
+      Route.Refused refusal = expired.get();
       exchange.finishWith(
-          why.status() == 503
-              ? DockerAnswer.undecided(503, why.message())
-              : DockerAnswer.error(why.status(), why.message()));
+          refusal.status() == 503
+              ? DockerAnswer.undecided(503, refusal.message())
+              : DockerAnswer.error(refusal.status(), refusal.message()));
     } else if (route instanceof Route.AtLeader at && backends.isFollower()) {
       delivery.searchLeader(at.repeatable());
     } else {
-      delivery.ask(backends.server());
+      delivery.sendTo(backends.server());
     }
   }
 
   @Override
   public CompletableFuture<byte[]> wholeBody() {
-    CompletableFuture<byte[]> whole = new CompletableFuture<>();
-    body.gather(() -> whole.complete(body.outgoing().unsent()));
-    return whole;
+    CompletableFuture<byte[]> result = new CompletableFuture<>();
+    body.buffer(() -> result.complete(body.outgoing().unsent()));
+    return result;
   }
 
   @Override
-  public boolean hasLeft() {
+  public boolean isDisconnected() {
     return exchange.isFinished();
   }
 

@@ -26,23 +26,23 @@ final class StartHold {
     this.exchange = exchange;
   }
 
-  static boolean concerns(Route route, Caller caller, LeaderView leaders) {
+  static boolean applies(Route route, Caller caller, LeaderView leaders) {
     return caller instanceof Caller.Local
-        && !(route instanceof Route.Here here && here.atOnce())
+        && !(route instanceof Route.Here here && here.duringStart())
         && leaders.isStarting();
   }
 
   /**
    * Runs the action when the manager is ready or the wait is over; never if the client has left.
    */
-  void then(Runnable action) {
+  void whenReady(Runnable action) {
     if (exchange.isFinished()) {
       return;
     }
     if (isOver()) {
       action.run();
     } else {
-      loop.schedule(() -> then(action), POLL_MILLIS, TimeUnit.MILLISECONDS);
+      loop.schedule(() -> whenReady(action), POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

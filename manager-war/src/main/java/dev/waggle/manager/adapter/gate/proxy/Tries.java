@@ -11,11 +11,11 @@ import java.util.UUID;
 final class Tries {
   private static final int MAX_RETRIES = 3;
 
-  private int left;
+  private int retriesLeft;
   private Optional<ForwardedRequest> forwarded;
 
-  private Tries(int left, Optional<ForwardedRequest> forwarded) {
-    this.left = left;
+  private Tries(int retriesLeft, Optional<ForwardedRequest> forwarded) {
+    this.retriesLeft = retriesLeft;
     this.forwarded = forwarded;
   }
 
@@ -49,8 +49,8 @@ final class Tries {
   }
 
   /** Records a broken connection. Returns whether the request may be retried. */
-  boolean brokeOff() {
-    forwarded = forwarded.map(ForwardedRequest::again);
-    return left-- > 0;
+  boolean useRetry() {
+    forwarded = forwarded.map(ForwardedRequest::asRetry);
+    return retriesLeft-- > 0;
   }
 }

@@ -33,9 +33,9 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   private final boolean toClient;
   private @Nullable Tunnel opposite;
   private @Nullable ChannelFuture lastWrite;
-  private boolean ended;
+  private boolean inputEnded;
   private boolean finished;
-  private boolean refused;
+  private boolean discarding;
 
   private Tunnel(Channel peer, boolean toClient) {
     this.peer = peer;
@@ -53,7 +53,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object msg) {
-    if (refused) {
+    if (discarding) {
       ReferenceCountUtil.release(msg);
     } else if (msg instanceof ByteBuf bytes) {
       lastWrite = peer.write(bytes);
@@ -67,11 +67,11 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
     peer.flush();
-    if (ended) {
+    if (inputEnded) {
       return;
     }
     ChannelFuture written = lastWrite;
-    if (written == null || refused) {
+    if (written == null || discarding) {
       ctx.read();
       return;
     }
@@ -80,7 +80,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
           if (!done.isSuccess()) {
             onWriteFailed(ctx);
           }
-          if (!ended) {
+          if (!inputEnded) {
             ctx.read();
           }
         });
@@ -88,7 +88,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
 
   /** Discards input after a failed write. Closes only if the opposite direction has finished. */
   private void onWriteFailed(ChannelHandlerContext ctx) {
-    refused = true;
+    discarding = true;
     if (opposite != null && !opposite.finished) {
       return;
     }
@@ -103,7 +103,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   private void closeLater(Channel client) {
     Tunnel input = toClient ? opposite : this;
     Deadline.closeAfter(
-        client, hasTls(client) && input != null && !input.ended ? REMOTE_LINGER : LINGER);
+        client, hasTls(client) && input != null && !input.inputEnded ? REMOTE_LINGER : LINGER);
   }
 
   private static boolean hasTls(Channel channel) {
@@ -120,10 +120,10 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
   }
 
   private void end(ChannelHandlerContext ctx) {
-    if (ended) {
+    if (inputEnded) {
       return;
     }
-    ended = true;
+    inputEnded = true;
     peer.writeAndFlush(Unpooled.EMPTY_BUFFER)
         .addListener(
             done -> {
@@ -142,11 +142,11 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
-    ended = true;
+    inputEnded = true;
     finished = true;
     ChannelFuture flushed = peer.writeAndFlush(Unpooled.EMPTY_BUFFER);
     if (toClient && peer instanceof DuplexChannel client) {
-      refuseOpposite();
+      discardOpposite();
       flushed.addListener(done -> endOutput(client));
       flushed.addListener(done -> closeLater(peer));
     } else if (hasTls(ctx.channel())) {
@@ -164,13 +164,13 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
       channel.shutdownOutput();
     } else {
       tls.setCloseNotifyFlushTimeoutMillis(REMOTE_LINGER.toMillis());
-      tls.closeOutbound().addListener(said -> channel.shutdownOutput());
+      tls.closeOutbound().addListener(closed -> channel.shutdownOutput());
     }
   }
 
-  private void refuseOpposite() {
+  private void discardOpposite() {
     if (opposite != null) {
-      opposite.refused = true;
+      opposite.discarding = true;
       peer.read();
     }
   }

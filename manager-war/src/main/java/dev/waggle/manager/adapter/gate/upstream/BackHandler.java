@@ -48,7 +48,7 @@ public final class BackHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Records the node id with which this connection authenticated to the leader. */
-  void identity(String nodeId) {
+  void setOwnNodeId(String nodeId) {
     ownNodeId = nodeId;
   }
 
@@ -100,7 +100,7 @@ public final class BackHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Replaces HTTP by the tunnel, which gets the bytes that the codec has buffered. */
-  public void become(ChannelHandler tunnel) {
+  public void switchTo(ChannelHandler tunnel) {
     exchange = null;
     channel().pipeline().addLast(tunnel);
     channel().pipeline().remove(this);

@@ -18,7 +18,7 @@ public final class ConnectionPool {
   private static final int MAX_IDLE = 4;
 
   /** Idle connections to the leader expire, because it rechecks each one every second. */
-  private static final long AT_LEADER_SECONDS = 60;
+  private static final long LEADER_IDLE_SECS = 60;
 
   private record Idle(BackHandler back, @Nullable Future<?> expiry) {}
 
@@ -42,11 +42,12 @@ public final class ConnectionPool {
 
   /** Pools or closes a connection that its client no longer uses. */
   public void add(BackHandler back) {
-    Deque<Idle> mine = of(back.target());
-    if (mine == null || !back.isIdle() || mine.size() >= MAX_IDLE) {
+    Deque<Idle> queue = queueFor(back.target());
+    if (queue == null || !back.isIdle() || queue.size() >= MAX_IDLE) {
       back.close();
     } else {
-      mine.push(new Idle(back, back.target() instanceof Target.Leader ? expiry(back, mine) : null));
+      queue.push(
+          new Idle(back, back.target() instanceof Target.Leader ? expiry(back, queue) : null));
     }
   }
 
@@ -56,14 +57,14 @@ public final class ConnectionPool {
           pool.removeIf(idle -> idle.back().equals(back));
           back.close();
         };
-    return back.channel().eventLoop().schedule(close, AT_LEADER_SECONDS, TimeUnit.SECONDS);
+    return back.channel().eventLoop().schedule(close, LEADER_IDLE_SECS, TimeUnit.SECONDS);
   }
 
   /** Takes the most recently used open connection to the target; null if there is none. */
   public @Nullable BackHandler take(Target target) {
-    Deque<Idle> mine = of(target);
-    while (mine != null && !mine.isEmpty()) {
-      Idle idle = mine.pop();
+    Deque<Idle> queue = queueFor(target);
+    while (queue != null && !queue.isEmpty()) {
+      Idle idle = queue.pop();
       if (idle.expiry() != null) {
         idle.expiry().cancel(false);
       }
@@ -76,7 +77,7 @@ public final class ConnectionPool {
     return null;
   }
 
-  private @Nullable Deque<Idle> of(Target target) {
+  private @Nullable Deque<Idle> queueFor(Target target) {
     if (target instanceof Target.Server) {
       return toServer.get();
     }

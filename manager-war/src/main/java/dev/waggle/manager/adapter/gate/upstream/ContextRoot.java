@@ -29,12 +29,12 @@ final class ContextRoot extends ChannelDuplexHandler {
   /** Close idle connections before the server does (30 s), so that no write races with it. */
   static final Duration IDLE = Duration.ofSeconds(5);
 
-  private static final List<String> NOT_DOCKERS =
+  private static final List<String> HIDDEN_HEADERS =
       List.of(Headers.SERVED, "X-Powered-By", "X-Frame-Options", "Content-Language");
 
   private final String root;
   private final Duration idle;
-  private @Nullable Future<?> closing;
+  private @Nullable Future<?> idleTimer;
   private boolean headOnly;
   private boolean interim;
   private boolean replaced;
@@ -47,8 +47,8 @@ final class ContextRoot extends ChannelDuplexHandler {
   @Override
   public void write(ChannelHandlerContext ctx, Object part, ChannelPromise promise) {
     if (part instanceof HttpRequest head) {
-      if (closing != null) {
-        closing.cancel(false);
+      if (idleTimer != null) {
+        idleTimer.cancel(false);
       }
       headOnly = head.method().equals(HttpMethod.HEAD);
       // The server may read the peer address from these, and GateFilter checks that address.
@@ -63,7 +63,7 @@ final class ContextRoot extends ChannelDuplexHandler {
     if (!replaced && part instanceof HttpResponse head && head.decoderResult().isSuccess()) {
       interim = head.status().code() < 200;
       if (interim || head.headers().contains(Headers.SERVED)) {
-        NOT_DOCKERS.forEach(head.headers()::remove);
+        HIDDEN_HEADERS.forEach(head.headers()::remove);
       } else {
         replace(ctx, head.status().code());
       }
@@ -73,14 +73,15 @@ final class ContextRoot extends ChannelDuplexHandler {
       return;
     }
     if (part instanceof LastHttpContent && !interim) {
-      closing = ctx.executor().schedule(() -> ctx.close(), idle.toMillis(), TimeUnit.MILLISECONDS);
+      idleTimer =
+          ctx.executor().schedule(() -> ctx.close(), idle.toMillis(), TimeUnit.MILLISECONDS);
     }
     ctx.fireChannelRead(part);
   }
 
   private void replace(ChannelHandlerContext ctx, int status) {
     replaced = true;
-    FullHttpResponse answer = inPlaceOf(status).response();
+    FullHttpResponse answer = errorFor(status).response();
     HttpUtil.setKeepAlive(answer, false);
     if (headOnly) {
       answer.content().clear();
@@ -90,7 +91,7 @@ final class ContextRoot extends ChannelDuplexHandler {
     ctx.fireChannelRead(new DefaultLastHttpContent(answer.content()));
   }
 
-  private static DockerAnswer inPlaceOf(int status) {
+  private static DockerAnswer errorFor(int status) {
     return switch (status) {
       case 400, 413, 414, 431 ->
           DockerAnswer.error(

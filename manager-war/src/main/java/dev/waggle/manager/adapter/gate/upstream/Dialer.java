@@ -57,8 +57,8 @@ public final class Dialer {
   }
 
   /** Whether the connection uses a replaced certificate, whose root CA may be rotated out. */
-  public boolean isOutdated(BackHandler back) {
-    SSLContext used = back.channel().attr(DIALED_WITH).get();
+  public boolean isOutdated(BackHandler backend) {
+    SSLContext used = backend.channel().attr(DIALED_WITH).get();
     return used != null && !clientTls.get().equals(Optional.of(used));
   }
 
@@ -68,26 +68,26 @@ public final class Dialer {
         target instanceof Target.Engine e
             ? new DomainSocketAddress(e.socket().toFile())
             : new InetSocketAddress(server.host(), ((Target.Server) target).port());
-    BackHandler back = new BackHandler(target);
+    BackHandler backend = new BackHandler(target);
     Bootstrap bootstrap =
-        bootstrap(loop, back, null, LOCAL_CONNECT_MILLIS)
+        bootstrap(loop, backend, null, LOCAL_CONNECT_MILLIS)
             .channel(engine ? EpollDomainSocketChannel.class : EpollSocketChannel.class);
     bootstrap
         .connect(address)
         .addListener(
             connected -> {
               if (connected.isSuccess() && !engine && !server.holdsPort()) {
-                back.close();
+                backend.close();
                 ready.tryFailure(new IOException("it has closed its HTTP port"));
               } else if (connected.isSuccess()) {
                 if (!engine && !server.root().isEmpty()) {
-                  ChannelPipeline pipeline = back.channel().pipeline();
+                  ChannelPipeline pipeline = backend.channel().pipeline();
                   pipeline.addBefore(
-                      pipeline.context(back).name(),
+                      pipeline.context(backend).name(),
                       null,
                       new ContextRoot(server.root(), ContextRoot.IDLE));
                 }
-                ready.trySuccess(back);
+                ready.trySuccess(backend);
               } else {
                 ready.tryFailure(connected.cause());
               }
@@ -106,9 +106,9 @@ public final class Dialer {
     engine.setEnabledProtocols(new String[] {"TLSv1.3"});
     SslHandler ssl = new SslHandler(engine);
     ssl.setHandshakeTimeoutMillis(LEADER_HANDSHAKE_MILLIS);
-    BackHandler back = new BackHandler(leader);
+    BackHandler backend = new BackHandler(leader);
     ChannelFuture connecting =
-        bootstrap(loop, back, ssl, LEADER_CONNECT_MILLIS)
+        bootstrap(loop, backend, ssl, LEADER_CONNECT_MILLIS)
             .channel(EpollSocketChannel.class)
             // A leader that was powered off answers no packet: without these its streams hang.
             .option(ChannelOption.SO_KEEPALIVE, true)
@@ -126,7 +126,7 @@ public final class Dialer {
           }
           connecting.channel().read();
           ssl.handshakeFuture()
-              .addListener(done -> onHandshake(done, ssl.engine(), leader, back, ready));
+              .addListener(done -> onHandshake(done, ssl.engine(), leader, backend, ready));
         });
   }
 
@@ -134,23 +134,23 @@ public final class Dialer {
       Future<? super Channel> handshake,
       SSLEngine engine,
       Target.Leader leader,
-      BackHandler back,
+      BackHandler backend,
       Promise<BackHandler> ready) {
     if (!handshake.isSuccess()) {
       ready.tryFailure(handshake.cause());
       return;
     }
-    Optional<Caller.Node> other = TlsPeers.peer(engine);
-    if (other.filter(node -> node.isManager() && node.id().equals(leader.nodeId())).isEmpty()) {
-      back.close();
+    Optional<Caller.Node> peer = TlsPeers.peer(engine);
+    if (peer.filter(node -> node.isManager() && node.id().equals(leader.nodeId())).isEmpty()) {
+      backend.close();
       ready.tryFailure(
           new IOException(
               "the peer at its address is "
-                  + other.map(Caller::text).orElse("no member of the swarm")));
+                  + peer.map(Caller::text).orElse("no member of the swarm")));
       return;
     }
-    back.identity(TlsPeers.own(engine).map(Caller.Node::id).orElse("unknown"));
-    ready.trySuccess(back);
+    backend.setOwnNodeId(TlsPeers.self(engine).map(Caller.Node::id).orElse("unknown"));
+    ready.trySuccess(backend);
   }
 
   public static HttpDecoderConfig answerLimits() {
@@ -162,7 +162,7 @@ public final class Dialer {
   }
 
   private static Bootstrap bootstrap(
-      EventLoop loop, BackHandler back, @Nullable SslHandler ssl, int connectMillis) {
+      EventLoop loop, BackHandler backend, @Nullable SslHandler ssl, int connectMillis) {
     return new Bootstrap()
         .group(loop)
         .option(ChannelOption.AUTO_READ, false)
@@ -177,7 +177,9 @@ public final class Dialer {
                 if (ssl != null) {
                   channel.pipeline().addLast(ssl);
                 }
-                channel.pipeline().addLast(new HttpClientCodec(answerLimits(), true, false), back);
+                channel
+                    .pipeline()
+                    .addLast(new HttpClientCodec(answerLimits(), true, false), backend);
               }
             });
   }

@@ -25,14 +25,14 @@ record EngineCall(EventLoop loop, Path engine) {
    * Sends the request, and calls exactly one of the callbacks on the event loop.
    *
    * @param limitSeconds the read timeout
-   * @param answered gets the response, which is valid only during the call
-   * @param failed gets the reason for a failure
+   * @param onAnswer gets the response, which is valid only during the call
+   * @param onError gets the reason for a failure
    */
   void send(
       FullHttpRequest request,
       int limitSeconds,
-      Consumer<FullHttpResponse> answered,
-      Consumer<String> failed) {
+      Consumer<FullHttpResponse> onAnswer,
+      Consumer<String> onError) {
     request
         .headers()
         .set(HttpHeaderNames.HOST, "localhost")
@@ -50,28 +50,28 @@ record EngineCall(EventLoop loop, Path engine) {
                         new ReadTimeoutHandler(limitSeconds),
                         new HttpClientCodec(),
                         new HttpObjectAggregator(MAX_BYTES),
-                        new Answer(request, answered, failed));
+                        new Answer(request, onAnswer, onError));
               }
             })
         .connect(new DomainSocketAddress(engine.toFile()))
         .addListener(
             connected -> {
               if (!connected.isSuccess()) {
-                failed.accept("cannot reach the engine: " + connected.cause().getMessage());
+                onError.accept("cannot reach the engine: " + connected.cause().getMessage());
               }
             });
   }
 
   private static final class Answer extends SimpleChannelInboundHandler<FullHttpResponse> {
     private final FullHttpRequest request;
-    private final Consumer<FullHttpResponse> answered;
-    private final Consumer<String> failed;
+    private final Consumer<FullHttpResponse> onAnswer;
+    private final Consumer<String> onError;
     private boolean notified;
 
-    Answer(FullHttpRequest request, Consumer<FullHttpResponse> answered, Consumer<String> failed) {
+    Answer(FullHttpRequest request, Consumer<FullHttpResponse> onAnswer, Consumer<String> onError) {
       this.request = request;
-      this.answered = answered;
-      this.failed = failed;
+      this.onAnswer = onAnswer;
+      this.onError = onError;
     }
 
     @Override
@@ -83,7 +83,7 @@ record EngineCall(EventLoop loop, Path engine) {
     protected void channelRead0(ChannelHandlerContext ctx, FullHttpResponse response) {
       if (!notified) {
         notified = true;
-        answered.accept(response);
+        onAnswer.accept(response);
       }
       ctx.close();
     }
@@ -92,7 +92,7 @@ record EngineCall(EventLoop loop, Path engine) {
     public void channelInactive(ChannelHandlerContext ctx) {
       if (!notified) {
         notified = true;
-        failed.accept("the engine broke off before it answered");
+        onError.accept("the engine broke off before it answered");
       }
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Polls the engine for its API versions, on an event loop. */
 public final class EnginePing implements EngineVersions {
-  private static final int ANSWER_SECONDS = 2;
+  private static final int TIMEOUT_SECONDS = 2;
 
   /** The API of Docker 29, the first engine that drops old versions which Waggle serves. */
   private static final String DROPS_OLD_VERSIONS = "1.52";
@@ -31,8 +31,8 @@ public final class EnginePing implements EngineVersions {
   private final EngineAddress engine;
   private final EventLoop loop;
   private final Duration period;
-  private final CompletableFuture<@Nullable Void> first = new CompletableFuture<>();
-  private volatile EngineDialect seen = EngineDialect.UNKNOWN;
+  private final CompletableFuture<@Nullable Void> firstPing = new CompletableFuture<>();
+  private volatile EngineDialect current = EngineDialect.UNKNOWN;
   private final AtomicBoolean started = new AtomicBoolean();
   private volatile Optional<String> builder = Optional.empty();
   private volatile boolean closed;
@@ -46,7 +46,7 @@ public final class EnginePing implements EngineVersions {
 
   @Override
   public EngineDialect dialect() {
-    return seen;
+    return current;
   }
 
   @Override
@@ -57,16 +57,16 @@ public final class EnginePing implements EngineVersions {
   /** Starts polling. The stage completes when the first ping has succeeded or failed. */
   public CompletionStage<@Nullable Void> start() {
     if (!started.getAndSet(true)) {
-      loop.execute(this::ask);
+      loop.execute(this::ping);
     }
-    return first;
+    return firstPing;
   }
 
   public void close() {
     closed = true;
   }
 
-  private void ask() {
+  private void ping() {
     if (closed) {
       return;
     }
@@ -77,11 +77,11 @@ public final class EnginePing implements EngineVersions {
                 new EngineCall(loop, socket)
                     .send(
                         new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.HEAD, "/_ping"),
-                        ANSWER_SECONDS,
+                        TIMEOUT_SECONDS,
                         response -> onPing(socket, response.headers()),
-                        silent -> missed()),
+                        error -> onPingFailed()),
             () -> {
-              seen = EngineDialect.UNKNOWN;
+              current = EngineDialect.UNKNOWN;
               builder = Optional.empty();
               scheduleNext();
             });
@@ -94,50 +94,50 @@ public final class EnginePing implements EngineVersions {
       return;
     }
     builder = Optional.ofNullable(headers.get("Builder-Version"));
-    if (!highest.get().equals(seen.highest())) {
-      seen = new EngineDialect(ApiVersion.LOWEST, highest.get());
+    if (!highest.get().equals(current.highest())) {
+      current = new EngineDialect(ApiVersion.LOWEST, highest.get());
       knowsLowest = false;
     }
     if (knowsLowest || highest.get().isBelow(DROPS_OLD_VERSIONS)) {
       scheduleNext();
     } else {
-      askLowest(socket, highest.get());
+      fetchLowest(socket, highest.get());
     }
   }
 
   /** Fetches the lowest API version. Not on every ping: the engine runs programs to answer. */
-  private void askLowest(Path socket, ApiVersion highest) {
+  private void fetchLowest(Path socket, ApiVersion highest) {
     new EngineCall(loop, socket)
         .send(
             new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/version"),
-            ANSWER_SECONDS,
+            TIMEOUT_SECONDS,
             response -> {
               Optional<ApiVersion> lowest =
                   ApiVersion.parse(
                       JsonTree.text(
                           JsonTree.parse(ByteBufUtil.getBytes(response.content())),
                           "MinAPIVersion"));
-              lowest.ifPresent(reported -> seen = new EngineDialect(reported, highest));
+              lowest.ifPresent(reported -> current = new EngineDialect(reported, highest));
               knowsLowest = lowest.isPresent();
               scheduleNext();
             },
-            silent -> scheduleNext());
+            error -> scheduleNext());
   }
 
   /** Keeps the last known versions, and retries soon. The engine may return reconfigured. */
-  private void missed() {
+  private void onPingFailed() {
     knowsLowest = false;
-    askAfter(Math.min(RETRY_MILLIS, period.toMillis()));
+    pingAfter(Math.min(RETRY_MILLIS, period.toMillis()));
   }
 
   private void scheduleNext() {
-    askAfter(period.toMillis());
+    pingAfter(period.toMillis());
   }
 
-  private void askAfter(long millis) {
-    first.complete(null);
+  private void pingAfter(long millis) {
+    firstPing.complete(null);
     if (!closed) {
-      loop.schedule(this::ask, millis, TimeUnit.MILLISECONDS);
+      loop.schedule(this::ping, millis, TimeUnit.MILLISECONDS);
     }
   }
 }

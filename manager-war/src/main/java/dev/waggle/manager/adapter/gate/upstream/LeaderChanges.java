@@ -17,30 +17,30 @@ public final class LeaderChanges {
   private final LeaderView leaders;
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
-  private OptionalLong leaderlessNanos = OptionalLong.empty();
-  private OptionalLong behindNanos = OptionalLong.empty();
+  private OptionalLong leaderlessSince = OptionalLong.empty();
+  private OptionalLong startingSince = OptionalLong.empty();
 
   public LeaderChanges(LeaderView leaders) {
     this.leaders = leaders;
-    note();
+    refresh();
     subscribe();
   }
 
-  private synchronized void note() {
+  private synchronized void refresh() {
     boolean manager = leaders.isManager();
-    boolean led = leaders.thisNodeLeads() || leaders.leader().isPresent();
-    leaderlessNanos = since(leaderlessNanos, manager && !led);
-    behindNanos = since(behindNanos, manager && leaders.isStarting());
+    boolean hasLeader = leaders.thisNodeLeads() || leaders.leader().isPresent();
+    leaderlessSince = since(leaderlessSince, manager && !hasLeader);
+    startingSince = since(startingSince, manager && leaders.isStarting());
   }
 
-  private static OptionalLong since(OptionalLong noted, boolean holds) {
-    return holds ? OptionalLong.of(noted.orElseGet(System::nanoTime)) : OptionalLong.empty();
+  private static OptionalLong since(OptionalLong start, boolean active) {
+    return active ? OptionalLong.of(start.orElseGet(System::nanoTime)) : OptionalLong.empty();
   }
 
   /** Returns how long there has been no leader; zero if there is one, or on a worker. */
-  synchronized Duration leaderless() {
-    note();
-    return age(leaderlessNanos);
+  synchronized Duration timeLeaderless() {
+    refresh();
+    return age(leaderlessSince);
   }
 
   /**
@@ -48,8 +48,8 @@ public final class LeaderChanges {
    * a quorum it may not catch up for days, so after the limit it answers from its own state.
    */
   public synchronized boolean isStartingWithin(Duration limit) {
-    note();
-    return leaders.isStarting() && age(behindNanos).compareTo(limit) < 0;
+    refresh();
+    return leaders.isStarting() && age(startingSince).compareTo(limit) < 0;
   }
 
   private static Duration age(OptionalLong nanos) {
@@ -68,7 +68,7 @@ public final class LeaderChanges {
               } else if (!closed) {
                 // Subscribe again first, so that no change is missed while the listeners run.
                 subscribe();
-                note();
+                refresh();
                 listeners.forEach(Runnable::run);
               }
             });

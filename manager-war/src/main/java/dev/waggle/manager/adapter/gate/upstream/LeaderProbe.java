@@ -13,25 +13,25 @@ import java.util.function.Consumer;
  * double a busy leader's work. Confined to the connection's event loop.
  */
 final class LeaderProbe {
-  private static final long AFTER_MILLIS = 500;
+  private static final long DELAY_MILLIS = 500;
 
   private final BackHandler pooled;
-  private final Runnable alive;
-  private final Consumer<Throwable> dead;
+  private final Runnable onAlive;
+  private final Consumer<Throwable> onDead;
   private final Future<?> timer;
   private boolean cancelled;
 
-  /** Calls one of {@code alive} and {@code dead}, unless it is cancelled before. */
-  LeaderProbe(Dialer dialer, BackHandler pooled, Runnable alive, Consumer<Throwable> dead) {
+  /** Calls one of {@code onAlive} and {@code onDead}, unless it is cancelled before. */
+  LeaderProbe(Dialer dialer, BackHandler pooled, Runnable onAlive, Consumer<Throwable> onDead) {
     this.pooled = pooled;
-    this.alive = alive;
-    this.dead = dead;
+    this.onAlive = onAlive;
+    this.onDead = onDead;
     EventLoop loop = pooled.channel().eventLoop();
-    Runnable dial = () -> dialer.dial(pooled.target(), loop).addListener(this::dialed);
-    this.timer = loop.schedule(dial, AFTER_MILLIS, TimeUnit.MILLISECONDS);
+    Runnable dial = () -> dialer.dial(pooled.target(), loop).addListener(this::onDialed);
+    this.timer = loop.schedule(dial, DELAY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void dialed(Future<?> dial) {
+  private void onDialed(Future<?> dial) {
     if (dial.getNow() instanceof BackHandler fresh) {
       fresh.close();
     }
@@ -39,11 +39,11 @@ final class LeaderProbe {
       return;
     }
     if (!dial.isSuccess()) {
-      dead.accept(dial.cause());
+      onDead.accept(dial.cause());
     } else if (hasDelivered()) {
-      alive.run();
+      onAlive.run();
     } else {
-      dead.accept(new IOException("the request was not acknowledged"));
+      onDead.accept(new IOException("the request was not acknowledged"));
     }
   }
 

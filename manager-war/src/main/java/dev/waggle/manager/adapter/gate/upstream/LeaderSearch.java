@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The search restarts if the connection breaks, or the leader did not process the request.
  */
 public final class LeaderSearch {
-  private static final String NOT_HERE =
+  private static final String NOT_LEADER =
       "the request was forwarded already and this manager is not the leader";
 
   private static final long RETRY_MILLIS = 100;
@@ -28,14 +28,14 @@ public final class LeaderSearch {
   private static final long DEPOSED_GRACE_MILLIS = 500;
 
   /** The request's callbacks. */
-  public interface Asker {
-    void ask(Target target);
+  public interface RequestSender {
+    void sendTo(Target target);
 
     /** Called if no leader can be reached. */
     void noLeader(int status, String message);
 
     /** Called to stop waiting for a leader that has not begun to answer. */
-    void abandon(Throwable why);
+    void abandon(Throwable cause);
   }
 
   private final LeaderView leaders;
@@ -43,13 +43,13 @@ public final class LeaderSearch {
   private final Dialer dialer;
   private final EventLoop loop;
   private final Duration timeout;
-  private final Asker asker;
+  private final RequestSender sender;
   private final int ownPort;
   private final boolean hereOnly;
   private final Runnable listener;
-  private long until;
-  private @Nullable ScheduledFuture<?> deadline;
-  private Optional<Target.Leader> asked = Optional.empty();
+  private long endNanos;
+  private @Nullable ScheduledFuture<?> timer;
+  private Optional<Target.Leader> chosen = Optional.empty();
   private long redialMillis = RETRY_MILLIS;
   private boolean sent;
   private boolean pastFirstAttempt;
@@ -65,23 +65,23 @@ public final class LeaderSearch {
    *     node to lead and goes nowhere else
    */
   public LeaderSearch(
-      Backends backends, Duration timeout, EventLoop loop, Asker asker, boolean hereOnly) {
+      Backends backends, Duration timeout, EventLoop loop, RequestSender sender, boolean hereOnly) {
     this.leaders = backends.leaders();
     this.changes = backends.leaderChanges();
     this.dialer = backends.dialer();
     this.ownPort = backends.serverPort().get();
     this.timeout = timeout;
     this.loop = loop;
-    this.asker = asker;
+    this.sender = sender;
     this.hereOnly = hereOnly;
-    this.listener = () -> loop.execute(this::changed);
+    this.listener = () -> loop.execute(this::onLeaderChange);
   }
 
   /** Starts the search. It fails at once if the swarm has had no leader for a long time. */
   public void begin() {
     changes.add(listener);
-    until = System.nanoTime() + timeout.toNanos();
-    startClock(-changes.leaderless().toNanos());
+    endNanos = System.nanoTime() + timeout.toNanos();
+    startTimer(-changes.timeLeaderless().toNanos());
     check();
     pastFirstAttempt = true;
   }
@@ -92,17 +92,17 @@ public final class LeaderSearch {
   }
 
   /** Searches again after the connection broke. The same leader may be found. */
-  public void brokeOff() {
+  public void onBroken() {
     // A dead pooled connection counts as a failed dial: the timeout does not restart.
     if (probe == null) {
-      until = System.nanoTime() + timeout.toNanos();
+      endNanos = System.nanoTime() + timeout.toNanos();
     }
     checkAgain(0);
   }
 
   /** Searches again after the leader did not process the request. False if it gives up. */
-  public boolean undecided() {
-    long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
+  public boolean retryUndecided() {
+    long left = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
     if (hereOnly || left <= RETRY_MILLIS) {
       return false;
     }
@@ -111,11 +111,11 @@ public final class LeaderSearch {
     return true;
   }
 
-  private void checkAgain(long longerNanos) {
+  private void checkAgain(long extraNanos) {
     stopProbe();
     sent = false;
     lastFailure = "";
-    startClock(longerNanos);
+    startTimer(extraNanos);
     checkLater(RETRY_MILLIS);
   }
 
@@ -123,7 +123,7 @@ public final class LeaderSearch {
     loop.schedule(
         () -> {
           if (!sent) {
-            asked = Optional.empty();
+            chosen = Optional.empty();
             check();
           }
         },
@@ -136,29 +136,29 @@ public final class LeaderSearch {
       return;
     }
     if (leaders.thisNodeLeads() || !leaders.isManager()) {
-      asked = Optional.empty();
-      asker.ask(new Target.Server(ownPort));
+      chosen = Optional.empty();
+      sender.sendTo(new Target.Server(ownPort));
       return;
     }
     Optional<Target.Leader> leader =
         leaders.leader().map(l -> new Target.Leader(l.addr(), l.nodeId()));
     if (hereOnly) {
-      leader.ifPresent(other -> asker.noLeader(503, NOT_HERE));
-    } else if (!leader.equals(asked)) {
-      asked = leader;
-      leader.ifPresent(asker::ask);
+      leader.ifPresent(other -> sender.noLeader(503, NOT_LEADER));
+    } else if (!leader.equals(chosen)) {
+      chosen = leader;
+      leader.ifPresent(sender::sendTo);
     }
   }
 
-  private void changed() {
+  private void onLeaderChange() {
     if (!sent) {
       check();
-    } else if (asked.isPresent() && !leads(asked.get())) {
-      Target.Leader old = asked.get();
+    } else if (chosen.isPresent() && !leads(chosen.get())) {
+      Target.Leader old = chosen.get();
       loop.schedule(
           () -> {
-            if (!ended && sent && asked.filter(old::equals).isPresent() && !leads(old)) {
-              asker.abandon(new IllegalStateException("another manager leads"));
+            if (!ended && sent && chosen.filter(old::equals).isPresent() && !leads(old)) {
+              sender.abandon(new IllegalStateException("another manager leads"));
             }
           },
           probe == null ? DEPOSED_GRACE_MILLIS : 0,
@@ -185,11 +185,11 @@ public final class LeaderSearch {
    *
    * @param pooled whether the connection was reused, so no handshake has proved the leader alive
    */
-  public void sent(BackHandler on, boolean pooled) {
+  public void onSent(BackHandler backend, boolean pooled) {
     sent = true;
-    stopClock();
-    if (pooled && on.target() instanceof Target.Leader) {
-      probe = new LeaderProbe(dialer, on, this::stopProbe, asker::abandon);
+    stopTimer();
+    if (pooled && backend.target() instanceof Target.Leader) {
+      probe = new LeaderProbe(dialer, backend, this::stopProbe, sender::abandon);
     }
   }
 
@@ -200,17 +200,17 @@ public final class LeaderSearch {
     }
   }
 
-  private void giveUp() {
+  private void onTimeout() {
     if (ended || sent) {
       return;
     }
     Optional<LeaderView.Leader> leader = leaders.leader();
     if (leader.isEmpty()) {
-      asker.noLeader(500, Undecided.NO_LEADER.message());
-    } else if (until - System.nanoTime() > 0) {
-      startClock(0);
+      sender.noLeader(500, Undecided.NO_LEADER.message());
+    } else if (endNanos - System.nanoTime() > 0) {
+      startTimer(0);
     } else {
-      asker.noLeader(
+      sender.noLeader(
           503,
           "rpc error: code = Unavailable desc = cannot reach the leader "
               + leader.get().nodeId()
@@ -224,19 +224,19 @@ public final class LeaderSearch {
     ended = true;
     changes.remove(listener);
     stopProbe();
-    stopClock();
+    stopTimer();
   }
 
-  private void startClock(long longerNanos) {
-    stopClock();
-    long left = until - System.nanoTime() + longerNanos;
-    deadline = loop.schedule(this::giveUp, left, TimeUnit.NANOSECONDS);
+  private void startTimer(long extraNanos) {
+    stopTimer();
+    long left = endNanos - System.nanoTime() + extraNanos;
+    timer = loop.schedule(this::onTimeout, left, TimeUnit.NANOSECONDS);
   }
 
-  private void stopClock() {
-    if (deadline != null) {
-      deadline.cancel(false);
-      deadline = null;
+  private void stopTimer() {
+    if (timer != null) {
+      timer.cancel(false);
+      timer = null;
     }
   }
 }

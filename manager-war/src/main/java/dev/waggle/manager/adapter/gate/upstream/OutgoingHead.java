@@ -20,7 +20,7 @@ public record OutgoingHead(HttpRequest request, Caller caller) {
 
   /** Returns the head for an engine, without Waggle's headers. */
   public HttpRequest toEngine() {
-    HttpRequest head = GateHeaders.cleaned(request, caller);
+    HttpRequest head = GateHeaders.sanitize(request, caller);
     HttpHeaders headers = head.headers();
     for (String name : List.copyOf(headers.names())) {
       if (name.toLowerCase(Locale.ROOT).startsWith("x-waggle-")) {
@@ -40,7 +40,7 @@ public record OutgoingHead(HttpRequest request, Caller caller) {
 
   /** Returns the head for this node's server, with the gate's secret and the caller. */
   public HttpRequest toServer(GateSecret secret, Optional<ForwardedRequest> forwarded) {
-    HttpRequest head = ServerSyntax.repaired(GateHeaders.cleaned(request, caller));
+    HttpRequest head = ServerSyntax.repaired(GateHeaders.sanitize(request, caller));
     HttpHeaders headers = head.headers();
     headers
         .set(HttpHeaderNames.HOST, HOST)
@@ -59,7 +59,7 @@ public record OutgoingHead(HttpRequest request, Caller caller) {
    * @param forwarded the id by which the leader deduplicates a retried write
    */
   public HttpRequest toLeader(String ownNodeId, int hops, Optional<ForwardedRequest> forwarded) {
-    HttpRequest head = GateHeaders.cleaned(request, caller);
+    HttpRequest head = GateHeaders.sanitize(request, caller);
     HttpHeaders headers = head.headers();
     headers.set(HttpHeaderNames.HOST, HOST).set(Headers.HOPS, Integer.toString(hops + 1));
     headers.set(

@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 /** Sends the extra requests that a handler needs to serve a client, each on a new connection. */
 public record SideCalls(Backends backends, Duration startWait, EventLoop loop, Caller caller)
     implements Upstreams {
-  private static final Duration LEADER_READ = Duration.ofSeconds(2);
-  private static final Duration ANSWER = Duration.ofSeconds(10);
-  private static final Duration ENGINE_WRITE = Duration.ofMinutes(10);
-  private static final Duration AGENT = Duration.ofSeconds(45);
+  private static final Duration LEADER_READ_LIMIT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration WRITE_LIMIT = Duration.ofMinutes(10);
+  private static final Duration AGENT_LIMIT = Duration.ofSeconds(45);
   private static final int MAX_BYTES = 16 << 20;
 
   @Override
@@ -76,7 +76,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
 
   @Override
   public CompletableFuture<DockerAnswer> engine(HttpMethod method, String target) {
-    return engine(request(method, target), method.equals(HttpMethod.GET) ? ANSWER : ENGINE_WRITE);
+    return engine(request(method, target), method.equals(HttpMethod.GET) ? TIMEOUT : WRITE_LIMIT);
   }
 
   @Override
@@ -85,7 +85,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     FullHttpRequest request = request(method, target).replace(Unpooled.wrappedBuffer(body));
     request.headers().set(HttpHeaderNames.CONTENT_TYPE, type);
     HttpUtil.setContentLength(request, body.length);
-    return engine(request, ENGINE_WRITE);
+    return engine(request, WRITE_LIMIT);
   }
 
   private CompletableFuture<DockerAnswer> engine(HttpRequest request, Duration limit) {
@@ -115,14 +115,14 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     return backends
         .data()
         .map(AgentSocket::in)
-        .map(socket -> call("the agent", new Target.Engine(socket), request, AGENT))
+        .map(socket -> call("the agent", new Target.Engine(socket), request, AGENT_LIMIT))
         .orElseGet(() -> completedFuture(DockerAnswer.error(502, "this node has no agent")));
   }
 
   @Override
   public CompletableFuture<DockerAnswer> leader(HttpMethod method, String target) {
     LeaderView leaders = backends.leaders();
-    Duration limit = method.equals(HttpMethod.GET) ? LEADER_READ : ANSWER;
+    Duration limit = method.equals(HttpMethod.GET) ? LEADER_READ_LIMIT : TIMEOUT;
     if (leaders.thisNodeLeads()) {
       return call(backends.server(), request(method, target), limit);
     }
@@ -136,14 +136,14 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
   public CompletableFuture<DockerAnswer> replica(String target) {
     HttpRequest request = request(HttpMethod.GET, target);
     request.headers().set(Headers.READ, "stale");
-    return call(backends.server(), request, ANSWER);
+    return call(backends.server(), request, TIMEOUT);
   }
 
   @Override
   public CompletableFuture<?> pause(Duration time) {
-    CompletableFuture<Duration> over = new CompletableFuture<>();
-    loop.schedule(() -> over.complete(time), time.toMillis(), TimeUnit.MILLISECONDS);
-    return over;
+    CompletableFuture<Duration> done = new CompletableFuture<>();
+    loop.schedule(() -> done.complete(time), time.toMillis(), TimeUnit.MILLISECONDS);
+    return done;
   }
 
   private static FullHttpRequest request(HttpMethod method, String target) {
@@ -162,14 +162,14 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
   }
 
   private CompletableFuture<DockerAnswer> call(
-      String who, Target target, HttpRequest request, Duration limit) {
-    Gathered answer = new Gathered(who);
+      String peer, Target target, HttpRequest request, Duration limit) {
+    BufferedAnswer answer = new BufferedAnswer(peer);
     Future<?> timeout =
         loop.schedule(
             () -> answer.fail("no answer in " + limit.toSeconds() + " s"),
             limit.toMillis(),
             TimeUnit.MILLISECONDS);
-    answer.whole.thenRun(() -> timeout.cancel(false));
+    answer.result.thenRun(() -> timeout.cancel(false));
     backends
         .dialer()
         .dial(target, loop)
@@ -181,37 +181,37 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
                 answer.failed(dialed.cause());
               }
             });
-    return answer.whole;
+    return answer.result;
   }
 
-  private void send(BackHandler to, HttpRequest request, Gathered answer) {
-    answer.whole.thenRun(to::close);
-    if (answer.whole.isDone()) {
+  private void send(BackHandler backend, HttpRequest request, BufferedAnswer answer) {
+    answer.result.thenRun(backend::close);
+    if (answer.result.isDone()) {
       return;
     }
     OutgoingHead head = new OutgoingHead(request, caller);
-    if (to.target() instanceof Target.Server) {
-      to.begin(answer, head.toServer(backends.secret(), Optional.empty()));
-    } else if (to.target() instanceof Target.Leader) {
-      to.begin(answer, head.toLeader(to.ownNodeId(), 0, Optional.empty()));
+    if (backend.target() instanceof Target.Server) {
+      backend.begin(answer, head.toServer(backends.secret(), Optional.empty()));
+    } else if (backend.target() instanceof Target.Leader) {
+      backend.begin(answer, head.toLeader(backend.ownNodeId(), 0, Optional.empty()));
     } else {
-      to.begin(answer, head.toEngine());
+      backend.begin(answer, head.toEngine());
     }
-    to.send(
+    backend.send(
         request instanceof FullHttpRequest full
             ? new DefaultLastHttpContent(full.content())
             : LastHttpContent.EMPTY_LAST_CONTENT);
-    to.flush();
+    backend.flush();
   }
 
-  private static final class Gathered implements BackHandler.Receiver {
-    final CompletableFuture<DockerAnswer> whole = new CompletableFuture<>();
+  private static final class BufferedAnswer implements BackHandler.Receiver {
+    final CompletableFuture<DockerAnswer> result = new CompletableFuture<>();
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
-    private final String who;
+    private final String peer;
     private int status;
 
-    Gathered(String who) {
-      this.who = who;
+    BufferedAnswer(String peer) {
+      this.peer = peer;
     }
 
     @Override
@@ -226,7 +226,7 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
       if (body.size() > MAX_BYTES) {
         fail("its answer is over " + MAX_BYTES + " bytes");
       } else if (part instanceof LastHttpContent) {
-        whole.complete(new DockerAnswer(status, body.toString(StandardCharsets.UTF_8)));
+        result.complete(new DockerAnswer(status, body.toString(StandardCharsets.UTF_8)));
       }
       return null;
     }
@@ -236,8 +236,8 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
       fail(String.valueOf(cause.getMessage()));
     }
 
-    void fail(String why) {
-      whole.complete(DockerAnswer.error(502, "cannot reach " + who + ": " + why));
+    void fail(String reason) {
+      result.complete(DockerAnswer.error(502, "cannot reach " + peer + ": " + reason));
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
  */
 public final class WithoutEngine {
   /** The first part of each path that Docker serves and the swarm does not. */
-  private static final Set<String> OF_AN_ENGINE =
+  private static final Set<String> ENGINE_PATHS =
       Set.of(
           "auth",
           "build",
@@ -48,7 +48,7 @@ public final class WithoutEngine {
         case "images" -> {
           return name.equals("json") && path.size() == 2
               ? EMPTY_LIST
-              : notFound("No such image: " + withoutLast(path));
+              : notFound("No such image: " + objectName(path));
         }
         case "volumes" -> {
           return notFound("get " + name + ": no such volume");
@@ -57,7 +57,7 @@ public final class WithoutEngine {
           return notFound("network " + name + " not found");
         }
         case "plugins" -> {
-          return notFound("plugin \"" + withoutLast(path) + "\" not found");
+          return notFound("plugin \"" + objectName(path) + "\" not found");
         }
         default -> {}
       }
@@ -76,7 +76,7 @@ public final class WithoutEngine {
           200,
           "{\"LayersSize\":0,\"Images\":[],\"Containers\":[],\"Volumes\":[],\"BuildCache\":[]}\n");
     }
-    if (path.isEmpty() || !OF_AN_ENGINE.contains(path.get(0))) {
+    if (path.isEmpty() || !ENGINE_PATHS.contains(path.get(0))) {
       return notFound("page not found");
     }
     // Clients read a 500 as an unreachable registry, and continue without a digest.
@@ -93,7 +93,7 @@ public final class WithoutEngine {
   }
 
   /** Returns an image's or plugin's name, which may have slashes, without the final action. */
-  private static String withoutLast(List<String> path) {
+  private static String objectName(List<String> path) {
     return String.join("/", path.subList(1, Math.max(2, path.size() - 1)));
   }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
  *
  * <p>Fail-stop: after an I/O error each further change throws {@link LogFailedException}, so that
  * nothing is acknowledged that is not on disk. Refuses to open a damaged log, unless only a last
- * record beyond the known commit index is damaged, which {@link #lost()} reports (R14).
+ * record beyond the known commit index is damaged, which {@link #lostRecord()} reports (R14).
  *
  * <p>The entries follow index {@code base}, for which only the term is kept. Thread-safe.
  */
@@ -109,12 +109,12 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   }
 
   @Override
-  public synchronized Optional<LostRecord> lost() {
+  public synchronized Optional<LostRecord> lostRecord() {
     return meta.lost();
   }
 
   @Override
-  public synchronized void lossSettled() {
+  public synchronized void clearLost() {
     if (meta.lost().isPresent()) {
       writeMeta(meta.withLost(Optional.empty()));
     }
@@ -122,9 +122,9 @@ public final class ChecksummedLog implements RaftLog, Closeable {
 
   @Override
   public synchronized void abandonLost(String why) {
-    Optional<LostRecord> given = meta.lost();
-    lossSettled();
-    given.ifPresent(
+    Optional<LostRecord> lostRecord = meta.lost();
+    clearLost();
+    lostRecord.ifPresent(
         lost ->
             LOG.log(
                 System.Logger.Level.WARNING,
@@ -139,26 +139,28 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   }
 
   @Override
-  public void stage(StoredSnapshot own) {
+  public void stage(StoredSnapshot local) {
     try {
-      files.stage(LogLoader.SNAPSHOT, SnapshotFile.encode(own, cipher));
+      files.stage(LogLoader.SNAPSHOT, SnapshotFile.encode(local, cipher));
     } catch (IOException e) {
       throw LogFailedException.harmless("write a snapshot", e);
     }
   }
 
   @Override
-  public synchronized void compact(StoredSnapshot own, long newBase) {
-    if (own.index() > commit || newBase > own.index() || termAt(own.index()) != own.term()) {
-      throw new AssertionError(own + " with base " + newBase + " in " + this);
+  public synchronized void compact(StoredSnapshot local, long newBase) {
+    if (local.index() > commit
+        || newBase > local.index()
+        || termAt(local.index()) != local.term()) {
+      throw new AssertionError(local + " with base " + newBase + " in " + this);
     }
-    attempt(
+    writeOrStop(
         "install the snapshot",
         () -> {
           files.keepPrevious(LogLoader.SNAPSHOT);
-          files.adopt(LogLoader.SNAPSHOT);
+          files.commitStaged(LogLoader.SNAPSHOT);
         });
-    snapshot = Optional.of(own);
+    snapshot = Optional.of(local);
     rebase(Math.max(base, newBase));
   }
 
@@ -168,7 +170,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     if (received.index() <= commit) {
       throw new AssertionError(received + " into " + this);
     }
-    attempt(
+    writeOrStop(
         "write the snapshot",
         () -> {
           files.keepPrevious(LogLoader.SNAPSHOT);
@@ -178,7 +180,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     if (termAt(received.index()) == received.term()) {
       rebase(received.index());
     } else {
-      beginAnew(received.index(), received.term());
+      resetTo(received.index(), received.term());
     }
     commitIndex(received.index());
   }
@@ -190,29 +192,30 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   public void reseal(LogCipher next) {
     cipher = next;
     // Encoding is slow, so it runs without the lock and the log stays available.
-    snapshot().ifPresent(held -> resealed(held, SnapshotFile.encode(held, next)));
+    snapshot()
+        .ifPresent(current -> overwriteIfCurrent(current, SnapshotFile.encode(current, next)));
     synchronized (this) {
       overwrite(LogLoader.ENTRIES, EntriesFile.encode(base, baseTerm, entries, commit, next));
     }
   }
 
-  private synchronized void resealed(StoredSnapshot held, ByteBuffer content) {
-    if (snapshot.equals(Optional.of(held))) {
+  private synchronized void overwriteIfCurrent(StoredSnapshot current, ByteBuffer content) {
+    if (snapshot.equals(Optional.of(current))) {
       overwrite(LogLoader.SNAPSHOT, content);
     }
   }
 
   /** Replaces the file and its {@code .prev} copy. */
   private void overwrite(String name, ByteBuffer content) {
-    String what = "write its " + name + " with a new key";
-    attempt(
-        what,
+    String action = "write its " + name + " with a new key";
+    writeOrStop(
+        action,
         () -> {
           try {
             files.replace(name, content);
           } catch (IOException e) {
             if (FileWrites.lacksSpace(e)) {
-              throw LogFailedException.harmless(what, e);
+              throw LogFailedException.harmless(action, e);
             }
             throw e;
           }
@@ -230,7 +233,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     rewriteEntries();
   }
 
-  private void beginAnew(long newBase, long newBaseTerm) {
+  private void resetTo(long newBase, long newBaseTerm) {
     entries.clear();
     base = newBase;
     baseTerm = newBaseTerm;
@@ -239,7 +242,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
 
   private void rewriteEntries() {
     ByteBuffer content = EntriesFile.encode(base, baseTerm, entries, commit, cipher);
-    attempt(
+    writeOrStop(
         "rewrite the entries",
         () -> {
           files.keepPrevious(LogLoader.ENTRIES);
@@ -248,7 +251,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   }
 
   private void writeMeta(LogMeta next) {
-    attempt("write term and vote", () -> files.replace(LogLoader.META, next.encode()));
+    writeOrStop("write term and vote", () -> files.replace(LogLoader.META, next.encode()));
     meta = next;
   }
 
@@ -256,14 +259,14 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     void run() throws IOException;
   }
 
-  private void attempt(String what, Change change) {
+  private void writeOrStop(String action, Change change) {
     if (closed || failure.isPresent()) {
-      throw failure.orElseGet(() -> LogFailedException.closed(what));
+      throw failure.orElseGet(() -> LogFailedException.closed(action));
     }
     try {
       change.run();
     } catch (IOException e) {
-      failure = Optional.of(LogFailedException.stopping(what, e));
+      failure = Optional.of(LogFailedException.fatal(action, e));
       throw failure.get();
     }
   }
@@ -290,9 +293,9 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     }
     if (index > commit) {
       commit = index;
-      attempt(
+      writeOrStop(
           "write the commit index",
-          () -> files.overwriteUnsynced(LogLoader.COMMIT, LogLoader.commit(index)));
+          () -> files.overwriteUnsynced(LogLoader.COMMIT, LogLoader.encodeCommit(index)));
     }
   }
 
@@ -318,7 +321,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
       vote(term, Optional.empty());
     }
     ByteBuffer records = EntriesFile.records(index, added, commit, cipher);
-    attempt("append", () -> files.append(LogLoader.ENTRIES, records));
+    writeOrStop("append", () -> files.append(LogLoader.ENTRIES, records));
     entries.addAll(added);
   }
 
@@ -331,7 +334,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   }
 
   @Override
-  public synchronized void cutFrom(long index) {
+  public synchronized void truncateFrom(long index) {
     if (index > lastAppended()) {
       return;
     }

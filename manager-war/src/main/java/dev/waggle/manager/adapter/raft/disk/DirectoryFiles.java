@@ -40,16 +40,16 @@ public final class DirectoryFiles implements LogFiles {
   private final Path dir;
   private final FileChannel lockFile;
   private final FileLock lock;
-  private final Map<String, FileChannel> open = new HashMap<>();
+  private final Map<String, FileChannel> channels = new HashMap<>();
   private final Reserve reserve;
 
   /** The content length of each file that is padded with zeros. */
-  private final Map<String, Long> ends = new ConcurrentHashMap<>();
+  private final Map<String, Long> contentLengths = new ConcurrentHashMap<>();
 
   private volatile boolean shortOfSpace;
 
   /** A unique suffix, because the log's previous owner may still be writing a snapshot. */
-  private final String staged = "." + UUID.randomUUID() + STAGED;
+  private final String stagedSuffix = "." + UUID.randomUUID() + STAGED;
 
   private DirectoryFiles(Path dir, FileChannel lockFile, FileLock lock) {
     this.dir = dir;
@@ -62,11 +62,11 @@ public final class DirectoryFiles implements LogFiles {
   public static DirectoryFiles open(Path dir) {
     try {
       createPrivate(dir);
-      FileChannel file = FileWrites.privately(dir.resolve("lock"), CREATE, WRITE);
+      FileChannel file = FileWrites.openPrivate(dir.resolve("lock"), CREATE, WRITE);
       DirectoryFiles files = new DirectoryFiles(dir, file, lock(dir, file));
       deleteLeftovers(dir);
       try {
-        files.reserve.dropShared();
+        files.reserve.deleteIfLinked();
       } catch (IOException e) {
         files.close();
         throw e;
@@ -138,22 +138,22 @@ public final class DirectoryFiles implements LogFiles {
 
   @Override
   public boolean resumeAt(String name, long end) {
-    ends.put(name, end);
+    contentLengths.put(name, end);
     return true;
   }
 
   private long end(String name) {
-    Long padded = ends.get(name);
-    return padded != null ? padded : Reserve.size(dir.resolve(name));
+    Long contentLength = contentLengths.get(name);
+    return contentLength != null ? contentLength : Reserve.size(dir.resolve(name));
   }
 
   @Override
   public void append(String name, ByteBuffer bytes) throws IOException {
     FileChannel file = channel(name);
-    Long padded = ends.get(name);
-    long end = padded != null ? padded : file.size();
+    Long contentLength = contentLengths.get(name);
+    long end = contentLength != null ? contentLength : file.size();
     try {
-      if (padded != null) {
+      if (contentLength != null) {
         // Extend first, so that an entry that does not fit leaves the padding for smaller ones.
         FileWrites.extend(file, end + bytes.remaining());
       }
@@ -166,14 +166,15 @@ public final class DirectoryFiles implements LogFiles {
   private void appendAt(String name, ByteBuffer bytes, long end) throws IOException {
     FileChannel file = channel(name);
     try {
-      int first = ends.containsKey(name) ? Zeros.unsafeStart(end, bytes.remaining()) : 0;
+      int first =
+          contentLengths.containsKey(name) ? Zeros.bytesToSyncFirst(end, bytes.remaining()) : 0;
       if (first > 0) {
         FileWrites.write(file, bytes.slice(bytes.position(), first), end);
         FileWrites.force(file, false);
       }
       FileWrites.write(file, bytes.duplicate().position(bytes.position() + first), end + first);
       FileWrites.force(file, false);
-      ends.replace(name, end + bytes.remaining());
+      contentLengths.replace(name, end + bytes.remaining());
     } catch (IOException e) {
       undo(file, end, e);
       throw e;
@@ -190,17 +191,17 @@ public final class DirectoryFiles implements LogFiles {
     }
   }
 
-  private void useReserve(String name, long kept, ByteBuffer added, IOException failure)
+  private void useReserve(String name, long keepBytes, ByteBuffer added, IOException failure)
       throws IOException {
     if (!FileWrites.lacksSpace(failure)) {
       throw failure;
     }
     shortOfSpace = true;
     closeChannel(name);
-    if (!reserve.replace(name, kept, added)) {
+    if (!reserve.replace(name, keepBytes, added)) {
       throw failure;
     }
-    ends.put(name, kept + added.remaining());
+    contentLengths.put(name, keepBytes + added.remaining());
   }
 
   @Override
@@ -217,17 +218,17 @@ public final class DirectoryFiles implements LogFiles {
 
   @Override
   public void stage(String name, ByteBuffer content) throws IOException {
-    writeForced(dir.resolve(name + staged), content);
+    writeForced(dir.resolve(name + stagedSuffix), content);
   }
 
   @Override
-  public void adopt(String name) throws IOException {
-    rename(dir.resolve(name + staged), name);
+  public void commitStaged(String name) throws IOException {
+    rename(dir.resolve(name + stagedSuffix), name);
   }
 
   /** Leaves no file if it fails. */
   private static void writeForced(Path path, ByteBuffer content) throws IOException {
-    try (FileChannel file = FileWrites.privately(path, CREATE, WRITE, TRUNCATE_EXISTING)) {
+    try (FileChannel file = FileWrites.openPrivate(path, CREATE, WRITE, TRUNCATE_EXISTING)) {
       FileWrites.write(file, content, 0);
       FileWrites.force(file, true);
     } catch (IOException e) {
@@ -242,9 +243,9 @@ public final class DirectoryFiles implements LogFiles {
 
   private void rename(Path temp, String name) throws IOException {
     closeChannel(name);
-    if (ends.containsKey(name)) {
+    if (contentLengths.containsKey(name)) {
       reserve.exchange(temp, name); // the old file is padded, so it is reused as reserve
-      ends.remove(name);
+      contentLengths.remove(name);
     } else {
       FileWrites.rename(temp, dir.resolve(name));
       FileWrites.force(dir);
@@ -280,16 +281,16 @@ public final class DirectoryFiles implements LogFiles {
   }
 
   private FileChannel channel(String name) throws IOException {
-    FileChannel file = open.get(name);
+    FileChannel file = channels.get(name);
     if (file == null) {
-      file = FileWrites.privately(dir.resolve(name), CREATE, WRITE);
-      open.put(name, file);
+      file = FileWrites.openPrivate(dir.resolve(name), CREATE, WRITE);
+      channels.put(name, file);
     }
     return file;
   }
 
   private void closeChannel(String name) throws IOException {
-    FileChannel file = open.remove(name);
+    FileChannel file = channels.remove(name);
     if (file != null) {
       file.close();
     }
@@ -298,10 +299,10 @@ public final class DirectoryFiles implements LogFiles {
   @Override
   public void close() throws IOException {
     reserve.close();
-    for (FileChannel file : open.values()) {
+    for (FileChannel file : channels.values()) {
       file.close();
     }
-    open.clear();
+    channels.clear();
     lock.release();
     lockFile.close();
   }

@@ -44,15 +44,15 @@ record EntriesFile(
     long baseTerm = ByteBuffer.wrap(header).getLong(Long.BYTES);
     List<LogEntry> entries = new ArrayList<>();
     long commit = knownCommit;
-    int at = FileFrame.size(header);
+    int offset = FileFrame.size(header);
     boolean broken = false;
     Optional<LostRecord> lost = Optional.empty();
-    while (at < file.length && !broken) {
+    while (offset < file.length && !broken) {
       long expected = base + entries.size() + 1;
-      Optional<EntryRecord> record = format.read(file, at);
+      Optional<EntryRecord> record = format.read(file, offset);
       if (record.isEmpty()) {
         broken = true;
-        lost = lost(file, at, format, expected, commit, rules);
+        lost = findLostRecord(file, offset, format, expected, commit, rules);
         continue;
       }
       RecordHead head = record.get().head();
@@ -61,27 +61,27 @@ record EntriesFile(
       }
       entries.add(record.get().decrypt(cipher));
       commit = Math.max(commit, head.commit());
-      at += record.get().size();
+      offset += record.get().size();
     }
     OptionalInt zeros =
-        broken && Zeros.isAllZeros(file, at) ? OptionalInt.of(at) : OptionalInt.empty();
+        broken && Zeros.isAllZeros(file, offset) ? OptionalInt.of(offset) : OptionalInt.empty();
     return new EntriesFile(number, base, baseTerm, entries, commit, broken, lost, zeros);
   }
 
-  private static Optional<LostRecord> lost(
-      byte[] file, int at, RecordFormat format, long index, long commit, RaftRules rules) {
-    if (format.hasLaterWrite(file, at, index)) {
+  private static Optional<LostRecord> findLostRecord(
+      byte[] file, int offset, RecordFormat format, long index, long commit, RaftRules rules) {
+    if (format.hasLaterWrite(file, offset, index)) {
       throw FileFrame.damaged(NAME, "entry " + index + " is damaged, later ones are intact");
     }
     if (index <= commit) {
       throw FileFrame.damaged(NAME, "committed entry " + index + " is damaged");
     }
-    if (rules.wasNeverComplete(format.isCutShort(file, at))) {
+    if (rules.wasNeverComplete(format.isTorn(file, offset))) {
       return Optional.empty();
     }
     return Optional.of(
         format
-            .onlyLoss(file, at, index)
+            .soleLostRecord(file, offset, index)
             .orElseThrow(
                 () ->
                     FileFrame.damaged(

@@ -18,20 +18,20 @@ record EntryRecord(RecordHead head, byte[] context, byte[] sealed, int size) {
   private static final byte END = (byte) 0xff;
 
   /**
-   * @param write the index of the first entry of the same write
+   * @param batchStart the index of the first entry of the same write
    */
-  static byte[] encode(long index, LogEntry entry, long write, long commit, LogCipher cipher) {
-    RecordHead open =
+  static byte[] encode(long index, LogEntry entry, long batchStart, long commit, LogCipher cipher) {
+    RecordHead draft =
         new RecordHead(
-            FileFrame.FORMAT, entry.internal(), index, entry.term(), write, commit, 0, 0);
-    byte[] sealed = cipher.seal(entry.payload(), context(open));
+            FileFrame.FORMAT, entry.internal(), index, entry.term(), batchStart, commit, 0, 0);
+    byte[] sealed = cipher.seal(entry.payload(), context(draft));
     RecordHead head =
         new RecordHead(
-            open.format(),
-            open.internal(),
+            draft.format(),
+            draft.internal(),
             index,
-            open.term(),
-            write,
+            draft.term(),
+            batchStart,
             commit,
             sealed.length,
             RecordHead.checksum(sealed, 0, sealed.length));
@@ -44,7 +44,7 @@ record EntryRecord(RecordHead head, byte[] context, byte[] sealed, int size) {
         .put((byte) (head.internal() ? 1 : 0))
         .putLong(head.index())
         .putLong(head.term())
-        .putLong(head.write())
+        .putLong(head.batchStart())
         .putLong(head.commit())
         .array();
   }
@@ -54,7 +54,7 @@ record EntryRecord(RecordHead head, byte[] context, byte[] sealed, int size) {
     int body = offset + RecordHead.SIZE;
     return RecordHead.read(file, offset)
         .filter(head -> head.sizeOfRecord() <= file.length - offset)
-        .filter(head -> head.bodySum() == RecordHead.checksum(file, body, head.length()))
+        .filter(head -> head.bodyCrc() == RecordHead.checksum(file, body, head.length()))
         .map(
             head ->
                 new EntryRecord(

@@ -32,7 +32,7 @@ final class FileWrites {
   }
 
   /** Opens a file. A new one gets mode 0600. */
-  static FileChannel privately(Path file, OpenOption... options) throws IOException {
+  static FileChannel openPrivate(Path file, OpenOption... options) throws IOException {
     return FileChannel.open(
         file,
         Set.of(options),

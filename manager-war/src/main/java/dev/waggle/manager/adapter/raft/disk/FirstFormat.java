@@ -13,9 +13,9 @@ import java.util.Optional;
 final class FirstFormat implements RecordFormat {
   static final int NUMBER = 1;
   private static final int HEADER = 8;
-  private static final int CLEAR = 26;
-  private static final int SMALLEST = CLEAR + LogCipher.OVERHEAD;
-  private static final int LARGEST = 4 << 20;
+  private static final int PLAINTEXT_BYTES = 26;
+  private static final int MIN_LENGTH = PLAINTEXT_BYTES + LogCipher.OVERHEAD;
+  private static final int MAX_LENGTH = 4 << 20;
 
   @Override
   public Optional<EntryRecord> read(byte[] file, int at) {
@@ -24,8 +24,8 @@ final class FirstFormat implements RecordFormat {
     }
     ByteBuffer in = ByteBuffer.wrap(file);
     int length = in.getInt(at + Integer.BYTES);
-    if (length < SMALLEST
-        || length > LARGEST
+    if (length < MIN_LENGTH
+        || length > MAX_LENGTH
         || length > file.length - at - HEADER
         || checksum(file, at, length) != in.getInt(at)) {
       return Optional.empty();
@@ -40,8 +40,8 @@ final class FirstFormat implements RecordFormat {
     return Optional.of(
         new EntryRecord(
             head,
-            Arrays.copyOfRange(file, body, body + CLEAR),
-            Arrays.copyOfRange(file, body + CLEAR, body + length),
+            Arrays.copyOfRange(file, body, body + PLAINTEXT_BYTES),
+            Arrays.copyOfRange(file, body + PLAINTEXT_BYTES, body + length),
             HEADER + length));
   }
 
@@ -56,7 +56,7 @@ final class FirstFormat implements RecordFormat {
   @Override
   public boolean hasLaterWrite(byte[] file, int at, long index) {
     ByteBuffer in = ByteBuffer.wrap(file);
-    for (int next = at + 1; next + HEADER + CLEAR <= file.length; next++) {
+    for (int next = at + 1; next + HEADER + PLAINTEXT_BYTES <= file.length; next++) {
       long found = in.getLong(next + HEADER + 2);
       if (found >= index && found <= index + file.length && read(file, next).isPresent()) {
         return true;
@@ -66,21 +66,21 @@ final class FirstFormat implements RecordFormat {
   }
 
   @Override
-  public boolean isCutShort(byte[] file, int at) {
+  public boolean isTorn(byte[] file, int at) {
     int left = file.length - at - HEADER;
-    if (left < SMALLEST) {
+    if (left < MIN_LENGTH) {
       return true;
     }
     int length = ByteBuffer.wrap(file).getInt(at + Integer.BYTES);
-    boolean plausible = length >= SMALLEST && length <= LARGEST;
+    boolean plausible = length >= MIN_LENGTH && length <= MAX_LENGTH;
     int end = plausible && length <= left ? at + HEADER + length : file.length;
     boolean onlyLengthChanged = checksum(file, at, left) == ByteBuffer.wrap(file).getInt(at);
-    return Zeros.beginIn(file, at, end, end) || (plausible && length > left && !onlyLengthChanged);
+    return Zeros.hasRunIn(file, at, end, end) || (plausible && length > left && !onlyLengthChanged);
   }
 
   /** No intact record follows, so this is the only lost one. Its term is unknown. */
   @Override
-  public Optional<LostRecord> onlyLoss(byte[] file, int at, long index) {
-    return Optional.of(LostRecordNames.at(index));
+  public Optional<LostRecord> soleLostRecord(byte[] file, int at, long index) {
+    return Optional.of(LostRecordNames.atIndex(index));
   }
 }

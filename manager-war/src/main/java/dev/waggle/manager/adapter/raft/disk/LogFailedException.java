@@ -15,24 +15,24 @@ public final class LogFailedException extends UncheckedIOException {
   }
 
   /** Creates the failure after which the log rejects all writes. */
-  static LogFailedException stopping(String what, IOException cause) {
+  static LogFailedException fatal(String action, IOException cause) {
     String advice =
         FileWrites.lacksSpace(cause)
             ? "free some disk space, and this manager resumes by itself"
             : "check the disk, then restart the node";
-    return new LogFailedException(cannot(what, cause) + ": " + advice, cause, false);
+    return new LogFailedException(cannot(action, cause) + ": " + advice, cause, false);
   }
 
-  static LogFailedException harmless(String what, IOException cause) {
-    return new LogFailedException(cannot(what, cause) + ": check the disk", cause, true);
+  static LogFailedException harmless(String action, IOException cause) {
+    return new LogFailedException(cannot(action, cause) + ": check the disk", cause, true);
   }
 
-  static LogFailedException closed(String what) {
-    return new LogFailedException("the Raft log is closed", new IOException(what), false);
+  static LogFailedException closed(String action) {
+    return new LogFailedException("the Raft log is closed", new IOException(action), false);
   }
 
-  private static String cannot(String what, IOException cause) {
-    return "the Raft log cannot " + what + " (" + cause.getMessage() + ")";
+  private static String cannot(String action, IOException cause) {
+    return "the Raft log cannot " + action + " (" + cause.getMessage() + ")";
   }
 
   /** Whether the log is intact, so that the write can be retried. */

@@ -34,13 +34,13 @@ public interface LogFiles extends Closeable {
 
   /**
    * The first half of a {@link #replace} of a large file: writes and fsyncs it under a temporary
-   * name. Runs on any thread, one call at a time. It has no effect until {@link #adopt}, even if
-   * another log has opened the directory meanwhile.
+   * name. Runs on any thread, one call at a time. It has no effect until {@link #commitStaged},
+   * even if another log has opened the directory meanwhile.
    */
   void stage(String name, ByteBuffer content) throws IOException;
 
   /** The second half of a replace: atomically renames the staged file into place. */
-  void adopt(String name) throws IOException;
+  void commitStaged(String name) throws IOException;
 
   /** Keeps the file as it is now under {@code name.prev}; nothing happens if there is none. */
   void keepPrevious(String name) throws IOException;

@@ -46,48 +46,54 @@ final class LogLoader {
     Optional<byte[]> entries = files.read(ENTRIES);
     Optional<byte[]> snapshotFile = files.read(SNAPSHOT);
     if (entries.isEmpty()) {
-      return fresh(meta, snapshotFile);
+      return createEmpty(meta, snapshotFile);
     }
-    byte[] known = meta.orElseThrow(() -> missing(META));
+    byte[] stored = meta.orElseThrow(() -> missing(META));
     Optional<StoredSnapshot> snapshot = snapshotFile.map(f -> SnapshotFile.decode(f, cipher));
-    long commit = Math.max(notedCommit(), snapshot.map(StoredSnapshot::index).orElse(0L));
-    LogMeta decoded = LogMeta.decode(known);
+    long commit = Math.max(readCommitFile(), snapshot.map(StoredSnapshot::index).orElse(0L));
+    LogMeta decoded = LogMeta.decode(stored);
     EntriesFile file = EntriesFile.read(entries.get(), cipher, commit, rules);
-    LogContent read = check(LogContent.of(decoded, snapshot, file), snapshot);
-    if (!mayBeNew && read.last() == 0 && snapshot.isEmpty()) {
+    LogContent content = check(LogContent.of(decoded, snapshot, file), snapshot);
+    if (!mayBeNew && content.last() == 0 && snapshot.isEmpty()) {
       throw FileFrame.damaged(ENTRIES, "it is empty, but this manager has already been a member");
     }
-    boolean oldMark = decoded.lost().isPresent() && FileFrame.format(known) == FirstFormat.NUMBER;
-    LogContent mended = mend(read, file, oldMark);
-    return lacksSnapshot(mended, snapshot) ? beginAnew(mended, snapshot.orElseThrow()) : mended;
+    boolean lossInFormat1 =
+        decoded.lost().isPresent() && FileFrame.format(stored) == FirstFormat.NUMBER;
+    LogContent repaired = repair(content, file, lossInFormat1);
+    return lacksSnapshotEntry(repaired, snapshot)
+        ? resetTo(repaired, snapshot.orElseThrow())
+        : repaired;
   }
 
   /** Creates an empty log. A crash in here may leave an unused meta file, which is accepted. */
-  private LogContent fresh(Optional<byte[]> meta, Optional<byte[]> snapshot) throws IOException {
+  private LogContent createEmpty(Optional<byte[]> meta, Optional<byte[]> snapshot)
+      throws IOException {
     boolean pristine = meta.isEmpty() || LogMeta.decode(meta.get()).equals(LogMeta.FRESH);
     if (!mayBeNew || !pristine || snapshot.isPresent()) {
       throw missing(ENTRIES);
     }
     files.replace(META, LogMeta.FRESH.encode());
-    files.overwriteUnsynced(COMMIT, commit(0));
+    files.overwriteUnsynced(COMMIT, encodeCommit(0));
     files.replace(ENTRIES, EntriesFile.encode(0, 0, List.of(), 0, cipher));
     return LogContent.EMPTY;
   }
 
   /** Repairs the files. Records a loss first, or this member could vote as if it had none. */
-  private LogContent mend(LogContent read, EntriesFile file, boolean oldMark) throws IOException {
-    Optional<LostRecord> lost = lost(read.meta().lost(), file, oldMark);
-    LogMeta marked = read.meta().withLost(lost);
-    if (oldMark || !marked.equals(read.meta())) {
+  private LogContent repair(LogContent content, EntriesFile file, boolean lossInFormat1)
+      throws IOException {
+    Optional<LostRecord> lost = findLostRecord(content.meta().lost(), file, lossInFormat1);
+    LogMeta marked = content.meta().withLost(lost);
+    if (lossInFormat1 || !marked.equals(content.meta())) {
       files.replace(META, marked.encode());
     }
     if (file.format() != FileFrame.FORMAT || (file.broken() && !resumesInZeros(file))) {
       files.keepPrevious(ENTRIES);
       files.replace(
           ENTRIES,
-          EntriesFile.encode(read.base(), read.baseTerm(), read.entries(), read.commit(), cipher));
+          EntriesFile.encode(
+              content.base(), content.baseTerm(), content.entries(), content.commit(), cipher));
     }
-    return read.with(marked);
+    return content.with(marked);
   }
 
   /** Reuses trailing zeros: they may be the {@link Reserve}, on a disk too full to rewrite. */
@@ -95,17 +101,17 @@ final class LogLoader {
     return file.zerosFrom().isPresent() && files.resumeAt(ENTRIES, file.zerosFrom().getAsInt());
   }
 
-  private Optional<LostRecord> lost(Optional<LostRecord> known, EntriesFile file, boolean oldMark)
-      throws IOException {
+  private Optional<LostRecord> findLostRecord(
+      Optional<LostRecord> stored, EntriesFile file, boolean lossInFormat1) throws IOException {
     if (file.lost().isPresent()) {
-      if (known.filter(k -> k.index() > file.last() + 1).isPresent()) {
+      if (stored.filter(k -> k.index() > file.last() + 1).isPresent()) {
         throw FileFrame.damaged(ENTRIES, "entry " + (file.last() + 1) + " and the next are lost");
       }
-      return known.filter(k -> k.isSameAs(file.lost().get())).or(file::lost);
+      return stored.filter(k -> k.isSameAs(file.lost().get())).or(file::lost);
     }
-    return oldMark && known.filter(k -> wasNeverComplete(k, file)).isPresent()
+    return lossInFormat1 && stored.filter(k -> wasNeverComplete(k, file)).isPresent()
         ? Optional.empty()
-        : known;
+        : stored;
   }
 
   /** Whether a loss that format 1 recorded was only a torn write, as the .prev file shows. */
@@ -126,13 +132,13 @@ final class LogLoader {
   }
 
   private static LogContent check(LogContent log, Optional<StoredSnapshot> snapshot) {
-    long contained = snapshot.map(StoredSnapshot::index).orElse(0L);
-    if (log.base() > contained) {
+    long snapshotIndex = snapshot.map(StoredSnapshot::index).orElse(0L);
+    if (log.base() > snapshotIndex) {
       throw snapshot.isEmpty()
           ? missing(SNAPSHOT)
           : FileFrame.damaged(SNAPSHOT, "it is older than the first entry of the log");
     }
-    if (log.last() < log.commit() && !lacksSnapshot(log, snapshot)) {
+    if (log.last() < log.commit() && !lacksSnapshotEntry(log, snapshot)) {
       throw FileFrame.damaged(
           ENTRIES, "it ends at %d, before commit index %d".formatted(log.last(), log.commit()));
     }
@@ -142,11 +148,11 @@ final class LogLoader {
     return log;
   }
 
-  private static boolean lacksSnapshot(LogContent log, Optional<StoredSnapshot> snapshot) {
+  private static boolean lacksSnapshotEntry(LogContent log, Optional<StoredSnapshot> snapshot) {
     return snapshot.filter(s -> log.termAt(s.index()) != s.term()).isPresent();
   }
 
-  private LogContent beginAnew(LogContent log, StoredSnapshot snapshot) throws IOException {
+  private LogContent resetTo(LogContent log, StoredSnapshot snapshot) throws IOException {
     if (log.commit() > snapshot.index()) {
       throw FileFrame.damaged(SNAPSHOT, "it contradicts committed entries");
     }
@@ -164,16 +170,16 @@ final class LogLoader {
   }
 
   /** Reads the commit file, which is only a lower bound. Returns 0 if it is unreadable. */
-  private long notedCommit() throws IOException {
-    byte[] noted = files.read(COMMIT).orElse(new byte[0]);
-    if (noted.length != 2 * Long.BYTES) {
+  private long readCommitFile() throws IOException {
+    byte[] bytes = files.read(COMMIT).orElse(new byte[0]);
+    if (bytes.length != 2 * Long.BYTES) {
       return 0;
     }
-    long value = ByteBuffer.wrap(noted).getLong();
-    return ByteBuffer.wrap(noted).getLong(Long.BYTES) == ~value ? value : 0;
+    long value = ByteBuffer.wrap(bytes).getLong();
+    return ByteBuffer.wrap(bytes).getLong(Long.BYTES) == ~value ? value : 0;
   }
 
-  static ByteBuffer commit(long index) {
+  static ByteBuffer encodeCommit(long index) {
     return ByteBuffer.allocate(2 * Long.BYTES).putLong(index).putLong(~index).flip();
   }
 

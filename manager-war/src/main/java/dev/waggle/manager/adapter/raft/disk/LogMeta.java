@@ -67,7 +67,7 @@ record LogMeta(long term, Optional<String> vote, Optional<LostRecord> lost) {
     }
     return Optional.of(
         format == FirstFormat.NUMBER
-            ? LostRecordNames.at(index)
+            ? LostRecordNames.atIndex(index)
             : new LostRecord(index, in.readLong(), in.readBoolean(), in.readUTF()));
   }
 }

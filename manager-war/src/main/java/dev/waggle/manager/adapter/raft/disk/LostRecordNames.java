@@ -10,14 +10,14 @@ final class LostRecordNames {
 
   private LostRecordNames() {}
 
-  static LostRecord of(long index, long term, boolean voters) {
+  static LostRecord of(long index, long term, boolean changesVoters) {
     StringBuilder name = new StringBuilder();
     RANDOM.ints(4, 0, LETTERS.length()).forEach(i -> name.append(LETTERS.charAt(i)));
-    return new LostRecord(index, term, voters, name.toString());
+    return new LostRecord(index, term, changesVoters, name.toString());
   }
 
   /** Creates a lost record of which only the index is known. */
-  static LostRecord at(long index) {
+  static LostRecord atIndex(long index) {
     return of(index, LostRecord.UNKNOWN, true);
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** The layout of records in the entries file, and the diagnosis of unreadable ones (R14, R20). */
 interface RecordFormat {
   /** The format that this version writes. */
-  RecordFormat PRESENT =
+  RecordFormat CURRENT =
       new RecordFormat() {
         @Override
         public Optional<EntryRecord> read(byte[] file, int at) {
@@ -19,20 +19,20 @@ interface RecordFormat {
         }
 
         @Override
-        public boolean isCutShort(byte[] file, int at) {
+        public boolean isTorn(byte[] file, int at) {
           Optional<RecordHead> head = RecordHead.read(file, at);
           int body = at + RecordHead.SIZE;
           if (head.isEmpty()) {
-            return body > file.length || Zeros.beginIn(file, at, body, file.length);
+            return body > file.length || Zeros.hasRunIn(file, at, body, file.length);
           }
           int size = head.get().sizeOfRecord();
           return size > file.length - at
               || file[at + size - 1] == 0
-              || Zeros.beginIn(file, body, at + size - 1, at + size - 1);
+              || Zeros.hasRunIn(file, body, at + size - 1, at + size - 1);
         }
 
         @Override
-        public Optional<LostRecord> onlyLoss(byte[] file, int at, long index) {
+        public Optional<LostRecord> soleLostRecord(byte[] file, int at, long index) {
           return RecordHead.read(file, at)
               .filter(head -> head.index() == index)
               .filter(head -> endsAt(file, at + head.sizeOfRecord()))
@@ -40,12 +40,12 @@ interface RecordFormat {
         }
 
         private boolean endsAt(byte[] file, int end) {
-          return end == file.length || isCutShort(file, end);
+          return end == file.length || isTorn(file, end);
         }
       };
 
   static RecordFormat of(int number) {
-    return number == FirstFormat.NUMBER ? new FirstFormat() : PRESENT;
+    return number == FirstFormat.NUMBER ? new FirstFormat() : CURRENT;
   }
 
   /** The record at an offset, or empty if there is none that is whole and intact. */
@@ -55,8 +55,8 @@ interface RecordFormat {
   boolean hasLaterWrite(byte[] file, int at, long index);
 
   /** Whether the file's end or zeros cut the unreadable record short: it was never complete. */
-  boolean isCutShort(byte[] file, int at);
+  boolean isTorn(byte[] file, int at);
 
   /** Returns the unreadable record, if no other complete record can have been lost. */
-  Optional<LostRecord> onlyLoss(byte[] file, int at, long index);
+  Optional<LostRecord> soleLostRecord(byte[] file, int at, long index);
 }

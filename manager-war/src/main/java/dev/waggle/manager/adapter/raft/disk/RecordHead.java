@@ -9,7 +9,8 @@ import java.util.zip.CRC32C;
  * flags (1), index, term, write and commit index (8 each), length of the body (4), its CRC32C (4).
  * Its separate checksum identifies the lost entry if only the body is damaged.
  *
- * @param write the index of the first entry that was written and fsynced together with this one
+ * @param batchStart the index of the first entry that was written and fsynced together with this
+ *     one
  * @param commit the commit index when it was written
  * @param length of the body, in bytes
  */
@@ -18,12 +19,12 @@ record RecordHead(
     boolean internal,
     long index,
     long term,
-    long write,
+    long batchStart,
     long commit,
     int length,
-    int bodySum) {
+    int bodyCrc) {
   static final int SIZE = 46;
-  private static final int WRITE_AT = 22;
+  private static final int BATCH_START_OFFSET = 22;
 
   /** Returns the size of header, body and end byte. */
   int sizeOfRecord() {
@@ -39,7 +40,12 @@ record RecordHead(
   byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(SIZE);
     out.putInt(0).put((byte) format).put((byte) (internal ? 1 : 0));
-    out.putLong(index).putLong(term).putLong(write).putLong(commit).putInt(length).putInt(bodySum);
+    out.putLong(index)
+        .putLong(term)
+        .putLong(batchStart)
+        .putLong(commit)
+        .putInt(length)
+        .putInt(bodyCrc);
     return out.putInt(0, checksum(out.array(), Integer.BYTES, SIZE - Integer.BYTES)).array();
   }
 
@@ -68,8 +74,8 @@ record RecordHead(
   static boolean hasLaterWrite(byte[] file, int offset, long index) {
     ByteBuffer in = ByteBuffer.wrap(file);
     for (int at = offset + 1; at + SIZE <= file.length; at++) {
-      long write = in.getLong(at + WRITE_AT);
-      if (write > index && write <= index + file.length && read(file, at).isPresent()) {
+      long batchStart = in.getLong(at + BATCH_START_OFFSET);
+      if (batchStart > index && batchStart <= index + file.length && read(file, at).isPresent()) {
         return true;
       }
     }

@@ -23,7 +23,7 @@ import java.util.List;
  * <p>Thread-safe: it is refilled in the background.
  */
 final class Reserve {
-  static final long ROOM = 16 << 20;
+  static final long SPARE_BYTES = 16 << 20;
 
   /** The suffix of the hard link that keeps a file's blocks while it is being replaced. */
   static final String RETIRED = ".retired";
@@ -39,7 +39,7 @@ final class Reserve {
     this.dir = dir;
   }
 
-  private Path of(String name) {
+  private Path reserveFor(String name) {
     return dir.resolve(name + DirectoryFiles.RESERVE);
   }
 
@@ -50,23 +50,23 @@ final class Reserve {
    */
   boolean refill(long entriesBytes) throws IOException {
     grow(LogLoader.META, META);
-    long missing = entriesBytes + ROOM - size(of(LogLoader.ENTRIES));
-    if (DiskSpace.free(dir).orElse(Long.MAX_VALUE) < Math.max(0, missing) + ROOM) {
+    long missing = entriesBytes + SPARE_BYTES - size(reserveFor(LogLoader.ENTRIES));
+    if (DiskSpace.free(dir).orElse(Long.MAX_VALUE) < Math.max(0, missing) + SPARE_BYTES) {
       return false;
     }
     if (missing > 0) {
-      grow(LogLoader.ENTRIES, entriesBytes + ROOM + STEP);
+      grow(LogLoader.ENTRIES, entriesBytes + SPARE_BYTES + STEP);
     }
     return true;
   }
 
   private void grow(String name, long length) throws IOException {
     boolean grown = false;
-    while (growOneStep(of(name), length)) {
+    while (growOneStep(reserveFor(name), length)) {
       grown = true;
     }
     if (grown) {
-      FileWrites.force(of(name));
+      FileWrites.force(reserveFor(name));
     }
   }
 
@@ -75,7 +75,7 @@ final class Reserve {
     if (closed || size(reserve) >= length) {
       return false;
     }
-    try (FileChannel file = FileWrites.privately(reserve, CREATE, WRITE)) {
+    try (FileChannel file = FileWrites.openPrivate(reserve, CREATE, WRITE)) {
       FileWrites.extend(file, Math.min(length, file.size() + STEP));
     }
     return true;
@@ -88,18 +88,18 @@ final class Reserve {
    * @return false if the file has no reserve
    */
   synchronized boolean replace(String name, long kept, ByteBuffer added) throws IOException {
-    if (!Files.exists(of(name))) {
+    if (!Files.exists(reserveFor(name))) {
       return false;
     }
     long end = kept + added.remaining();
-    try (FileChannel reserve = FileChannel.open(of(name), WRITE)) {
+    try (FileChannel reserve = FileChannel.open(reserveFor(name), WRITE)) {
       FileWrites.extend(reserve, end);
       copy(dir.resolve(name), kept, reserve);
       FileWrites.write(reserve, added, kept);
       FileWrites.zero(reserve, end, reserve.size()); // a crash may have left anything there
       FileWrites.force(reserve, true);
     }
-    exchange(of(name), name);
+    exchange(reserveFor(name), name);
     return true;
   }
 
@@ -136,11 +136,11 @@ final class Reserve {
   private void recycle(Path retired, String name) {
     try {
       Files.deleteIfExists(dir.resolve(name + DirectoryFiles.PREVIOUS)); // may be the same file
-      if (size(retired) > size(of(name)) && !isHardLinked(retired)) {
+      if (size(retired) > size(reserveFor(name)) && !isHardLinked(retired)) {
         try (FileChannel file = FileChannel.open(retired, WRITE)) {
           FileWrites.zero(file, 0, file.size()); // erases data encrypted with rotated keys
         }
-        FileWrites.rename(retired, of(name));
+        FileWrites.rename(retired, reserveFor(name));
       }
       Files.deleteIfExists(retired);
     } catch (IOException e) {
@@ -149,10 +149,10 @@ final class Reserve {
   }
 
   /** Deletes a reserve that is hard-linked to the log, as a crash in a rename can leave it. */
-  void dropShared() throws IOException {
+  void deleteIfLinked() throws IOException {
     for (String name : List.of(LogLoader.META, LogLoader.ENTRIES)) {
-      if (Files.exists(of(name)) && isHardLinked(of(name))) {
-        Files.delete(of(name));
+      if (Files.exists(reserveFor(name)) && isHardLinked(reserveFor(name))) {
+        Files.delete(reserveFor(name));
       }
     }
   }

@@ -20,16 +20,16 @@ final class SnapshotFile {
   private SnapshotFile() {}
 
   static ByteBuffer encode(StoredSnapshot snapshot, LogCipher cipher) {
-    byte[] clear = clear(snapshot);
+    byte[] header = header(snapshot);
     byte[] state = snapshot.state();
     ByteBuffer file =
-        FileFrame.begin(MAGIC, Integer.BYTES + clear.length + LogCipher.OVERHEAD + state.length);
-    file.putInt(clear.length).put(clear);
-    cipher.seal(state, file, clear);
+        FileFrame.begin(MAGIC, Integer.BYTES + header.length + LogCipher.OVERHEAD + state.length);
+    file.putInt(header.length).put(header);
+    cipher.seal(state, file, header);
     return FileFrame.complete(file);
   }
 
-  private static byte[] clear(StoredSnapshot snapshot) {
+  private static byte[] header(StoredSnapshot snapshot) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeLong(snapshot.index());
@@ -46,16 +46,16 @@ final class SnapshotFile {
 
   static StoredSnapshot decode(byte[] file, LogCipher cipher) {
     ByteBuffer body = ByteBuffer.wrap(FileFrame.unwrap(LogLoader.SNAPSHOT, MAGIC, file));
-    byte[] clear = new byte[body.getInt()];
-    body.get(clear);
-    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(clear))) {
+    byte[] header = new byte[body.getInt()];
+    body.get(header);
+    try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(header))) {
       long index = in.readLong();
       long term = in.readLong();
       List<String> voters = new ArrayList<>();
       for (int i = in.readInt(); i > 0; i--) {
         voters.add(in.readUTF());
       }
-      return new StoredSnapshot(index, term, voters, cipher.open(body, clear));
+      return new StoredSnapshot(index, term, voters, cipher.open(body, header));
     } catch (IOException e) {
       throw FileFrame.damaged("snapshot");
     } catch (GeneralSecurityException e) {

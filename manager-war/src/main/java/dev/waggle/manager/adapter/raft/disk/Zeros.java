@@ -5,9 +5,9 @@ package dev.waggle.manager.adapter.raft.disk;
  * Valid records have no such run of zeros, in the header or the encrypted payload.
  */
 final class Zeros {
-  private static final int RUN = 16;
+  private static final int MIN_RUN = 16;
 
-  private static final int LAST_RUN = 4;
+  private static final int MIN_RUN_AT_END = 4;
 
   private static final int SECTOR = 512;
 
@@ -15,12 +15,12 @@ final class Zeros {
 
   /**
    * Returns how many leading bytes of a write must be fsynced before the rest: those before the
-   * next sector boundary, if they are fewer than {@link #RUN}. If only they were lost, the few
+   * next sector boundary, if they are fewer than {@link #MIN_RUN}. If only they were lost, the few
    * zeros would look like damage, not like a torn write.
    */
-  static int unsafeStart(long at, int length) {
+  static int bytesToSyncFirst(long at, int length) {
     int left = (int) (SECTOR - at % SECTOR);
-    return left < RUN && left < length ? left : 0;
+    return left < MIN_RUN && left < length ? left : 0;
   }
 
   /**
@@ -28,7 +28,7 @@ final class Zeros {
    *
    * @param end where the record or the file ends: a shorter run counts if it reaches the end
    */
-  static boolean beginIn(byte[] file, int from, int to, int end) {
+  static boolean hasRunIn(byte[] file, int from, int to, int end) {
     for (int at = from; at < to; at++) {
       if (isRun(file, at, end)) {
         return true;
@@ -48,9 +48,9 @@ final class Zeros {
 
   private static boolean isRun(byte[] file, int from, int end) {
     int at = from;
-    while (at < end && at < from + RUN && file[at] == 0) {
+    while (at < end && at < from + MIN_RUN && file[at] == 0) {
       at++;
     }
-    return at == from + RUN || (at == end && at >= from + LAST_RUN);
+    return at == from + MIN_RUN || (at == end && at >= from + MIN_RUN_AT_END);
   }
 }

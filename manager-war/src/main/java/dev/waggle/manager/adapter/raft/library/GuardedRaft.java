@@ -62,7 +62,7 @@ public class GuardedRaft extends RAFT {
    * G4: appends the leader's entries as a separate batch. The library reads term and index once for
    * a batch, and a message in the same batch can change both.
    */
-  void appendOwn(List<LogEntry> entries) {
+  void appendAsLeader(List<LogEntry> entries) {
     List<Request> batch = new ArrayList<>(entries.size());
     for (LogEntry entry : entries) {
       // The future is not used: it also fails for an entry that is committed later.
@@ -93,7 +93,7 @@ public class GuardedRaft extends RAFT {
    * G2: the library commits only the entry that an acknowledgement names. With five voters the
    * acknowledgement that completes an entry's majority may name a later one.
    */
-  void commitCounted() {
+  void commitAcknowledged() {
     long index = last_appended;
     while (index > commit_index && !request_table.isCommitted(index)) {
       index--;
@@ -102,10 +102,10 @@ public class GuardedRaft extends RAFT {
   }
 
   /** G2: the library never withdraws an acknowledgement, though a member can lose entries (R14). */
-  void countAgain() {
+  void recountAcks() {
     createRequestTable();
     for (String voter : members()) {
-      request_table.add(outgoing.held(voter), voter, this::majority);
+      request_table.add(outgoing.matchIndex(voter), voter, this::majority);
     }
   }
 
@@ -125,7 +125,7 @@ public class GuardedRaft extends RAFT {
   @Override
   protected RAFT commitLogTo(long index, boolean wantsAnswers) {
     long to = Math.min(index, last_appended);
-    if (isLeader() && !replica.rules().commits(to, replica.votersIndex())) {
+    if (isLeader() && !replica.rules().mayCommit(to, replica.votersIndex())) {
       return this;
     }
     // Store it before applying: an entry that stops this member must stop its restart, too.
@@ -147,7 +147,7 @@ public class GuardedRaft extends RAFT {
 
   @Override
   protected void applyCommit(long index, boolean wantsAnswer) throws Exception {
-    machine.next(index);
+    machine.setNextIndex(index);
     if (disk.entry(index).internal()) {
       applyVoters(index);
     } else {

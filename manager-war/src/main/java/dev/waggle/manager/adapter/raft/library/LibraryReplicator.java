@@ -20,20 +20,21 @@ import org.jgroups.View;
  */
 public final class LibraryReplicator implements Replicator {
   /** The number of heartbeat intervals after which an unacknowledged append counts as lost. */
-  private static final int LOST_AFTER = 4;
+  private static final int ACK_TIMEOUT_BEATS = 4;
 
   private final GuardedRaft raft;
   private final Outgoing outgoing;
   private final RaftLog log;
   private final RaftRules rules;
-  private final long lostAfter;
+  private final long ackTimeoutMillis;
 
   public LibraryReplicator(GuardedRaft raft) {
     this.raft = raft;
     this.outgoing = raft.outgoing;
     this.log = raft.replica.log();
     this.rules = raft.replica.rules();
-    this.lostAfter = LOST_AFTER * raft.replica.member().tuning().resendInterval().toMillis();
+    this.ackTimeoutMillis =
+        ACK_TIMEOUT_BEATS * raft.replica.member().tuning().resendInterval().toMillis();
   }
 
   @Override
@@ -42,25 +43,25 @@ public final class LibraryReplicator implements Replicator {
   }
 
   @Override
-  public void lead() {
+  public void becomeLeader() {
     raft.setLeaderAndTerm(raft.getAddress(), log.currentTerm());
   }
 
   @Override
   public void stepDown() {
     raft.leader(null);
-    view(Set.of());
+    setView(Set.of());
   }
 
   @Override
   public void setReachable(long now, Set<String> others) {
-    view(others);
-    raft.countAgain();
-    feedAll(now);
+    setView(others);
+    raft.recountAcks();
+    sendBacklog(now);
   }
 
   /** Gives the library the reachable members as its view, instead of the JGroups view (R17). */
-  private void view(Set<String> others) {
+  private void setView(Set<String> others) {
     outgoing.setReachable(others);
     List<Address> members = new ArrayList<>(List.of(raft.getAddress()));
     outgoing.peers().forEach(peer -> members.add(peer.address()));
@@ -69,78 +70,78 @@ public final class LibraryReplicator implements Replicator {
 
   /** Appends in batches that fit a send window: the library sends each as one message. */
   @Override
-  public void append(long now, List<LogEntry> own) {
-    outgoing.at(now);
+  public void append(long now, List<LogEntry> entries) {
+    outgoing.setTime(now);
     int first = 0;
     long bytes = 0;
-    for (int i = 0; i < own.size(); i++) {
-      bytes += own.get(i).length();
-      if (i + 1 == own.size() || bytes + own.get(i + 1).length() > SendWindow.MAX_BYTES) {
-        raft.appendOwn(own.subList(first, i + 1));
+    for (int i = 0; i < entries.size(); i++) {
+      bytes += entries.get(i).length();
+      if (i + 1 == entries.size() || bytes + entries.get(i + 1).length() > SendWindow.MAX_BYTES) {
+        raft.appendAsLeader(entries.subList(first, i + 1));
         first = i + 1;
         bytes = 0;
       }
     }
-    feedAll(now);
+    sendBacklog(now);
   }
 
   @Override
-  public void answered(long now, String from, AppendAnswer answer) {
+  public void onAnswer(long now, String from, AppendAnswer answer) {
     Outgoing.Peer peer = outgoing.peer(from);
     peer.window().onAnswer();
-    long held = held(from);
+    long matched = matchIndex(from);
     long index = Math.min(answer.index(), log.lastAppended());
     if (!answer.accepted()) {
       peer.window().clear();
       deliver(Translation.toLibrary(peer.address(), answer(false, index, 0)));
       // The library mistakes a rejection's retry index for a match index, so correct that. A lower
       // index means that the member has lost entries (R14).
-      raft.commitTable().get(peer.address()).matchIndex(Math.min(held, index));
-      if (index < held) {
-        raft.countAgain();
+      raft.commitTable().get(peer.address()).matchIndex(Math.min(matched, index));
+      if (index < matched) {
+        raft.recountAcks();
       }
-    } else if (index > held) { // skip heartbeat answers, which would cause a resend
-      peer.window().acknowledged(now, index);
+    } else if (index > matched) { // skip heartbeat answers, which would cause a resend
+      peer.window().onAck(now, index);
       deliver(Translation.toLibrary(peer.address(), answer(true, index, 0)));
-      raft.commitCounted();
+      raft.commitAcknowledged();
     }
-    feedAll(now);
+    sendBacklog(now);
   }
 
   @Override
   public void resend(long now) {
-    outgoing.peers().forEach(peer -> peer.window().expire(now, lostAfter));
-    feedAll(now);
+    outgoing.peers().forEach(peer -> peer.window().expire(now, ackTimeoutMillis));
+    sendBacklog(now);
   }
 
   /** Sends entries to lagging members. The library would do so only while it is idle (L1). */
-  private void feedAll(long now) {
-    outgoing.at(now);
+  private void sendBacklog(long now) {
+    outgoing.setTime(now);
     raft.flushCommitTable();
     raft.failStop.check();
   }
 
   @Override
-  public long held(String raftId) {
-    return outgoing.held(raftId);
+  public long matchIndex(String raftId) {
+    return outgoing.matchIndex(raftId);
   }
 
   /** G1: passes on only the entries from the first one that the log lacks. */
   @Override
-  public boolean follow(String leader, Append append) {
+  public boolean onAppend(String leader, Append append) {
     List<LogEntry> sent = append.entries();
     List<Long> terms = sent.stream().map(LogEntry::term).toList();
     RaftRules.AppendPlan plan =
         rules.append(log, append.prevIndex(), append.prevTerm(), terms, append.commit());
-    int held = plan.firstNew();
-    if (plan.accepted() && held < sent.size()) {
-      outgoing.answering(append.round());
+    int matched = plan.firstNew();
+    if (plan.accepted() && matched < sent.size()) {
+      outgoing.setReadRound(append.round());
       Append rest =
           new Append(
               append.term(),
-              append.prevIndex() + held,
-              held == 0 ? append.prevTerm() : terms.get(held - 1),
-              sent.subList(held, sent.size()),
+              append.prevIndex() + matched,
+              matched == 0 ? append.prevTerm() : terms.get(matched - 1),
+              sent.subList(matched, sent.size()),
               log.commitIndex(),
               append.round());
       deliver(Translation.toLibrary(RaftAddresses.fixed(leader), rest));
@@ -154,10 +155,10 @@ public final class LibraryReplicator implements Replicator {
   /** G5: skips needless snapshots. The library would roll back, and delete later entries. */
   @Override
   public void install(String leader, StoredSnapshot snapshot) {
-    if (rules.installs(log, snapshot.index(), snapshot.term())) {
-      outgoing.answering(0);
+    if (rules.needsSnapshot(log, snapshot.index(), snapshot.term())) {
+      outgoing.setReadRound(0);
       Address from = RaftAddresses.fixed(leader);
-      raft.machine.whileArriving(
+      raft.machine.installWith(
           snapshot, () -> deliver(Translation.toLibrary(from, log.currentTerm(), snapshot)));
     } else {
       commit(snapshot.index());

@@ -36,7 +36,7 @@ final class LogBridge implements Log {
 
   @Override
   public void deleteAllEntriesStartingFrom(long index) {
-    failStop.run(() -> replica.cutFrom(index));
+    failStop.run(() -> replica.truncateFrom(index));
   }
 
   @Override
@@ -103,7 +103,7 @@ final class LogBridge implements Log {
 
   @Override
   public void reinitializeTo(long index, LogEntry last) {
-    failStop.run(() -> replica.keep(machine.arriving()));
+    failStop.run(() -> replica.storeSnapshot(machine.incomingSnapshot()));
   }
 
   @Override

@@ -16,14 +16,14 @@ final class MachineBridge implements StateMachine {
   private final Replica replica;
   private final FailStop failStop;
   private long index;
-  private Optional<StoredSnapshot> arriving = Optional.empty();
+  private Optional<StoredSnapshot> incomingSnapshot = Optional.empty();
 
   MachineBridge(Replica replica, FailStop failStop) {
     this.replica = replica;
     this.failStop = failStop;
   }
 
-  void next(long next) {
+  void setNextIndex(long next) {
     index = next;
   }
 
@@ -37,22 +37,22 @@ final class MachineBridge implements StateMachine {
    * Runs the library's installation of a snapshot. The state stays here and not in the library's
    * message: a copy of a large one would not fit into the heap.
    */
-  void whileArriving(StoredSnapshot snapshot, Runnable installation) {
-    arriving = Optional.of(snapshot);
+  void installWith(StoredSnapshot snapshot, Runnable installation) {
+    incomingSnapshot = Optional.of(snapshot);
     try {
       installation.run();
     } finally {
-      arriving = Optional.empty();
+      incomingSnapshot = Optional.empty();
     }
   }
 
-  StoredSnapshot arriving() {
-    return arriving.orElseThrow();
+  StoredSnapshot incomingSnapshot() {
+    return incomingSnapshot.orElseThrow();
   }
 
   @Override
   public void readContentFrom(DataInput message) {
-    failStop.run(() -> replica.restore(arriving()));
+    failStop.run(() -> replica.restore(incomingSnapshot()));
   }
 
   @Override

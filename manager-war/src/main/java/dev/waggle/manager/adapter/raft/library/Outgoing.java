@@ -39,13 +39,13 @@ final class Outgoing extends Protocol {
   }
 
   /** Sets the current time for the next call into the library. */
-  void at(long time) {
+  void setTime(long time) {
     now = time;
   }
 
   /** Sets the id of the leader's read confirmation, which the next append answer must echo. */
-  void answering(long ofRound) {
-    round = ofRound;
+  void setReadRound(long readRound) {
+    round = readRound;
   }
 
   void setReachable(Set<String> others) {
@@ -64,7 +64,7 @@ final class Outgoing extends Protocol {
   }
 
   /** Returns the member's match index; 0 if the leader cannot reach it. */
-  long held(String raftId) {
+  long matchIndex(String raftId) {
     Peer peer = peers.get(raftId);
     return peer == null ? 0 : raft.commitTable().get(peer.address()).matchIndex();
   }
@@ -89,19 +89,19 @@ final class Outgoing extends Protocol {
   private void multicast(RaftMessage.Append batch) {
     peers.forEach(
         (to, peer) -> {
-          if (peer.window().takes(batch, held(to))) {
+          if (peer.window().hasRoomFor(batch, matchIndex(to))) {
             sendEntries(to, batch);
           }
         });
   }
 
   private void sendEntries(String to, RaftMessage.Append append) {
-    peer(to).window().sent(now, append);
+    peer(to).window().onSent(now, append);
     send(to, append);
   }
 
   void sendSnapshot(String to, RaftMessage.InstallSnapshot snapshot) {
-    if (peer(to).window().takesSnapshot(now)) {
+    if (peer(to).window().tryStartSnapshot(now)) {
       send(to, snapshot);
     }
   }

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 public final class RunningRaft extends GuardedRaft {
   /** An action on the Raft node. It gets the current time in milliseconds. */
   public interface Event {
-    void happen(RaftNode node, long now);
+    void run(RaftNode node, long now);
 
     /** Called instead if the Raft thread ends before it runs this event. */
-    default void dropped() {}
+    default void onDropped() {}
   }
 
   private static final class Queued extends Request {
@@ -43,7 +43,7 @@ public final class RunningRaft extends GuardedRaft {
   }
 
   private static final System.Logger LOG = System.getLogger(RunningRaft.class.getName());
-  private static final int MAX_WAITING = 10_000;
+  private static final int QUEUE_SIZE = 10_000;
   private static final long TICK = 40;
   private static final Duration LONG_STALL = Duration.ofMillis(100);
 
@@ -62,16 +62,17 @@ public final class RunningRaft extends GuardedRaft {
   /**
    * Loads the state machine, on the caller's thread.
    *
-   * @param alone whether this member becomes the only voter, whatever the log says (R11)
+   * @param forceNewCluster whether this member becomes the only voter, whatever the log says (R11)
    * @param onFailure called once, on the library's thread, if that thread fails
    */
-  public RunningRaft(Replica replica, Outbox outbox, boolean alone, Consumer<String> onFailure) {
+  public RunningRaft(
+      Replica replica, Outbox outbox, boolean forceNewCluster, Consumer<String> onFailure) {
     super(replica, outbox);
     this.onFailure = onFailure;
     this.node = new RaftNode(replica, new LibraryReplicator(this), outbox);
     node.start(now());
-    if (alone) {
-      node.forceAlone();
+    if (forceNewCluster) {
+      node.forceSoleVoter();
     }
     this.status = node.status(Duration.ZERO, Optional.empty());
   }
@@ -80,7 +81,7 @@ public final class RunningRaft extends GuardedRaft {
   @Override
   public void start() {
     tickedAt = now() - TICK;
-    processing_queue_max_size = MAX_WAITING;
+    processing_queue_max_size = QUEUE_SIZE;
     try {
       init();
       runner.daemon(true).threadName("raft-" + raft_id).joinTimeout(0);
@@ -95,8 +96,8 @@ public final class RunningRaft extends GuardedRaft {
     return System.nanoTime() / 1_000_000;
   }
 
-  public boolean wasInformedWithin(Duration time) {
-    return status.informedAt().stream().anyMatch(at -> now() - at <= time.toMillis());
+  public boolean wasCaughtUpWithin(Duration time) {
+    return status.caughtUpAt().stream().anyMatch(at -> now() - at <= time.toMillis());
   }
 
   public Duration sinceLastStep() {
@@ -108,7 +109,7 @@ public final class RunningRaft extends GuardedRaft {
   }
 
   /** Queues an event, blocking while the queue is full. Does nothing after a stop. */
-  public void event(Event event) {
+  public void submit(Event event) {
     Request queued = new Queued(event);
     try {
       while (running && !processing_queue.offer(queued, 100, TimeUnit.MILLISECONDS)) {
@@ -120,7 +121,7 @@ public final class RunningRaft extends GuardedRaft {
   }
 
   /** Queues an event without blocking. Returns false if the queue is full or Raft stopped. */
-  public boolean tryEvent(Event event) {
+  public boolean trySubmit(Event event) {
     Request queued = new Queued(event);
     return running
         && processing_queue.offer(queued)
@@ -132,17 +133,17 @@ public final class RunningRaft extends GuardedRaft {
    */
   public boolean await(Event event, Duration limit) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    boolean entered =
-        tryEvent(
+    boolean accepted =
+        trySubmit(
             (n, now) -> {
-              event.happen(n, now);
+              event.run(n, now);
               done.complete(null);
             });
     try {
-      if (entered) {
+      if (accepted) {
         done.get(limit.toMillis(), TimeUnit.MILLISECONDS);
       }
-      return entered;
+      return accepted;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -153,8 +154,8 @@ public final class RunningRaft extends GuardedRaft {
 
   /** The library's elections call this when their channel disconnects, and at no other time. */
   @Override
-  public RAFT setLeaderAndTerm(@Nullable Address nobody) {
-    event(RaftNode::resign);
+  public RAFT setLeaderAndTerm(@Nullable Address ignored) {
+    submit(RaftNode::resign);
     return this;
   }
 
@@ -162,7 +163,7 @@ public final class RunningRaft extends GuardedRaft {
   @Override
   protected void processQueue() {
     try {
-      resend_interval = Math.max(untilTick(tickedAt, now()), node.restsUntil() - now());
+      resend_interval = Math.max(untilTick(tickedAt, now()), node.idleUntil() - now());
       super.processQueue();
       if (!running) {
         end("closed");
@@ -181,10 +182,10 @@ public final class RunningRaft extends GuardedRaft {
 
   @Override
   protected void process(List<Request> drained) {
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     batch.addAll(drained);
     while (!batch.isEmpty()) {
-      ((Queued) batch.remove()).event.happen(node, now());
+      ((Queued) batch.remove()).event.run(node, now());
     }
     node.flush(now());
     if (now() - tickedAt >= TICK) {
@@ -193,10 +194,10 @@ public final class RunningRaft extends GuardedRaft {
       node.flush(now());
     }
     status = node.status(longestStall, Optional.empty());
-    stalled(Duration.ofNanos(System.nanoTime() - began));
+    recordStall(Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
-  private void stalled(Duration took) {
+  private void recordStall(Duration took) {
     if (took.compareTo(longestStall) > 0) {
       longestStall = took;
       if (took.compareTo(LONG_STALL) > 0) {
@@ -233,7 +234,7 @@ public final class RunningRaft extends GuardedRaft {
     } finally {
       status = node.status(longestStall, Optional.of(why));
       processing_queue.drainTo(batch);
-      batch.forEach(request -> ((Queued) request).event.dropped());
+      batch.forEach(request -> ((Queued) request).event.onDropped());
       batch.clear();
     }
   }
@@ -246,9 +247,9 @@ public final class RunningRaft extends GuardedRaft {
   public void stop() {
     running = false;
     thread.ifPresent(
-        own -> {
-          processing_queue.offer(new Queued((resting, now) -> {})); // wakes it
-          Threads.join(Duration.ofSeconds(10), own);
+        raftThread -> {
+          processing_queue.offer(new Queued((unused, now) -> {})); // wakes it
+          Threads.join(Duration.ofSeconds(10), raftThread);
         });
   }
 }

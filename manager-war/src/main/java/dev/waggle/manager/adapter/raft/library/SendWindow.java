@@ -39,17 +39,17 @@ final class SendWindow {
    * Whether a new batch may be pipelined after those in flight. If not, the member gets it when the
    * window is empty again.
    *
-   * @param held the last index that the member has acknowledged
+   * @param matchIndex the last index that the member has acknowledged
    */
-  boolean takes(RaftMessage.Append batch, long held) {
-    long end = isEmpty() ? held : unacknowledged.getLast().last();
+  boolean hasRoomFor(RaftMessage.Append batch, long matchIndex) {
+    long end = isEmpty() ? matchIndex : unacknowledged.getLast().last();
     return !probing
         && batch.prevIndex() == end
         && unacknowledged.size() < MAX_MESSAGES
         && bytes < MAX_BYTES;
   }
 
-  void sent(long now, RaftMessage.Append append) {
+  void onSent(long now, RaftMessage.Append append) {
     if (isEmpty()) {
       progressAt = now;
     }
@@ -63,7 +63,7 @@ final class SendWindow {
   }
 
   /** Records an acknowledgement, which must be higher than the member's previous one. */
-  void acknowledged(long now, long index) {
+  void onAck(long now, long index) {
     probing = false;
     progressAt = now;
     while (!isEmpty() && unacknowledged.getFirst().last() <= index) {
@@ -82,15 +82,15 @@ final class SendWindow {
    * Forgets appends that were not acknowledged in time, so that they are resent. A silent member
    * gets heartbeats only: anything else would pile up on a link that is cut.
    */
-  void expire(long now, long limit) {
-    if (responsive && !isEmpty() && now - progressAt > limit) {
+  void expire(long now, long timeout) {
+    if (responsive && !isEmpty() && now - progressAt > timeout) {
       responsive = false;
       clear();
     }
   }
 
   /** A snapshot is not sent to the same member again within five seconds, or while it is silent. */
-  boolean takesSnapshot(long now) {
+  boolean tryStartSnapshot(long now) {
     if (!responsive || now - snapshotAt < SNAPSHOT_PAUSE) {
       return false;
     }

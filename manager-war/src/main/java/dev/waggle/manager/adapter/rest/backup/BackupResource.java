@@ -39,15 +39,16 @@ public class BackupResource {
   @POST
   @Path(Paths.BACKUP)
   public Response take(byte[] body) {
-    BackupService.Taken taken =
+    BackupService.PreparedBackup backup =
         backups.take(RequestBody.decode(body, BackupRequest.class), proposals);
-    StreamingOutput file = out -> send(taken, out);
+    StreamingOutput file = out -> send(backup, out);
     return Response.ok(file, MediaType.APPLICATION_OCTET_STREAM_TYPE).build();
   }
 
-  private static void send(BackupService.Taken taken, OutputStream out) throws IOException {
+  private static void send(BackupService.PreparedBackup backup, OutputStream out)
+      throws IOException {
     try {
-      taken.writeTo(
+      backup.writeTo(
           bytes -> {
             try {
               out.write(bytes);
@@ -62,8 +63,8 @@ public class BackupResource {
 
   @POST
   @Path(Paths.BACKUP_WRITTEN)
-  public Response written() {
-    proposals.submit(BackupCommands.written());
+  public Response confirmWritten() {
+    proposals.submit(BackupCommands.confirmWritten());
     return Response.noContent().build();
   }
 

@@ -34,11 +34,11 @@ public class LocalVolumesResource {
 
   @GET
   public VolumeListing list() {
-    return limiter.run(this::ask, LocalVolumesResource::busy);
+    return limiter.run(this::queryNodes, LocalVolumesResource::busy);
   }
 
   /** Reads the state first, or a volume recorded after the nodes answered would seem missing. */
-  private VolumeListing ask() {
+  private VolumeListing queryNodes() {
     VolumeSurvey survey = new VolumeSurvey(proposals.read());
     return survey.listing(disks.ask(survey.nodes(), survey.query()));
   }

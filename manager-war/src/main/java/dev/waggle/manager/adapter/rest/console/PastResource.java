@@ -43,7 +43,7 @@ public class PastResource {
 
   @GET
   @Path("{view}/{id}")
-  public Map<String, Object> one(
+  public Map<String, Object> objectView(
       @PathParam("view") String view, @PathParam("id") String id, @Context UriInfo uri) {
     return views.answer(proposals.stale(), view + "/" + id, uri.getQueryParameters());
   }

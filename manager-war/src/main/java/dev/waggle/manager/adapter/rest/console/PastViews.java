@@ -31,25 +31,25 @@ import java.util.Optional;
  */
 final class PastViews {
   /** How far a client's clock may be ahead. Times within this margin mean now. */
-  private static final Duration AHEAD = Duration.ofMinutes(5);
+  private static final Duration MAX_SKEW = Duration.ofMinutes(5);
 
-  private static final int WAITING = 7;
+  private static final int MAX_WAITING = 7;
 
-  private record Kept(Past past, Views views) {
+  private record CachedPast(Past past, Views views) {
     /** Whether the cache is valid. For a time after the last history row, any write outdates it. */
-    boolean shows(Instant at, ClusterState now) {
+    boolean isValidFor(Instant at, ClusterState now) {
       return past.at().equals(at)
           && past.state().cluster().map(Cluster::key).equals(now.cluster().map(Cluster::key))
-          && (past.over() || past.state().appliedIndex() == now.appliedIndex());
+          && (past.isFinal() || past.state().appliedIndex() == now.appliedIndex());
     }
   }
 
   private final HistoryReader history;
   private final InstantSource clock;
-  private final WorkLimiter limiter = new WorkLimiter(1, WAITING, Duration.ofSeconds(20));
+  private final WorkLimiter limiter = new WorkLimiter(1, MAX_WAITING, Duration.ofSeconds(20));
 
   /** A soft reference, because it holds a whole cluster state. */
-  private SoftReference<Kept> kept = new SoftReference<>(null);
+  private SoftReference<CachedPast> cache = new SoftReference<>(null);
 
   PastViews(HistoryReader history, InstantSource clock) {
     this.history = history;
@@ -67,8 +67,8 @@ final class PastViews {
     ViewQuery query = ViewQuery.parse(path, others);
     return limiter.run(
         () -> {
-          Kept then = rewound(now, at);
-          return members(then.views().answer(query), new PastMoment(at, then.past().unknown()));
+          CachedPast cached = rewind(now, at);
+          return toJson(cached.views().answer(query), new PastMoment(at, cached.past().unknown()));
         },
         PastViews::busy);
   }
@@ -78,7 +78,7 @@ final class PastViews {
       throw refused("give the parameter at once: a time in RFC 3339, or seconds since 1970");
     }
     Instant at = HistoryResource.time("at", values.get(0));
-    if (at.isAfter(clock.instant().plus(AHEAD))) {
+    if (at.isAfter(clock.instant().plus(MAX_SKEW))) {
       throw refused(at + " is in the future: use an earlier time");
     }
     return at;
@@ -89,26 +89,26 @@ final class PastViews {
         Rejection.unavailable("too many clients are reading the past on this manager: try again"));
   }
 
-  private Kept rewound(ClusterState now, Instant at) {
-    Kept last = kept.get();
-    if (last == null || !last.shows(at, now)) {
+  private CachedPast rewind(ClusterState now, Instant at) {
+    CachedPast last = cache.get();
+    if (last == null || !last.isValidFor(at, now)) {
       Past past =
           history
               .backwardsFrom(now.appliedIndex(), rows -> Traces.read(now, at, rows))
               .then(Past::of)
               .orThrow();
-      last = new Kept(past, new Views(past.state(), Facts.NONE));
-      kept = new SoftReference<>(last);
+      last = new CachedPast(past, new Views(past.state(), Facts.NONE));
+      cache = new SoftReference<>(last);
     }
     return last;
   }
 
-  private static Map<String, Object> members(ViewAnswer answer, PastMoment moment) {
+  private static Map<String, Object> toJson(ViewAnswer answer, PastMoment moment) {
     Map<?, ?> view = EngineJson.api().fromJson(EngineJson.api().toJsonBytes(answer), Map.class);
-    Map<String, Object> members = new LinkedHashMap<>();
-    view.forEach((name, value) -> members.put(String.valueOf(name), value));
-    members.put("Past", moment);
-    return members;
+    Map<String, Object> fields = new LinkedHashMap<>();
+    view.forEach((name, value) -> fields.put(String.valueOf(name), value));
+    fields.put("Past", moment);
+    return fields;
   }
 
   private static RejectedException refused(String message) {

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
  * seconds, and the answer stays the same until the state changes. Thread-safe.
  */
 public final class RecentSearches {
-  private static final int KEPT = 8;
+  private static final int MAX_ENTRIES = 8;
 
   /** Results expire because pruning and gap filling change the history without a log entry. */
-  private static final Duration KEPT_FOR = Duration.ofSeconds(30);
+  private static final Duration TTL = Duration.ofSeconds(30);
 
   private record Answer(Object value, long nanos) {}
 
@@ -27,21 +27,21 @@ public final class RecentSearches {
   }
 
   /**
-   * @param question all that the answer depends on, the applied index included
+   * @param key all that the answer depends on, the applied index included
    */
-  public Object answer(List<Object> question, Supplier<Object> search) {
+  public Object answer(List<Object> key, Supplier<Object> search) {
     long now = nanoTime.getAsLong();
     synchronized (answers) {
-      answers.values().removeIf(answer -> now - answer.nanos() > KEPT_FOR.toNanos());
-      Answer known = answers.get(question);
-      if (known != null) {
-        return known.value();
+      answers.values().removeIf(answer -> now - answer.nanos() > TTL.toNanos());
+      Answer cached = answers.get(key);
+      if (cached != null) {
+        return cached.value();
       }
     }
     Object found = search.get();
     synchronized (answers) {
-      answers.put(question, new Answer(found, now));
-      if (answers.size() > KEPT) {
+      answers.put(key, new Answer(found, now));
+      if (answers.size() > MAX_ENTRIES) {
         answers.remove(answers.keySet().iterator().next());
       }
     }

@@ -28,6 +28,6 @@ public class ServiceExplainResource {
   public ServiceReport explain(@PathParam("id") String id) {
     // After this read, this manager's state has every write that was acknowledged.
     ClusterState state = proposals.read();
-    return views.now().explain(id).withFigures(state, views.usage());
+    return views.now().explain(id).withUsage(state, views.usage());
   }
 }

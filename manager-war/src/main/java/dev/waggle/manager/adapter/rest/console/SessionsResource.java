@@ -36,7 +36,7 @@ public class SessionsResource {
   @Path("links")
   public Response link(byte[] body) {
     return Response.status(201)
-        .entity(logins.link(RequestBody.decode(body, LinkRequest.class)))
+        .entity(logins.createLink(RequestBody.decode(body, LinkRequest.class)))
         .build();
   }
 
@@ -52,15 +52,15 @@ public class SessionsResource {
 
   @GET
   @Path("session")
-  public SessionSummary own() {
-    return logins.own();
+  public SessionSummary current() {
+    return logins.callerSession();
   }
 
   /** Ends the session but leaves its cookie, because another tab may have set a new one. */
   @DELETE
   @Path("session")
   public Response signOut() {
-    logins.end(logins.own().id().value(), true);
+    logins.end(logins.callerSession().id().value(), true);
     return Response.noContent().build();
   }
 

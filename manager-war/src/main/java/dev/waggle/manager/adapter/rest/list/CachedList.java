@@ -22,26 +22,26 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
   private final JsonCache cache;
   private final List<T> stored;
   private final Function<T, C> context;
-  private final BiFunction<T, C, T> shown;
+  private final BiFunction<T, C, T> toApi;
 
   /**
-   * @param cache must be shared only by lists with the same {@code shown}
+   * @param cache must be shared only by lists with the same {@code toApi}
    * @param stored must not change, and must allow random access
    * @param context gives immutable values
-   * @param shown must use nothing but its arguments, or a client gets another request's form
+   * @param toApi must use nothing but its arguments, or a client gets another request's form
    */
   public CachedList(
-      JsonCache cache, List<T> stored, Function<T, C> context, BiFunction<T, C, T> shown) {
+      JsonCache cache, List<T> stored, Function<T, C> context, BiFunction<T, C, T> toApi) {
     this.cache = cache;
     this.stored = stored;
     this.context = context;
-    this.shown = shown;
+    this.toApi = toApi;
   }
 
   @Override
   public T get(int index) {
     T object = stored.get(index);
-    return shown.apply(object, context.apply(object));
+    return toApi.apply(object, context.apply(object));
   }
 
   @Override
@@ -51,7 +51,7 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
 
   /** Writes the same bytes as {@link EngineJson#api()} does for this list. */
   public void writeJson(OutputStream out) throws IOException {
-    Copying copying = new Copying(out);
+    TeeStream tee = new TeeStream(out);
     out.write('[');
     for (int i = 0; i < stored.size(); i++) {
       if (i > 0) {
@@ -64,22 +64,22 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
         out.write(json, 0, json.length);
         continue;
       }
-      copying.begin();
-      EngineJson.api().writeJson(shown.apply(object, itsContext), copying);
-      if (copying.isWhole()) {
-        cache.entries().put(object, itsContext, copying.copy.toByteArray());
+      tee.begin();
+      EngineJson.api().writeJson(toApi.apply(object, itsContext), tee);
+      if (tee.isCacheable()) {
+        cache.entries().put(object, itsContext, tee.copy.toByteArray());
       }
     }
     out.write(']');
   }
 
   /** A stream that keeps a copy of a small element. A large one is never in memory as a whole. */
-  private static final class Copying extends OutputStream {
+  private static final class TeeStream extends OutputStream {
     final ByteArrayOutputStream copy = new ByteArrayOutputStream();
     private final OutputStream out;
     private long written;
 
-    Copying(OutputStream out) {
+    TeeStream(OutputStream out) {
       this.out = out;
     }
 
@@ -88,8 +88,8 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
       written = 0;
     }
 
-    boolean isWhole() {
-      return written <= JsonCache.LARGEST;
+    boolean isCacheable() {
+      return written <= JsonCache.MAX_JSON_BYTES;
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
     public void write(byte[] bytes, int offset, int length) throws IOException {
       out.write(bytes, offset, length);
       written += length;
-      if (isWhole()) {
+      if (isCacheable()) {
         copy.write(bytes, offset, length);
       }
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonCache {
   /** The JSON of a larger object is not cached. */
-  static final int LARGEST = 8 * 1024;
+  static final int MAX_JSON_BYTES = 8 * 1024;
 
   /** The bytes of memory per entry, in addition to its JSON. */
   static final int OVERHEAD = 160;
@@ -44,13 +44,13 @@ public final class JsonCache {
 
   /** Do not hold the result while writing: a slow client would keep the entries in memory. */
   Entries entries() {
-    Entries known = entries.get();
-    if (known == null
-        || (known.full && nanoTime.getAsLong() - known.sinceNanos >= EMPTIED_AFTER_NANOS)) {
-      known = new Entries(maxBytes, nanoTime.getAsLong());
-      entries = new SoftReference<>(known);
+    Entries current = entries.get();
+    if (current == null
+        || (current.full && nanoTime.getAsLong() - current.sinceNanos >= EMPTIED_AFTER_NANOS)) {
+      current = new Entries(maxBytes, nanoTime.getAsLong());
+      entries = new SoftReference<>(current);
     }
-    return known;
+    return current;
   }
 
   private static final class Entry extends WeakReference<StoredObject> {

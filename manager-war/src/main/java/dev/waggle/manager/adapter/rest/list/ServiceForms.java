@@ -17,29 +17,31 @@ public final class ServiceForms {
 
   private record Form(int minor, Optional<ServiceStatus> status) {}
 
-  public static Service shown(Service stored, ApiVersion version) {
-    return inForm(stored, new Form(version.minor(), Optional.empty()));
+  public static Service toApi(Service stored, ApiVersion version) {
+    return convert(stored, new Form(version.minor(), Optional.empty()));
   }
 
   /**
    * A list of services.
    *
-   * @param counted whether each says how many of its tasks run
+   * @param withStatus whether each says how many of its tasks run
    */
   public CachedList<Service, ?> list(
-      ClusterState state, List<Service> stored, ApiVersion version, boolean counted) {
+      ClusterState state, List<Service> stored, ApiVersion version, boolean withStatus) {
     int minor = OlderApi.answerVersion(version.minor());
     return new CachedList<Service, Form>(
-        counted ? withCounts : plain,
+        withStatus ? withCounts : plain,
         stored,
         service ->
             new Form(
                 minor,
-                counted ? Optional.of(ServiceStatusCounts.of(state, service)) : Optional.empty()),
-        ServiceForms::inForm);
+                withStatus
+                    ? Optional.of(ServiceStatusCounts.of(state, service))
+                    : Optional.empty()),
+        ServiceForms::convert);
   }
 
-  private static Service inForm(Service stored, Form form) {
+  private static Service convert(Service stored, Form form) {
     Service service = stored.withSpec(OlderApi.answer(stored.spec(), form.minor()));
     return form.status().isPresent() ? service.withServiceStatus(form.status()) : service;
   }

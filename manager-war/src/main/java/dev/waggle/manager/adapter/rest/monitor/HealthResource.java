@@ -47,17 +47,17 @@ public class HealthResource {
     boolean up = checks.stream().allMatch(check -> check.failure().isEmpty());
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("status", up ? "UP" : "DOWN");
-    body.put("checks", checks.stream().map(HealthResource::shown).toList());
+    body.put("checks", checks.stream().map(HealthResource::toJson).toList());
     return Response.status(up ? 200 : 503).entity(body).build();
   }
 
-  private static Map<String, Object> shown(Monitor.Check check) {
+  private static Map<String, Object> toJson(Monitor.Check check) {
     Map<String, Object> data = new TreeMap<>(check.data());
-    check.failure().ifPresent(why -> data.put("reason", why));
-    Map<String, Object> shown = new LinkedHashMap<>();
-    shown.put("name", check.name());
-    shown.put("status", check.failure().isEmpty() ? "UP" : "DOWN");
-    shown.put("data", data);
-    return shown;
+    check.failure().ifPresent(reason -> data.put("reason", reason));
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", check.name());
+    json.put("status", check.failure().isEmpty() ? "UP" : "DOWN");
+    json.put("data", data);
+    return json;
   }
 }

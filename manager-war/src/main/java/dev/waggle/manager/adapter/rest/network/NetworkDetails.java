@@ -34,11 +34,10 @@ record NetworkDetails(ClusterState state, NetworkId network) {
    *
    * @param verbose adds {@code Services}, too
    */
-  NetworkInspect addedTo(NetworkInspect listed, boolean verbose) {
-    List<NetworkPeer> peers = peers(listed.ingress());
-    Map<String, Object> services = verbose ? services(listed.ingress()) : Map.of();
-    return listed
-        .withPeers(Optional.of(peers).filter(all -> !all.isEmpty()))
+  NetworkInspect addedTo(NetworkInspect base, boolean verbose) {
+    List<NetworkPeer> peers = peers(base.ingress());
+    Map<String, Object> services = verbose ? services(base.ingress()) : Map.of();
+    return base.withPeers(Optional.of(peers).filter(all -> !all.isEmpty()))
         .withExtra(
             services.isEmpty()
                 ? Extra.NONE
@@ -46,14 +45,14 @@ record NetworkDetails(ClusterState state, NetworkId network) {
   }
 
   /** Adds {@code Status} of API 1.52 to an overlay network: how full its subnet is. */
-  NetworkInspect withStatus(NetworkInspect shown) {
-    Map<String, String> fields = new TreeMap<>(shown.extra().fields());
+  NetworkInspect withStatus(NetworkInspect base) {
+    Map<String, String> fields = new TreeMap<>(base.extra().fields());
     state
         .networks()
         .get(network)
         .flatMap(Overlay::of)
         .ifPresent(overlay -> fields.put("Status", EngineJson.api().toJson(status(overlay))));
-    return shown.withExtra(new Extra(fields));
+    return base.withExtra(new Extra(fields));
   }
 
   private Map<String, Object> status(Overlay overlay) {
@@ -71,10 +70,10 @@ record NetworkDetails(ClusterState state, NetworkId network) {
     return Map.of("IPAM", Map.of("Subnets", subnets));
   }
 
-  private List<NetworkPeer> peers(boolean everywhere) {
+  private List<NetworkPeer> peers(boolean allNodes) {
     Map<String, NetworkPeer> byAddress = new TreeMap<>();
     state.nodes().stream()
-        .filter(node -> node.status().state() != NodeState.DOWN && (everywhere || isOn(node)))
+        .filter(node -> node.status().state() != NodeState.DOWN && (allNodes || isAttached(node)))
         .forEach(
             node ->
                 dataPath(node)
@@ -85,7 +84,7 @@ record NetworkDetails(ClusterState state, NetworkId network) {
     return List.copyOf(byAddress.values());
   }
 
-  private boolean isOn(Node node) {
+  private boolean isAttached(Node node) {
     return state.tasksOn(node.id()).stream().anyMatch(task -> address(task).isPresent())
         || StandaloneAttachments.of(node).stream()
             .flatMap(container -> container.addresses().stream())
@@ -97,7 +96,7 @@ record NetworkDetails(ClusterState state, NetworkId network) {
     for (Service service : state.services()) {
       List<NetworkService.Member> tasks =
           state.tasksOf(service.id()).stream()
-              .flatMap(task -> address(task).map(ip -> shown(task, ip)).stream())
+              .flatMap(task -> address(task).map(ip -> toMember(task, ip)).stream())
               .toList();
       Optional<String> vip =
           service.endpoint().virtualIpsOrEmpty().stream()
@@ -120,7 +119,7 @@ record NetworkDetails(ClusterState state, NetworkId network) {
         .toList();
   }
 
-  private NetworkService.Member shown(Task task, String ip) {
+  private NetworkService.Member toMember(Task task, String ip) {
     String host =
         task.nodeId().flatMap(state.nodes()::get).flatMap(NetworkDetails::dataPath).orElse("");
     return new NetworkService.Member(TaskNames.of(state, task), task.key(), ip, host);

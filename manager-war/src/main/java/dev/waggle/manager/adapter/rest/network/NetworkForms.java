@@ -27,22 +27,22 @@ public final class NetworkForms {
    *
    * @throws RejectedException if the request asks for something that a spec cannot hold
    */
-  public static NetworkSpec spec(NetworkCreateRequest asked) {
-    if (!asked.enableIpv4().orElse(true)) {
+  public static NetworkSpec spec(NetworkCreateRequest body) {
+    if (!body.enableIpv4().orElse(true)) {
       throw new RejectedException(
           Rejection.badParameter("IPv4 cannot be disabled in a Swarm scoped network"));
     }
     return new NetworkSpec(
-        asked.name(),
-        Optional.of(asked.labels().orElse(Map.of())),
-        Optional.of(new Driver(text(asked.driver()), filled(asked.options()), Extra.NONE)),
-        asked.enableIpv6().filter(on -> on),
-        asked.internal().filter(on -> on),
-        asked.attachable().filter(on -> on),
-        asked.ingress().filter(on -> on),
-        asked.ipam().map(NetworkForms::stored),
-        asked.configFrom().filter(from -> text(from.network()).isPresent()),
-        Optional.of(asked.scope().filter("local"::equals).orElse("swarm")),
+        body.name(),
+        Optional.of(body.labels().orElse(Map.of())),
+        Optional.of(new Driver(text(body.driver()), nonEmpty(body.options()), Extra.NONE)),
+        body.enableIpv6().filter(on -> on),
+        body.internal().filter(on -> on),
+        body.attachable().filter(on -> on),
+        body.ingress().filter(on -> on),
+        body.ipam().map(NetworkForms::toStored),
+        body.configFrom().filter(from -> text(from.network()).isPresent()),
+        Optional.of(body.scope().filter("local"::equals).orElse("swarm")),
         Extra.NONE);
   }
 
@@ -55,7 +55,7 @@ public final class NetworkForms {
         Optional.empty(),
         Optional.empty(),
         spec.ipv6Enabled(),
-        spec.ipamOptions().map(given -> ipam(Optional.of(given))),
+        spec.ipamOptions().map(options -> ipam(Optional.of(options))),
         spec.internal(),
         spec.attachable(),
         spec.ingress(),
@@ -66,21 +66,21 @@ public final class NetworkForms {
         Extra.NONE);
   }
 
-  private static IpamOptions stored(NetworkIpam ipam) {
+  private static IpamOptions toStored(NetworkIpam ipam) {
     return new IpamOptions(
         Optional.of(
             new Driver(
                 Optional.of(text(ipam.driver()).orElse("default")),
-                filled(ipam.options()),
+                nonEmpty(ipam.options()),
                 Extra.NONE)),
         ipam.config()
             .filter(all -> !all.isEmpty())
-            .map(all -> all.stream().map(NetworkIpamConfig::stored).toList()),
+            .map(all -> all.stream().map(NetworkIpamConfig::toSpec).toList()),
         Extra.NONE);
   }
 
   /** Describes a swarm network as Docker does on a node that has no container on it. */
-  static NetworkInspect shown(Network network, ApiVersion version) {
+  static NetworkInspect toApi(Network network, ApiVersion version) {
     NetworkSpec spec = network.spec();
     Optional<Driver> driver = network.driverState().or(spec::driverConfiguration);
     return new NetworkInspect(
@@ -98,18 +98,18 @@ public final class NetworkForms {
         spec.configFrom().orElse(new ConfigFrom(Optional.of(""), Extra.NONE)),
         false,
         Optional.empty(),
-        filled(driver.flatMap(Driver::options)),
-        filled(spec.labels()),
+        nonEmpty(driver.flatMap(Driver::options)),
+        nonEmpty(spec.labels()),
         Optional.empty(),
         Extra.NONE);
   }
 
-  private static NetworkIpam ipam(Optional<IpamOptions> given) {
-    Optional<Driver> driver = given.flatMap(IpamOptions::driver);
+  private static NetworkIpam ipam(Optional<IpamOptions> options) {
+    Optional<Driver> driver = options.flatMap(IpamOptions::driver);
     return new NetworkIpam(
         Optional.of(driver.flatMap(Driver::name).orElse("")),
-        filled(driver.flatMap(Driver::options)),
-        given.map(
+        nonEmpty(driver.flatMap(Driver::options)),
+        options.map(
             ipam -> ipam.configs().orElse(List.of()).stream().map(NetworkIpamConfig::of).toList()),
         Extra.NONE);
   }
@@ -118,7 +118,7 @@ public final class NetworkForms {
     return text.filter(some -> !some.isEmpty());
   }
 
-  private static Optional<Map<String, String>> filled(Optional<Map<String, String>> map) {
+  private static Optional<Map<String, String>> nonEmpty(Optional<Map<String, String>> map) {
     return map.filter(some -> !some.isEmpty());
   }
 }

@@ -63,22 +63,22 @@ public class NetworksResource {
   public List<NetworkInspect> list(
       @Context HttpServletRequest request,
       @QueryParam("filters") @DefaultValue("") String filters) {
-    return listed(proposals.read(), FilterParameter.parse(filters), ApiVersionFilter.of(request));
+    return matching(proposals.read(), FilterParameter.parse(filters), ApiVersionFilter.of(request));
   }
 
-  static List<NetworkInspect> listed(
+  static List<NetworkInspect> matching(
       ClusterState state, Map<String, List<String>> filters, ApiVersion version) {
     List<NetworkInspect> all =
         state.networks().stream()
             .filter(network -> !PredefinedNetworks.isPredefined(network))
-            .map(network -> NetworkForms.shown(network, version))
+            .map(network -> NetworkForms.toApi(network, version))
             .toList();
     NetworkUsers users = new NetworkUsers(state);
     return NetworkList.of(
             all,
             filters,
-            shown ->
-                state.networks().get(new NetworkId(shown.id())).flatMap(users::whyNeeded).isEmpty())
+            result ->
+                state.networks().get(new NetworkId(result.id())).flatMap(users::whyInUse).isEmpty())
         .orThrow();
   }
 
@@ -93,18 +93,18 @@ public class NetworksResource {
     Network network = References.network(state, id).orThrow();
     ApiVersion version = ApiVersionFilter.of(request);
     NetworkDetails details = new NetworkDetails(state, network.id());
-    NetworkInspect shown = details.addedTo(NetworkForms.shown(network, version), withServices);
-    return version.isBelow("1.52") ? shown : details.withStatus(shown);
+    NetworkInspect result = details.addedTo(NetworkForms.toApi(network, version), withServices);
+    return version.isBelow("1.52") ? result : details.withStatus(result);
   }
 
   @POST
   @Path("create")
   public Response create(byte[] body) {
-    NetworkCreateRequest sent = RequestBody.decode(body, NetworkCreateRequest.class);
-    NetworkSpec spec = NetworkForms.spec(sent);
+    NetworkCreateRequest request = RequestBody.decode(body, NetworkCreateRequest.class);
+    NetworkSpec spec = NetworkForms.spec(request);
     requireManager(membership.local());
     NetworkId id = proposals.submit(NetworkCommands.create(spec));
-    String warning = String.join("; ", ObjectWarnings.network(sent));
+    String warning = String.join("; ", ObjectWarnings.network(request));
     return Response.status(201)
         .entity(new TreeMap<>(Map.of("Id", id.value(), "Warning", warning)))
         .build();
@@ -152,6 +152,6 @@ public class NetworksResource {
     PruneFilter filter =
         PruneFilter.of(FilterParameter.parse(filters), OffsetDateTime.now(ZoneId.systemDefault()))
             .orThrow();
-    return Map.of("NetworksDeleted", proposals.submit(NetworkCommands.prune(filter::takes)));
+    return Map.of("NetworksDeleted", proposals.submit(NetworkCommands.prune(filter::prunes)));
   }
 }

@@ -19,7 +19,7 @@ import java.util.Map;
 
 /** The OpenAPI description of the Docker Engine operations that Waggle extends. */
 final class HostOperations {
-  private static final String ONE = "/containers/{id}";
+  private static final String BY_ID = "/containers/{id}";
   private static final String TAR = "application/x-tar";
   private static final String FILE = "A file or a directory in the container.";
   private static final String UPGRADED = "The connection is upgraded and carries input and output.";
@@ -164,23 +164,23 @@ final class HostOperations {
         .text("name", "The container's name.")
         .takes(JSON, OBJECT)
         .answers(201, object(Map.of("Id", TEXT, "Warnings", TEXTS)));
-    api.get(ONE + "/json", "inspectContainer", "Shows a container.")
+    api.get(BY_ID + "/json", "inspectContainer", "Shows a container.")
         .flag("size", "Include the size of its files.")
         .answers(200, OBJECT);
-    api.get(ONE + "/top", "listProcesses", "Lists a container's processes.")
+    api.get(BY_ID + "/top", "listProcesses", "Lists a container's processes.")
         .text("ps_args", "Options for ps.")
         .answers(200, OBJECT);
-    api.get(ONE + "/stats", "followUsage", "Streams a container's resource usage.")
+    api.get(BY_ID + "/stats", "followUsage", "Streams a container's resource usage.")
         .flag("stream", "False for one sample only.")
         .flag("one-shot", "Do not wait for a second sample to compare with.")
         .sends(JSON, OBJECT, "One sample per line.");
-    api.get(ONE + "/logs", "readContainerLogs", "Sends a container's logs.")
+    api.get(BY_ID + "/logs", "readContainerLogs", "Sends a container's logs.")
         .text("until", "Only lines until this Unix timestamp.")
         .sendsLogs();
-    api.post(ONE + "/wait", "awaitContainer", "Waits for a container and returns its exit code.")
+    api.post(BY_ID + "/wait", "awaitContainer", "Waits for a container and returns its exit code.")
         .text("condition", "`not-running`, `next-exit` or `removed`.")
         .answers(200, object(Map.of("StatusCode", NUMBER)));
-    api.post(ONE + "/kill", "signalContainer", "Sends a signal to a container.")
+    api.post(BY_ID + "/kill", "signalContainer", "Sends a signal to a container.")
         .text("signal", "A name or a number; the default is SIGKILL.")
         .answersNothing(204);
   }
@@ -188,15 +188,15 @@ final class HostOperations {
   private static void files(OpenApi api) {
     api.on(
             "HEAD",
-            ONE + "/archive",
+            BY_ID + "/archive",
             "statFile",
             "Describes a file, in the header X-Docker-Container-Path-Stat.")
         .text("path", FILE)
         .answersNothing(200);
-    api.get(ONE + "/archive", "copyOut", "Copies files out of a container.")
+    api.get(BY_ID + "/archive", "copyOut", "Copies files out of a container.")
         .text("path", FILE)
         .sends(TAR, BYTES, "The files.");
-    api.on("PUT", ONE + "/archive", "copyIn", "Copies files into a container.")
+    api.on("PUT", BY_ID + "/archive", "copyIn", "Copies files into a container.")
         .text("path", "The directory to unpack them in.")
         .flag("copyUIDGID", "Make the container's user their owner.")
         .flag("noOverwriteDirNonDir", "Never replace a directory by a file, or the reverse.")
@@ -205,17 +205,18 @@ final class HostOperations {
   }
 
   private static void terminals(OpenApi api) {
-    attached(api.post(ONE + "/attach", "attach", "Attaches to a container.")).sendsOutput();
-    attached(api.get(ONE + "/attach/ws", "attachByWebSocket", "Attaches over a WebSocket."));
-    sized(api.post(ONE + "/resize", "resizeContainer", "Resizes a container's TTY."));
-    api.post(ONE + "/exec", "prepareCommand", "Creates an exec instance in a container.")
+    attachParams(api.post(BY_ID + "/attach", "attach", "Attaches to a container.")).sendsOutput();
+    attachParams(api.get(BY_ID + "/attach/ws", "attachByWebSocket", "Attaches over a WebSocket."));
+    resizeParams(api.post(BY_ID + "/resize", "resizeContainer", "Resizes a container's TTY."));
+    api.post(BY_ID + "/exec", "prepareCommand", "Creates an exec instance in a container.")
         .takes(JSON, OBJECT)
         .answers(201, object(Map.of("Id", TEXT)));
     api.post("/exec/{exec}/start", "startCommand", "Starts an exec instance.")
         .takes(JSON, object(Map.of("Detach", FLAG, "Tty", FLAG)))
         .mayAnswer(101, UPGRADED)
         .sendsOutput();
-    sized(api.post("/exec/{exec}/resize", "resizeCommand", "Resizes an exec instance's TTY."));
+    resizeParams(
+        api.post("/exec/{exec}/resize", "resizeCommand", "Resizes an exec instance's TTY."));
     api.get(
             "/exec/{exec}/json",
             "inspectCommand",
@@ -223,7 +224,7 @@ final class HostOperations {
         .answers(200, OBJECT);
   }
 
-  private static Operation attached(Operation operation) {
+  private static Operation attachParams(Operation operation) {
     return operation
         .flag("stream", "Stream new output.")
         .flag("logs", "Send earlier output.")
@@ -234,12 +235,12 @@ final class HostOperations {
         .mayAnswer(101, UPGRADED);
   }
 
-  private static void sized(Operation operation) {
+  private static void resizeParams(Operation operation) {
     operation.number("h", "Rows.").number("w", "Columns.").answersNothing(200);
   }
 
-  private static void oneVolume(OpenApi api, String all, String id, String kind) {
-    String path = all + "/{name}";
+  private static void oneVolume(OpenApi api, String basePath, String id, String kind) {
+    String path = basePath + "/{name}";
     api.get(path, "inspect" + id, "Shows a " + kind + ".").answers(VolumeInspect.class);
     api.on("PUT", path, "update" + id, "Sets a cluster volume's `Spec.Availability`.")
         .versioned()

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** Builds the OpenAPI document from the operations in this package and the model's schemas. */
 public final class OpenApi {
-  private static final String ABOUT =
+  private static final String DESCRIPTION =
       """
       Docker's swarm API as Waggle serves it, and Waggle's own routes. The node forwards every other \
       request to the Docker Engine on its host. Docker's paths may start with a version, from /v%s \
@@ -62,7 +62,7 @@ public final class OpenApi {
                 "version",
                 newest,
                 "description",
-                ABOUT.formatted(ApiVersion.LOWEST.text(), newest)),
+                DESCRIPTION.formatted(ApiVersion.LOWEST.text(), newest)),
             "tags",
             api.tags,
             "paths",
@@ -85,28 +85,28 @@ public final class OpenApi {
   }
 
   /** Begins the section to which the next operations belong. */
-  void section(String name, String about) {
+  void section(String name, String description) {
     section = name;
-    tags.add(Map.of("name", name, "description", about));
+    tags.add(Map.of("name", name, "description", description));
   }
 
-  Operation get(String path, String id, String about) {
-    return on("GET", path, id, about);
+  Operation get(String path, String id, String description) {
+    return on("GET", path, id, description);
   }
 
-  Operation post(String path, String id, String about) {
-    return on("POST", path, id, about);
+  Operation post(String path, String id, String description) {
+    return on("POST", path, id, description);
   }
 
-  Operation delete(String path, String id, String about) {
-    return on("DELETE", path, id, about);
+  Operation delete(String path, String id, String description) {
+    return on("DELETE", path, id, description);
   }
 
-  Operation on(String method, String path, String id, String about) {
+  Operation on(String method, String path, String id, String description) {
     Operation operation = new Operation(schemas, path);
     paths
         .computeIfAbsent(path, first -> new TreeMap<>())
-        .put(method.toLowerCase(Locale.ROOT), operation.described(section, id, about));
+        .put(method.toLowerCase(Locale.ROOT), operation.describe(section, id, description));
     return operation;
   }
 

@@ -33,7 +33,7 @@ final class Operation {
           "The id of the session.");
 
   private final ApiSchemas schemas;
-  private final Map<String, Object> members = new TreeMap<>();
+  private final Map<String, Object> fields = new TreeMap<>();
   private final List<Object> parameters = new ArrayList<>();
   private final Map<String, Object> responses =
       new TreeMap<>(Map.of("default", Map.of("$ref", "#/components/responses/Error")));
@@ -55,9 +55,9 @@ final class Operation {
   }
 
   /** Returns the JSON, which later calls extend. The first sentence is the summary. */
-  Map<String, Object> described(String section, String id, String about) {
-    String[] sentences = about.split("(?<=\\.) ", 2);
-    members.putAll(
+  Map<String, Object> describe(String section, String id, String doc) {
+    String[] sentences = doc.split("(?<=\\.) ", 2);
+    fields.putAll(
         Map.of(
             "tags",
             List.of(section),
@@ -70,25 +70,25 @@ final class Operation {
             "responses",
             responses));
     if (sentences.length > 1) {
-      members.put("description", sentences[1]);
+      fields.put("description", sentences[1]);
     }
-    return members;
+    return fields;
   }
 
-  Operation text(String name, String about) {
-    return parameter("query", name, false, Shapes.TEXT, about);
+  Operation text(String name, String doc) {
+    return parameter("query", name, false, Shapes.TEXT, doc);
   }
 
-  Operation flag(String name, String about) {
-    return parameter("query", name, false, Shapes.FLAG, about);
+  Operation flag(String name, String doc) {
+    return parameter("query", name, false, Shapes.FLAG, doc);
   }
 
-  Operation number(String name, String about) {
-    return parameter("query", name, false, Shapes.NUMBER, about);
+  Operation number(String name, String doc) {
+    return parameter("query", name, false, Shapes.NUMBER, doc);
   }
 
-  Operation header(String name, String about) {
-    return parameter("header", name, false, Shapes.TEXT, about);
+  Operation header(String name, String doc) {
+    return parameter("header", name, false, Shapes.TEXT, doc);
   }
 
   Operation filters(String keys) {
@@ -105,10 +105,9 @@ final class Operation {
   }
 
   private Operation parameter(
-      String in, String name, boolean required, Map<String, Object> schema, String about) {
+      String in, String name, boolean required, Map<String, Object> schema, String doc) {
     parameters.add(
-        Map.of(
-            "in", in, "name", name, "required", required, "schema", schema, "description", about));
+        Map.of("in", in, "name", name, "required", required, "schema", schema, "description", doc));
     return this;
   }
 
@@ -117,7 +116,7 @@ final class Operation {
   }
 
   Operation takes(String mediaType, Map<String, Object> schema) {
-    members.put("requestBody", Map.of("required", true, "content", content(mediaType, schema)));
+    fields.put("requestBody", Map.of("required", true, "content", content(mediaType, schema)));
     return this;
   }
 
@@ -145,8 +144,8 @@ final class Operation {
   }
 
   /** Documents a 200 response whose body is not a single JSON value. */
-  void sends(String mediaType, Map<String, Object> schema, String about) {
-    responses.put("200", response(about, mediaType, schema));
+  void sends(String mediaType, Map<String, Object> schema, String doc) {
+    responses.put("200", response(doc, mediaType, schema));
   }
 
   /** Documents a 200 response that carries a container's output. */
@@ -177,8 +176,8 @@ final class Operation {
         .sendsOutput();
   }
 
-  static Map<String, Object> response(String about, String mediaType, Map<String, Object> schema) {
-    return Map.of("description", about, "content", content(mediaType, schema));
+  static Map<String, Object> response(String doc, String mediaType, Map<String, Object> schema) {
+    return Map.of("description", doc, "content", content(mediaType, schema));
   }
 
   private static Map<String, Object> content(String mediaType, Map<String, Object> schema) {

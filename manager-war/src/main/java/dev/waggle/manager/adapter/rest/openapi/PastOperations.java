@@ -18,13 +18,13 @@ final class PastOperations {
             "showHistoryReach",
             "Shows how far this manager's history reaches.")
         .answers(HistoryReach.class);
-    then(
+    addAtParameter(
         api,
         api.get(
             Paths.PAST + "/{view}",
             "showPastView",
             "Shows a view as it was. It takes the view's parameters, and adds Past to its response."));
-    then(
+    addAtParameter(
         api,
         api.get(
             Paths.PAST + "/{view}/{id}",
@@ -32,7 +32,7 @@ final class PastOperations {
             "Shows the view of one service or network as it was."));
   }
 
-  private static void then(OpenApi api, Operation operation) {
+  private static void addAtParameter(OpenApi api, Operation operation) {
     operation
         .text("at", "Required. The moment: RFC 3339 or a Unix timestamp.")
         .mayAnswer(400, "The history does not reach this moment, or a parameter is wrong.")

@@ -142,18 +142,18 @@ final class SwarmOperations {
 
   private static void payloads(OpenApi api, Class<?> stored, Class<?> spec, String filters) {
     String kind = stored.getSimpleName();
-    String word = kind.toLowerCase(Locale.ROOT);
-    String all = "/" + word + "s";
-    api.get(all, "list" + kind + "s", "Lists " + word + "s.").filters(filters).lists(stored);
-    api.get(all + "/{id}", "inspect" + kind, "Shows one " + word + ".").answers(stored);
-    api.post(all + "/create", "create" + kind, "Creates a " + word + ".")
+    String noun = kind.toLowerCase(Locale.ROOT);
+    String base = "/" + noun + "s";
+    api.get(base, "list" + kind + "s", "Lists " + noun + "s.").filters(filters).lists(stored);
+    api.get(base + "/{id}", "inspect" + kind, "Shows one " + noun + ".").answers(stored);
+    api.post(base + "/create", "create" + kind, "Creates a " + noun + ".")
         .takes(spec)
         .answers(201, object(Map.of("ID", TEXT)));
-    api.post(all + "/{id}/update", "update" + kind, "Updates the labels. Nothing else may change.")
+    api.post(base + "/{id}/update", "update" + kind, "Updates the labels. Nothing else may change.")
         .versioned()
         .takes(spec)
         .answersNothing(200);
-    api.delete(all + "/{id}", "remove" + kind, "Removes an unused " + word + ".")
+    api.delete(base + "/{id}", "remove" + kind, "Removes an unused " + noun + ".")
         .answersNothing(204);
   }
 

@@ -194,7 +194,7 @@ final class WaggleOperations {
         .answersNothing(200);
     api.post(Paths.LEAVE_SEAT, "leaveSeat", "Removes the calling manager from the voters.")
         .answersNothing(200);
-    api.post(Paths.SEAT_AGAIN, "seatAgain", "Readmits a manager that has lost its log.")
+    api.post(Paths.READMIT, "seatAgain", "Readmits a manager that has lost its log.")
         .answers(RaftSeat.class);
     api.post(Paths.SEAT_ADDRESS, "moveSeat", "Records a manager's new address.")
         .takes(AddressChange.class)
@@ -213,7 +213,10 @@ final class WaggleOperations {
         .text("address", "Host and port.")
         .text("also", "Host and port of a further machine. May be repeated.")
         .answers(ProbeAnswer.class);
-    api.get(Paths.SHOWN, "showRemarks", "Tells what the leader knows of nodes beyond the state.")
+    api.get(
+            Paths.LIVE_STATUS,
+            "showRemarks",
+            "Tells what the leader knows of nodes beyond the state.")
         .answers(ShownAnswer.class);
   }
 

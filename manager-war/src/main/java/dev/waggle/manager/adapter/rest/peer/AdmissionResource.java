@@ -61,13 +61,13 @@ public class AdmissionResource {
     NodeId node = CallerNode.of(caller);
     RenewRequest request = RequestBody.decode(body, RenewRequest.class);
     // An older manager forwards no certificate, so fall back to the one in the request.
-    Optional<String> held =
+    Optional<String> currentPem =
         presented.isEmpty()
             ? request.held()
             : Optional.of(
                 "-----BEGIN CERTIFICATE-----\n" + presented + "\n-----END CERTIFICATE-----\n");
     return admission.renew(
-        node, new RenewRequest(request.certificateRequest(), request.raftAddr(), held));
+        node, new RenewRequest(request.certificateRequest(), request.raftAddr(), currentPem));
   }
 
   @POST
@@ -85,15 +85,16 @@ public class AdmissionResource {
   }
 
   @POST
-  @Path(Paths.SEAT_AGAIN)
+  @Path(Paths.READMIT)
   public RaftSeat seatAgain(@Context SecurityContext caller) {
     return admission.readmit(CallerNode.manager(caller));
   }
 
   @POST
   @Path(Paths.SEAT_ADDRESS)
-  public Response moved(@Context SecurityContext caller, byte[] body) {
-    admission.moved(CallerNode.manager(caller), RequestBody.decode(body, AddressChange.class));
+  public Response changeAddress(@Context SecurityContext caller, byte[] body) {
+    admission.updateAddresses(
+        CallerNode.manager(caller), RequestBody.decode(body, AddressChange.class));
     return EmptyAnswer.ok();
   }
 

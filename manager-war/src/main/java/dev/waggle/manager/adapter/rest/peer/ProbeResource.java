@@ -37,7 +37,7 @@ public class ProbeResource {
       throw new RejectedException(
           Rejection.invalidArgument("too many machines: at most " + ProbeAnswer.MAX_MACHINES));
     }
-    List<Boolean> answers = probe.answer(Stream.concat(Stream.of(address), also.stream()).toList());
+    List<Boolean> answers = probe.probe(Stream.concat(Stream.of(address), also.stream()).toList());
     return new ProbeAnswer(answers.get(0), answers.subList(1, answers.size()));
   }
 }

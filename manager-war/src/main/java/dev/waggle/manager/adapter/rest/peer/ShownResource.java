@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.SecurityContext;
 
 /** Serves other managers the node statuses that only the leader keeps in memory. */
 @RestResource
-@Path(Paths.SHOWN)
+@Path(Paths.LIVE_STATUS)
 public class ShownResource {
   private final ManagerView managers;
 
@@ -24,6 +24,6 @@ public class ShownResource {
   @GET
   public ShownAnswer shown(@Context SecurityContext caller) {
     CallerNode.manager(caller);
-    return new ShownAnswer(managers.shown());
+    return new ShownAnswer(managers.liveStatuses());
   }
 }

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Looks up a stack's images in their registries, in parallel and under one shared timeout. */
 record Registries(HostEngine engine, Duration timeout) {
-  private static final int AT_ONCE = 8;
+  private static final int THREADS = 8;
 
-  Map<ImagePins.Lookup, HostEngine.Manifest> ask(List<ImagePins.Lookup> lookups) {
+  Map<ImagePins.Lookup, HostEngine.Manifest> fetch(List<ImagePins.Lookup> lookups) {
     Map<ImagePins.Lookup, HostEngine.Manifest> found = new ConcurrentHashMap<>();
     ExecutorService threads =
-        Executors.newFixedThreadPool(AT_ONCE, work -> new Thread(work, "waggle-registry"));
+        Executors.newFixedThreadPool(THREADS, work -> new Thread(work, "waggle-registry"));
     try {
       lookups.forEach(
           lookup ->

@@ -8,11 +8,11 @@ import dev.waggle.manager.adapter.rest.network.NetworkForms;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.commands.stack.DataSurvey;
+import dev.waggle.manager.core.commands.stack.DesiredStack;
 import dev.waggle.manager.core.commands.stack.ImagePins;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.StackData;
-import dev.waggle.manager.core.commands.stack.Wanted;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
@@ -45,7 +45,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
 
   /** Loads the files from the request and the newest revision. Reads nothing from disk. */
   public static StackFiles load(Stack stack, DeployRequest request) {
-    KeptInputs.Completed all = KeptInputs.completed(stack, request);
+    KeptInputs.Completed inputs = KeptInputs.complete(stack, request);
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
     return new StackFiles(
         stack,
@@ -53,8 +53,8 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
         ComposeLoader.load(
             stack.name(),
             dialect,
-            all.source(),
-            Sources.of(all.source(), all.secrets()),
+            inputs.source(),
+            Sources.of(inputs.source(), inputs.secrets()),
             stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of()));
   }
 
@@ -69,7 +69,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
             first ->
                 new TreeMap<>(
                     Map.of(
-                        "message", first.located(), "Notes", notes, "Missing", loaded.missing())));
+                        "message", first.format(), "Notes", notes, "Missing", loaded.missing())));
   }
 
   /** Builds the deploy command. Queries the registries and nodes, which may take seconds. */
@@ -88,7 +88,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
         new ImagePins(
             stack, specs, request.resolveImage().orElse(DeployRequest.ResolveImage.ALWAYS));
     Map<ImagePins.Lookup, HostEngine.Manifest> found =
-        new Registries(engine, REGISTRY_TIMEOUT).ask(pins.lookups());
+        new Registries(engine, REGISTRY_TIMEOUT).fetch(pins.lookups());
     List<Note> notes = new ArrayList<>(loaded.notes());
     pins.warning(found).filter(any -> engine.isConfigured()).ifPresent(notes::add);
     specs.services().forEach(spec -> notes.addAll(warnings(spec)));
@@ -109,13 +109,13 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
           Note.info(
               "the stack had the dialect docker before it was removed, which may read passwords in env files otherwise: --dialect docker keeps that"));
     }
-    Set<String> bound = stack.memory().directories().keySet();
+    Set<String> boundDirs = stack.memory().directories().keySet();
     loaded.binds().stream()
         .filter(
             bind ->
                 dialect == Dialect.COMPOSE
                     && bind.relative()
-                        .filter(bound::contains)
+                        .filter(boundDirs::contains)
                         .map(request.files()::get)
                         .filter(file -> file.size() > 0)
                         .isPresent())
@@ -127,8 +127,8 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
                             Note.Level.INFO,
                             "stays a bind, because tasks may have written it: add ro to send this file as a config")));
     Rehearsals.notice(stack.state()).map(Note::warning).ifPresent(notes::add);
-    Wanted wanted =
-        new Wanted(
+    DesiredStack wanted =
+        new DesiredStack(
             pins.pinned(found),
             specs.networks().stream().map(NetworkForms::spec).toList(),
             Stream.<PayloadSpec>concat(specs.secrets().stream(), specs.configs().stream()).toList(),
@@ -149,12 +149,12 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
 
   /** Returns the warnings that a direct create or update of the service would get. */
   private List<Note> warnings(ServiceSpec spec) {
-    Note place = loaded.places().getOrDefault(spec.nameOrEmpty(), Note.warning(""));
+    Note location = loaded.places().getOrDefault(spec.nameOrEmpty(), Note.warning(""));
     return Stream.concat(
             ServiceWarnings.of(spec, spec).stream(),
             stack.state().serviceNamed(spec.nameOrEmpty()).stream()
-                .flatMap(runs -> ServiceWarnings.ofVolumes(runs.spec(), spec).stream()))
-        .map(text -> place.withMessage(Note.Level.WARNING, text))
+                .flatMap(running -> ServiceWarnings.ofVolumes(running.spec(), spec).stream()))
+        .map(text -> location.withMessage(Note.Level.WARNING, text))
         .toList();
   }
 

@@ -69,7 +69,7 @@ public class StacksResource {
   @Path("plan")
   public Response plan(@PathParam("stack") String name, byte[] body) {
     return withFiles(
-        name, Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()), this::planned);
+        name, Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()), this::dryRun);
   }
 
   @POST
@@ -84,11 +84,11 @@ public class StacksResource {
   @POST
   @Path("rollback/plan")
   public PlannedStack planRollback(@PathParam("stack") String name, byte[] body) {
-    RollbackRequest asked = Fields.strict(body, RollbackRequest.class);
-    return planned(
+    RollbackRequest request = Fields.strict(body, RollbackRequest.class);
+    return dryRun(
         StackCommand.rollback(
             name,
-            new RollbackRequest(asked.revision(), asked.from(), Optional.empty(), ""),
+            new RollbackRequest(request.revision(), request.from(), Optional.empty(), ""),
             new LogCodec()));
   }
 
@@ -143,7 +143,7 @@ public class StacksResource {
   }
 
   private Response withFiles(
-      String name, DeployRequest request, Function<StackCommand, Object> use) {
+      String name, DeployRequest request, Function<StackCommand, Object> action) {
     return deploys.run(
         () -> {
           Stack stack = Stack.named(proposals.read(), name).orThrow();
@@ -151,21 +151,21 @@ public class StacksResource {
           return files
               .refusal()
               .map(refusal -> Response.status(400).entity(refusal))
-              .orElseGet(() -> Response.ok(use.apply(files.command(engine, disks))))
+              .orElseGet(() -> Response.ok(action.apply(files.command(engine, disks))))
               .build();
         },
         StacksResource::busy);
   }
 
-  private PlannedStack planned(StackCommand command) {
-    List<StackPlan> made = new ArrayList<>();
-    Command<Boolean> noting =
+  private PlannedStack dryRun(StackCommand command) {
+    List<StackPlan> plans = new ArrayList<>();
+    Command<Boolean> recording =
         (draft, context) ->
             command
                 .decide(draft, context)
-                .then(done -> Verdict.accepted(made.add(done.plan().orElseThrow())));
-    Plan forecast = forecaster.plan(noting);
-    return new PlannedStack(made.get(0), forecast);
+                .then(done -> Verdict.accepted(plans.add(done.plan().orElseThrow())));
+    Plan forecast = forecaster.plan(recording);
+    return new PlannedStack(plans.get(0), forecast);
   }
 
   static <T> T busy() {

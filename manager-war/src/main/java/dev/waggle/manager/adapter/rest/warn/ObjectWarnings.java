@@ -26,7 +26,7 @@ public final class ObjectWarnings {
   private static final Set<String> OVERLAY_OPTIONS =
       Set.of(Overlay.ENCRYPTED, Overlay.MTU, Overlay.VNI);
 
-  private static final Map<String, Function<RaftSettings, Optional<Long>>> IDLE_RAFT_SETTINGS =
+  private static final Map<String, Function<RaftSettings, Optional<Long>>> UNUSED_RAFT_SETTINGS =
       new TreeMap<>(
           Map.of(
               "KeepOldSnapshots", RaftSettings::keepOldSnapshots,
@@ -40,37 +40,37 @@ public final class ObjectWarnings {
    * Adds the warnings as {@code Warning} headers, for Docker's answers that have no field for them.
    * The docker command shows no header, so they are logged too.
    */
-  public static Response added(Response answer, List<String> warnings) {
-    Response.ResponseBuilder warned = Response.fromResponse(answer);
+  public static Response addTo(Response answer, List<String> warnings) {
+    Response.ResponseBuilder builder = Response.fromResponse(answer);
     for (String text : warnings) {
       LOG.log(Level.WARNING, "a request was accepted, but {0}", text);
-      warned.header("Warning", "299 - \"" + text + "\"");
+      builder.header("Warning", "299 - \"" + text + "\"");
     }
-    return warned.build();
+    return builder.build();
   }
 
   /** Returns warnings for unknown fields, for a spec whose known fields all have an effect. */
   public static List<String> unknown(Record sent) {
-    return new Ignored(sent).warnings();
+    return new IgnoredFields(sent).warnings();
   }
 
   /**
-   * @param kept the request without the fields that the client's API version lacks
+   * @param effective the request without the fields that the client's API version lacks
    */
-  public static List<String> init(SwarmInitRequest sent, SwarmInitRequest kept) {
-    Ignored ignored = new Ignored(sent);
-    ignored.tooNew(sent, kept, Set.of());
+  public static List<String> init(SwarmInitRequest sent, SwarmInitRequest effective) {
+    IgnoredFields ignored = new IgnoredFields(sent);
+    ignored.warnTooNew(sent, effective, Set.of());
     sent.spec().ifPresent(spec -> raft(ignored, spec, ClusterSpec.DEFAULT));
     return ignored.warnings();
   }
 
   public static List<String> payload(PayloadSpec sent) {
-    Ignored ignored = new Ignored((Record) sent);
-    ignored.when(
+    IgnoredFields ignored = new IgnoredFields((Record) sent);
+    ignored.warnIf(
         !sent.templating().flatMap(Driver::options).orElse(Map.of()).isEmpty(),
         "Templating.Options",
         "the driver golang has none");
-    ignored.when(
+    ignored.warnIf(
         sent instanceof SecretSpec secret
             && !secret.driver().flatMap(Driver::options).orElse(Map.of()).isEmpty(),
         "Driver.Options",
@@ -80,12 +80,12 @@ public final class ObjectWarnings {
 
   /** Checks the options of overlays only. The engine checks those of other drivers. */
   public static List<String> network(NetworkCreateRequest sent) {
-    Ignored ignored = new Ignored(sent);
+    IgnoredFields ignored = new IgnoredFields(sent);
     if (Set.of("", OverlayLabels.DRIVER).contains(sent.driver().orElse(""))) {
       sent.options().orElse(Map.of()).keySet().stream()
           .filter(option -> !OVERLAY_OPTIONS.contains(option))
-          .forEach(option -> ignored.field("the option " + option, "overlays do not have it"));
-      ignored.when(
+          .forEach(option -> ignored.warn("the option " + option, "overlays do not have it"));
+      ignored.warnIf(
           !sent.ipam().flatMap(NetworkIpam::options).orElse(Map.of()).isEmpty(),
           "IPAM.Options",
           "the driver default has none");
@@ -95,16 +95,16 @@ public final class ObjectWarnings {
 
   /** Warns only about changed settings, because a client sends all of them back. */
   public static List<String> swarm(ClusterSpec sent, ClusterSpec before) {
-    Ignored ignored = new Ignored(sent);
+    IgnoredFields ignored = new IgnoredFields(sent);
     raft(ignored, sent, before);
     return ignored.warnings();
   }
 
-  private static void raft(Ignored ignored, ClusterSpec sent, ClusterSpec before) {
-    IDLE_RAFT_SETTINGS.forEach(
+  private static void raft(IgnoredFields ignored, ClusterSpec sent, ClusterSpec before) {
+    UNUSED_RAFT_SETTINGS.forEach(
         (name, setting) -> {
           Optional<Long> value = sent.raft().flatMap(setting);
-          ignored.when(
+          ignored.warnIf(
               value.orElse(0L) != 0 && !value.equals(before.raft().flatMap(setting)),
               "Raft." + name,
               "it is only stored and shown");

@@ -43,42 +43,42 @@ public final class ServiceWarnings {
   private static final String PORTS = "EndpointSpec.Ports.";
   private static final int HIGHEST_PORT = 65_535;
 
-  private final Ignored ignored;
+  private final IgnoredFields ignored;
 
   private ServiceWarnings(ServiceSpec sent) {
-    ignored = new Ignored(sent);
+    ignored = new IgnoredFields(sent);
   }
 
   /**
-   * @param kept the spec without the fields that the client's API version lacks
+   * @param effective the spec without the fields that the client's API version lacks
    */
-  public static List<String> of(ServiceSpec sent, ServiceSpec kept) {
-    ServiceWarnings found = new ServiceWarnings(sent);
-    TaskSpec task = kept.taskTemplateOrEmpty();
-    found.ignored.tooNew(sent, kept, Set.of("Networks."));
-    found.ignored.when(
+  public static List<String> of(ServiceSpec sent, ServiceSpec effective) {
+    ServiceWarnings checker = new ServiceWarnings(sent);
+    TaskSpec task = effective.taskTemplateOrEmpty();
+    checker.ignored.warnTooNew(sent, effective, Set.of("Networks."));
+    checker.ignored.warnIf(
         !targets(task.networksOrEmpty()).containsAll(targets(sent.networks().orElse(List.of()))),
         "Networks",
         "move them to TaskTemplate.Networks");
-    found.task(task);
-    found.container(task.containerOrEmpty());
-    kept.endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().forEach(found::port);
-    return found.ignored.warnings();
+    checker.task(task);
+    checker.container(task.containerOrEmpty());
+    effective.endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().forEach(checker::port);
+    return checker.ignored.warnings();
   }
 
   /** Returns the warnings about a stored service's labels, replica count and volumes. */
   public static List<String> ofStored(ClusterState state, Service updated, ServiceSpec sent) {
-    Ignored ignored = new Ignored();
+    IgnoredFields ignored = new IgnoredFields();
     updated
         .previousSpec()
         .ifPresent(previous -> ofVolumes(previous, updated.spec()).forEach(ignored::add));
-    AutoscaleReport.ofIgnoredCount(updated, sent).ifPresent(ignored::add);
+    AutoscaleReport.ignoredCountWarning(updated, sent).ifPresent(ignored::add);
     PolicyWarnings.ofLabels(updated).forEach(ignored::add);
     if (updated.policies().volumes().isPresent()
         || Stream.concat(Stream.of(updated.spec()), updated.previousSpec().stream())
             .anyMatch(spec -> !DataClaims.mounted(spec, 1).isEmpty())) {
       DataAdvice advice = new DataAdvice(state, VolumePins.of(state), updated);
-      Stream.concat(advice.ofSpec().stream(), advice.leftBehind().stream())
+      Stream.concat(advice.specWarnings().stream(), advice.droppedMountWarning().stream())
           .map(Printable::line)
           .forEach(ignored::add);
     }
@@ -94,7 +94,7 @@ public final class ServiceWarnings {
               if (!options.isEmpty() && !options.equals(old.getOrDefault(volume, options))) {
                 warnings.add(
                     "volume %s keeps its old options on each node where it exists: use another name, or remove the volume there"
-                        .formatted(Ignored.plain(volume)));
+                        .formatted(IgnoredFields.sanitize(volume)));
               }
             });
     return warnings;
@@ -117,12 +117,12 @@ public final class ServiceWarnings {
   }
 
   private void task(TaskSpec task) {
-    ignored.when(task.pluginSpec().isPresent(), TASK + "PluginSpec", "the task is a container");
-    ignored.when(
+    ignored.warnIf(task.pluginSpec().isPresent(), TASK + "PluginSpec", "the task is a container");
+    ignored.warnIf(
         task.networkAttachmentSpec().isPresent(),
         TASK + "NetworkAttachmentSpec",
         "the task is a container");
-    ignored.when(
+    ignored.warnIf(
         task.placementOrDefault().preferencesOrEmpty().stream()
             .map(one -> one.spread().flatMap(SpreadOver::spreadDescriptor).orElse(""))
             .anyMatch(descriptor -> !SpreadRanker.isLabel(descriptor)),
@@ -138,18 +138,18 @@ public final class ServiceWarnings {
     oneOf(container.isolation(), CONTAINER + "Isolation", "default", "process", "hyperv");
     container.privileges().ifPresent(this::privileges);
     for (Mount mount : container.mountsOrEmpty()) {
-      ignored.when(
+      ignored.warnIf(
           mount.imageOptions().isPresent(),
           CONTAINER + "Mounts.ImageOptions",
           "a task cannot mount an image");
-      ignored.when(
+      ignored.warnIf(
           mount.clusterOptions().isPresent() && !mount.isCluster(),
           CONTAINER + "Mounts.ClusterOptions",
           "the mount has another type");
     }
     Optional<String> credentials =
         container.privileges().flatMap(Privileges::credentialSpec).flatMap(CredentialSpec::config);
-    ignored.when(
+    ignored.warnIf(
         container.configsOrEmpty().stream()
             .anyMatch(used -> used.runtime().isPresent() && !used.configId().equals(credentials)),
         CONTAINER + "Configs.Runtime",
@@ -160,7 +160,7 @@ public final class ServiceWarnings {
     String prefix = CONTAINER + "Privileges.";
     Optional<String> seccomp = privileges.seccomp().flatMap(SeccompOptions::mode);
     oneOf(seccomp, prefix + "Seccomp.Mode", "default", "unconfined", "custom");
-    ignored.when(
+    ignored.warnIf(
         seccomp.equals(Optional.of("custom"))
             != isSet(privileges.seccomp().flatMap(SeccompOptions::profile), any -> true),
         prefix + "Seccomp",
@@ -173,30 +173,30 @@ public final class ServiceWarnings {
   }
 
   private void port(PortConfig port) {
-    ignored.when(
-        isSet(port.protocol(), word -> PortProtocol.fromApi(word).isEmpty()),
+    ignored.warnIf(
+        isSet(port.protocol(), text -> PortProtocol.fromApi(text).isEmpty()),
         PORTS + "Protocol",
         "use one of tcp, udp, sctp");
-    ignored.when(
-        isSet(port.publishMode(), word -> PublishMode.fromApi(word).isEmpty()),
+    ignored.warnIf(
+        isSet(port.publishMode(), text -> PublishMode.fromApi(text).isEmpty()),
         PORTS + "PublishMode",
         "use one of ingress, host");
-    ignored.when(
+    ignored.warnIf(
         port.targetPortOrZero() == 0
             || Math.max(port.targetPortOrZero(), port.publishedPortOrZero()) > HIGHEST_PORT,
         "a published port",
         "use ports from 1 to " + HIGHEST_PORT);
   }
 
-  private void oneOf(Optional<String> word, String path, String... known) {
-    ignored.when(
-        isSet(word, value -> !List.of(known).contains(value)),
+  private void oneOf(Optional<String> text, String path, String... allowed) {
+    ignored.warnIf(
+        isSet(text, value -> !List.of(allowed).contains(value)),
         path,
-        "use one of " + String.join(", ", known));
+        "use one of " + String.join(", ", allowed));
   }
 
-  private static boolean isSet(Optional<String> word, Predicate<String> and) {
-    return word.filter(value -> !value.isEmpty()).filter(and).isPresent();
+  private static boolean isSet(Optional<String> text, Predicate<String> test) {
+    return text.filter(value -> !value.isEmpty()).filter(test).isPresent();
   }
 
   private static boolean is(Mount mount, MountType type) {

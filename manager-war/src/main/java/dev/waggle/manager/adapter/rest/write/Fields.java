@@ -27,18 +27,18 @@ public final class Fields {
 
   private final Map<String, String> members;
 
-  private Fields(Members read, List<String> known) {
-    members = read.extra().fields();
+  private Fields(Members parsed, List<String> allowed) {
+    members = parsed.extra().fields();
     for (String name : members.keySet()) {
-      if (!known.contains(name)) {
-        String shown = GoText.quoted(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
-        throw refused("unknown field " + shown + ": use " + String.join(", ", known));
+      if (!allowed.contains(name)) {
+        String quoted = GoText.quoted(name.substring(0, Math.min(name.length(), LONGEST_NAME)));
+        throw refused("unknown field " + quoted + ": use " + String.join(", ", allowed));
       }
     }
   }
 
-  static Fields of(byte[] body, String... known) {
-    return of(RequestBody.decode(body, Members.class), known);
+  static Fields of(byte[] body, String... allowed) {
+    return of(RequestBody.decode(body, Members.class), allowed);
   }
 
   /** Decodes the body and rejects unknown fields: a misspelled one may be a precondition. */
@@ -51,8 +51,8 @@ public final class Fields {
     return RequestBody.decode(body, type);
   }
 
-  static Fields of(Members members, String... known) {
-    return new Fields(members, List.of(known));
+  static Fields of(Members members, String... allowed) {
+    return new Fields(members, List.of(allowed));
   }
 
   Optional<String> text(String name) {
@@ -100,8 +100,8 @@ public final class Fields {
     }
   }
 
-  static RejectedException invalid(String name, String why) {
-    return refused("invalid " + name + ": " + why);
+  static RejectedException invalid(String name, String reason) {
+    return refused("invalid " + name + ": " + reason);
   }
 
   static RejectedException refused(String message) {

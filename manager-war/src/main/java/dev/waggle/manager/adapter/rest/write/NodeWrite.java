@@ -15,9 +15,9 @@ public final class NodeWrite {
   private NodeWrite() {}
 
   public static Command<NodeId> update(
-      String id, String version, byte[] body, Supplier<LogMembers> log) {
+      String id, String version, byte[] body, Supplier<LogMembers> raft) {
     NodeSpec spec = RequestBody.decode(body, NodeSpec.class);
-    return NodeCommands.update(id, VersionParameter.parse("node", version), spec, log);
+    return NodeCommands.update(id, VersionParameter.parse("node", version), spec, raft);
   }
 
   public static Command<NodeId> remove(String id, String force) {

@@ -64,11 +64,11 @@ public final class PayloadWrite<S extends PayloadSpec> {
   /**
    * @param requireDriver throws if that secret driver cannot be used
    */
-  public Command<?> create(Sent sent, Consumer<String> requireDriver) {
-    S spec = sent.decode(specType);
-    if (spec.templating().isPresent() && sent.version().isBelow(TEMPLATING_SINCE)) {
+  public Command<?> create(WriteInput input, Consumer<String> requireDriver) {
+    S spec = input.decode(specType);
+    if (spec.templating().isPresent() && input.version().isBelow(TEMPLATING_SINCE)) {
       throw Fields.refused(
-          kind + " templating is not supported on the specified API version: " + sent.version());
+          kind + " templating is not supported on the specified API version: " + input.version());
     }
     Command<?> command = create.apply(spec);
     spec.driverName().ifPresent(requireDriver);

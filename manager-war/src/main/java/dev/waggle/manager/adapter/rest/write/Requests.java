@@ -52,7 +52,7 @@ public final class Requests {
   /**
    * Checks all that can be checked without the state.
    *
-   * @param log the Raft members; read on the control thread before a manager is demoted
+   * @param raft the Raft members; read on the control thread before a manager is demoted
    * @param requireDriver throws if that secret driver cannot be used
    * @param administrator false for a caller who must not learn specs and secrets: a plan would say
    *     whether a guess differs from them
@@ -60,7 +60,7 @@ public final class Requests {
    */
   public static Requests parse(
       byte[] body,
-      Supplier<LogMembers> log,
+      Supplier<LogMembers> raft,
       Consumer<String> requireDriver,
       boolean administrator) {
     Fields fields = Fields.of(body, "Requests", "Versions");
@@ -75,7 +75,7 @@ public final class Requests {
     List<Write> writes = new ArrayList<>();
     for (Fields.Members request : requests) {
       try {
-        writes.add(write(request, log, requireDriver, administrator));
+        writes.add(write(request, raft, requireDriver, administrator));
       } catch (RejectedException fault) {
         throw new RejectedException(
             AllOrNone.numbered(writes.size() + 1, requests.size(), fault.rejection()));
@@ -86,7 +86,7 @@ public final class Requests {
 
   private static Write write(
       Fields.Members request,
-      Supplier<LogMembers> log,
+      Supplier<LogMembers> raft,
       Consumer<String> requireDriver,
       boolean administrator) {
     Fields fields = Fields.of(request, "Method", "Path", "Body", "RegistryAuth");
@@ -102,12 +102,13 @@ public final class Requests {
           Rejection.forbidden("only an administrator may plan " + row.method() + " " + row.path()));
     }
     byte[] body = fields.json("Body").orElse("").getBytes(StandardCharsets.UTF_8);
-    Sent sent =
-        new Sent(
+    WriteInput input =
+        new WriteInput(
             Payload.owning(body), ApiVersion.HIGHEST, false, fields.text("RegistryAuth"), true);
     String id = decoded(row.idIn(parts[0]).orElseThrow().replace("+", "%2B"));
     Map<String, String> query = parts.length > 1 ? query(parts[1]) : Map.of();
-    WriteTable.Call call = new WriteTable.Call(id, query, sent, log, requireDriver, administrator);
+    WriteTable.Call call =
+        new WriteTable.Call(id, query, input, raft, requireDriver, administrator);
     return new Write(row.status(), row.command().apply(call));
   }
 

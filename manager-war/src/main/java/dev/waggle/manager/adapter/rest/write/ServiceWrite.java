@@ -51,39 +51,39 @@ public record ServiceWrite(
   /** The query of an update, as it was sent. */
   public record Options(String version, String rollback, String registryAuthFrom) {}
 
-  public static ServiceWrite create(Sent sent, Pinning pinning) {
+  public static ServiceWrite create(WriteInput sent, Pinning pinning) {
     Optional<String> auth = sent.registryAuth();
-    ServiceSpec asked = sent.decode(ServiceSpec.class);
-    PinnedSpec pinned = pinning.pin(known(asked, sent), state -> "", state -> auth);
+    ServiceSpec original = sent.decode(ServiceSpec.class);
+    PinnedSpec pinned = pinning.pin(dropNewer(original, sent), state -> "", state -> auth);
     return of(sent, pinned, spec -> ServiceCommands.create(spec, auth))
-        .warning(ServiceWarnings.of(asked, pinned.spec()));
+        .addWarnings(ServiceWarnings.of(original, pinned.spec()));
   }
 
-  public static ServiceWrite update(String id, Options options, Sent sent, Pinning pinning) {
-    ServiceSpec asked = sent.decode(ServiceSpec.class);
-    ServiceSpec wanted = known(asked, sent);
+  public static ServiceWrite update(String id, Options options, WriteInput sent, Pinning pinning) {
+    ServiceSpec original = sent.decode(ServiceSpec.class);
+    ServiceSpec effective = dropNewer(original, sent);
     long index = VersionParameter.parse("service", options.version());
     AuthFrom from = authFrom(options.registryAuthFrom());
     Optional<String> auth = sent.registryAuth();
     if (isRollback(options.rollback())) {
       return of(
           sent,
-          new PinnedSpec(wanted, null),
+          new PinnedSpec(effective, null),
           spec -> ServiceCommands.rollback(id, new ServiceUpdate(index, spec, auth, from)));
     }
     PinnedSpec pinned =
         pinning.pin(
-            wanted,
+            effective,
             state -> storedImage(state, id),
-            state -> auth.or(() -> from.of(References.service(state, id).orThrow(), wanted)));
+            state -> auth.or(() -> from.of(References.service(state, id).orThrow(), effective)));
     return of(
             sent,
             pinned,
             spec -> ServiceCommands.update(id, new ServiceUpdate(index, spec, auth, from)))
-        .warning(ServiceWarnings.of(asked, wanted));
+        .addWarnings(ServiceWarnings.of(original, effective));
   }
 
-  public ServiceWrite warning(List<String> more) {
+  public ServiceWrite addWarnings(List<String> more) {
     return more.isEmpty()
         ? this
         : new ServiceWrite(
@@ -94,9 +94,9 @@ public record ServiceWrite(
   }
 
   private static ServiceWrite of(
-      Sent sent, PinnedSpec pinned, Function<ServiceSpec, Command<ServiceId>> command) {
+      WriteInput sent, PinnedSpec pinned, Function<ServiceSpec, Command<ServiceId>> command) {
     return new ServiceWrite(
-        sent.amongOthers()
+        sent.inBatch()
             ? PayloadReferences.byName(pinned.spec(), command)
             : command.apply(pinned.spec()),
         pinned.spec(),
@@ -124,18 +124,18 @@ public record ServiceWrite(
         new ByEngine(EngineKind.SYSTEM, "unrecognized rollback option " + rollback));
   }
 
-  private static AuthFrom authFrom(String word) {
-    return switch (word) {
+  private static AuthFrom authFrom(String value) {
+    return switch (value) {
       case "", "spec" -> AuthFrom.SPEC;
       case "previous-spec" -> AuthFrom.PREVIOUS_SPEC;
       default ->
           throw new RejectedException(
-              Rejection.badParameter("invalid registryAuthFrom '" + word + "'"));
+              Rejection.badParameter("invalid registryAuthFrom '" + value + "'"));
     };
   }
 
   /** Drops the fields that are newer than the client's API version, as Docker does. */
-  private static ServiceSpec known(ServiceSpec spec, Sent sent) {
+  private static ServiceSpec dropNewer(ServiceSpec spec, WriteInput sent) {
     return sent.versionNamed()
         ? OlderApi.request(spec, sent.version().minor())
         : OlderApi.unversioned(spec);

@@ -31,8 +31,8 @@ final class WriteTable {
   record Call(
       String id,
       Map<String, String> query,
-      Sent sent,
-      Supplier<LogMembers> log,
+      WriteInput input,
+      Supplier<LogMembers> raft,
       Consumer<String> requireDriver,
       boolean administrator) {
     String parameter(String name) {
@@ -40,7 +40,7 @@ final class WriteTable {
     }
 
     byte[] body() {
-      return sent.body().bytes();
+      return input.body().bytes();
     }
   }
 
@@ -75,17 +75,18 @@ final class WriteTable {
   static final List<Row> ROWS =
       List.of(
           creates(
-              "/services/create", call -> ServiceWrite.create(call.sent(), Pinning.NONE).command()),
+              "/services/create",
+              call -> ServiceWrite.create(call.input(), Pinning.NONE).command()),
           changes("/services/{id}/update", WriteTable::updateService),
           removes("/services/{id}", 200, call -> ServiceCommands.remove(call.id())),
           changes(
               "/nodes/{id}/update",
               call ->
-                  NodeWrite.update(call.id(), call.parameter(VERSION), call.body(), call.log())),
+                  NodeWrite.update(call.id(), call.parameter(VERSION), call.body(), call.raft())),
           removes("/nodes/{id}", 200, call -> NodeWrite.remove(call.id(), call.parameter("force"))),
           creates(
               "/secrets/create",
-              call -> PayloadWrite.SECRETS.create(call.sent(), call.requireDriver())),
+              call -> PayloadWrite.SECRETS.create(call.input(), call.requireDriver())),
           changes(
               "/secrets/{id}/update",
               call ->
@@ -94,7 +95,7 @@ final class WriteTable {
           removes("/secrets/{id}", 204, call -> PayloadWrite.SECRETS.remove(call.id())),
           creates(
               "/configs/create",
-              call -> PayloadWrite.CONFIGS.create(call.sent(), call.requireDriver())),
+              call -> PayloadWrite.CONFIGS.create(call.input(), call.requireDriver())),
           changes(
               "/configs/{id}/update",
               call ->
@@ -119,7 +120,7 @@ final class WriteTable {
             call.parameter(VERSION),
             call.parameter("rollback"),
             call.parameter("registryAuthFrom"));
-    return ServiceWrite.update(call.id(), options, call.sent(), Pinning.NONE).command();
+    return ServiceWrite.update(call.id(), options, call.input(), Pinning.NONE).command();
   }
 
   /** Resolves the reference here. For a single request, the gate does that. */
@@ -130,22 +131,23 @@ final class WriteTable {
   }
 
   private static Row creates(String path, Function<Call, Command<?>> command) {
-    return new Row(POST, path, 201, call -> answering(command.apply(call), Object::toString));
+    return new Row(POST, path, 201, call -> returningId(command.apply(call), Object::toString));
   }
 
   private static Row changes(String path, Function<Call, Command<?>> command) {
-    return new Row(POST, path, 200, call -> answering(command.apply(call), result -> ""));
+    return new Row(POST, path, 200, call -> returningId(command.apply(call), result -> ""));
   }
 
   private static Row replaces(String path, Function<Call, Command<Replaced>> command) {
-    return new Row(POST, path, 200, call -> answering(command.apply(call), Replaced::id));
+    return new Row(POST, path, 200, call -> returningId(command.apply(call), Replaced::id));
   }
 
   private static Row removes(String path, int status, Function<Call, Command<?>> command) {
-    return new Row(DELETE, path, status, call -> answering(command.apply(call), result -> ""));
+    return new Row(DELETE, path, status, call -> returningId(command.apply(call), result -> ""));
   }
 
-  private static <R> Command<String> answering(Command<R> command, Function<? super R, String> id) {
+  private static <R> Command<String> returningId(
+      Command<R> command, Function<? super R, String> id) {
     return (draft, context) ->
         command.decide(draft, context).then(result -> Verdict.accepted(id.apply(result)));
   }

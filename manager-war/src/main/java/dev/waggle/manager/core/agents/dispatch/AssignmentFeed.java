@@ -29,9 +29,10 @@ public final class AssignmentFeed {
   }
 
   /** Returns the complete set. The state must include the entry that opened the session. */
-  public ManagerMessage.Complete first(ClusterState state) {
+  public ManagerMessage.Complete completeSet(ClusterState state) {
     lastSent = state;
-    return new ManagerMessage.Complete(AssignmentPlanner.complete(state, node, term, ++sequence));
+    return new ManagerMessage.Complete(
+        AssignmentPlanner.completeSet(state, node, term, ++sequence));
   }
 
   /**
@@ -41,13 +42,13 @@ public final class AssignmentFeed {
    */
   public Optional<ManagerMessage> next(ClusterState state) {
     if (!state.nodes().contains(node)) {
-      return Optional.of(AssignmentPlanner.removed(state, term));
+      return Optional.of(AssignmentPlanner.removalNotice(state, term));
     }
     if (!epoch(state).equals(epoch(lastSent))) {
-      return Optional.of(first(state));
+      return Optional.of(completeSet(state));
     }
     Optional<ManagerMessage> message =
-        AssignmentPlanner.between(lastSent, state, node, term, sequence + 1)
+        AssignmentPlanner.diff(lastSent, state, node, term, sequence + 1)
             .map(ManagerMessage.Incremental::new);
     message.ifPresent(sent -> sequence++);
     lastSent = state;
@@ -61,18 +62,18 @@ public final class AssignmentFeed {
   /**
    * Returns a message that names the removed nodes among these. Each node is reported once.
    *
-   * @param beside other nodes that have containers on this agent's engine
+   * @param colocated other nodes that have containers on this agent's engine
    */
-  public Optional<ManagerMessage> gone(ClusterState state, List<NodeId> beside) {
-    List<NodeId> gone =
-        beside.stream()
+  public Optional<ManagerMessage> removalNotice(ClusterState state, List<NodeId> colocated) {
+    List<NodeId> removed =
+        colocated.stream()
             .filter(other -> !other.equals(node))
             .filter(other -> NodeRegistration.wasRemoved(state, other))
             .filter(sentRemovals::add)
             .toList();
-    return gone.isEmpty()
+    return removed.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ManagerMessage.NodesGone(AssignmentPlanner.fence(state, term), gone));
+        : Optional.of(new ManagerMessage.NodesGone(AssignmentPlanner.fence(state, term), removed));
   }
 
   public long sequence() {

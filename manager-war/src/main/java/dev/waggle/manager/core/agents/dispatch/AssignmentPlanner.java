@@ -41,13 +41,13 @@ public final class AssignmentPlanner {
   /**
    * Returns the nodes whose assignments the events may have changed.
    *
-   * @param logins whether registry secrets are in use; if so, reaching RUNNING changes a task's
+   * @param hasLogins whether registry secrets are in use; if so, reaching RUNNING changes a task's
    *     assignment, because its registry login is withdrawn
    */
-  public static SortedSet<NodeId> concerned(List<ClusterEvent> events, boolean logins) {
+  public static SortedSet<NodeId> affectedNodes(List<ClusterEvent> events, boolean hasLogins) {
     SortedSet<NodeId> nodes = new TreeSet<>();
     events.stream()
-        .filter(event -> !isProgress(event, logins ? TaskState.STARTING : TaskState.RUNNING))
+        .filter(event -> !isProgress(event, hasLogins ? TaskState.STARTING : TaskState.RUNNING))
         .flatMap(event -> Stream.concat(event.before().stream(), event.after().stream()))
         .forEach(object -> nodeOf(object).ifPresent(nodes::add));
     return nodes;
@@ -64,7 +64,7 @@ public final class AssignmentPlanner {
   }
 
   /** Whether the event is about a registry secret, which any node may pull with. */
-  static boolean concernsAll(ClusterEvent event) {
+  static boolean affectsAllNodes(ClusterEvent event) {
     return event.ref().kind() == ObjectKind.SECRET
         && Stream.concat(event.before().stream(), event.after().stream())
             .anyMatch(
@@ -92,11 +92,11 @@ public final class AssignmentPlanner {
   }
 
   /** Returns everything that the node has to run. {@code term} is this leader's Raft term. */
-  static AssignmentSet complete(ClusterState state, NodeId node, long term, long sequence) {
+  static AssignmentSet completeSet(ClusterState state, NodeId node, long term, long sequence) {
     List<AssignedTask> tasks =
         state.tasksOn(node).stream()
             .filter(AssignmentPlanner::isAssigned)
-            .map(task -> assigned(state, task))
+            .map(task -> assignment(state, task))
             .toList();
     NeededPayloads needed = NeededPayloads.of(state, node);
     return new AssignmentSet(
@@ -108,23 +108,23 @@ public final class AssignmentPlanner {
   }
 
   /** Returns the change of the node's assignments between two states, if any. */
-  static Optional<AssignmentChange> between(
+  static Optional<AssignmentChange> diff(
       ClusterState before, ClusterState after, NodeId node, long term, long sequence) {
-    Map<TaskId, Task> known = new LinkedHashMap<>();
-    before.tasksOn(node).forEach(task -> known.put(task.id(), task));
+    Map<TaskId, Task> previous = new LinkedHashMap<>();
+    before.tasksOn(node).forEach(task -> previous.put(task.id(), task));
     List<AssignedTask> changed =
         after.tasksOn(node).stream()
             .filter(AssignmentPlanner::isAssigned)
             .filter(
                 task ->
-                    isNewsToAgent(Optional.ofNullable(known.get(task.id())), task)
+                    needsSending(Optional.ofNullable(previous.get(task.id())), task)
                         || !login(before, task).equals(login(after, task))
-                        || !guard(before, task).equals(guard(after, task)))
-            .map(task -> assigned(after, task))
+                        || !dataGuard(before, task).equals(dataGuard(after, task)))
+            .map(task -> assignment(after, task))
             .toList();
-    after.tasksOn(node).forEach(task -> known.remove(task.id()));
+    after.tasksOn(node).forEach(task -> previous.remove(task.id()));
     List<TaskId> removed =
-        known.values().stream().filter(AssignmentPlanner::isAssigned).map(Task::id).toList();
+        previous.values().stream().filter(AssignmentPlanner::isAssigned).map(Task::id).toList();
 
     NeededPayloads held = NeededPayloads.of(before, node);
     NeededPayloads needed = NeededPayloads.of(after, node);
@@ -135,9 +135,9 @@ public final class AssignmentPlanner {
             changed,
             removed,
             needed.newSecrets(held),
-            needed.endedSecrets(held),
+            needed.droppedSecrets(held),
             needed.newConfigs(held),
-            needed.endedConfigs(held));
+            needed.droppedConfigs(held));
     return change.isEmpty() ? Optional.empty() : Optional.of(change);
   }
 
@@ -147,14 +147,14 @@ public final class AssignmentPlanner {
   }
 
   // Only a new task or desired state is sent, not a status or an ended task's freed addresses.
-  private static boolean isNewsToAgent(Optional<Task> before, Task after) {
+  private static boolean needsSending(Optional<Task> before, Task after) {
     return before
         .filter(AssignmentPlanner::isAssigned)
-        .filter(known -> known.desiredState() == after.desiredState())
+        .filter(previous -> previous.desiredState() == after.desiredState())
         .isEmpty();
   }
 
-  private static AssignedTask assigned(ClusterState state, Task task) {
+  private static AssignedTask assignment(ClusterState state, Task task) {
     RetainedSpec spec =
         state
             .specWithDefaultsOf(task)
@@ -169,11 +169,11 @@ public final class AssignmentPlanner {
             .map(data -> RegistryAccount.of(data).authFor(image))
             .or(spec::registryAuth),
         spec.policiesOrNone().run(),
-        guard(state, task));
+        dataGuard(state, task));
   }
 
   /** Returns the node's pre-start check of the task's volumes; empty once the task has started. */
-  private static Optional<DataGuard> guard(ClusterState state, Task task) {
+  private static Optional<DataGuard> dataGuard(ClusterState state, Task task) {
     return task.state().isBefore(TaskState.RUNNING)
         ? new TaskData(state, task).guard()
         : Optional.empty();
@@ -192,7 +192,7 @@ public final class AssignmentPlanner {
         : Optional.empty();
   }
 
-  static ManagerMessage.NodeRemoved removed(ClusterState state, long term) {
+  static ManagerMessage.NodeRemoved removalNotice(ClusterState state, long term) {
     return new ManagerMessage.NodeRemoved(Optional.of(fence(state, term)));
   }
 

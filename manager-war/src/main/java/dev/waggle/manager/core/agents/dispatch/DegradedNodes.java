@@ -34,22 +34,22 @@ final class DegradedNodes implements Impairments.Presence {
   /**
    * A node that is Down with this message needs a working engine to be Ready, not just a session.
    */
-  private static final String ENGINE_AWAY =
+  private static final String ENGINE_DOWN =
       "the node's engine does not answer: start or restart it";
 
-  private static final long SHORTEST_PAUSE = 900;
+  private static final long MIN_CHANGE_GAP = 900;
 
   /** While all nodes are healthy, checks only detect a 15 s network table lag, so can be rare. */
-  private static final long CALM_CHECK_EVERY = 900;
+  private static final long IDLE_CHECK_GAP = 900;
 
   private final Sessions sessions;
   private final NodeLiveness liveness;
   private final Impairments impairments = new Impairments(this);
   private final Map<NodeId, NodeFaults> faults = new HashMap<>();
   private final Map<NodeId, Long> changedMillis = new HashMap<>();
-  private final Map<NodeId, Long> engineAwaySince = new HashMap<>();
-  private final SortedMap<NodeId, String> lost = new TreeMap<>();
-  private final SortedSet<NodeId> back = new TreeSet<>();
+  private final Map<NodeId, Long> engineDownSince = new HashMap<>();
+  private final SortedMap<NodeId, String> toMarkDown = new TreeMap<>();
+  private final SortedSet<NodeId> toMarkReady = new TreeSet<>();
   private boolean settling;
   private long nowMillis;
   private long checkedMillis;
@@ -65,111 +65,112 @@ final class DegradedNodes implements Impairments.Presence {
 
   static boolean lacksEngine(Node node) {
     return node.status().state() == NodeState.DOWN
-        && node.status().message().filter(ENGINE_AWAY::equals).isPresent();
+        && node.status().message().filter(ENGINE_DOWN::equals).isPresent();
   }
 
   void newTerm(ClusterState state, long clusterMillis) {
     faults.clear();
     changedMillis.clear();
-    engineAwaySince.clear();
-    lost.clear();
-    back.clear();
+    engineDownSince.clear();
+    toMarkDown.clear();
+    toMarkReady.clear();
     settling = true;
     impairments.newTerm(state, clusterMillis);
   }
 
-  void opened(ClusterState state, Node node, long atMillis) {
+  void onSessionOpened(ClusterState state, Node node, long atMillis) {
     faults.remove(node.id());
-    engineAwaySince.remove(node.id());
-    lost.remove(node.id());
-    impairments.opened(state, node, atMillis);
+    engineDownSince.remove(node.id());
+    toMarkDown.remove(node.id());
+    impairments.onSessionOpened(state, node, atMillis);
   }
 
   void onHeartbeat(NodeId node, NodeFaults reported, long atMillis) {
-    NodeFaults known = faults.get(node);
-    if (!reported.equals(known)) {
+    NodeFaults previous = faults.get(node);
+    if (!reported.equals(previous)) {
       // Each change is a write, so accept one per heartbeat period, except for an engine failure.
-      boolean isUrgent = known == null || (reported.engineAway() && !known.engineAway());
-      if (!isUrgent && atMillis - changedMillis.getOrDefault(node, 0L) < SHORTEST_PAUSE) {
+      boolean isUrgent = previous == null || (reported.engineAway() && !previous.engineAway());
+      if (!isUrgent && atMillis - changedMillis.getOrDefault(node, 0L) < MIN_CHANGE_GAP) {
         return;
       }
       faults.put(node, reported);
       changedMillis.put(node, atMillis);
-      impairments.reported(node);
+      impairments.onFaultsChanged(node);
       if (!reported.engineAway()) {
-        engineAwaySince.remove(node);
-        lost.remove(node);
-        back.add(node);
+        engineDownSince.remove(node);
+        toMarkDown.remove(node);
+        toMarkReady.add(node);
       }
     }
     if (reported.engineAway()) {
-      back.remove(node);
+      toMarkReady.remove(node);
       HeartbeatTimeouts timeouts = liveness.timeouts();
-      long away = atMillis - engineAwaySince.computeIfAbsent(node, id -> atMillis);
-      if (away >= (reported.engineGone() ? timeouts.hungMillis() : timeouts.stoppedMillis())) {
-        lost.put(node, ENGINE_AWAY);
+      long outage = atMillis - engineDownSince.computeIfAbsent(node, id -> atMillis);
+      if (outage >= (reported.engineGone() ? timeouts.hungMillis() : timeouts.stoppedMillis())) {
+        toMarkDown.put(node, ENGINE_DOWN);
       }
     }
   }
 
   /**
    * @param isSettling whether nodes may still be looking for this leader
-   * @param isCalm whether all nodes have sessions, and none is late
+   * @param allHealthy whether all nodes have sessions, and none is late
    */
-  void tick(ClusterState state, boolean isSettling, boolean isCalm, long clusterMillis) {
+  void tick(ClusterState state, boolean isSettling, boolean allHealthy, long clusterMillis) {
     settling = isSettling;
     nowMillis = clusterMillis;
-    if (!isCalm || !liveness.isLarge() || clusterMillis - checkedMillis >= CALM_CHECK_EVERY) {
+    if (!allHealthy || !liveness.isLarge() || clusterMillis - checkedMillis >= IDLE_CHECK_GAP) {
       checkedMillis = clusterMillis;
       impairments.tick(state, clusterMillis);
     }
-    impairments.missed().forEach(this::expireIfAway);
-    lost.keySet().removeIf(id -> NodeStanding.isLost(state, id));
-    back.removeIf(id -> state.nodes().get(id).filter(DegradedNodes::lacksEngine).isEmpty());
+    impairments.missed().forEach(this::expireIfAbsent);
+    toMarkDown.keySet().removeIf(id -> NodeStanding.isLost(state, id));
+    toMarkReady.removeIf(id -> state.nodes().get(id).filter(DegradedNodes::lacksEngine).isEmpty());
     if (changedMillis.size() > state.nodes().size()) {
-      for (Map<NodeId, ?> byNode : List.of(faults, changedMillis, engineAwaySince)) {
+      for (Map<NodeId, ?> byNode : List.of(faults, changedMillis, engineDownSince)) {
         byNode.keySet().removeIf(id -> !state.nodes().contains(id));
       }
     }
   }
 
-  private void expireIfAway(NodeId node, Impairments.Missed missed) {
+  private void expireIfAbsent(NodeId node, Impairments.MissedChange missed) {
     // Count only the time without a session, although a connected node can miss changes, too.
     long since = Math.max(missed.sinceMillis(), liveness.silentSince(node).orElse(nowMillis));
     if (!sessions.has(node)
         && !liveness.awaitsCa(nowMillis)
         && nowMillis - since >= liveness.timeouts().stoppedMillis()) {
-      lost.put(node, "the node stayed away, and " + missed.text() + ": start or unlock it");
+      toMarkDown.put(node, "the node stayed away, and " + missed.text() + ": start or unlock it");
     }
   }
 
   /** Describes what the node's tasks cannot reach, and when they will be replaced. */
-  Optional<String> remark(NodeId node) {
-    String end =
+  Optional<String> warning(NodeId node) {
+    String suffix =
         sessions.has(node) || liveness.awaitsCa(nowMillis)
             ? ""
             : "; they are replaced after "
                 + liveness.timeouts().stoppedMillis() / 1_000
                 + " s at most, unless the node is back";
-    return Optional.ofNullable(impairments.missed().get(node)).map(missed -> missed.text() + end);
+    return Optional.ofNullable(impairments.missed().get(node))
+        .map(missed -> missed.text() + suffix);
   }
 
   boolean wantsRound() {
-    return !lost.isEmpty() || !back.isEmpty() || impairments.wantsRound();
+    return !toMarkDown.isEmpty() || !toMarkReady.isEmpty() || impairments.wantsRound();
   }
 
   void write(Draft draft, DecisionContext context) {
-    lost.forEach((id, reason) -> NodeDeparture.down(draft, id, reason, context));
-    lost.clear();
-    back.stream()
+    toMarkDown.forEach((id, reason) -> NodeDeparture.markDown(draft, id, reason, context));
+    toMarkDown.clear();
+    toMarkReady.stream()
         .flatMap(id -> draft.state().nodes().get(id).stream())
         .filter(DegradedNodes::lacksEngine)
-        .forEach(node -> draft.put(ready(node).withUpdatedAt(context.wallClock())));
-    back.clear();
+        .forEach(node -> draft.put(asReady(node).withUpdatedAt(context.wallClock())));
+    toMarkReady.clear();
     impairments.write(draft, context.clusterMillis());
   }
 
-  private static Node ready(Node node) {
+  private static Node asReady(Node node) {
     return node.withStatus(node.status().withState(NodeState.READY).withMessage(Optional.empty()))
         .withBookkeeping(node.bookkeeping().withDownSinceMillis(OptionalLong.empty()));
   }
@@ -188,7 +189,7 @@ final class DegradedNodes implements Impairments.Presence {
     if (since.isEmpty()) {
       return OptionalLong.of(nowMillis); // the node is Down
     }
-    return nowMillis - since.getAsLong() >= liveness.timeouts().late()
+    return nowMillis - since.getAsLong() >= liveness.timeouts().lateMillis()
         ? since
         : OptionalLong.empty();
   }

@@ -43,9 +43,9 @@ import java.util.SortedMap;
  * applied, so an agent never acts on a deposed leader's state. Heartbeats and probes are events,
  * and only what they change is ever written.
  */
-public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience {
+public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConnectivity {
 
-  private final NodeId me;
+  private final NodeId localNode;
   private final Sessions sessions = new Sessions();
   private final NodeLiveness liveness = new NodeLiveness();
   private final NodeReports reports = new NodeReports();
@@ -53,8 +53,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private final WriteBudget budget = new WriteBudget();
   private final DegradedNodes degraded = new DegradedNodes(sessions, liveness);
   private final RejoinBarrier barrier = new RejoinBarrier();
-  private final Map<NodeId, TableDigest> heldTables = new HashMap<>();
-  private final ShownCache shown = new ShownCache();
+  private final Map<NodeId, TableDigest> tableDigests = new HashMap<>();
+  private final LiveStatusCache statusCache = new LiveStatusCache();
   private long revision;
   private long term;
   private long termSinceMillis;
@@ -62,12 +62,12 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private boolean readinessChanged;
   private boolean settling;
 
-  public Dispatcher(NodeId me) {
-    this.me = me;
+  public Dispatcher(NodeId localNode) {
+    this.localNode = localNode;
   }
 
   /** Sets the Raft term that messages to agents carry. */
-  public void inTerm(long newTerm) {
+  public void setTerm(long newTerm) {
     term = newTerm;
   }
 
@@ -87,15 +87,15 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    *     that was removed, or {@link ManagerMessage.LaterLife} for one that still follows an earlier
    *     epoch
    */
-  public Command<ManagerMessage> open(Hello said, String address) {
+  public Command<ManagerMessage> open(Hello rawHello, String address) {
     return (draft, context) -> {
       Hello hello =
-          ReportLimits.hello(said); // inside the command, an exception fails only this request
+          ReportLimits.hello(rawHello); // inside the command, an exception fails only this request
       if (followsEarlierEpoch(hello, draft.state())) {
         return announceLaterEpoch(hello, draft.state(), context);
       }
-      if (RejoinBarrier.leavesToRival(draft.state(), hello)) {
-        return Verdict.refused(RejoinBarrier.RIVAL);
+      if (RejoinBarrier.belongsToOriginal(draft.state(), hello)) {
+        return Verdict.refused(RejoinBarrier.ORIGINAL_RUNNING);
       }
       Optional<Node> node = draft.state().nodes().get(hello.nodeId());
       if (node.isEmpty()) {
@@ -112,9 +112,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       NodeRegistration.register(draft, node.get(), hello, address, context);
       SessionId id = new SessionId(context.freshId());
       reports.forget(hello.nodeId());
-      heldTables.remove(hello.nodeId());
-      hello.table().ifPresent(held -> heldTables.put(hello.nodeId(), held));
-      degraded.opened(draft.state(), node.get(), context.clusterMillis());
+      tableDigests.remove(hello.nodeId());
+      hello.table().ifPresent(digest -> tableDigests.put(hello.nodeId(), digest));
+      degraded.onSessionOpened(draft.state(), node.get(), context.clusterMillis());
       if (Impairments.isSealed(node.get())) {
         draft.markDirty(hello.nodeId()); // so that Impairments clears the flag in this round
       }
@@ -124,7 +124,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
           new ManagerMessage.SessionStarted(
               AgentMessage.FORMAT,
               id,
-              Duration.ofMillis(HeartbeatTimeouts.of(draft.state()).beat()),
+              Duration.ofMillis(HeartbeatTimeouts.of(draft.state()).beatMillis()),
               AssignmentPlanner.managers(draft.state()),
               Optional.of(draft.state().nodes().size()),
               true));
@@ -154,7 +154,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
 
   private Verdict<ManagerMessage> unknownNode(ClusterState state, NodeId node) {
     return NodeRegistration.wasRemoved(state, node)
-        ? Verdict.accepted(AssignmentPlanner.removed(state, term))
+        ? Verdict.accepted(AssignmentPlanner.removalNotice(state, term))
         : Verdict.refused(new Rejection.ByStore(StoreCode.NOT_FOUND, "node not found"));
   }
 
@@ -167,9 +167,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
                   + ", not "
                   + hello.format()));
     }
-    long late = context.clusterMillis() - liveness.timeouts().late();
-    if (sessions.isHeldByAnother(hello.nodeId(), hello.processId(), late)) {
-      sessions.claimed(hello.nodeId(), context.clusterMillis());
+    long cutoffMillis = context.clusterMillis() - liveness.timeouts().lateMillis();
+    if (sessions.isHeldByAnother(hello.nodeId(), hello.processId(), cutoffMillis)) {
+      sessions.onCloneAttempt(hello.nodeId(), context.clusterMillis());
       return Optional.of(
           Rejection.failedPrecondition(
               "another process has the session of node "
@@ -182,17 +182,17 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   /**
    * Returns the command that stores a node's task statuses and its stop or leave notice.
    *
-   * @param postponed called if a status exceeds the write budget; the node must send it again
+   * @param onPostponed called if a status exceeds the write budget; the node must send it again
    * @return the number of statuses that changed something
    */
   public Command<Integer> report(
-      NodeId node, SessionId session, Statuses statuses, Runnable postponed) {
+      NodeId node, SessionId session, Statuses statuses, Runnable onPostponed) {
     return (draft, context) -> {
       if (!sessions.isCurrent(node, session)) {
         return Verdict.refused(Rejection.invalidArgument("session invalid"));
       }
-      NodeDeparture.take(draft, node, statuses, context);
-      return StatusIngest.take(draft, node, statuses.updates(), context, budget, postponed);
+      NodeDeparture.onFarewell(draft, node, statuses, context);
+      return StatusIngest.store(draft, node, statuses.updates(), context, budget, onPostponed);
     };
   }
 
@@ -213,32 +213,33 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * @param sent the sequence number of the session's last assignment message
+   * @param sentSequence the sequence number of the session's last assignment message
    */
   public HeartbeatResult heartbeat(
-      NodeId node, SessionId session, Heartbeat beat, long sent, long atMillis) {
+      NodeId node, SessionId session, Heartbeat beat, long sentSequence, long atMillis) {
     if (!sessions.isCurrent(node, session)) {
       return HeartbeatResult.NO_SESSION;
     }
     liveness.onHeartbeat(node, atMillis);
     beat.network()
-        .ifPresentOrElse(report -> reports.take(node, report), () -> reports.takeNone(node));
+        .ifPresentOrElse(
+            report -> reports.onReport(node, report), () -> reports.onMissingReport(node));
     degraded.onHeartbeat(node, beat.faults().orElse(NodeFaults.NONE), atMillis);
     boolean wasReady = takesTasks(node);
-    boolean goesOn = sessions.beat(node, beat, sent, atMillis);
+    boolean keepsSession = sessions.onHeartbeat(node, beat, sentSequence, atMillis);
     readinessChanged |= takesTasks(node) != wasReady;
-    return goesOn ? HeartbeatResult.ACCEPTED : HeartbeatResult.TOO_FAR_BEHIND;
+    return keepsSession ? HeartbeatResult.ACCEPTED : HeartbeatResult.TOO_FAR_BEHIND;
   }
 
   /**
    * Returns the digest of the node's network table from its hello, once: it is stale afterwards.
    */
-  Optional<TableDigest> takeHeldTable(NodeId node) {
-    return Optional.ofNullable(heldTables.remove(node));
+  Optional<TableDigest> takeTableDigest(NodeId node) {
+    return Optional.ofNullable(tableDigests.remove(node));
   }
 
   /** Ends the session of an agent that disconnected. That alone does not make the node Down. */
-  public void closed(NodeId node, SessionId session) {
+  public void onDisconnect(NodeId node, SessionId session) {
     sessions.close(node, session);
   }
 
@@ -249,11 +250,11 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    */
   public void onRaftContact(NodeId manager, long atMillis) {
     liveness.onRaftContact(
-        manager, Math.max(atMillis, termSinceMillis - liveness.timeouts().late()));
+        manager, Math.max(atMillis, termSinceMillis - liveness.timeouts().lateMillis()));
   }
 
-  public void probeResult(ProbeResult result) {
-    liveness.probeResult(result);
+  public void onProbeResult(ProbeResult result) {
+    liveness.onProbeResult(result);
     revision++;
   }
 
@@ -268,7 +269,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
 
   /**
    * Whether all active nodes have connected to this leader, or the time for that ({@link
-   * HeartbeatTimeouts#settling}) has passed. Once true, it stays true for the term.
+   * HeartbeatTimeouts#settlingMillis}) has passed. Once true, it stays true for the term.
    */
   @Override
   public boolean isSettled(ClusterState state) {
@@ -286,8 +287,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   @Override
-  public Set<NodeId> silent() {
-    return liveness.unanswering();
+  public Set<NodeId> unreachableNodes() {
+    return liveness.unreachable();
   }
 
   Impairments impairments() {
@@ -325,14 +326,14 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   public void newTerm(ClusterState state, long clusterMillis) {
     sessions.clear();
     reports.clear();
-    heldTables.clear();
-    shown.clear();
+    tableDigests.clear();
+    statusCache.clear();
     liveness.clear();
     degraded.newTerm(state, clusterMillis);
     termSinceMillis = clusterMillis;
     settling = true;
     nowMillis = clusterMillis;
-    liveness.tick(state, me, clusterMillis);
+    liveness.tick(state, localNode, clusterMillis);
   }
 
   @Override
@@ -342,38 +343,40 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       newTerm(state, clusterMillis);
     }
     nowMillis = clusterMillis;
-    if (liveness.tick(state, me, clusterMillis)) {
+    if (liveness.tick(state, localNode, clusterMillis)) {
       sessions.resetTimeouts(clusterMillis);
       impairments().resetTimeouts(clusterMillis);
     }
-    sessions.expire(clusterMillis - sessionMillis());
+    sessions.expire(clusterMillis - sessionTimeout());
     sessions.forgetRemoved(state);
     if (liveness.isLarge()) {
-      liveness.gone().keySet().forEach(sessions::close);
-      liveness.unanswering().stream().filter(liveness::isSilent).forEach(sessions::close);
+      liveness.toMarkDown().keySet().forEach(sessions::close);
+      liveness.unreachable().stream().filter(liveness::isSilent).forEach(sessions::close);
     }
-    boolean isCalm = !settling && liveness.isCalmWith(sessions.size());
-    if (!isCalm) {
+    boolean allHealthy = !settling && liveness.isHealthyWith(sessions.size());
+    if (!allHealthy) {
       revision++; // the status of a node without a session changes with time
     }
     if (settling && isSettled(state)) {
       settling = false;
       readinessChanged = true;
     }
-    degraded.tick(state, settling, isCalm, clusterMillis);
+    degraded.tick(state, settling, allHealthy, clusterMillis);
   }
 
   /** Returns a counter that is constant while all nodes have sessions and report no change. */
   long revision() {
-    return revision + sessions.revision() + liveness.checks();
+    return revision + sessions.revision() + liveness.fullChecks();
   }
 
   /**
    * Returns how long a session lasts without a heartbeat. That is longer in a large swarm, because
    * a busy leader reads all heartbeats late, and reconnects would add to its load.
    */
-  private long sessionMillis() {
-    return liveness.isLarge() ? liveness.timeouts().lateInLargeSwarm() : liveness.timeouts().late();
+  private long sessionTimeout() {
+    return liveness.isLarge()
+        ? liveness.timeouts().largeSwarmLateMillis()
+        : liveness.timeouts().lateMillis();
   }
 
   @Override
@@ -381,15 +384,15 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return readinessChanged
         || reports.wantsRound()
         || degraded.wantsRound()
-        || !liveness.gone().isEmpty()
-        || !liveness.starting().isEmpty()
-        || !liveness.learned().isEmpty();
+        || !liveness.toMarkDown().isEmpty()
+        || !liveness.toMarkStarting().isEmpty()
+        || !liveness.firstAnswers().isEmpty();
   }
 
   @Override
   public long nextDeadlineMillis() {
-    long clocks = Math.min(liveness.nextTickMillis(), sessions.nextExpiry(sessionMillis()));
-    return settling ? Math.min(clocks, settledAtMillis()) : clocks;
+    long deadline = Math.min(liveness.nextTickMillis(), sessions.nextExpiry(sessionTimeout()));
+    return settling ? Math.min(deadline, settledAtMillis()) : deadline;
   }
 
   @Override
@@ -406,14 +409,16 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   @Override
   public void decide(Draft draft, DecisionContext context) {
     readinessChanged = false;
-    liveness.gone().forEach((id, reason) -> NodeDeparture.down(draft, id, reason, context));
-    liveness.gone().clear();
-    liveness.starting().forEach(id -> NodeDeparture.starting(draft, id, context));
-    liveness.starting().clear();
-    liveness.learned().stream()
+    liveness
+        .toMarkDown()
+        .forEach((id, reason) -> NodeDeparture.markDown(draft, id, reason, context));
+    liveness.toMarkDown().clear();
+    liveness.toMarkStarting().forEach(id -> NodeDeparture.markStarting(draft, id, context));
+    liveness.toMarkStarting().clear();
+    liveness.firstAnswers().stream()
         .flatMap(id -> draft.state().nodes().get(id).stream())
-        .forEach(node -> learned(draft, node, context));
-    liveness.learned().clear();
+        .forEach(node -> markProbeAnswered(draft, node, context));
+    liveness.firstAnswers().clear();
     if (reports.wantsRound()) {
       revision++; // a rejected report changes the live status, but not the state
     }
@@ -424,18 +429,18 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     degraded.write(draft, context);
   }
 
-  private static void learned(Draft draft, Node node, DecisionContext context) {
+  private static void markProbeAnswered(Draft draft, Node node, DecisionContext context) {
     node.bookkeeping()
         .probe()
         .filter(probe -> !probe.answers())
         .map(probe -> node.withBookkeeping(node.bookkeeping().withProbe(probe.answering())))
-        .ifPresent(known -> draft.put(known.withUpdatedAt(context.wallClock())));
+        .ifPresent(updated -> draft.put(updated.withUpdatedAt(context.wallClock())));
   }
 
   /** Returns the live node statuses that differ from the stored ones. */
-  public SortedMap<NodeId, ShownStatus> shown(ClusterState state) {
-    return shown.of(
-        new ShownNodes(sessions, liveness, reports, degraded, termSinceMillis, nowMillis),
+  public SortedMap<NodeId, ShownStatus> liveStatuses(ClusterState state) {
+    return statusCache.get(
+        new LiveStatuses(sessions, liveness, reports, degraded, termSinceMillis, nowMillis),
         state,
         revision());
   }

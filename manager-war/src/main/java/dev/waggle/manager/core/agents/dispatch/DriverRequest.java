@@ -54,7 +54,7 @@ public record DriverRequest(String driver, Map<String, Object> fields) {
   private static Map<String, Object> fields(
       SecretSpec secret, Task task, RetainedSpec spec, NodeId node) {
     ContainerSpec container = spec.taskTemplate().containerOrEmpty();
-    String place = task.slot() > 0 ? Long.toString(task.slot()) : node.value();
+    String slotOrNode = task.slot() > 0 ? Long.toString(task.slot()) : node.value();
     Map<String, Object> fields =
         withoutEmpty(
             Map.of(
@@ -65,7 +65,7 @@ public record DriverRequest(String driver, Map<String, Object> fields) {
                 "ServiceName", spec.serviceName(),
                 "ServiceLabels", spec.serviceLabels(),
                 "TaskID", task.id().value(),
-                "TaskName", spec.serviceName() + "." + place + "." + task.id(),
+                "TaskName", spec.serviceName() + "." + slotOrNode + "." + task.id(),
                 "TaskImage", container.imageOrEmpty(),
                 "NodeID", node.value()));
     spec.endpoint().ifPresent(endpoint -> fields.put("ServiceEndpointSpec", endpoint(endpoint)));

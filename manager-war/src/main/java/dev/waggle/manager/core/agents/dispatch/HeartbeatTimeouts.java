@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.cluster.ClusterSpec;
@@ -12,23 +12,23 @@ import java.time.Duration;
  */
 record HeartbeatTimeouts(long periodMillis, long graceMillis) {
   /** A tick that is later than this means that the leader itself was paused. */
-  static final long OWN_PAUSE = 1_000;
+  static final long PAUSE_THRESHOLD = 1_000;
 
   /** How long a node may have no session before it is shown as Unknown. */
-  static final long SHOWN_UNKNOWN = 2_000;
+  static final long UNKNOWN_AFTER = 2_000;
 
   /** How long the warning about a duplicate node identity is shown. */
-  static final long SHOWN_CLAIM = 60_000;
+  static final long CLONE_WARNING_TTL = 60_000;
 
   /** With a shorter period, one delayed packet would look like a dead machine. */
-  private static final long SHORTEST_PERIOD = 1_000;
+  private static final long MIN_PERIOD = 1_000;
 
   /** A cleanly stopped node is expected back, so it gets this many grace periods. */
   private static final int STOPPED_GRACES = 10;
 
-  private static final long LONGEST_SETTLING = 5_000;
+  private static final long MAX_SETTLING = 5_000;
   private static final long SETTLING_PER_NODE = 20;
-  private static final int BEATS = 5;
+  private static final int BEATS_PER_PERIOD = 5;
   private static final int LATE_BEATS = 3;
 
   static HeartbeatTimeouts of(ClusterState state) {
@@ -41,29 +41,29 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
             .orElse(Cluster.Settings.DEFAULT)
             .grace();
 
-    return new HeartbeatTimeouts(Math.max(SHORTEST_PERIOD, period.toMillis()), grace.toMillis());
+    return new HeartbeatTimeouts(Math.max(MIN_PERIOD, period.toMillis()), grace.toMillis());
   }
 
   /** The interval between an agent's heartbeats: 1 s. */
-  long beat() {
-    return Math.max(1, periodMillis / BEATS);
+  long beatMillis() {
+    return Math.max(1, periodMillis / BEATS_PER_PERIOD);
   }
 
   /** The silence after which a session ends and the machine is probed: 3 s. */
-  long late() {
-    return LATE_BEATS * beat();
+  long lateMillis() {
+    return LATE_BEATS * beatMillis();
   }
 
   /**
    * The session timeout in a large swarm: 10 s. An agent notices lost heartbeats only when its
    * session ends, so that must happen well before its node could be Down.
    */
-  long lateInLargeSwarm() {
-    return Math.max(late(), Math.min(2 * periodMillis, hungMillis() / 2));
+  long largeSwarmLateMillis() {
+    return Math.max(lateMillis(), Math.min(2 * periodMillis, hungMillis() / 2));
   }
 
   /** The timeout for a machine that answers no probes either: 5 s. */
-  long silent() {
+  long unreachableMillis() {
     return periodMillis;
   }
 
@@ -81,13 +81,14 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
    * How long scheduling waits for agents to reconnect after an election: 5 s, or in a large swarm
    * 20 ms per node, up to a minute. A longer heartbeat period does not slow reconnects.
    */
-  long settling(int nodes) {
-    long crowd = nodes > Pace.FEW_NODES ? Math.min(nodes * SETTLING_PER_NODE, 60_000) : 0;
-    return Math.max(Math.min(periodMillis, LONGEST_SETTLING), crowd);
+  long settlingMillis(int nodes) {
+    long scaled =
+        nodes > SwarmThrottle.SMALL_SWARM ? Math.min(nodes * SETTLING_PER_NODE, 60_000) : 0;
+    return Math.max(Math.min(periodMillis, MAX_SETTLING), scaled);
   }
 
   /** The timeout when probes are inconclusive and heartbeats alone decide: 15 s. */
-  long withoutProbes() {
+  long noProbeMillis() {
     return 3 * periodMillis;
   }
 }

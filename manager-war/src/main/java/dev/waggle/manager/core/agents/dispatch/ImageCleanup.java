@@ -31,31 +31,33 @@ public final class ImageCleanup {
   /** The services whose images are cached below, because every node asks once a minute. */
   private Table<ServiceId, Service> services = ClusterState.empty().services();
 
-  private Map<String, String> keys = Map.of();
-  private Set<String> named = Set.of();
+  private Map<String, String> keyByImage = Map.of();
+  private Set<String> usedKeys = Set.of();
 
   ImageCleanup() {}
 
   /** Returns the images that no current or previous spec and no live task of the node uses. */
   ManagerMessage.UnusedImages answer(
       ClusterState state, long term, NodeId node, ImageQuestion question) {
-    Optional<Duration> after = after(state, node);
+    Optional<Duration> minIdleTime = minIdleTime(state, node);
     List<String> unused =
-        after.isEmpty() || question.images().isEmpty() ? List.of() : unused(state, node, question);
+        minIdleTime.isEmpty() || question.images().isEmpty()
+            ? List.of()
+            : unusedImages(state, node, question);
     return new ManagerMessage.UnusedImages(
-        AssignmentPlanner.fence(state, term), question.number(), after, unused);
+        AssignmentPlanner.fence(state, term), question.number(), minIdleTime, unused);
   }
 
   /** Returns how long an image must be unused; empty if clean-up is off for the node. */
-  private static Optional<Duration> after(ClusterState state, NodeId node) {
+  private static Optional<Duration> minIdleTime(ClusterState state, NodeId node) {
     Map<String, String> labels =
-        state.nodes().get(node).map(own -> own.spec().labelsOrEmpty()).orElse(Map.of());
+        state.nodes().get(node).map(stored -> stored.spec().labelsOrEmpty()).orElse(Map.of());
     return state
         .cluster()
         .map(Cluster::bookkeeping)
         .filter(any -> state.nodes().contains(node) && Features.isEnabled(state, Feature.POLICIES))
         // Not during a restore: the node may return to the original swarm, which has newer specs.
-        .filter(kept -> kept.restoration().filter(Cluster.Restoration::holding).isEmpty())
+        .filter(internal -> internal.restoration().filter(Cluster.Restoration::holding).isEmpty())
         .map(Cluster.Bookkeeping::settings)
         .filter(
             settings ->
@@ -65,10 +67,10 @@ public final class ImageCleanup {
         .map(Cluster.Settings::cleanupAfter);
   }
 
-  private List<String> unused(ClusterState state, NodeId node, ImageQuestion question) {
-    follow(state.services());
+  private List<String> unusedImages(ClusterState state, NodeId node, ImageQuestion question) {
+    refreshKeys(state.services());
     // The node may not have received these tasks yet.
-    Set<String> ofTasks =
+    Set<String> taskKeys =
         state.tasksOn(node).stream()
             .filter(task -> !task.state().isTerminal())
             .flatMap(task -> state.specOf(task).stream())
@@ -80,50 +82,51 @@ public final class ImageCleanup {
         .filter(
             image ->
                 image.keys().stream()
-                    .noneMatch(key -> named.contains(key) || ofTasks.contains(key)))
+                    .noneMatch(key -> usedKeys.contains(key) || taskKeys.contains(key)))
         .map(ImageQuestion.Image::id)
         .toList();
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
-  private void follow(Table<ServiceId, Service> now) {
-    if (now != services) {
-      keys =
-          now.stream()
+  private void refreshKeys(Table<ServiceId, Service> current) {
+    if (current != services) {
+      keyByImage =
+          current.stream()
               .flatMap(
                   service ->
                       Stream.concat(Stream.of(service.spec()), service.previousSpec().stream()))
               .flatMap(spec -> spec.taskTemplateOrEmpty().containerOrEmpty().image().stream())
               .distinct()
               .collect(Collectors.toMap(image -> image, this::key));
-      named = Set.copyOf(keys.values());
-      services = now;
+      usedKeys = Set.copyOf(keyByImage.values());
+      services = current;
     }
   }
 
   private String key(String image) {
-    String known = keys.get(image);
-    return known == null ? ImageReference.key(image) : known;
+    String cached = keyByImage.get(image);
+    return cached == null ? ImageReference.key(image) : cached;
   }
 
-  public static boolean isNews(ClusterState state, NodeId node, RemovedImages total) {
+  public static boolean needsWrite(ClusterState state, NodeId node, RemovedImages total) {
     return total.count() > 0
         && total.bytes() >= 0
         && Features.isEnabled(state, Feature.POLICIES)
         && state
             .nodes()
             .get(node)
-            .filter(own -> !own.bookkeeping().removedImages().equals(Optional.of(total)))
+            .filter(stored -> !stored.bookkeeping().removedImages().equals(Optional.of(total)))
             .isPresent();
   }
 
   /** Stores the node's running total of removed images. The history shows each increase. */
   public static Command<RemovedImages> store(NodeId id, RemovedImages total) {
     return (draft, context) -> {
-      if (isNews(draft.state(), id, total)) {
+      if (needsWrite(draft.state(), id, total)) {
         Node node = draft.state().nodes().get(id).orElseThrow();
-        Node swept = node.withBookkeeping(node.bookkeeping().withRemovedImages(Optional.of(total)));
-        draft.byPolicy(Label.CLEANUP, () -> draft.put(swept));
+        Node updated =
+            node.withBookkeeping(node.bookkeeping().withRemovedImages(Optional.of(total)));
+        draft.byPolicy(Label.CLEANUP, () -> draft.put(updated));
       }
       return Verdict.accepted(total);
     };
@@ -138,7 +141,7 @@ public final class ImageCleanup {
             .collect(
                 Collectors.groupingBy(
                     node ->
-                        after(state, node.id()).isPresent()
+                        minIdleTime(state, node.id()).isPresent()
                             ? "Clean-up removes only unused images that the swarm has pulled: see \"docker system df\" there"
                             : "Free some space, or let the swarm remove unused images: \"docker node update --label-add "
                                 + Label.CLEANUP.key()

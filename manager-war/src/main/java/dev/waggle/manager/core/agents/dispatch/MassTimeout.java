@@ -9,7 +9,7 @@ import java.util.List;
  */
 final class MassTimeout {
   /** Timeouts are extended if more than one node in this many is late. */
-  private static final int SHARE = 10;
+  private static final int LATE_DIVISOR = 10;
 
   private MassTimeout() {}
 
@@ -17,8 +17,9 @@ final class MassTimeout {
    * @param late the late nodes that announced no stop, and whose machines are not known to be off
    * @param millis the time since the last check
    */
-  static void extendTimeouts(List<Watch> late, int nodes, long millis, HeartbeatTimeouts timeouts) {
-    if (late.size() * SHARE > nodes) {
+  static void extendTimeouts(
+      List<NodeWatch> late, int nodes, long millis, HeartbeatTimeouts timeouts) {
+    if (late.size() * LATE_DIVISOR > nodes) {
       late.forEach(
           watch -> watch.extendTimeout(millis, timeouts.stoppedMillis() - timeouts.hungMillis()));
     }

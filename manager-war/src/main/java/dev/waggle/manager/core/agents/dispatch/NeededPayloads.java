@@ -32,7 +32,7 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
         ContainerSpec container = container(state, task);
         container.secretsOrEmpty().stream()
             .flatMap(reference -> UsedPayloads.secret(state, reference).stream())
-            .filter(secret -> secret.spec().driver().isEmpty() || knowsDrivers(state, node))
+            .filter(secret -> secret.spec().driver().isEmpty() || supportsDrivers(state, node))
             .forEach(secret -> secrets.put(secret.id(), secret));
         container.configsOrEmpty().stream()
             .flatMap(reference -> UsedPayloads.config(state, reference).stream())
@@ -43,7 +43,7 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
   }
 
   /** Checked because a downgraded node would ignore the driver and mount an empty secret. */
-  private static boolean knowsDrivers(ClusterState state, NodeId node) {
+  private static boolean supportsDrivers(ClusterState state, NodeId node) {
     return state.nodes().get(node).filter(it -> it.supports(Feature.SECRET_DRIVERS)).isPresent();
   }
 
@@ -68,11 +68,11 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
     return configs.values().stream().filter(c -> !before.configs.containsKey(c.id())).toList();
   }
 
-  List<SecretId> endedSecrets(NeededPayloads before) {
+  List<SecretId> droppedSecrets(NeededPayloads before) {
     return before.secrets.keySet().stream().filter(id -> !secrets.containsKey(id)).toList();
   }
 
-  List<ConfigId> endedConfigs(NeededPayloads before) {
+  List<ConfigId> droppedConfigs(NeededPayloads before) {
     return before.configs.keySet().stream().filter(id -> !configs.containsKey(id)).toList();
   }
 }

@@ -18,12 +18,13 @@ public final class NodeDeparture {
    * Handles a farewell. A node that only stops keeps its tasks and becomes {@code Disconnected}.
    * Older managers know that state too, and treat the node like any silent one.
    */
-  static void take(Draft draft, NodeId node, AgentMessage.Statuses said, DecisionContext context) {
-    if (said.farewell().equals(Optional.of(Farewell.LEAVING))) {
-      down(draft, node, NodeStanding.LEFT, context);
-    } else if (said.farewell().isPresent() && !NodeStanding.shutsDown(draft.state(), node)) {
+  static void onFarewell(
+      Draft draft, NodeId node, AgentMessage.Statuses report, DecisionContext context) {
+    if (report.farewell().equals(Optional.of(Farewell.LEAVING))) {
+      markDown(draft, node, NodeStanding.LEFT, context);
+    } else if (report.farewell().isPresent() && !NodeStanding.shutsDown(draft.state(), node)) {
       String reason =
-          said.shutdown().orElse(false)
+          report.shutdown().orElse(false)
               ? NodeStanding.SHUTTING_DOWN
               : "the node was stopped, its tasks run on";
       write(draft, node, NodeState.DISCONNECTED, reason, context);
@@ -31,12 +32,12 @@ public final class NodeDeparture {
   }
 
   /** Marks a node as starting. It gets the same timeout as a stopped node. */
-  static void starting(Draft draft, NodeId node, DecisionContext context) {
+  static void markStarting(Draft draft, NodeId node, DecisionContext context) {
     write(draft, node, NodeState.DISCONNECTED, NodeStanding.STARTING, context);
   }
 
   /** Marks a node Down, unless it already is. */
-  public static void down(Draft draft, NodeId node, String reason, DecisionContext context) {
+  public static void markDown(Draft draft, NodeId node, String reason, DecisionContext context) {
     write(draft, node, NodeState.DOWN, reason, context);
   }
 

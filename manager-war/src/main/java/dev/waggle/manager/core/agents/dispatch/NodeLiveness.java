@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.slot.NodeStanding;
@@ -43,74 +43,76 @@ import java.util.TreeSet;
  */
 final class NodeLiveness {
   // How often to probe a node that has never answered, to learn whether probes reach it.
-  private static final long LEARNING_EVERY = 15_000;
+  private static final long FIRST_PROBE_GAP = 15_000;
   // Under load there are thousands of ticks per second, far more than timeouts need.
   private static final long CHECK_INTERVAL = 50;
   private static final int CHECKED_PER_MILLI = 4;
-  private static final long WHILE_LATE_EVERY = 250;
+  private static final long LATE_CHECK_GAP = 250;
 
-  private final SortedMap<NodeId, Watch> watches = new TreeMap<>();
+  private final SortedMap<NodeId, NodeWatch> watches = new TreeMap<>();
   private final List<ProbeRequest> requests = new ArrayList<>();
-  private final SortedMap<NodeId, String> gone = new TreeMap<>();
-  private final SortedSet<NodeId> learned = new TreeSet<>();
-  private final SortedSet<NodeId> starting = new TreeSet<>();
-  private final Pace pace = new Pace();
-  private Optional<NodeId> me = Optional.empty();
+  private final SortedMap<NodeId, String> toMarkDown = new TreeMap<>();
+  private final SortedSet<NodeId> firstAnswers = new TreeSet<>();
+  private final SortedSet<NodeId> toMarkStarting = new TreeSet<>();
+  private final SwarmThrottle pace = new SwarmThrottle();
+  private Optional<NodeId> localNode = Optional.empty();
   private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
   private OptionalLong expectedMillis = OptionalLong.empty();
-  private Set<NodeId> unanswering = Set.of();
+  private Set<NodeId> unreachable = Set.of();
   private long awaitsCaUntilMillis = Long.MIN_VALUE;
   private boolean cutOff;
   private boolean hasProbeResult;
   private OptionalLong checkedMillis = OptionalLong.empty();
   private long dueMillis = Long.MAX_VALUE;
-  private long checks;
+  private long fullChecks;
 
   /** The node table of the last check, if all was healthy and nothing has happened since. */
-  private Optional<Table<NodeId, Node>> calm = Optional.empty();
+  private Optional<Table<NodeId, Node>> healthyNodes = Optional.empty();
 
   /** The nodes that have never answered a probe. */
-  private final List<Watch> unproven = new ArrayList<>();
+  private final List<NodeWatch> neverAnswered = new ArrayList<>();
 
   void clear() {
     watches.clear();
     pace.clear();
-    calm = Optional.empty();
+    healthyNodes = Optional.empty();
     requests.clear();
-    gone.clear();
-    learned.clear();
-    starting.clear();
+    toMarkDown.clear();
+    firstAnswers.clear();
+    toMarkStarting.clear();
     expectedMillis = OptionalLong.empty();
     cutOff = false;
-    unanswering = Set.of();
+    unreachable = Set.of();
     checkedMillis = OptionalLong.empty();
   }
 
   /** Records a heartbeat or a new session. */
   void onHeartbeat(NodeId node, long nowMillis) {
-    int known = watches.size();
-    watches.computeIfAbsent(node, id -> new Watch(nowMillis)).beat(nowMillis);
-    if (watches.size() > known) {
-      calm = Optional.empty();
+    int sizeBefore = watches.size();
+    watches.computeIfAbsent(node, id -> new NodeWatch(nowMillis)).onHeartbeat(nowMillis);
+    if (watches.size() > sizeBefore) {
+      healthyNodes = Optional.empty();
     }
-    gone.remove(node);
-    starting.remove(node);
+    toMarkDown.remove(node);
+    toMarkStarting.remove(node);
   }
 
   void onRaftContact(NodeId node, long atMillis) {
-    Optional.ofNullable(watches.get(node)).ifPresent(watch -> watch.raft(atMillis));
+    Optional.ofNullable(watches.get(node)).ifPresent(watch -> watch.onRaftContact(atMillis));
   }
 
-  void probeResult(ProbeResult result) {
+  void onProbeResult(ProbeResult result) {
     hasProbeResult = true;
     if (result.leaderExpired()) {
       // Once the CA is back, all nodes queue for it before they can open a session.
       awaitsCaUntilMillis =
           Math.max(awaitsCaUntilMillis, result.sentAtMillis() + timeouts.stoppedMillis());
     }
-    calm = Optional.empty();
+    healthyNodes = Optional.empty();
     Optional.ofNullable(watches.get(result.node()))
-        .ifPresent(watch -> watch.result(result, me.filter(result.prober()::equals).isPresent()));
+        .ifPresent(
+            watch ->
+                watch.onProbeResult(result, localNode.filter(result.prober()::equals).isPresent()));
   }
 
   /** Whether nodes may be silent only because an external CA has let certificates expire. */
@@ -131,18 +133,18 @@ final class NodeLiveness {
     hasProbeResult = false;
     long sinceChecked = nowMillis - checkedMillis.orElse(nowMillis);
     checkedMillis = OptionalLong.of(nowMillis);
-    me = Optional.of(leader);
+    localNode = Optional.of(leader);
     timeouts = HeartbeatTimeouts.of(state);
     boolean late =
         expectedMillis.isPresent()
-            && nowMillis - expectedMillis.getAsLong() > HeartbeatTimeouts.OWN_PAUSE;
-    expectedMillis = OptionalLong.of(nowMillis + timeouts.beat());
+            && nowMillis - expectedMillis.getAsLong() > HeartbeatTimeouts.PAUSE_THRESHOLD;
+    expectedMillis = OptionalLong.of(nowMillis + timeouts.beatMillis());
     if (late) {
       watches.values().forEach(watch -> watch.resetTimeout(nowMillis));
     }
-    if (!staysCalm(state, nowMillis)) {
-      checks++;
-      watchAll(state, nowMillis);
+    if (!canSkipCheck(state, nowMillis)) {
+      fullChecks++;
+      syncWatches(state, nowMillis);
       if (isLarge()) {
         MassTimeout.extendTimeouts(
             lateWithoutReason(state, nowMillis), watches.size(), sinceChecked, timeouts);
@@ -150,62 +152,62 @@ final class NodeLiveness {
       checkAll(state, nowMillis);
     }
     long lateMillis = firstLateMillis(nowMillis);
-    boolean isWell = nowMillis < lateMillis && unanswering.isEmpty() && learned.isEmpty();
-    calm = Optional.of(state.nodes()).filter(any -> isWell);
-    long rest = Math.min(watches.size() / CHECKED_PER_MILLI, timeouts.beat() / 2);
-    pace.rest(watches.size(), rest, nowMillis);
+    boolean allHealthy = nowMillis < lateMillis && unreachable.isEmpty() && firstAnswers.isEmpty();
+    healthyNodes = Optional.of(state.nodes()).filter(any -> allHealthy);
+    long pause = Math.min(watches.size() / CHECKED_PER_MILLI, timeouts.beatMillis() / 2);
+    pace.pause(watches.size(), pause, nowMillis);
     dueMillis =
         Math.max(
-            isWell ? lateMillis : nowMillis + WHILE_LATE_EVERY,
-            nowMillis + Math.max(CHECK_INTERVAL, rest));
+            allHealthy ? lateMillis : nowMillis + LATE_CHECK_GAP,
+            nowMillis + Math.max(CHECK_INTERVAL, pause));
     return late;
   }
 
   /** Returns whether a full check can be skipped because it would find nothing. */
   @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
-  private boolean staysCalm(ClusterState state, long nowMillis) {
-    return calm.filter(nodes -> nodes == state.nodes()).isPresent()
+  private boolean canSkipCheck(ClusterState state, long nowMillis) {
+    return healthyNodes.filter(nodes -> nodes == state.nodes()).isPresent()
         && nowMillis < firstLateMillis(nowMillis)
-        && unproven.stream().noneMatch(watch -> watch.isProbeDue(nowMillis, LEARNING_EVERY));
+        && neverAnswered.stream().noneMatch(watch -> watch.isProbeDue(nowMillis, FIRST_PROBE_GAP));
   }
 
   /** When the first node is late, if no more heartbeats come. */
   private long firstLateMillis(long nowMillis) {
     long oldest = nowMillis;
-    for (Watch watch : watches.values()) {
+    for (NodeWatch watch : watches.values()) {
       oldest = Math.min(oldest, watch.beatMillis());
     }
-    return oldest + timeouts.late();
+    return oldest + timeouts.lateMillis();
   }
 
   /** Returns whether no node is late, and exactly {@code nodes} nodes are not Down. */
-  boolean isCalmWith(int nodes) {
-    return calm.isPresent() && watches.size() == nodes;
+  boolean isHealthyWith(int nodes) {
+    return healthyNodes.isPresent() && watches.size() == nodes;
   }
 
-  long checks() {
-    return checks;
+  long fullChecks() {
+    return fullChecks;
   }
 
-  private void watchAll(ClusterState state, long nowMillis) {
+  private void syncWatches(ClusterState state, long nowMillis) {
     watches.keySet().removeIf(id -> state.nodes().get(id).filter(NodeLiveness::isUp).isEmpty());
     state.nodes().stream()
         .filter(NodeLiveness::isUp)
-        .forEach(node -> watches.computeIfAbsent(node.id(), id -> new Watch(nowMillis)));
-    gone.keySet().retainAll(watches.keySet());
-    learned.clear();
-    starting.clear();
+        .forEach(node -> watches.computeIfAbsent(node.id(), id -> new NodeWatch(nowMillis)));
+    toMarkDown.keySet().retainAll(watches.keySet());
+    firstAnswers.clear();
+    toMarkStarting.clear();
   }
 
   private static boolean isUp(Node node) {
     return node.status().state() != NodeState.DOWN;
   }
 
-  private List<Watch> lateWithoutReason(ClusterState state, long nowMillis) {
-    List<Watch> late = new ArrayList<>();
+  private List<NodeWatch> lateWithoutReason(ClusterState state, long nowMillis) {
+    List<NodeWatch> late = new ArrayList<>();
     watches.forEach(
         (id, watch) -> {
-          if (nowMillis - watch.beatMillis() >= timeouts.late()) {
+          if (nowMillis - watch.beatMillis() >= timeouts.lateMillis()) {
             state
                 .nodes()
                 .get(id)
@@ -217,84 +219,84 @@ final class NodeLiveness {
   }
 
   private void checkAll(ClusterState state, long nowMillis) {
-    ProbeQuorum quorum = ProbeQuorum.of(state, me.orElseThrow());
-    boolean suspicious = suspectsItself(quorum, nowMillis);
-    Set<NodeId> found = new HashSet<>();
-    unproven.clear();
+    ProbeQuorum quorum = ProbeQuorum.of(state, localNode.orElseThrow());
+    boolean suspectsSelf = suspectsItself(quorum, nowMillis);
+    Set<NodeId> offNodes = new HashSet<>();
+    neverAnswered.clear();
     for (Node node : state.nodes()) {
-      Watch watch = watches.get(node.id());
+      NodeWatch watch = watches.get(node.id());
       if (watch != null) {
         probeIfDue(node, watch, nowMillis);
         if (isOff(node, watch)) {
-          found.add(node.id());
+          offNodes.add(node.id());
         }
-        boolean isLate = nowMillis - watch.beatMillis() >= timeouts.late();
-        if (isLate && !NodeStanding.isAwaited(node) && beginsToStart(node, watch)) {
-          starting.add(node.id());
+        boolean isLate = nowMillis - watch.beatMillis() >= timeouts.lateMillis();
+        if (isLate && !NodeStanding.mustRejoin(node) && isNewlyStarting(node, watch)) {
+          toMarkStarting.add(node.id());
         } else if (isLate) {
-          verdict(node, watch, quorum, suspicious, nowMillis)
-              .ifPresent(reason -> gone.put(node.id(), reason));
+          downReason(node, watch, quorum, suspectsSelf, nowMillis)
+              .ifPresent(reason -> toMarkDown.put(node.id(), reason));
         }
       }
     }
-    unanswering = found;
+    unreachable = offNodes;
   }
 
   /**
    * Whether the node reports "starting" for the first time since it had a session or was locked.
    * Later reports are ignored, so that a hanging start cannot delay rescheduling forever.
    */
-  private boolean beginsToStart(Node node, Watch watch) {
+  private boolean isNewlyStarting(Node node, NodeWatch watch) {
     long locked = watch.lockedMillis(node);
-    return watch.startingMillis(node) > Math.max(watch.beatMillis(), locked + timeouts.late())
+    return watch.startingMillis(node) > Math.max(watch.beatMillis(), locked + timeouts.lateMillis())
         && (!NodeStanding.isStarting(node) || locked > stoppedMillis(node).orElse(locked));
   }
 
-  private static boolean isOff(Node node, Watch watch) {
+  private static boolean isOff(Node node, NodeWatch watch) {
     return watch.isSilent() && probesWork(node, watch);
   }
 
-  private static boolean probesWork(Node node, Watch watch) {
+  private static boolean probesWork(Node node, NodeWatch watch) {
     return watch.hasAnswered()
         || node.bookkeeping().probe().filter(ProbeTarget::answers).isPresent();
   }
 
-  private void probeIfDue(Node node, Watch watch, long nowMillis) {
+  private void probeIfDue(Node node, NodeWatch watch, long nowMillis) {
     Optional<ProbeTarget> target = node.bookkeeping().probe();
-    boolean late = nowMillis - watch.beatMillis() >= timeouts.late();
-    boolean unknown = target.filter(t -> !t.answers()).isPresent();
-    boolean learning = unknown && !watch.hasAnswered();
-    if (unknown && watch.hasAnswered()) {
-      learned.add(node.id());
+    boolean late = nowMillis - watch.beatMillis() >= timeouts.lateMillis();
+    boolean unconfirmed = target.filter(t -> !t.answers()).isPresent();
+    boolean needsFirstAnswer = unconfirmed && !watch.hasAnswered();
+    if (unconfirmed && watch.hasAnswered()) {
+      firstAnswers.add(node.id());
     }
-    if (learning) {
-      unproven.add(watch);
+    if (needsFirstAnswer) {
+      neverAnswered.add(watch);
     }
-    long every = late ? timeouts.beat() : LEARNING_EVERY;
+    long interval = late ? timeouts.beatMillis() : FIRST_PROBE_GAP;
     // While many nodes are late, skip those that just answered, to relieve the leader.
     boolean hasJustAnswered =
         watch.extensionMillis() > 0
             && node.role() == Role.WORKER
-            && nowMillis - watch.lastSeenByLeaderMillis() < timeouts.late();
+            && nowMillis - watch.lastSeenByLeaderMillis() < timeouts.lateMillis();
     if (target.isPresent()
-        && (late || learning)
+        && (late || needsFirstAnswer)
         && !hasJustAnswered
-        && watch.isProbeDue(nowMillis, every)) {
-      watch.probed(nowMillis);
+        && watch.isProbeDue(nowMillis, interval)) {
+      watch.onProbeSent(nowMillis);
       // A busy leader sees many nodes as late, so other managers probe only the suspect ones.
-      boolean alone =
+      boolean leaderOnly =
           isLarge()
               && !watch.missedAnyProbe()
               && nowMillis - watch.beatMillis() - watch.extensionMillis()
                   < timeouts.hungMillis() / 2;
-      requests.add(new ProbeRequest(node.id(), target.get().address(), nowMillis, alone));
+      requests.add(new ProbeRequest(node.id(), target.get().address(), nowMillis, leaderOnly));
     }
   }
 
-  private Optional<String> verdict(
-      Node node, Watch watch, ProbeQuorum quorum, boolean suspicious, long nowMillis) {
+  private Optional<String> downReason(
+      Node node, NodeWatch watch, ProbeQuorum quorum, boolean suspectsSelf, long nowMillis) {
     // A firewall may drop the probes of a restored manager, whose address is new.
-    if (NodeStanding.isAwaited(node) && node.role() == Role.WORKER) {
+    if (NodeStanding.mustRejoin(node) && node.role() == Role.WORKER) {
       long waited = nowMillis - stoppedMillis(node).orElse(nowMillis);
       return waited >= timeouts.stoppedMillis()
               && !awaitsCa(nowMillis)
@@ -306,48 +308,48 @@ final class NodeLiveness {
 
     // Probes that were not sent, or whose results are late, say nothing against the machine.
     if (isOff(node, watch)
-        ? silence >= timeouts.withoutProbes()
+        ? silence >= timeouts.noProbeMillis()
         : !probesWork(node, watch)
             && !awaitsCa(nowMillis)
-            && silence >= timeout(watch, timeouts.withoutProbes())) {
+            && silence >= timeout(watch, timeouts.noProbeMillis())) {
       return Optional.of("heartbeat failure: no heartbeat for " + seconds(silence));
     }
     long sinceHeartbeat = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
     if (!awaitsCa(nowMillis) && sinceHeartbeat >= timeout(watch, timeouts.hungMillis())) {
       OptionalLong stopped = stoppedMillis(node);
-      long away = nowMillis - stopped.orElse(nowMillis);
+      long downtime = nowMillis - stopped.orElse(nowMillis);
       if (stopped.isEmpty()) {
         return Optional.of(
             "heartbeat failure: the machine is reachable, but Waggle on it has been silent for "
                 + seconds(sinceHeartbeat));
       }
-      if (away >= timeouts.stoppedMillis()) {
+      if (downtime >= timeouts.stoppedMillis()) {
         String what = NodeStanding.isStarting(node) ? "began starting " : "was stopped ";
-        return Optional.of("the node " + what + seconds(away) + " ago and has not come back");
+        return Optional.of("the node " + what + seconds(downtime) + " ago and has not come back");
       }
     }
     boolean agreed =
         probesWork(node, watch)
-            && silence >= timeouts.silent()
-            && quorum.agrees(watch)
-            && (!suspicious || quorum.isSecondedBy(watch));
+            && silence >= timeouts.unreachableMillis()
+            && quorum.confirmsFailure(watch)
+            && (!suspectsSelf || quorum.isConfirmedByPeer(watch));
     return agreed
         ? Optional.of("heartbeat failure: the machine has not answered for " + seconds(silence))
         : Optional.empty();
   }
 
   /** Returns the limit, raised to the agents' reconnect time, plus the node's extension. */
-  private long timeout(Watch watch, long limitMillis) {
+  private long timeout(NodeWatch watch, long limitMillis) {
     return Math.max(limitMillis, settlingMillis()) + watch.extensionMillis();
   }
 
   long settlingMillis() {
-    return timeouts.settling(watches.size());
+    return timeouts.settlingMillis(watches.size());
   }
 
   /** Whether the swarm is large, not counting nodes that are Down. */
   boolean isLarge() {
-    return watches.size() > Pace.FEW_NODES;
+    return watches.size() > SwarmThrottle.SMALL_SWARM;
   }
 
   /**
@@ -366,21 +368,21 @@ final class NodeLiveness {
 
   // If most other nodes (at least two) go silent at once, suspect the leader's own network.
   private boolean suspectsItself(ProbeQuorum quorum, long nowMillis) {
-    List<Watch> silent =
+    List<NodeWatch> silent =
         watches.entrySet().stream()
-            .filter(entry -> !entry.getKey().equals(quorum.me()))
+            .filter(entry -> !entry.getKey().equals(quorum.leader()))
             .map(SortedMap.Entry::getValue)
-            .filter(watch -> nowMillis - watch.lastSeenByLeaderMillis() >= timeouts.late())
+            .filter(watch -> nowMillis - watch.lastSeenByLeaderMillis() >= timeouts.lateMillis())
             .toList();
-    long others = watches.keySet().stream().filter(id -> !id.equals(quorum.me())).count();
-    boolean suspicious = silent.size() >= 2 && silent.size() * 2L > others;
+    long others = watches.keySet().stream().filter(id -> !id.equals(quorum.leader())).count();
+    boolean suspectsSelf = silent.size() >= 2 && silent.size() * 2L > others;
     long reachedByOthers =
         silent.stream()
-            .filter(watch -> watch.isUnreachableFrom(quorum.me()))
-            .filter(watch -> nowMillis - watch.lastSeenMillis() < timeouts.late())
+            .filter(watch -> watch.isUnreachableFrom(quorum.leader()))
+            .filter(watch -> nowMillis - watch.lastSeenMillis() < timeouts.lateMillis())
             .count();
-    cutOff = suspicious && reachedByOthers * 2 > others;
-    return suspicious && !quorum.isAlone();
+    cutOff = suspectsSelf && reachedByOthers * 2 > others;
+    return suspectsSelf && !quorum.isSoleManager();
   }
 
   /** Whether other managers reach the nodes that this one does not. */
@@ -389,46 +391,47 @@ final class NodeLiveness {
   }
 
   /** Returns the nodes that are not Down yet, but have stopped answering probes. */
-  Set<NodeId> unanswering() {
-    return unanswering;
+  Set<NodeId> unreachable() {
+    return unreachable;
   }
 
   /** Returns whether the node is silent now; a heartbeat may have come since the last check. */
   boolean isSilent(NodeId node) {
-    Watch watch = watches.get(node);
+    NodeWatch watch = watches.get(node);
     return watch != null && watch.isSilent();
   }
 
   /** Returns the nodes to mark Down, with the reason. */
-  SortedMap<NodeId, String> gone() {
-    return gone;
+  SortedMap<NodeId, String> toMarkDown() {
+    return toMarkDown;
   }
 
-  SortedSet<NodeId> starting() {
-    return starting;
+  SortedSet<NodeId> toMarkStarting() {
+    return toMarkStarting;
   }
 
   /** Returns the nodes that have answered a probe for the first time. */
-  SortedSet<NodeId> learned() {
-    return learned;
+  SortedSet<NodeId> firstAnswers() {
+    return firstAnswers;
   }
 
   /** Returns whether the node has recently reported that it is locked. */
   boolean isLocked(Node node, long nowMillis) {
-    Watch watch = watches.get(node.id());
+    NodeWatch watch = watches.get(node.id());
     return watch != null
-        && watch.lockedMillis(node) > Math.max(watch.beatMillis(), nowMillis - timeouts.late());
+        && watch.lockedMillis(node)
+            > Math.max(watch.beatMillis(), nowMillis - timeouts.lateMillis());
   }
 
   /** Whether its machine was probed and has never answered: a firewall is in the way. */
   boolean ignoresProbes(Node node) {
-    Watch watch = watches.get(node.id());
+    NodeWatch watch = watches.get(node.id());
     return watch != null && watch.missedProbes() && !probesWork(node, watch);
   }
 
   /** Returns the time of the node's last heartbeat; empty if it is Down. */
   OptionalLong silentSince(NodeId node) {
-    Watch watch = watches.get(node);
+    NodeWatch watch = watches.get(node);
     return watch == null ? OptionalLong.empty() : OptionalLong.of(watch.beatMillis());
   }
 

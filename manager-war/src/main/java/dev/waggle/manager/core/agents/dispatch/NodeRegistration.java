@@ -26,7 +26,7 @@ final class NodeRegistration {
    */
   static void register(
       Draft draft, Node node, Hello hello, String address, DecisionContext context) {
-    if (isRestarted(node, hello)) {
+    if (wasRebooted(node, hello)) {
       failRunning(draft, node, context);
     }
     Node registered =
@@ -55,23 +55,23 @@ final class NodeRegistration {
         .isPresent();
   }
 
-  private static Node.Bookkeeping bookkeeping(Node.Bookkeeping known, Hello hello) {
-    Node.Bookkeeping up =
-        known
+  private static Node.Bookkeeping bookkeeping(Node.Bookkeeping stored, Hello hello) {
+    Node.Bookkeeping updated =
+        stored
             .withDownSinceMillis(OptionalLong.empty())
             .withTrust(hello.trust())
             .withReadsFormat(hello.readsFormat());
-    Node.Bookkeeping booted = hello.bootId().map(up::withBootId).orElse(up);
-    boolean sameProbe = known.probe().map(ProbeTarget::address).equals(hello.probeAddress());
+    Node.Bookkeeping withBoot = hello.bootId().map(updated::withBootId).orElse(updated);
+    boolean sameProbe = stored.probe().map(ProbeTarget::address).equals(hello.probeAddress());
     return sameProbe
-        ? booted
+        ? withBoot
         : hello
             .probeAddress()
-            .map(probe -> booted.withProbe(new ProbeTarget(probe, false)))
-            .orElse(booted);
+            .map(probe -> withBoot.withProbe(new ProbeTarget(probe, false)))
+            .orElse(withBoot);
   }
 
-  private static boolean isRestarted(Node node, Hello hello) {
+  private static boolean wasRebooted(Node node, Hello hello) {
     return node.bookkeeping().bootId().isPresent()
         && hello.bootId().isPresent()
         && !node.bookkeeping().bootId().equals(hello.bootId());

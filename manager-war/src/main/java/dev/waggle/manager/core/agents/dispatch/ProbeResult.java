@@ -28,17 +28,17 @@ public record ProbeResult(
     this(node, prober, answered, sentAtMillis, Optional.empty(), Optional.empty(), false);
   }
 
-  public ProbeResult locked(String bootId) {
+  public ProbeResult withLocked(String bootId) {
     return new ProbeResult(
         node, prober, answered, sentAtMillis, Optional.of(bootId), startingInBoot, leaderExpired);
   }
 
-  public ProbeResult starting(String bootId) {
+  public ProbeResult withStarting(String bootId) {
     return new ProbeResult(
         node, prober, answered, sentAtMillis, lockedInBoot, Optional.of(bootId), leaderExpired);
   }
 
-  public ProbeResult ofExpiredLeader() {
+  public ProbeResult withLeaderExpired() {
     return new ProbeResult(
         node, prober, answered, sentAtMillis, lockedInBoot, startingInBoot, true);
   }

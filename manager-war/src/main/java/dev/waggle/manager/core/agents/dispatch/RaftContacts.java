@@ -13,25 +13,25 @@ import java.util.TreeMap;
  */
 public final class RaftContacts {
   /** The longest time between two polls. */
-  public static final long EVERY_MILLIS = 1_000;
+  public static final long POLL_MILLIS = 1_000;
 
   private final SortedMap<NodeId, Long> lastContact = new TreeMap<>();
-  private List<NodeId> answering = List.of();
+  private List<NodeId> reachable = List.of();
   private long polledMillis = Long.MIN_VALUE;
   private boolean newLeader;
 
   /** Records the reachable managers. A late poll means a local pause, and resets all timers. */
-  public void polled(Collection<NodeId> answer, long nowMillis) {
-    if (nowMillis - EVERY_MILLIS - HeartbeatTimeouts.OWN_PAUSE > polledMillis) {
+  public void onPoll(Collection<NodeId> managers, long nowMillis) {
+    if (nowMillis - POLL_MILLIS - HeartbeatTimeouts.PAUSE_THRESHOLD > polledMillis) {
       lastContact.replaceAll((manager, before) -> nowMillis);
     }
     polledMillis = nowMillis;
-    answering = List.copyOf(answer);
-    answering.forEach(manager -> lastContact.put(manager, nowMillis));
+    reachable = List.copyOf(managers);
+    reachable.forEach(manager -> lastContact.put(manager, nowMillis));
   }
 
   /** Called on election, so that the next report includes the contacts from before the term. */
-  public void leading() {
+  public void onElected() {
     newLeader = true;
   }
 
@@ -43,7 +43,7 @@ public final class RaftContacts {
           .forEach(
               (manager, silence) -> dispatcher.onRaftContact(manager, clusterMillis - silence));
     }
-    answering.forEach(manager -> dispatcher.onRaftContact(manager, clusterMillis));
+    reachable.forEach(manager -> dispatcher.onRaftContact(manager, clusterMillis));
   }
 
   /** Returns the time since the last contact with each manager. */

@@ -21,18 +21,18 @@ final class RejoinBarrier {
       Rejection.unavailable(
           "the swarm was restored, and waits for other nodes: docker info on the manager names them");
 
-  static final Rejection RIVAL =
+  static final Rejection ORIGINAL_RUNNING =
       Rejection.unavailable(
           "this manager was restored from a backup of a swarm that still ran, and takes a node only after \"waggle rejoin\" on it. Upgrade a node of 0.2 or older first, or restore again");
 
-  private final Set<NodeId> willing = new HashSet<>();
+  private final Set<NodeId> readyToRejoin = new HashSet<>();
 
   /**
    * Whether to refuse the node because the swarm from which the backup came was seen running. A
    * hello without an epoch only means that the node cannot reach its managers; after {@code waggle
    * rejoin} it names this epoch. The refusal also hides from a node that it was removed here.
    */
-  static boolean leavesToRival(ClusterState state, Hello hello) {
+  static boolean belongsToOriginal(ClusterState state, Hello hello) {
     return hello.life().isEmpty()
         && state
             .cluster()
@@ -48,13 +48,13 @@ final class RejoinBarrier {
 
   /** Records that the node is ready to rejoin, and returns whether it may do so now. */
   boolean admits(ClusterState state, Node node) {
-    if (!NodeStanding.isAwaited(node)) {
+    if (!NodeStanding.mustRejoin(node)) {
       return true;
     }
-    willing.add(node.id());
+    readyToRejoin.add(node.id());
     return state.nodes().stream()
-        .filter(NodeStanding::isAwaited)
+        .filter(NodeStanding::mustRejoin)
         .map(Node::id)
-        .allMatch(willing::contains);
+        .allMatch(readyToRejoin::contains);
   }
 }

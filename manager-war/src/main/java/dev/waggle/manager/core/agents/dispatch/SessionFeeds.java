@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.agents.dispatch;
 
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
-import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.agents.nettable.TableFeeds;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
@@ -28,12 +28,12 @@ import java.util.TreeSet;
 /**
  * The leader's open assignment streams. Confined to the control thread. It collects the nodes that
  * applied entries affect, so an entry costs nothing for other nodes. Work that visits all streams
- * is done in sweeps, which run after a change and are throttled by a {@link Pace}.
+ * is done in sweeps, which run after a change and are throttled by a {@link SwarmThrottle}.
  */
 public final class SessionFeeds {
 
   /** Limits concurrent renewals in a root rotation: each costs handshakes and writes. */
-  private static final int RENEWING = 30;
+  private static final int MAX_RENEWALS = 30;
 
   private static final int SWEPT_PER_MILLI = 10;
 
@@ -50,13 +50,13 @@ public final class SessionFeeds {
 
   private static final long LARGE_TABLE_MILLIS = 20_000;
 
-  private final Pace sweeps = new Pace();
+  private final SwarmThrottle sweeps = new SwarmThrottle();
   private final ImageCleanup cleanup = new ImageCleanup();
   private final Dispatcher dispatcher;
   private final TableFeeds tables;
-  private final SortedMap<NodeId, Open> open = new TreeMap<>();
-  private final SortedSet<NodeId> concerned = new TreeSet<>();
-  private boolean nodesMayDiffer;
+  private final SortedMap<NodeId, OpenStream> streams = new TreeMap<>();
+  private final SortedSet<NodeId> affected = new TreeSet<>();
+  private boolean nodesDirty;
   private boolean batching;
   private long term;
   private boolean wantsSweep;
@@ -64,16 +64,16 @@ public final class SessionFeeds {
   private long secondsWithoutEntry;
 
   /** One session's stream, and what has been sent on it. */
-  private static final class Open {
+  private static final class OpenStream {
     private final SessionId session;
     private final Stream stream;
     private final AssignmentFeed feed;
     private List<ManagerAddress> managers = List.of();
-    private List<NodeId> beside = List.of();
+    private List<NodeId> colocated = List.of();
     private Optional<Role> role = Optional.empty();
     private Optional<String> trust = Optional.empty();
     private long appliedTable;
-    private int idleEvery = 1;
+    private int idleSeconds = 1;
     private long imageQuestion;
     private final VolumeFeed volumes = new VolumeFeed();
 
@@ -81,9 +81,9 @@ public final class SessionFeeds {
      * A large network table delays the messages behind it. For each one in transit, maps the last
      * sequence number before it to the time until which that lag is tolerated.
      */
-    private final SortedMap<Long, Long> heldUp = new TreeMap<>();
+    private final SortedMap<Long, Long> lagAllowances = new TreeMap<>();
 
-    Open(SessionId session, Stream stream, AssignmentFeed feed) {
+    OpenStream(SessionId session, Stream stream, AssignmentFeed feed) {
       this.session = session;
       this.stream = stream;
       this.feed = feed;
@@ -102,74 +102,74 @@ public final class SessionFeeds {
   }
 
   /** Records which nodes an applied entry affects, for the next send. */
-  public void applied(Applied entry) {
-    tables.applied(entry);
+  public void onApplied(Applied entry) {
+    tables.onApplied(entry);
     secondsWithoutEntry = 0;
     wantsSweep = true;
     List<ClusterEvent> events = entry.events();
-    AssignmentPlanner.concerned(events, entry.state().hasRegistrySecrets()).stream()
-        .filter(open::containsKey)
-        .forEach(concerned::add);
+    AssignmentPlanner.affectedNodes(events, entry.state().hasRegistrySecrets()).stream()
+        .filter(streams::containsKey)
+        .forEach(affected::add);
     if (events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.CLUSTER)) {
-      concerned.addAll(open.keySet()); // the epoch may have changed
-      nodesMayDiffer = true; // or the step of a root rotation
+      affected.addAll(streams.keySet()); // the epoch may have changed
+      nodesDirty = true; // or the step of a root rotation
     }
-    if (events.stream().anyMatch(AssignmentPlanner::concernsAll)) {
-      concerned.addAll(open.keySet());
+    if (events.stream().anyMatch(AssignmentPlanner::affectsAllNodes)) {
+      affected.addAll(streams.keySet());
     }
-    VolumeFeed.concerned(entry).forEach(concerned::add);
-    nodesMayDiffer |= events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.NODE);
+    VolumeFeed.affectedNodes(entry).forEach(affected::add);
+    nodesDirty |= events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.NODE);
   }
 
   /** Marks all nodes as affected, after the state was replaced by a snapshot. */
-  public void restored() {
-    tables.restored();
-    concerned.addAll(open.keySet());
-    nodesMayDiffer = true;
+  public void onSnapshot() {
+    tables.onSnapshot();
+    affected.addAll(streams.keySet());
+    nodesDirty = true;
   }
 
   /** Sends the complete set; a second stream of the session takes the place of the first. */
   public void open(NodeId node, SessionId session, Stream stream, ClusterState state) {
     close(node);
-    Open opened = new Open(session, stream, new AssignmentFeed(node, term));
-    open.put(node, opened);
-    tables.opened(node, dispatcher.takeHeldTable(node));
-    nodesMayDiffer = true;
-    concerned.add(node);
-    deliver(node, opened, opened.feed.first(state));
+    OpenStream opened = new OpenStream(session, stream, new AssignmentFeed(node, term));
+    streams.put(node, opened);
+    tables.onOpened(node, dispatcher.takeTableDigest(node));
+    nodesDirty = true;
+    affected.add(node);
+    deliver(node, opened, opened.feed.completeSet(state));
   }
 
   /** Sequence of the last message that should have reached the node; 0 without a stream. */
   public long sequence(NodeId node, long nowMillis) {
-    Open found = open.get(node);
+    OpenStream found = streams.get(node);
     if (found == null) {
       return 0;
     }
-    found.heldUp.values().removeIf(untilMillis -> untilMillis <= nowMillis);
-    return found.heldUp.isEmpty() ? found.feed.sequence() : found.heldUp.firstKey();
+    found.lagAllowances.values().removeIf(untilMillis -> untilMillis <= nowMillis);
+    return found.lagAllowances.isEmpty() ? found.feed.sequence() : found.lagAllowances.firstKey();
   }
 
   /** Records the node's applied network table, and other nodes' containers on its engine. */
   public void onHeartbeat(NodeId node, Heartbeat beat) {
-    Open found = open.get(node);
+    OpenStream found = streams.get(node);
     if (found != null) {
       long applied = beat.network().map(NetworkReport::applied).orElse(0L);
       wantsSweep |= found.appliedTable != applied;
-      nodesMayDiffer |= !found.beside.equals(beat.beside());
+      nodesDirty |= !found.colocated.equals(beat.beside());
       found.appliedTable = applied;
-      found.beside = beat.beside();
-      found.idleEvery = beat.patience().map(SessionFeeds::idleEvery).orElse(1);
+      found.colocated = beat.beside();
+      found.idleSeconds = beat.patience().map(SessionFeeds::idleSeconds).orElse(1);
     }
   }
 
   /** Returns the seconds between keep-alives: at most two fifths of the agent's timeout. */
-  private static int idleEvery(Duration timeout) {
+  private static int idleSeconds(Duration timeout) {
     return timeout.toSeconds() >= 8 ? 3 : timeout.toSeconds() >= 5 ? 2 : 1;
   }
 
   /** Tells the node which of its images are unused. Returns false for a repeated or stale query. */
   public boolean answer(NodeId node, ImageQuestion question, ClusterState state) {
-    Open found = open.get(node);
+    OpenStream found = streams.get(node);
     if (found == null
         || !dispatcher.isCurrent(node, found.session)
         || question.number() <= found.imageQuestion) {
@@ -188,73 +188,78 @@ public final class SessionFeeds {
    *     message to every node, and hold up the next entry
    */
   public void send(ClusterState state, boolean moreFollows, long nowMillis) {
-    boolean hasSessionNews = sweptRevision != dispatcher.revision();
-    wantsSweep |= hasSessionNews || nodesMayDiffer || tables.nextMillis() < Long.MAX_VALUE;
+    boolean sessionsChanged = sweptRevision != dispatcher.revision();
+    wantsSweep |= sessionsChanged || nodesDirty || tables.nextMillis() < Long.MAX_VALUE;
     boolean isSweepDue = wantsSweep && sweeps.allows(nowMillis);
-    batching = moreFollows && open.size() > Pace.FEW_NODES && nowMillis < tables.latestStepMillis();
-    if (isSweepDue && hasSessionNews) {
+    batching =
+        moreFollows
+            && streams.size() > SwarmThrottle.SMALL_SWARM
+            && nowMillis < tables.latestStepMillis();
+    if (isSweepDue && sessionsChanged) {
       sweptRevision = dispatcher.revision();
       endStreamsWithoutSession();
     }
     if (!batching) {
-      assignments(state);
+      sendAssignments(state);
     }
     if (isSweepDue) {
       if (!batching) {
         sweep(state, nowMillis);
       }
 
-      sweeps.rest(open.size(), open.size() / SWEPT_PER_MILLI, nowMillis);
+      sweeps.pause(streams.size(), streams.size() / SWEPT_PER_MILLI, nowMillis);
     }
   }
 
-  private void assignments(ClusterState state) {
-    for (NodeId node : concerned) {
-      Optional.ofNullable(open.get(node))
+  private void sendAssignments(ClusterState state) {
+    for (NodeId node : affected) {
+      Optional.ofNullable(streams.get(node))
           .filter(stream -> dispatcher.isCurrent(node, stream.session))
           .ifPresent(stream -> sendChanges(node, stream, state));
     }
-    concerned.clear();
+    affected.clear();
   }
 
   private void sweep(ClusterState state, long nowMillis) {
     wantsSweep = false;
-    if (nodesMayDiffer) {
-      nodesMayDiffer = false;
-      managers(AssignmentPlanner.managers(state));
-      gone(state);
-      state.cluster().ifPresent(cluster -> renewals(state, cluster.bookkeeping().trust()));
+    if (nodesDirty) {
+      nodesDirty = false;
+      sendManagers(AssignmentPlanner.managers(state));
+      sendRemovedNodes(state);
+      state
+          .cluster()
+          .ifPresent(cluster -> requestRenewals(state, cluster.bookkeeping().trustMark()));
     }
-    if (!open.isEmpty()) {
-      networks(state, nowMillis);
+    if (!streams.isEmpty()) {
+      sendTables(state, nowMillis);
     }
   }
 
-  private void networks(ClusterState state, long nowMillis) {
-    for (TableFeeds.Delivery news :
+  private void sendTables(ClusterState state, long nowMillis) {
+    for (TableFeeds.Delivery pending :
         tables.deliveries(state, AssignmentPlanner.fence(state, term), nowMillis)) {
-      for (NodeId node : news.nodes()) {
-        Open stream = open.get(node);
+      for (NodeId node : pending.nodes()) {
+        OpenStream stream = streams.get(node);
         if (stream != null) {
-          if (news.rows() >= LARGE_TABLE) {
-            stream.heldUp.put(stream.feed.sequence(), nowMillis + LARGE_TABLE_MILLIS);
+          if (pending.rows() >= LARGE_TABLE) {
+            stream.lagAllowances.put(stream.feed.sequence(), nowMillis + LARGE_TABLE_MILLIS);
           }
-          deliver(node, stream, news.message(), news.base());
+          deliver(node, stream, pending.message(), pending.base());
         }
       }
     }
   }
 
   private void endStreamsWithoutSession() {
-    List<NodeId> over =
-        open.entrySet().stream()
+    List<NodeId> stale =
+        streams.entrySet().stream()
             .filter(entry -> !dispatcher.isCurrent(entry.getKey(), entry.getValue().session))
             .map(SortedMap.Entry::getKey)
             .toList();
-    over.forEach(this::close);
+    stale.forEach(this::close);
   }
 
-  private void sendChanges(NodeId node, Open stream, ClusterState state) {
+  private void sendChanges(NodeId node, OpenStream stream, ClusterState state) {
     stream.feed.next(state).ifPresent(message -> deliver(node, stream, message));
     Optional<Role> role = state.nodes().get(node).map(Node::role);
     if (role.isPresent() && !role.equals(stream.role)) {
@@ -269,17 +274,17 @@ public final class SessionFeeds {
   }
 
   /** Asks the next batch of nodes with outdated CA trust to renew their certificates. */
-  private void renewals(ClusterState state, String trust) {
+  private void requestRenewals(ClusterState state, String trust) {
     Optional<String> wanted = Optional.of(trust);
     List<Node> due =
         state.nodes().stream()
             .filter(
                 node -> node.bookkeeping().trust().filter(held -> !held.equals(trust)).isPresent())
-            .filter(node -> open.containsKey(node.id()))
-            .limit(RENEWING)
+            .filter(node -> streams.containsKey(node.id()))
+            .limit(MAX_RENEWALS)
             .toList();
     for (Node node : due) {
-      Open stream = open.get(node.id());
+      OpenStream stream = streams.get(node.id());
       if (stream != null && !stream.trust.equals(wanted)) {
         stream.trust = wanted;
         deliver(node.id(), stream, new ManagerMessage.RoleAssigned(node.role(), wanted));
@@ -288,24 +293,24 @@ public final class SessionFeeds {
   }
 
   /** Sends the current managers, which an agent needs to find the next leader. */
-  private void managers(List<ManagerAddress> now) {
-    new TreeMap<>(open)
+  private void sendManagers(List<ManagerAddress> current) {
+    new TreeMap<>(streams)
         .forEach(
             (node, stream) -> {
-              if (!stream.managers.equals(now)) {
-                stream.managers = now;
-                deliver(node, stream, new ManagerMessage.ManagersChanged(now));
+              if (!stream.managers.equals(current)) {
+                stream.managers = current;
+                deliver(node, stream, new ManagerMessage.ManagersChanged(current));
               }
             });
   }
 
-  private void gone(ClusterState state) {
-    new TreeMap<>(open)
+  private void sendRemovedNodes(ClusterState state) {
+    new TreeMap<>(streams)
         .forEach(
             (node, stream) ->
                 stream
                     .feed
-                    .gone(state, stream.beside)
+                    .removalNotice(state, stream.colocated)
                     .ifPresent(message -> deliver(node, stream, message)));
   }
 
@@ -316,12 +321,13 @@ public final class SessionFeeds {
   public void keepAlive() {
     secondsWithoutEntry++;
     wantsSweep = true; // the sweep records that the nodes still have the newest table
-    new TreeMap<>(open)
+    new TreeMap<>(streams)
         .forEach(
             (node, stream) -> {
-              int every = secondsWithoutEntry > IDLE_AFTER_SECONDS ? stream.idleEvery : 1;
-              stream.stream.setKeepAliveInterval(every);
-              if (secondsWithoutEntry % every == 0 && dispatcher.isCurrent(node, stream.session)) {
+              int interval = secondsWithoutEntry > IDLE_AFTER_SECONDS ? stream.idleSeconds : 1;
+              stream.stream.setKeepAliveInterval(interval);
+              if (secondsWithoutEntry % interval == 0
+                  && dispatcher.isCurrent(node, stream.session)) {
                 deliver(node, stream, KEEP_ALIVE);
               }
             });
@@ -330,32 +336,32 @@ public final class SessionFeeds {
   /** When to {@link #send} at the latest; {@link Long#MAX_VALUE} if nothing was put off. */
   public long nextMillis() {
     long nextSweep = sweeps.nextMillis();
-    long news = batching ? tables.latestStepMillis() : tables.nextMillis();
-    return nextSweep < Long.MAX_VALUE ? nextSweep : news;
+    long pending = batching ? tables.latestStepMillis() : tables.nextMillis();
+    return nextSweep < Long.MAX_VALUE ? nextSweep : pending;
   }
 
-  private void deliver(NodeId node, Open stream, ManagerMessage message) {
+  private void deliver(NodeId node, OpenStream stream, ManagerMessage message) {
     deliver(node, stream, message, TableBase.NONE);
   }
 
-  private void deliver(NodeId node, Open stream, ManagerMessage message, TableBase base) {
+  private void deliver(NodeId node, OpenStream stream, ManagerMessage message, TableBase base) {
     if (!stream.stream.offer(message, base)) {
       close(node);
-      dispatcher.closed(node, stream.session);
+      dispatcher.onDisconnect(node, stream.session);
     }
   }
 
   private void close(NodeId node) {
-    tables.closed(node);
-    Optional.ofNullable(open.remove(node)).ifPresent(closed -> closed.stream.close());
+    tables.onClosed(node);
+    Optional.ofNullable(streams.remove(node)).ifPresent(closed -> closed.stream.close());
   }
 
   public void closeAll() {
-    open.values().forEach(stream -> stream.stream.close());
-    open.keySet().forEach(tables::closed);
-    open.clear();
+    streams.values().forEach(stream -> stream.stream.close());
+    streams.keySet().forEach(tables::onClosed);
+    streams.clear();
     sweeps.clear();
     batching = false;
-    concerned.clear();
+    affected.clear();
   }
 }

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 
 /** The agents' sessions in this term. Not replicated; confined to the control thread. */
 final class Sessions {
-  private static final int BEATS_BEHIND = 3;
+  private static final int MAX_STALLED_BEATS = 3;
 
   /** Heartbeats allowed for the first message, which holds all tasks, secrets and configs. */
-  private static final int BEATS_BEFORE_THE_FIRST = 20;
+  private static final int MAX_INITIAL_STALL = 20;
 
   /** Closer heartbeats count as one, since agents also send one after each network table. */
   private static final long ONE_BEAT_MILLIS = 900;
@@ -28,12 +28,12 @@ final class Sessions {
   private static final long NO_BEAT_YET = Long.MAX_VALUE;
 
   /** Ignores higher reported epochs, so that a forged one cannot make the next epoch overflow. */
-  private static final long HIGHEST_EPOCH = 1L << 40;
+  private static final long MAX_EPOCH = 1L << 40;
 
   /** Ordered by the time of the last heartbeat. */
   private final Map<NodeId, Session> byNode = new LinkedHashMap<>();
 
-  private final SortedMap<NodeId, Long> claimed = new TreeMap<>();
+  private final SortedMap<NodeId, Long> cloneAttempts = new TreeMap<>();
   private long highestEpoch;
   private long revision;
 
@@ -42,11 +42,11 @@ final class Sessions {
       String processId,
       long heartbeatMillis,
       long sequence,
-      int behind,
-      long behindMillis,
+      int stalls,
+      long stalledMillis,
       Optional<String> notReady,
-      Optional<String> remark,
-      List<NodeId> beside,
+      Optional<String> warning,
+      List<NodeId> colocated,
       Optional<NetworkReport> network) {
     Session withHeartbeat(long nowMillis) {
       return new Session(
@@ -54,22 +54,22 @@ final class Sessions {
           processId,
           nowMillis,
           sequence,
-          behind,
-          behindMillis,
+          stalls,
+          stalledMillis,
           notReady,
-          remark,
-          beside,
+          warning,
+          colocated,
           network);
     }
 
-    Session withHeartbeat(long nowMillis, int behind, Optional<String> notReady, Heartbeat beat) {
+    Session withHeartbeat(long nowMillis, int stalls, Optional<String> notReady, Heartbeat beat) {
       return new Session(
           id,
           processId,
           Math.max(heartbeatMillis, nowMillis),
           beat.sequence(),
-          behind,
-          behind == this.behind ? behindMillis : nowMillis,
+          stalls,
+          stalls == this.stalls ? stalledMillis : nowMillis,
           notReady,
           beat.remark().map(ReportLimits::text),
           beat.beside(),
@@ -77,10 +77,10 @@ final class Sessions {
     }
 
     /** Returns whether both report the same, ignoring the progress on the stream. */
-    boolean saysSameAs(Session other) {
+    boolean hasSameReport(Session other) {
       return notReady.equals(other.notReady)
-          && remark.equals(other.remark)
-          && beside.equals(other.beside)
+          && warning.equals(other.warning)
+          && colocated.equals(other.colocated)
           && (network.equals(other.network) || withoutProgress().equals(other.withoutProgress()));
     }
 
@@ -101,28 +101,28 @@ final class Sessions {
   void clear() {
     revision++;
     byNode.clear();
-    claimed.clear();
+    cloneAttempts.clear();
   }
 
   /** Returns whether another process holds a live session of this node: a cloned disk. */
   boolean isHeldByAnother(NodeId node, String processId, long sinceMillis) {
-    return held(node)
+    return find(node)
         .filter(session -> !session.processId().equals(processId))
         .filter(session -> session.heartbeatMillis() > sinceMillis)
         .isPresent();
   }
 
-  void claimed(NodeId node, long nowMillis) {
-    claimed.put(node, nowMillis);
+  void onCloneAttempt(NodeId node, long nowMillis) {
+    cloneAttempts.put(node, nowMillis);
     revision++;
   }
 
   void forgetRemoved(ClusterState state) {
-    claimed.keySet().removeIf(id -> !state.nodes().contains(id));
+    cloneAttempts.keySet().removeIf(id -> !state.nodes().contains(id));
   }
 
-  Optional<Long> claimedAt(NodeId node) {
-    return Optional.ofNullable(claimed.get(node));
+  Optional<Long> cloneAttemptAt(NodeId node) {
+    return Optional.ofNullable(cloneAttempts.get(node));
   }
 
   void open(NodeId node, SessionId id, String processId, long nowMillis) {
@@ -144,43 +144,47 @@ final class Sessions {
   }
 
   boolean isCurrent(NodeId node, SessionId id) {
-    return held(node).filter(session -> session.id().equals(id)).isPresent();
+    return find(node).filter(session -> session.id().equals(id)).isPresent();
   }
 
   /**
    * Processes a heartbeat of the current session.
    *
-   * @param sent sequence of the last assignment message that was sent in the session
+   * @param sentSequence sequence of the last assignment message that was sent in the session
    * @return false if the session ends because the agent made no progress for three heartbeats. An
    *     agent that refuses its assignments is exempt, and the first message gets more time
    */
-  boolean beat(NodeId node, Heartbeat beat, long sent, long nowMillis) {
-    Session session = held(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
+  boolean onHeartbeat(NodeId node, Heartbeat beat, long sentSequence, long nowMillis) {
+    Session session = find(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
     beat.refused()
-        .filter(held -> held.epoch() <= HIGHEST_EPOCH)
-        .ifPresent(held -> highestEpoch = Math.max(highestEpoch, held.epoch()));
+        .filter(ahead -> ahead.epoch() <= MAX_EPOCH)
+        .ifPresent(ahead -> highestEpoch = Math.max(highestEpoch, ahead.epoch()));
     // Lag alone is normal: while a large service starts, some message is always in transit.
-    boolean isBehind =
-        beat.sequence() < sent && beat.sequence() <= session.sequence() && beat.refused().isEmpty();
-    boolean counts =
-        beat.network().isEmpty() || nowMillis - session.behindMillis() >= ONE_BEAT_MILLIS;
-    int behind = isBehind ? session.behind() + (counts ? 1 : 0) : 0;
+    boolean isStalled =
+        beat.sequence() < sentSequence
+            && beat.sequence() <= session.sequence()
+            && beat.refused().isEmpty();
+    boolean isNewBeat =
+        beat.network().isEmpty() || nowMillis - session.stalledMillis() >= ONE_BEAT_MILLIS;
+    int stalls = isStalled ? session.stalls() + (isNewBeat ? 1 : 0) : 0;
     Optional<String> reason =
-        beat.refused().map(Sessions::ahead).or(() -> beat.notReady().map(ReportLimits::text));
+        beat.refused()
+            .map(Sessions::aheadMessage)
+            .or(() -> beat.notReady().map(ReportLimits::text));
     byNode.remove(node);
-    if (behind >= (beat.sequence() == 0 ? BEATS_BEFORE_THE_FIRST : BEATS_BEHIND)) {
+    if (stalls >= (beat.sequence() == 0 ? MAX_INITIAL_STALL : MAX_STALLED_BEATS)) {
       revision++;
       return false;
     }
-    Session updated = session.withHeartbeat(nowMillis, behind, reason, beat);
+    Session updated = session.withHeartbeat(nowMillis, stalls, reason, beat);
     byNode.put(node, updated);
-    if (!updated.saysSameAs(session)) {
+    if (!updated.hasSameReport(session)) {
       revision++;
     }
     return true;
   }
 
-  private static String ahead(Object fence) {
+  private static String aheadMessage(Object fence) {
     return "the agent has seen a newer state of the swarm (" + fence + ") than this manager has";
   }
 
@@ -221,17 +225,17 @@ final class Sessions {
 
   /** Why the node says that it can take no task. */
   Optional<String> notReady(NodeId node) {
-    return held(node).flatMap(Session::notReady);
+    return find(node).flatMap(Session::notReady);
   }
 
   /** Returns the node's own warning, which does not keep it from taking tasks. */
-  Optional<String> remark(NodeId node) {
-    return held(node).flatMap(Session::remark);
+  Optional<String> warning(NodeId node) {
+    return find(node).flatMap(Session::warning);
   }
 
   /** Returns the other nodes that have containers on this node's engine. */
-  List<NodeId> beside(NodeId node) {
-    return held(node).map(Session::beside).orElse(List.of());
+  List<NodeId> colocated(NodeId node) {
+    return find(node).map(Session::colocated).orElse(List.of());
   }
 
   /** When the next session would end. */
@@ -247,7 +251,7 @@ final class Sessions {
     return ids;
   }
 
-  private Optional<Session> held(NodeId node) {
+  private Optional<Session> find(NodeId node) {
     return Optional.ofNullable(byNode.get(node));
   }
 }

@@ -13,17 +13,17 @@ import java.util.stream.Collectors;
 /** A node's live status, which the leader displays but does not store. */
 public record ShownStatus(NodeState state, String message) {
   /** Returns false if the node is Ready and only notes that its networks are in local mode. */
-  public boolean isTrouble() {
+  public boolean isProblem() {
     return state != NodeState.READY || !message.equals(NetworkRemarks.LOCAL_MODE);
   }
 
   /** Returns the stored status, overridden by this state and message. */
-  public NodeStatus over(NodeStatus written) {
-    return written.withState(state).withMessage(message);
+  public NodeStatus applyTo(NodeStatus stored) {
+    return stored.withState(state).withMessage(message);
   }
 
   /** Warns of containers left on a node's engine by a Down node, such as its former identity. */
-  static Optional<ShownStatus> beside(ClusterState state, List<NodeId> others) {
+  static Optional<ShownStatus> leftoverWarning(ClusterState state, List<NodeId> others) {
     List<Node> down =
         others.stream()
             .flatMap(id -> state.nodes().get(id).stream())

@@ -23,56 +23,57 @@ final class StatusIngest {
    * Stores the statuses of the node's own tasks. Other tasks are skipped without failing the batch:
    * they were removed meanwhile, or belong to a former identity of the node.
    *
-   * @param postponed called if the budget had no room for a status that changes no state
+   * @param onPostponed called if the budget had no room for a status that changes no state
    * @return the number of statuses that changed something
    */
-  static Verdict<Integer> take(
+  static Verdict<Integer> store(
       Draft draft,
       NodeId node,
       List<TaskStatusUpdate> updates,
       DecisionContext context,
       WriteBudget budget,
-      Runnable postponed) {
-    int news = 0;
+      Runnable onPostponed) {
+    int changed = 0;
     for (TaskStatusUpdate update : updates) {
-      Optional<Task> task = own(draft.state(), node, update);
+      Optional<Task> task = taskOfNode(draft.state(), node, update);
       if (task.isEmpty()) {
         continue;
       }
       TaskStatus reported =
           ReportLimits.status(update.status(), publishedPorts(draft.state(), task.get()));
-      if (isNews(task.get(), reported)) {
+      if (isChange(task.get(), reported)) {
         if (reported.state().isAfter(task.get().state())) {
           budget.earn(node);
         } else if (!budget.spend(
             draft.state(), node, WriteBudget.Cost.CHANGE, context.clusterMillis())) {
-          postponed.run();
+          onPostponed.run();
           continue;
         }
         draft.put(Stamps.observed(task.get(), reported, context));
-        news++;
+        changed++;
       } else if (isAwaitedEnd(task.get(), reported)) {
-        draft.put(RestartRule.ended(task.get(), context.clusterMillis()));
-        news++;
+        draft.put(RestartRule.confirmStop(task.get(), context.clusterMillis()));
+        changed++;
       }
     }
-    return Verdict.accepted(news);
+    return Verdict.accepted(changed);
   }
 
-  static boolean hasStep(ClusterState state, NodeId node, List<TaskStatusUpdate> updates) {
+  static boolean advancesState(ClusterState state, NodeId node, List<TaskStatusUpdate> updates) {
     return updates.stream()
         .anyMatch(
             update ->
-                own(state, node, update)
+                taskOfNode(state, node, update)
                     .filter(task -> update.status().state().isAfter(task.state()))
                     .isPresent());
   }
 
-  private static Optional<Task> own(ClusterState state, NodeId node, TaskStatusUpdate update) {
+  private static Optional<Task> taskOfNode(
+      ClusterState state, NodeId node, TaskStatusUpdate update) {
     return state
         .tasks()
         .get(update.taskId())
-        .filter(known -> known.nodeId().equals(Optional.of(node)));
+        .filter(stored -> stored.nodeId().equals(Optional.of(node)));
   }
 
   private static int publishedPorts(ClusterState state, Task task) {
@@ -83,22 +84,24 @@ final class StatusIngest {
         .orElse(0);
   }
 
-  private static boolean isNews(Task task, TaskStatus reported) {
-    return !reported.state().isBefore(task.state()) && !isKnown(reported, task.status());
+  private static boolean isChange(Task task, TaskStatus reported) {
+    return !reported.state().isBefore(task.state()) && !isUnchanged(reported, task.status());
   }
 
   /** An evicted task is already stored as rejected, but its replacement awaits the real exit. */
   private static boolean isAwaitedEnd(Task task, TaskStatus reported) {
-    return reported.state().isTerminal() && RestartRule.isEndAwaited(task);
+    return reported.state().isTerminal() && RestartRule.isStopUnconfirmed(task);
   }
 
   /**
    * Ignores an error that the leader added, such as an overdue shutdown. The agent resends all
    * statuses in each session, and that must not erase it.
    */
-  private static boolean isKnown(TaskStatus reported, TaskStatus known) {
+  private static boolean isUnchanged(TaskStatus reported, TaskStatus stored) {
     TaskStatus annotated =
-        reported.err().isPresent() ? reported : known.err().map(reported::withErr).orElse(reported);
-    return annotated.equals(known);
+        reported.err().isPresent()
+            ? reported
+            : stored.err().map(reported::withErr).orElse(reported);
+    return annotated.equals(stored);
   }
 }

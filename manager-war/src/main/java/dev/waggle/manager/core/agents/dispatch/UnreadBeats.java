@@ -28,7 +28,7 @@ public final class UnreadBeats {
   }
 
   /** Removes and returns all heartbeats, in the order of arrival. */
-  public Collection<Unread> take() {
+  public Collection<Unread> drain() {
     Collection<Unread> all = byNode.values();
     byNode = new LinkedHashMap<>();
     return all;

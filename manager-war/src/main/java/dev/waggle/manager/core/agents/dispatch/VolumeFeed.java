@@ -23,7 +23,7 @@ final class VolumeFeed {
   private Optional<ManagerMessage.Volumes> lastSent = Optional.empty();
 
   /** The nodes whose orders the entry may have changed. */
-  static Stream<NodeId> concerned(Applied entry) {
+  static Stream<NodeId> affectedNodes(Applied entry) {
     boolean secrets =
         !entry.state().volumes().isEmpty()
             && entry.events().stream().anyMatch(event -> event.ref().kind() == ObjectKind.SECRET);
@@ -38,10 +38,10 @@ final class VolumeFeed {
 
   Optional<ManagerMessage.Volumes> next(ClusterState state, Node node, long term) {
     // A node with a CSI plugin also gets an empty list, so that it unmounts leftovers.
-    boolean listens = lastSent.isPresent() || node.description().csiInfo().isPresent();
+    boolean wantsEmptyList = lastSent.isPresent() || node.description().csiInfo().isPresent();
     List<VolumeOrder> orders =
         state.volumes().isEmpty() ? List.of() : VolumeOrders.of(state, node.id());
-    if (!listens && orders.isEmpty() || !node.supports(Feature.CLUSTER_VOLUMES)) {
+    if (!wantsEmptyList && orders.isEmpty() || !node.supports(Feature.CLUSTER_VOLUMES)) {
       return Optional.empty();
     }
     Map<String, Payload> secrets = new TreeMap<>();

@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class WriteBudget {
 
   /** The answer while the budget is empty. Agents of every version try again. */
-  public static final Rejection SPENT =
+  public static final Rejection EXHAUSTED =
       Rejection.unavailable("this node has sent too many changes: try again in a second");
 
   static final int BURST = 2_000;
@@ -37,11 +37,11 @@ public final class WriteBudget {
     CHANGE(1, RESERVE);
 
     private final int tokens;
-    private final int leaves;
+    private final int reserve;
 
-    Cost(int tokens, int leaves) {
+    Cost(int tokens, int reserve) {
       this.tokens = tokens;
-      this.leaves = leaves;
+      this.reserve = reserve;
     }
   }
 
@@ -50,7 +50,7 @@ public final class WriteBudget {
     Optional<NodeId> bucket = Optional.of(node).filter(state.nodes()::contains);
     long next =
         Math.max(nowMillis, fullAt.getOrDefault(bucket, nowMillis)) + cost.tokens * TOKEN_MILLIS;
-    if (next - nowMillis > (BURST - cost.leaves) * TOKEN_MILLIS) {
+    if (next - nowMillis > (BURST - cost.reserve) * TOKEN_MILLIS) {
       return false;
     }
     fullAt.put(bucket, next);
@@ -62,7 +62,7 @@ public final class WriteBudget {
 
   /** Charges for a report's log entry, unless the report advances a task's state. */
   boolean admits(ClusterState state, NodeId node, Statuses statuses, long nowMillis) {
-    return StatusIngest.hasStep(state, node, statuses.updates())
+    return StatusIngest.advancesState(state, node, statuses.updates())
         || spend(
             state, node, statuses.farewell().isPresent() ? Cost.SESSION : Cost.CHANGE, nowMillis);
   }

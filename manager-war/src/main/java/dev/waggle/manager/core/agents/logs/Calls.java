@@ -22,7 +22,7 @@ public interface Calls {
     void read();
 
     /** Closes the connection. The listener gets no further callbacks. */
-    void hangUp();
+    void close();
   }
 
   /** Receives a call's data on the thread that made the call, but never reentrantly. */

@@ -37,7 +37,7 @@ final class FailedReads {
   }
 
   /** Cancels all pending retries, because a new call requests all tasks. */
-  void endPauses() {
+  void cancelRetries() {
     dueAt.clear();
   }
 

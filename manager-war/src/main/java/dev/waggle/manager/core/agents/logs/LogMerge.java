@@ -46,7 +46,7 @@ public final class LogMerge {
   private record Head(NodeLogs node, LogPiece line) {}
 
   private final LogOrder order;
-  private final LogForm form;
+  private final LogFormatter formatter;
   private final Calls calls;
   private final Output out;
   private final Runnable wakeUp;
@@ -61,21 +61,21 @@ public final class LogMerge {
           Comparator.comparingLong((Head head) -> head.line().nanos())
               .thenComparing(head -> head.node().id().value()));
 
-  private final Set<TaskId> asked = new HashSet<>();
-  private final Set<NodeId> missed = new HashSet<>();
+  private final Set<TaskId> requestedTasks = new HashSet<>();
+  private final Set<NodeId> warnedNodes = new HashSet<>();
   private final Deque<ByteBuffer> warnings = new ArrayDeque<>();
-  private long checkedAt = -1;
-  private long nextCheckMillis;
+  private long scannedIndex = -1;
+  private long nextScanMillis;
   private long nowMillis;
   private int padding;
 
   /**
-   * @param wakeUp schedules a {@link #turn}
+   * @param wakeUp schedules a {@link #pump}
    */
   public LogMerge(
       LogOrder order, boolean idsOnly, Calls calls, Output out, Runnable wakeUp, Instant began) {
     this.order = order;
-    this.form = new LogForm(order, idsOnly);
+    this.formatter = new LogFormatter(order, idsOnly);
     this.calls = calls;
     this.out = out;
     this.wakeUp = wakeUp;
@@ -89,21 +89,21 @@ public final class LogMerge {
    * @param millis the time since the request began
    * @return whether the response is complete
    */
-  public boolean turn(ClusterState state, long millis) {
+  public boolean pump(ClusterState state, long millis) {
     nowMillis = millis;
     if (state.appliedIndex() < order.index() && millis < CATCH_UP_MILLIS) {
       return false;
     }
-    boolean changed = order.selection().follow() && state.appliedIndex() != checkedAt;
-    if (checkedAt < 0 || (changed && millis >= nextCheckMillis && out.hasRoom())) {
-      check(state);
+    boolean changed = order.selection().follow() && state.appliedIndex() != scannedIndex;
+    if (scannedIndex < 0 || (changed && millis >= nextScanMillis && out.hasRoom())) {
+      scanTasks(state);
     }
-    serveAll(state);
+    readNodes(state);
     while (nodes.isEmpty() && !heads.isEmpty() && writePaddingAndWarnings()) {
       Head oldest = heads.remove();
-      out.write(form.line(oldest.node().id().value(), oldest.line()));
+      out.write(formatter.line(oldest.node().id().value(), oldest.line()));
       nodes.add(oldest.node());
-      serveAll(state);
+      readNodes(state);
     }
     if (!writePaddingAndWarnings()) {
       nodes.forEach(NodeLogs::resetTimeout);
@@ -116,19 +116,19 @@ public final class LogMerge {
     return nodes.isEmpty() && heads.isEmpty();
   }
 
-  private void serveAll(ClusterState state) {
+  private void readNodes(ClusterState state) {
     for (int left = nodes.size(); left > 0 && writePaddingAndWarnings(); left--) {
       NodeLogs node = nodes.getFirst();
-      Optional<LogPiece> held = serve(node, state);
-      if (held.isEmpty() && node.missingBytes() > 0) {
+      Optional<LogPiece> nextLine = readNode(node, state);
+      if (nextLine.isEmpty() && node.missingBytes() > 0) {
         nodes.stream().skip(1).forEach(NodeLogs::resetTimeout);
         break;
       }
       nodes.removeFirst();
-      if (held.isPresent()) {
-        heads.add(new Head(node, held.get()));
+      if (nextLine.isPresent()) {
+        heads.add(new Head(node, nextLine.get()));
       } else if (node.tasks().isEmpty()) {
-        node.hangUp();
+        node.closeCall();
       } else {
         nodes.addLast(node);
       }
@@ -136,27 +136,27 @@ public final class LogMerge {
   }
 
   public void close() {
-    nodes.forEach(NodeLogs::hangUp);
+    nodes.forEach(NodeLogs::closeCall);
     nodes.clear();
-    heads.forEach(head -> head.node().hangUp());
+    heads.forEach(head -> head.node().closeCall());
     heads.clear();
   }
 
-  private void check(ClusterState state) {
-    boolean first = checkedAt < 0;
+  private void scanTasks(ClusterState state) {
+    boolean first = scannedIndex < 0;
     // Oldest first: a node that cannot open all logs at once opens them in the requested order.
     List<Task> tasks =
         order.tasksIn(state).stream().sorted(Comparator.comparing(Task::createdAt)).toList();
-    checkedAt = state.appliedIndex();
-    nextCheckMillis = nowMillis + tasks.size() / TASKS_PER_MILLI;
-    asked.removeIf(task -> !state.tasks().contains(task));
-    missed.removeIf(node -> !state.nodes().contains(node));
+    scannedIndex = state.appliedIndex();
+    nextScanMillis = nowMillis + tasks.size() / TASKS_PER_MILLI;
+    requestedTasks.removeIf(task -> !state.tasks().contains(task));
+    warnedNodes.removeIf(node -> !state.nodes().contains(node));
     // A task that starts after the request is read from its first line.
     LogSelection selection = first ? order.selection() : order.selection().allSince(0);
     for (Task task : tasks) {
-      if (mayHaveOutput(task) && asked.add(task.id())) {
+      if (mayHaveOutput(task) && requestedTasks.add(task.id())) {
         logsOf(task.nodeId().orElseThrow())
-            .want(task.id(), task.state().isTerminal() ? selection.withoutFollow() : selection);
+            .request(task.id(), task.state().isTerminal() ? selection.withoutFollow() : selection);
       }
     }
     if (first) {
@@ -177,8 +177,8 @@ public final class LogMerge {
                 task -> task.nodeId().isEmpty() && task.desiredState().isBefore(TaskState.SHUTDOWN))
             .toList();
     if (!unplaced.isEmpty()) {
-      String who = unplaced.size() == 1 ? "this task has" : unplaced.size() + " tasks have";
-      warn("", unplaced.get(0).id(), who + " no node yet: docker service ps says why");
+      String subject = unplaced.size() == 1 ? "this task has" : unplaced.size() + " tasks have";
+      warn("", unplaced.get(0).id(), subject + " no node yet: docker service ps says why");
     }
   }
 
@@ -195,26 +195,26 @@ public final class LogMerge {
   /**
    * Writes the node's buffered output. In sorted mode, returns its next line for merging instead.
    */
-  private Optional<LogPiece> serve(NodeLogs node, ClusterState state) {
-    Optional<Node> known = state.nodes().get(node.id());
-    boolean down = known.filter(it -> it.status().state() != NodeState.DOWN).isEmpty();
+  private Optional<LogPiece> readNode(NodeLogs node, ClusterState state) {
+    Optional<Node> stored = state.nodes().get(node.id());
+    boolean down = stored.filter(it -> it.status().state() != NodeState.DOWN).isEmpty();
     if (!down) {
       node.call(calls, nowMillis, beganNanos);
     }
-    node.askAgain(state.tasks()::contains, nowMillis);
+    node.retryFailed(state.tasks()::contains, nowMillis);
     while (writePaddingAndWarnings() && !node.tasks().isEmpty()) {
       Optional<LogPiece> piece = node.next(nowMillis);
       if (piece.isEmpty()) {
         (down
-                ? Optional.of(known.isPresent() ? "is down" : "was removed")
+                ? Optional.of(stored.isPresent() ? "is down" : "was removed")
                 : node.fault(calls, nowMillis))
-            .ifPresent(why -> miss(node, state, why));
+            .ifPresent(why -> onNodeFailure(node, state, why));
         break;
       }
       if (!order.selection().follow() && piece.get().beginsLine()) {
         return piece;
       }
-      pass(node, piece.get());
+      writePiece(node, piece.get());
       if (piece.get().kind() == LogPiece.Kind.MORE && node.missingBytes() == 0) {
         wakeUp.run(); // serve the nodes that have waited for this long line first
         break;
@@ -223,10 +223,10 @@ public final class LogMerge {
     return Optional.empty();
   }
 
-  private void pass(NodeLogs node, LogPiece piece) {
-    missed.remove(node.id());
+  private void writePiece(NodeLogs node, LogPiece piece) {
+    warnedNodes.remove(node.id());
     switch (piece.kind()) {
-      case STDOUT, STDERR -> out.write(form.line(node.id().value(), piece));
+      case STDOUT, STDERR -> out.write(formatter.line(node.id().value(), piece));
       case MORE -> out.write(piece.text());
       case END -> {
         if (piece.text().hasRemaining()) {
@@ -240,26 +240,27 @@ public final class LogMerge {
     }
   }
 
-  private void miss(NodeLogs node, ClusterState state, String why) {
+  private void onNodeFailure(NodeLogs node, ClusterState state, String why) {
     padding = order.terminal() ? Math.min(1, node.missingBytes()) : node.missingBytes();
-    node.giveUp(nowMillis);
+    node.abortCall(nowMillis);
     node.tasks().removeIf(task -> !state.tasks().contains(task));
-    Optional<Node> known = state.nodes().get(node.id());
-    if (!node.tasks().isEmpty() && missed.add(node.id())) {
-      String name = known.map(Node::hostname).filter(it -> !it.isEmpty()).orElse(node.id().value());
+    Optional<Node> stored = state.nodes().get(node.id());
+    if (!node.tasks().isEmpty() && warnedNodes.add(node.id())) {
+      String name =
+          stored.map(Node::hostname).filter(it -> !it.isEmpty()).orElse(node.id().value());
       warn(
           node.id().value(),
           node.tasks().iterator().next(),
           "incomplete logs: node " + name + " " + why);
     }
-    if (!order.selection().follow() || known.isEmpty() || !order.existsIn(state)) {
+    if (!order.selection().follow() || stored.isEmpty() || !order.existsIn(state)) {
       node.tasks().clear();
     }
   }
 
-  private void warn(String node, TaskId task, String words) {
+  private void warn(String node, TaskId task, String message) {
     if (order.selection().stderr()) {
-      warnings.add(form.warning(node, task, beganNanos + nowMillis * 1_000_000, words));
+      warnings.add(formatter.warning(node, task, beganNanos + nowMillis * 1_000_000, message));
     }
   }
 
@@ -272,10 +273,10 @@ public final class LogMerge {
   private boolean writePaddingAndWarnings() {
     while (out.hasRoom()) {
       if (padding > 0) {
-        int now = Math.min(padding, LogPiece.TEXT_BYTES);
-        padding -= now;
+        int chunk = Math.min(padding, LogPiece.TEXT_BYTES);
+        padding -= chunk;
         out.write(
-            StandardCharsets.US_ASCII.encode(" ".repeat(now - 1) + (padding == 0 ? "\n" : " ")));
+            StandardCharsets.US_ASCII.encode(" ".repeat(chunk - 1) + (padding == 0 ? "\n" : " ")));
       } else if (warnings.isEmpty() || !(order.selection().follow() || hasNoMoreLines())) {
         return true;
       } else {

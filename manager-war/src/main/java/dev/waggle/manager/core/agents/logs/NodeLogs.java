@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /** The logs that one client still wants from one node, and the agent connection ("call") in use. */
 final class NodeLogs implements Calls.Listener {
   /** The read timeout; agents send every second. Only time spent waiting for the node counts. */
-  static final long SILENCE_MILLIS = 5_000;
+  static final long READ_TIMEOUT_MILLIS = 5_000;
 
   /** The interval at which an agent reconnects to a manager. */
   static final long REDIAL_MILLIS = 1_000;
@@ -26,7 +26,7 @@ final class NodeLogs implements Calls.Listener {
   private final Runnable wakeUp;
 
   /** The remaining selection of each unfinished task, from which a new call can resume. */
-  private final Map<TaskId, LogSelection> wanted = new LinkedHashMap<>();
+  private final Map<TaskId, LogSelection> selections = new LinkedHashMap<>();
 
   private final FailedReads failed = new FailedReads();
 
@@ -34,7 +34,7 @@ final class NodeLogs implements Calls.Listener {
   private ByteBuffer unread = ByteBuffer.allocate(0);
   private OptionalLong waitsSince = OptionalLong.empty();
   private long nextCallMillis = Long.MIN_VALUE;
-  private String broken = "";
+  private String failure = "";
   private int missingBytes;
 
   /**
@@ -52,11 +52,11 @@ final class NodeLogs implements Calls.Listener {
 
   /** Returns a live view of the unfinished tasks. Removing a task stops reading its log. */
   Set<TaskId> tasks() {
-    return wanted.keySet();
+    return selections.keySet();
   }
 
-  void want(TaskId task, LogSelection selection) {
-    wanted.put(task, selection);
+  void request(TaskId task, LogSelection selection) {
+    selections.put(task, selection);
     call.ifPresent(open -> open.send(new LogQuestion(task, selection).encoded()));
   }
 
@@ -70,7 +70,7 @@ final class NodeLogs implements Calls.Listener {
       return;
     }
     if (nowMillis >= REDIAL_MILLIS) {
-      wanted.replaceAll(
+      selections.replaceAll(
           (task, selection) ->
               selection.follow() && selection.tail() == 0
                   ? selection.allSince(beganNanos)
@@ -83,14 +83,15 @@ final class NodeLogs implements Calls.Listener {
     call.ifPresent(
         open -> {
           ByteBuffer all =
-              ByteBuffer.allocate(1 + wanted.size() * LogQuestion.BYTES).put(LogQuestion.PURPOSE);
-          wanted.forEach(
+              ByteBuffer.allocate(1 + selections.size() * LogQuestion.BYTES)
+                  .put(LogQuestion.CALL_TYPE);
+          selections.forEach(
               (task, selection) -> {
                 boolean last = all.remaining() == LogQuestion.BYTES;
                 all.put(new LogQuestion(task, selection, order(last)).encoded());
               });
           open.send(all.array());
-          failed.endPauses();
+          failed.cancelRetries();
         });
   }
 
@@ -102,63 +103,66 @@ final class NodeLogs implements Calls.Listener {
   }
 
   /** Asks again for followed tasks that could not be read, unless they are gone meanwhile. */
-  void askAgain(Predicate<TaskId> exists, long nowMillis) {
+  void retryFailed(Predicate<TaskId> exists, long nowMillis) {
     for (TaskId task : failed.waiting()) {
       if (!exists.test(task)) {
-        wanted.remove(task);
+        selections.remove(task);
         failed.forget(task);
       }
     }
     for (TaskId task : failed.takeDue(nowMillis)) {
-      Optional.ofNullable(wanted.get(task)).ifPresent(selection -> want(task, selection));
+      Optional.ofNullable(selections.get(task)).ifPresent(selection -> request(task, selection));
     }
   }
 
   /** Returns the next buffered piece. If there is none, requests more data. */
   Optional<LogPiece> next(long nowMillis) {
     try {
-      Optional<LogPiece> piece = LogPiece.take(unread);
+      Optional<LogPiece> piece = LogPiece.decode(unread);
       if (piece.isPresent()) {
-        note(piece.get());
+        trackProgress(piece.get());
         waitsSince = OptionalLong.empty();
-        return piece.map(it -> it.kind() == LogPiece.Kind.END ? end(it, nowMillis) : it);
+        return piece.map(it -> it.kind() == LogPiece.Kind.END ? onEnd(it, nowMillis) : it);
       }
       call.ifPresent(Calls.Call::read);
     } catch (IllegalArgumentException e) {
-      broken = "sent unreadable data (" + e.getMessage() + ")";
+      failure = "sent unreadable data (" + e.getMessage() + ")";
     }
     waitsSince = OptionalLong.of(waitsSince.orElse(nowMillis));
     return Optional.empty();
   }
 
-  private void note(LogPiece piece) {
+  private void trackProgress(LogPiece piece) {
     LogPiece.Kind kind = piece.kind();
-    boolean fits =
+    boolean isValid =
         switch (kind) {
           case ALIVE -> missingBytes == 0 && piece.rest() == 0;
-          case END -> missingBytes == 0 && piece.rest() == 0 && wanted.containsKey(piece.task());
+          case END ->
+              missingBytes == 0 && piece.rest() == 0 && selections.containsKey(piece.task());
           case STDOUT, STDERR ->
-              missingBytes == 0 && piece.text().hasRemaining() && wanted.containsKey(piece.task());
+              missingBytes == 0
+                  && piece.text().hasRemaining()
+                  && selections.containsKey(piece.task());
           case MORE -> missingBytes > 0 && missingBytes == piece.text().remaining() + piece.rest();
         };
-    if (!fits) {
+    if (!isValid) {
       throw new IllegalArgumentException("unexpected log frame");
     }
     missingBytes = piece.rest();
     if (kind != LogPiece.Kind.END && kind != LogPiece.Kind.ALIVE && missingBytes == 0) {
-      wanted.computeIfPresent(
+      selections.computeIfPresent(
           piece.task(), (task, selection) -> selection.allSince(piece.nanos() + 1));
       failed.forget(piece.task());
     }
   }
 
   /** Handles the end of a task's log. Strips an error that the client was already warned of. */
-  private LogPiece end(LogPiece end, long nowMillis) {
-    LogSelection selection = wanted.get(end.task());
+  private LogPiece onEnd(LogPiece end, long nowMillis) {
+    LogSelection selection = selections.get(end.task());
     if (end.text().hasRemaining() && selection != null && selection.follow()) {
       return failed.add(end.task(), nowMillis) ? end : LogPiece.end(end.task(), "");
     }
-    wanted.remove(end.task());
+    selections.remove(end.task());
     failed.forget(end.task());
     return end;
   }
@@ -176,11 +180,11 @@ final class NodeLogs implements Calls.Listener {
   /** Returns why to give up after {@link #next} was empty, as text to follow the node's name. */
   Optional<String> fault(Calls calls, long nowMillis) {
     long waited = nowMillis - waitsSince.orElse(nowMillis);
-    if (!broken.isEmpty()) {
-      return Optional.of(broken);
+    if (!failure.isEmpty()) {
+      return Optional.of(failure);
     }
     if (call.isPresent()) {
-      return waited < SILENCE_MILLIS ? Optional.empty() : Optional.of("does not answer");
+      return waited < READ_TIMEOUT_MILLIS ? Optional.empty() : Optional.of("does not answer");
     }
     if (waited < REDIAL_MILLIS) {
       return Optional.empty();
@@ -193,18 +197,18 @@ final class NodeLogs implements Calls.Listener {
   }
 
   /** Ends the call. The next call resumes after the last complete line of each task. */
-  void giveUp(long nowMillis) {
+  void abortCall(long nowMillis) {
     if (call.isPresent()) {
       nextCallMillis = nowMillis + REDIAL_MILLIS;
     }
-    hangUp();
+    closeCall();
     unread = ByteBuffer.allocate(0);
-    broken = "";
+    failure = "";
     missingBytes = 0;
   }
 
-  void hangUp() {
-    call.ifPresent(Calls.Call::hangUp);
+  void closeCall() {
+    call.ifPresent(Calls.Call::close);
     call = Optional.empty();
   }
 
@@ -216,7 +220,7 @@ final class NodeLogs implements Calls.Listener {
 
   @Override
   public void onClosed() {
-    broken = "closed the connection";
+    failure = "closed the connection";
     wakeUp.run();
   }
 }

@@ -21,10 +21,10 @@ import java.util.Set;
 /**
  * A node's network report, with oversized and malformed values removed.
  *
- * @param kept the part that goes into the state
+ * @param storable the part that goes into the state
  */
-record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
-  static final int USUAL_MTU = 1_500;
+record CheckedReport(NodeNetwork.Reported storable, List<String> problems) {
+  static final int DEFAULT_MTU = 1_500;
   private static final int MIN_MTU = 576;
   private static final int MAX_NETWORKS = 1_000;
 
@@ -34,23 +34,23 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
   /** A wider route is a default route, such as a VPN's 0.0.0.0/1, and not a host network. */
   private static final int SHORTEST_PREFIX = 8;
 
-  static CheckedReport of(NetworkReport whole) {
-    NetworkReport reported = ReportLimits.network(whole);
+  static CheckedReport of(NetworkReport raw) {
+    NetworkReport reported = ReportLimits.network(raw);
     boolean local = reported.form().equals(Optional.of(NetworkForm.LOCAL));
     String address =
         reported.address().equals("::1") ? "127.0.0.1" : Ipv6.canonical(reported.address());
-    boolean hasAddress = Ipv4.parse(address).isPresent() || isOfAMachine(address);
-    boolean carries = local || (reported.form().isPresent() && hasAddress);
-    NodeNetwork.Reported kept =
+    boolean hasAddress = Ipv4.parse(address).isPresent() || isHostAddress(address);
+    boolean hasOverlays = local || (reported.form().isPresent() && hasAddress);
+    NodeNetwork.Reported storable =
         new NodeNetwork.Reported(
-            carries,
-            reported.form().isPresent() && !carries
+            hasOverlays,
+            reported.form().isPresent() && !hasOverlays
                 ? Optional.of(
                     "overlay networks need a routable address: join with --data-path-addr")
                 : reported.lack(),
             local,
             hasAddress ? address : local ? "127.0.0.1" : "",
-            reported.mtu() < MIN_MTU || reported.mtu() > MAX_MTU ? USUAL_MTU : reported.mtu(),
+            reported.mtu() < MIN_MTU || reported.mtu() > MAX_MTU ? DEFAULT_MTU : reported.mtu(),
             subnets(reported.used()),
             reported.tunnelKey().filter(SafePatterns.TUNNEL_KEY),
             reported.guests().stream()
@@ -59,9 +59,9 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
                 .map(CheckedReport::standalone)
                 .toList(),
             reported.otherAddresses().stream()
-                .filter(CheckedReport::isOfAMachine)
+                .filter(CheckedReport::isHostAddress)
                 // Omit IPv6 addresses in an IPv4 swarm: it may have older nodes, which reject them.
-                .filter(other -> Ipv6.is(address) || !Ipv6.is(other))
+                .filter(other -> Ipv6.isIpv6(address) || !Ipv6.isIpv6(other))
                 .map(Ipv6::canonical)
                 .distinct()
                 .sorted()
@@ -74,7 +74,7 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
             reported.leases().map(CheckedReport::claims),
             subnets(reported.shared()));
 
-    return new CheckedReport(kept, reported.troubles());
+    return new CheckedReport(storable, reported.troubles());
   }
 
   private static List<String> subnets(List<String> reported) {
@@ -88,18 +88,18 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
   }
 
   private static LeaseClaims claims(LeaseClaims reported) {
-    List<LeaseClaims.Kept> kept = new ArrayList<>();
+    List<LeaseClaims.Kept> storable = new ArrayList<>();
     int room = LeaseClaims.MAX_ADDRESSES;
     for (LeaseClaims.Kept one : reported.kept()) {
       List<String> ips = one.ips().stream().filter(CheckedReport::isIp).limit(room).toList();
       room -= ips.size();
       if (!ips.isEmpty()) {
-        kept.add(new LeaseClaims.Kept(one.network(), ips));
+        storable.add(new LeaseClaims.Kept(one.network(), ips));
       }
     }
     Set<String> ids = new HashSet<>();
     return new LeaseClaims(
-        kept,
+        storable,
         reported.requests().stream()
             .filter(one -> SafePatterns.REQUEST.test(one.id()) && ids.add(one.id()))
             .filter(one -> one.ip().map(CheckedReport::isIp).orElse(true))
@@ -109,8 +109,8 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
   }
 
   /** Excludes loopback and multicast, since every node accepts VXLAN from these addresses. */
-  private static boolean isOfAMachine(String text) {
-    if (Ipv6.is(text)) {
+  private static boolean isHostAddress(String text) {
+    if (Ipv6.isIpv6(text)) {
       return Ipv6.parse(text).filter(Ipv6::isRoutable).isPresent();
     }
     return Ipv4.parse(text).stream()
@@ -135,9 +135,9 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
                         at.network(),
                         at.ip(),
                         at.mac().filter(SafePatterns.MAC),
-                        SafePatterns.only(SafePatterns.NAME, at.aliases())))
+                        SafePatterns.matching(SafePatterns.NAME, at.aliases())))
             .toList(),
-        SafePatterns.only(SafePatterns.NAME, reported.names()),
-        SafePatterns.only(SafePatterns.NAMESERVER, reported.nameservers()));
+        SafePatterns.matching(SafePatterns.NAME, reported.names()),
+        SafePatterns.matching(SafePatterns.NAMESERVER, reported.nameservers()));
   }
 }

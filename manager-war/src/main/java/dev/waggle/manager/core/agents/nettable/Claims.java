@@ -43,94 +43,99 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
 
   /**
    * @param stored the node as the state has it
-   * @param wanted the node with its new report applied
+   * @param updated the node with its new report applied
    */
-  Decision decide(Node stored, Node wanted) {
-    Optional<String> address = held(wanted).map(NodeNetwork.Reported::address);
+  Decision decide(Node stored, Node updated) {
+    Optional<String> address = reportOf(updated).map(NodeNetwork.Reported::address);
     if (address.isEmpty()) {
-      return new Decision(wanted, Optional.empty(), List.of());
+      return new Decision(updated, Optional.empty(), List.of());
     }
-    boolean isNew = !held(stored).map(NodeNetwork.Reported::address).equals(address);
-    Optional<String> apart = address.filter(any -> isNew).flatMap(own -> otherFamily(wanted, own));
-    if (apart.isPresent()) {
-      return new Decision(without(wanted, apart.get()), apart, List.of());
+    boolean isNew = !reportOf(stored).map(NodeNetwork.Reported::address).equals(address);
+    Optional<String> familyError =
+        address.filter(any -> isNew).flatMap(own -> familyMismatch(updated, own));
+    if (familyError.isPresent()) {
+      return new Decision(disabled(updated, familyError.get()), familyError, List.of());
     }
     List<Node> displaced = new ArrayList<>();
-    for (Node holder : others(wanted, other -> other.address().equals(address.get())).toList()) {
-      if (isLocal(wanted) && isLocal(holder) || isBeside(wanted, holder, isNew)) {
+    for (Node holder : others(updated, other -> other.address().equals(address.get())).toList()) {
+      if (isLocal(updated) && isLocal(holder) || isSameMachine(updated, holder, isNew)) {
         continue;
       }
       // A leader of an older version may have stored the address for both.
       boolean decidable = isNew || hasReported.test(holder.id());
-      if (decidable && outranks(wanted, holder)
+      if (decidable && outranks(updated, holder)
           || isNew && NodeStanding.hasLeft(state, holder.id())) {
-        displaced.add(without(holder, taken(address.get(), wanted)));
-      } else if (isNew || decidable && outranks(holder, wanted)) {
-        String why = taken(address.get(), holder);
-        return new Decision(without(wanted, why), Optional.of(why), List.of());
+        displaced.add(disabled(holder, takenMessage(address.get(), updated)));
+      } else if (isNew || decidable && outranks(holder, updated)) {
+        String why = takenMessage(address.get(), holder);
+        return new Decision(disabled(updated, why), Optional.of(why), List.of());
       }
     }
-    return decideKey(stored, wanted, displaced);
+    return decideKey(stored, updated, displaced);
   }
 
   /** A VXLAN device has one IP family. Down nodes count, too, because they may return. */
-  private Optional<String> otherFamily(Node node, String address) {
+  private Optional<String> familyMismatch(Node node, String address) {
     return others(
             node,
-            other -> Ipv6.is(other.address()) != Ipv6.is(address) && !isLoopback(other.address()))
+            other ->
+                Ipv6.isIpv6(other.address()) != Ipv6.isIpv6(address)
+                    && !isLoopback(other.address()))
         .filter(other -> NodeStanding.isMember(state, other) && !isLoopback(address))
         .findFirst()
         .map(
             other ->
                 "overlay networks need an %s address, as node %s has: join again with such a --data-path-addr"
-                    .formatted(Ipv6.is(address) ? "IPv4" : "IPv6", name(other)));
+                    .formatted(Ipv6.isIpv6(address) ? "IPv4" : "IPv6", name(other)));
   }
 
   /** WireGuard identifies peers by key, so a duplicate key would replace the other peer. */
-  private Decision decideKey(Node stored, Node wanted, List<Node> displaced) {
-    NodeNetwork.Reported said = held(wanted).orElseThrow();
-    Optional<String> key = said.tunnelKey();
-    if (key.isPresent() && !held(stored).flatMap(NodeNetwork.Reported::tunnelKey).equals(key)) {
+  private Decision decideKey(Node stored, Node updated, List<Node> displaced) {
+    NodeNetwork.Reported report = reportOf(updated).orElseThrow();
+    Optional<String> key = report.tunnelKey();
+    if (key.isPresent() && !reportOf(stored).flatMap(NodeNetwork.Reported::tunnelKey).equals(key)) {
       for (Node holder :
           others(
-                  wanted,
-                  other -> other.tunnelKey().equals(key) && !other.address().equals(said.address()))
+                  updated,
+                  other ->
+                      other.tunnelKey().equals(key) && !other.address().equals(report.address()))
               .toList()) {
         if (!NodeStanding.hasLeft(state, holder.id())) {
           String why =
               "node %s has the same WireGuard key: run \"docker node rm %s\" on a manager if that node is gone, or delete agent/tunnel.key in this node's data directory"
                   .formatted(name(holder), holder.id());
-          return new Decision(withoutKey(wanted), Optional.of(why), displaced);
+          return new Decision(withoutKey(updated), Optional.of(why), displaced);
         }
         displaced.add(withoutKey(holder));
       }
     }
-    return new Decision(wanted, Optional.empty(), displaced);
+    return new Decision(updated, Optional.empty(), displaced);
   }
 
-  private Stream<Node> others(Node node, Predicate<NodeNetwork.Reported> which) {
+  private Stream<Node> others(Node node, Predicate<NodeNetwork.Reported> filter) {
     return state.nodes().stream()
-        .filter(other -> held(other).filter(which).isPresent() && !other.id().equals(node.id()));
+        .filter(
+            other -> reportOf(other).filter(filter).isPresent() && !other.id().equals(node.id()));
   }
 
   /** Returns the node's stored report; empty if the node takes no part in overlay networks. */
-  private static Optional<NodeNetwork.Reported> held(Node node) {
+  private static Optional<NodeNetwork.Reported> reportOf(Node node) {
     return node.bookkeeping()
         .network()
-        .filter(part -> part.number() != 0 || part.reported().carries())
+        .filter(network -> network.number() != 0 || network.reported().carries())
         .map(NodeNetwork::reported);
   }
 
   /** Nodes in local mode send no overlay traffic, so their addresses cannot conflict. */
   private static boolean isLocal(Node node) {
-    return held(node).filter(NodeNetwork.Reported::local).isPresent();
+    return reportOf(node).filter(NodeNetwork.Reported::local).isPresent();
   }
 
-  private static boolean isBeside(Node node, Node holder, boolean isNew) {
+  private static boolean isSameMachine(Node node, Node holder, boolean isNew) {
     boolean sameSource =
         source(node).equals(source(holder))
             || isLoopback(source(node))
-            || isLoopback(source(holder)) && connectsFromIt(node);
+            || isLoopback(source(holder)) && connectsFromDataPath(node);
     // Machines behind one NAT have the same source.
     boolean otherKernel =
         isNew
@@ -146,17 +151,17 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
    */
   private static boolean isOnManager(Node node, Node manager) {
     return manager.role() == Role.MANAGER
-        && (connectsFromIt(node) || isLoopback(source(node)))
+        && (connectsFromDataPath(node) || isLoopback(source(node)))
         && node.bookkeeping().bootId().isPresent()
         && node.bookkeeping().bootId().equals(manager.bookkeeping().bootId());
   }
 
   private static boolean outranks(Node node, Node other) {
-    return connectsFromIt(node) && !connectsFromIt(other) && !isLoopback(source(other));
+    return connectsFromDataPath(node) && !connectsFromDataPath(other) && !isLoopback(source(other));
   }
 
-  private static boolean connectsFromIt(Node node) {
-    return held(node).filter(part -> part.address().equals(source(node))).isPresent();
+  private static boolean connectsFromDataPath(Node node) {
+    return reportOf(node).filter(network -> network.address().equals(source(node))).isPresent();
   }
 
   private static String source(Node node) {
@@ -168,7 +173,7 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
     return source.startsWith("127.") || source.equals("::1") || source.equals("0:0:0:0:0:0:0:1");
   }
 
-  private static String taken(String address, Node holder) {
+  private static String takenMessage(String address, Node holder) {
     return "the data path address %s belongs to node %s on another machine: join again with this machine's own --data-path-addr, or run \"docker node rm %s\" on a manager if that node is gone"
         .formatted(address, name(holder), holder.id());
   }
@@ -185,9 +190,9 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
   /**
    * Clears the node's network data. Node number 0 omits it from the network table in any version.
    */
-  private static Node without(Node node, String why) {
-    NodeNetwork.Reported nothing =
-        held(node)
+  private static Node disabled(Node node, String why) {
+    NodeNetwork.Reported cleared =
+        reportOf(node)
             .orElseThrow()
             .with()
             .carries(false)
@@ -198,15 +203,16 @@ record Claims(ClusterState state, Predicate<NodeId> hasReported) {
             .otherAddresses(List.of())
             .leases(Optional.empty())
             .build();
-    return with(node, new NodeNetwork(nothing, 0, Map.of()));
+    return withNetwork(node, new NodeNetwork(cleared, 0, Map.of()));
   }
 
   private static Node withoutKey(Node node) {
-    NodeNetwork part = node.bookkeeping().network().orElseThrow();
-    return with(node, part.withReported(part.reported().withTunnelKey(Optional.empty())));
+    NodeNetwork network = node.bookkeeping().network().orElseThrow();
+    return withNetwork(
+        node, network.withReported(network.reported().withTunnelKey(Optional.empty())));
   }
 
-  private static Node with(Node node, NodeNetwork part) {
-    return node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(part)));
+  private static Node withNetwork(Node node, NodeNetwork network) {
+    return node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(network)));
   }
 }

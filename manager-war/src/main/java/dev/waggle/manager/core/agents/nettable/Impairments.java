@@ -44,7 +44,7 @@ import java.util.TreeSet;
 public final class Impairments {
   private static final long LAG_MILLIS = 15_000;
   private static final long CHECK_INTERVAL = 200;
-  private static final long MISSED_EVERY = 1_000;
+  private static final long MISSED_SCAN_GAP = 1_000;
 
   /** The search for missed changes visits every task, so in a large state it is rarer. */
   private static final long TASKS_PER_MILLI = 2;
@@ -56,11 +56,11 @@ public final class Impairments {
 
   private final Releases releases = new Releases();
   private final Presence presence;
-  private final Map<NodeId, Standing> standings = new HashMap<>();
-  private final SortedSet<NodeId> due = new TreeSet<>();
-  private final SortedMap<NodeId, Missed> missed = new TreeMap<>();
+  private final Map<NodeId, TableProgress> progressByNode = new HashMap<>();
+  private final SortedSet<NodeId> dirtyNodes = new TreeSet<>();
+  private final SortedMap<NodeId, MissedChange> missed = new TreeMap<>();
   private long checkedMillis;
-  private long missedMillis;
+  private long scannedMillis;
   private boolean areManyBehind;
 
   /** What the leader knows of the nodes' sessions. */
@@ -79,10 +79,10 @@ public final class Impairments {
    *
    * @param sinceMillis when this leader found the first one
    */
-  public record Missed(long sinceMillis, String text) {}
+  public record MissedChange(long sinceMillis, String text) {}
 
-  private static final class Standing {
-    private long knownIndex;
+  private static final class TableProgress {
+    private long ackedIndex;
     private long progressMillis;
 
     /** When the node was sent its first table of this term, or else opened its session. */
@@ -94,10 +94,10 @@ public final class Impairments {
     private boolean isNew = true;
 
     /** Whether the node has confirmed a table since it opened its session or was sealed. */
-    private boolean follows;
+    private boolean isFollowing;
 
-    Standing(long knownIndex, long nowMillis) {
-      this.knownIndex = knownIndex;
+    TableProgress(long ackedIndex, long nowMillis) {
+      this.ackedIndex = ackedIndex;
       this.progressMillis = nowMillis;
     }
 
@@ -117,7 +117,7 @@ public final class Impairments {
   }
 
   /** Whether the node's tasks get traffic only where their service has no better ones. */
-  static boolean isDoubted(Node node) {
+  static boolean isLastResort(Node node) {
     Impairment impairment = Impairment.of(node);
     return impairment.blind()
         || impairment.lastTable().isPresent()
@@ -125,89 +125,93 @@ public final class Impairments {
   }
 
   public void newTerm(ClusterState state, long nowMillis) {
-    standings.clear();
-    due.clear();
+    progressByNode.clear();
+    dirtyNodes.clear();
     missed.clear();
     areManyBehind = false;
     long assumed = releases.assumedIndex(state);
-    state.nodes().keys().forEach(id -> standings.put(id, new Standing(assumed, nowMillis)));
-    releases.confirmedUpTo(assumed);
+    state
+        .nodes()
+        .keys()
+        .forEach(id -> progressByNode.put(id, new TableProgress(assumed, nowMillis)));
+    releases.confirmUpTo(assumed);
   }
 
   /** Restarts all lag timeouts, after this process was paused. */
   public void resetTimeouts(long nowMillis) {
-    standings.values().forEach(standing -> standing.progressMillis = nowMillis);
+    progressByNode.values().forEach(progress -> progress.progressMillis = nowMillis);
   }
 
   /** Called when the node opens a session, before it is sent any table. */
-  public void opened(ClusterState state, Node node, long nowMillis) {
-    Standing standing = standing(state, node.id(), nowMillis);
-    standing.isNew = true;
-    standing.follows = false;
-    standing.pendingSinceMillis = OptionalLong.of(standing.pendingSinceMillis.orElse(nowMillis));
-    if (!isCounted(state, node, nowMillis)) {
-      standing.knownIndex = state.appliedIndex();
-      standing.progressMillis = nowMillis;
+  public void onSessionOpened(ClusterState state, Node node, long nowMillis) {
+    TableProgress progress = progress(state, node.id(), nowMillis);
+    progress.isNew = true;
+    progress.isFollowing = false;
+    progress.pendingSinceMillis = OptionalLong.of(progress.pendingSinceMillis.orElse(nowMillis));
+    if (!mustConfirm(state, node, nowMillis)) {
+      progress.ackedIndex = state.appliedIndex();
+      progress.progressMillis = nowMillis;
     }
-    due.add(node.id());
+    dirtyNodes.add(node.id());
   }
 
   /** Restarts the lag timer only once per term, so that a node cannot evade it by reconnecting. */
-  void sentWhole(NodeId node, long nowMillis) {
-    Standing standing = standings.get(node);
-    if (standing != null && !standing.wasSentTable) {
-      standing.wasSentTable = true;
-      standing.pendingSinceMillis = OptionalLong.of(nowMillis);
+  void onFullTableSent(NodeId node, long nowMillis) {
+    TableProgress progress = progressByNode.get(node);
+    if (progress != null && !progress.wasSentTable) {
+      progress.wasSentTable = true;
+      progress.pendingSinceMillis = OptionalLong.of(nowMillis);
     }
   }
 
-  public void reported(NodeId node) {
-    due.add(node);
+  public void onFaultsChanged(NodeId node) {
+    dirtyNodes.add(node);
   }
 
   /** The node has applied the whole table of its session, and all changes up to that index. */
-  void confirmed(NodeId node, long index, boolean isAll, long nowMillis) {
-    Standing standing = standings.get(node);
-    if (standing != null && (isAll || standing.isNew || index > standing.knownIndex)) {
-      if (!standing.follows) {
-        due.add(node);
+  void onConfirmed(NodeId node, long index, boolean isCaughtUp, long nowMillis) {
+    TableProgress progress = progressByNode.get(node);
+    if (progress != null && (isCaughtUp || progress.isNew || index > progress.ackedIndex)) {
+      if (!progress.isFollowing) {
+        dirtyNodes.add(node);
       }
-      standing.progressMillis = nowMillis;
-      standing.knownIndex = index;
-      standing.isNew = false;
-      standing.follows = true;
+      progress.progressMillis = nowMillis;
+      progress.ackedIndex = index;
+      progress.isNew = false;
+      progress.isFollowing = true;
     }
   }
 
   /** Called after each batch of confirmations, to release the addresses that waited for them. */
-  void confirmedAll(ClusterState state, long nowMillis) {
+  void afterConfirmations(ClusterState state, long nowMillis) {
     if (releases.isAwaited()) {
-      confirm(state, nowMillis);
+      confirmReleases(state, nowMillis);
     }
   }
 
   public void tick(ClusterState state, long nowMillis) {
     if (nowMillis - checkedMillis >= CHECK_INTERVAL) {
       checkedMillis = nowMillis;
-      standings.keySet().removeIf(id -> !state.nodes().contains(id));
+      progressByNode.keySet().removeIf(id -> !state.nodes().contains(id));
       areManyBehind = isLarge(state) && areManyBehind(state, nowMillis);
       state.nodes().stream()
           .filter(
-              node -> !wanted(state, node, nowMillis, Optional.empty()).equals(Impairment.of(node)))
-          .forEach(node -> due.add(node.id()));
+              node ->
+                  !compute(state, node, nowMillis, Optional.empty()).equals(Impairment.of(node)))
+          .forEach(node -> dirtyNodes.add(node.id()));
       missed
           .keySet()
           .removeIf(id -> state.nodes().get(id).flatMap(Impairments::lastTable).isEmpty());
     }
-    if (nowMillis - missedMillis
-        >= Math.max(MISSED_EVERY, state.tasks().size() / TASKS_PER_MILLI)) {
-      missedMillis = nowMillis;
+    if (nowMillis - scannedMillis
+        >= Math.max(MISSED_SCAN_GAP, state.tasks().size() / TASKS_PER_MILLI)) {
+      scannedMillis = nowMillis;
       findMissed(state, nowMillis);
     }
   }
 
   private static boolean isLarge(ClusterState state) {
-    return state.nodes().size() > Pace.FEW_NODES;
+    return state.nodes().size() > SwarmThrottle.SMALL_SWARM;
   }
 
   private boolean areManyBehind(ClusterState state, long nowMillis) {
@@ -216,119 +220,126 @@ public final class Impairments {
             .filter(node -> isUp(node) && hasNetworks(node))
             .filter(
                 node ->
-                    behindSince(node, standing(state, node.id(), nowMillis), nowMillis).isPresent())
+                    behindSince(node, progress(state, node.id(), nowMillis), nowMillis).isPresent())
             .count();
     return behind * MASS_LAG_SHARE > state.nodes().size();
   }
 
   /** Returns since when the node is behind; empty if it is current or still connecting. */
-  private OptionalLong behindSince(Node node, Standing standing, long nowMillis) {
+  private OptionalLong behindSince(Node node, TableProgress progress, long nowMillis) {
     OptionalLong away = presence.awaySince(node.id());
-    return away.isEmpty() && standing.lags(nowMillis)
-        ? OptionalLong.of(standing.progressMillis)
+    return away.isEmpty() && progress.lags(nowMillis)
+        ? OptionalLong.of(progress.progressMillis)
         : away;
   }
 
   public boolean wantsRound() {
-    return !due.isEmpty() || releases.wantsRound();
+    return !dirtyNodes.isEmpty() || releases.wantsRound();
   }
 
   /** Stores the changed impairments. Runs before the address allocator, which reads them. */
   public void write(Draft draft, long nowMillis) {
     // Can be shared by all nodes: writing an impairment does not change its inputs.
     Optional<LastTables> tables = Optional.of(new LastTables(draft.state(), releases));
-    for (NodeId id : due) {
+    for (NodeId id : dirtyNodes) {
       Optional<Node> node = draft.state().nodes().get(id);
       if (node.isPresent()) {
         Optional<Impairment> impairment =
-            Optional.of(wanted(draft.state(), node.get(), nowMillis, tables))
+            Optional.of(compute(draft.state(), node.get(), nowMillis, tables))
                 .filter(found -> !found.equals(Impairment.NONE));
         draft.put(node.get().withBookkeeping(node.get().bookkeeping().withImpairment(impairment)));
       }
     }
-    due.clear();
-    confirm(draft.state(), nowMillis);
+    dirtyNodes.clear();
+    confirmReleases(draft.state(), nowMillis);
   }
 
   /** Returns the network change that each node's tasks have missed. */
-  public SortedMap<NodeId, Missed> missed() {
+  public SortedMap<NodeId, MissedChange> missed() {
     return Collections.unmodifiableSortedMap(missed);
   }
 
   /** Computes the impairment. Without {@code tables} it is only good for detecting a change. */
-  private Impairment wanted(
+  private Impairment compute(
       ClusterState state, Node node, long nowMillis, Optional<LastTables> tables) {
-    Standing standing = standing(state, node.id(), nowMillis);
+    TableProgress progress = progress(state, node.id(), nowMillis);
     boolean hasSession = presence.hasSession(node.id());
     if (!hasNetworks(node) || isGivenUp(state, node, nowMillis)) {
-      standing.knownIndex = state.appliedIndex();
-      standing.progressMillis = nowMillis;
+      progress.ackedIndex = state.appliedIndex();
+      progress.progressMillis = nowMillis;
       return Impairment.NONE;
     }
     Impairment stored = Impairment.of(node);
-    Impairment said =
+    Impairment withFaults =
         presence
             .faults(node.id())
-            .map(faults -> stored.withBlind(faults.engineAway()).withBroken(known(state, faults)))
+            .map(
+                faults ->
+                    stored.withBlind(faults.engineAway()).withBroken(brokenNetworks(state, faults)))
             .orElse(stored);
-    OptionalLong behind = behindSince(node, standing, nowMillis);
+    OptionalLong behind = behindSince(node, progress, nowMillis);
     boolean hasExtension =
         areManyBehind
             && isUp(node)
             && !isSealed(node)
-            && !releases.hasAnyAfter(standing.knownIndex)
-            && nowMillis - standing.progressMillis < MASS_LAG_MILLIS;
+            && !releases.hasAnyAfter(progress.ackedIndex)
+            && nowMillis - progress.progressMillis < MASS_LAG_MILLIS;
     if (behind.isPresent() && !hasExtension) {
-      standing.follows = false;
+      progress.isFollowing = false;
       long since = behind.getAsLong();
       return isSealed(node)
-          ? said
-          : said.withLastTable(
+          ? withFaults
+          : withFaults.withLastTable(
               tables
-                  .map(all -> all.seal(node, standing.knownIndex, since))
+                  .map(all -> all.seal(node, progress.ackedIndex, since))
                   .or(() -> Optional.of(new Impairment.LastTable(0, since, true, Map.of()))));
     }
     if (!hasSession) {
-      return said;
+      return withFaults;
     }
-    return said.withLastTable(
-        stored.lastTable().filter(last -> !standing.follows).map(last -> last.withSealed(false)));
+    return withFaults.withLastTable(
+        stored
+            .lastTable()
+            .filter(last -> !progress.isFollowing)
+            .map(last -> last.withSealed(false)));
   }
 
-  private static List<NetworkId> known(ClusterState state, NodeFaults faults) {
+  private static List<NetworkId> brokenNetworks(ClusterState state, NodeFaults faults) {
     return faults.broken().stream().filter(state.networks()::contains).distinct().sorted().toList();
   }
 
-  private Standing standing(ClusterState state, NodeId node, long nowMillis) {
-    return standings.computeIfAbsent(node, id -> new Standing(state.appliedIndex(), nowMillis));
+  private TableProgress progress(ClusterState state, NodeId node, long nowMillis) {
+    return progressByNode.computeIfAbsent(
+        node, id -> new TableProgress(state.appliedIndex(), nowMillis));
   }
 
-  private void confirm(ClusterState state, long nowMillis) {
+  private void confirmReleases(ClusterState state, long nowMillis) {
     long index = state.appliedIndex();
     for (Node node : state.nodes()) {
-      if (isCounted(state, node, nowMillis)) {
-        index = Math.min(index, standing(state, node.id(), nowMillis).knownIndex);
+      if (mustConfirm(state, node, nowMillis)) {
+        index = Math.min(index, progress(state, node.id(), nowMillis).ackedIndex);
       }
     }
-    releases.confirmedUpTo(index);
+    releases.confirmUpTo(index);
   }
 
   /** Once found, a missed change counts until the node is back. */
   private void findMissed(ClusterState state, long nowMillis) {
-    Map<NodeId, Missed> before = Map.copyOf(missed);
+    Map<NodeId, MissedChange> before = Map.copyOf(missed);
     missed.clear();
     LastTables tables = new LastTables(state, releases);
     for (Node node : state.nodes()) {
-      Optional<Missed> known = Optional.ofNullable(before.get(node.id()));
+      Optional<MissedChange> previous = Optional.ofNullable(before.get(node.id()));
       lastTable(node)
           .flatMap(
               last ->
                   tables
-                      .missed(node, last)
+                      .missedChange(node, last)
                       .map(
                           text ->
-                              new Missed(known.map(Missed::sinceMillis).orElse(nowMillis), text))
-                      .or(() -> known))
+                              new MissedChange(
+                                  previous.map(MissedChange::sinceMillis).orElse(nowMillis), text))
+                      .or(() -> previous))
           .ifPresent(found -> missed.put(node.id(), found));
     }
   }
@@ -343,7 +354,7 @@ public final class Impairments {
   }
 
   /** Returns whether freed addresses wait for this node's confirmation. */
-  private static boolean isCounted(ClusterState state, Node node, long nowMillis) {
+  private static boolean mustConfirm(ClusterState state, Node node, long nowMillis) {
     return hasNetworks(node) && !isSealed(node) && !isGivenUp(state, node, nowMillis);
   }
 
@@ -359,6 +370,6 @@ public final class Impairments {
   private static boolean isGivenUp(ClusterState state, Node node, long nowMillis) {
     return node.status().state() == NodeState.DOWN
         && (NodeStanding.hasLeft(state, node.id())
-            || Orphaning.instants(node).anyMatch(at -> at <= nowMillis));
+            || Orphaning.deadlines(node).anyMatch(at -> at <= nowMillis));
   }
 }

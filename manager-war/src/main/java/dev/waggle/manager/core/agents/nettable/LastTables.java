@@ -34,11 +34,11 @@ final class LastTables {
 
   private final ClusterState state;
   private final Releases releases;
-  private final Map<String, NumberRuns> held = new HashMap<>();
-  private final Map<NetworkId, List<Running>> running = new HashMap<>();
+  private final Map<String, NumberRuns> allocated = new HashMap<>();
+  private final Map<NetworkId, List<RunningTasks>> running = new HashMap<>();
 
   /** The running tasks of one service on one network. */
-  private record Running(ServiceId service, long newestMillis, NumberRuns addresses) {}
+  private record RunningTasks(ServiceId service, long newestMillis, NumberRuns addresses) {}
 
   LastTables(ClusterState state, Releases releases) {
     this.state = state;
@@ -47,22 +47,22 @@ final class LastTables {
 
   /**
    * Collects the addresses and VXLAN ids that the node may still route: those in use on its
-   * networks, those freed since {@code knownIndex}, and those already reserved for it.
+   * networks, those freed since {@code ackedIndex}, and those already reserved for it.
    *
-   * @param knownIndex the index up to which the node has confirmed all changes
+   * @param ackedIndex the index up to which the node has confirmed all changes
    */
-  Impairment.LastTable seal(Node node, long knownIndex, long sinceMillis) {
+  Impairment.LastTable seal(Node node, long ackedIndex, long sinceMillis) {
     Map<String, NumberRuns> numbers = new TreeMap<>();
     BiConsumer<String, NumberRuns> add =
         (space, runs) -> numbers.merge(space, runs, NumberRuns::union);
     for (NetworkId network : networks(node)) {
-      add.accept(Holding.addresses(network), held(Holding.addresses(network)));
-      add.accept(Holding.addresses(network), held(Holding.standalone(network)));
+      add.accept(Holding.addresses(network), allocated(Holding.addresses(network)));
+      add.accept(Holding.addresses(network), allocated(Holding.standalone(network)));
     }
-    add.accept(Holding.VNIS, held(Holding.VNIS));
+    add.accept(Holding.VNIS, allocated(Holding.VNIS));
     // Include all networks: the node's last task on a network may have ended since.
     releases
-        .after(knownIndex)
+        .freedAfter(ackedIndex)
         .collect(Collectors.groupingBy(Holding::space))
         .forEach(
             (space, all) ->
@@ -81,47 +81,49 @@ final class LastTables {
         texts);
   }
 
-  private NumberRuns held(String space) {
-    return held.computeIfAbsent(
+  private NumberRuns allocated(String space) {
+    return allocated.computeIfAbsent(
         space, key -> NumberRuns.of(state.holdings().held(space).mapToLong(number -> number)));
   }
 
   /** Returns the networks on which the node may send or receive traffic. */
   private Set<NetworkId> networks(Node node) {
-    Set<NetworkId> all = new HashSet<>(state.holdings().everywhere().keys().toList());
+    Set<NetworkId> all = new HashSet<>(state.holdings().onAllNodes().keys().toList());
     state.tasksOn(node.id()).stream()
         .flatMap(task -> task.attachmentsOrEmpty().stream())
-        .forEach(on -> all.add(on.network().id()));
+        .forEach(link -> all.add(link.network().id()));
     return all;
   }
 
   /** What the node's running tasks cannot reach; empty while their networks are unchanged. */
-  Optional<String> missed(Node node, Impairment.LastTable last) {
+  Optional<String> missedChange(Node node, Impairment.LastTable last) {
     return state.tasksOn(node.id()).stream()
-        .filter(LastTables::runs)
+        .filter(LastTables::isRunning)
         .flatMap(task -> task.attachmentsOrEmpty().stream())
-        .filter(on -> !on.addresses().isEmpty() && !on.network().spec().isIngress())
+        .filter(link -> !link.addresses().isEmpty() && !link.network().spec().isIngress())
         .map(NetworkAttachment::network)
         .distinct()
-        .flatMap(network -> missed(network, last).stream())
+        .flatMap(network -> missedChange(network, last).stream())
         .findFirst();
   }
 
-  private Optional<String> missed(Network network, Impairment.LastTable last) {
+  private Optional<String> missedChange(Network network, Impairment.LastTable last) {
     String space = Holding.addresses(network.id());
-    NumberRuns known = NumberRuns.parse(last.numbers().getOrDefault(space, ""));
+    NumberRuns reserved = NumberRuns.parse(last.numbers().getOrDefault(space, ""));
     Stream<ServiceId> started =
         running.computeIfAbsent(network.id(), this::runningOn).stream()
             .filter(
                 tasks ->
                     tasks.newestMillis() > last.sinceMillis()
-                        || !known.containsAll(tasks.addresses()))
-            .map(Running::service);
+                        || !reserved.containsAll(tasks.addresses()))
+            .map(RunningTasks::service);
     Stream<ServiceId> ended =
         releases
-            .after(last.index())
-            .filter(held -> held.space().equals(space) && known.contains(held.number()))
-            .flatMap(held -> releases.ownerOf(held).stream());
+            .freedAfter(last.index())
+            .filter(
+                allocated ->
+                    allocated.space().equals(space) && reserved.contains(allocated.number()))
+            .flatMap(allocated -> releases.ownerOf(allocated).stream());
     List<String> names =
         Stream.concat(started, ended)
             .distinct()
@@ -140,12 +142,12 @@ final class LastTables {
                 + " has changed without it");
   }
 
-  private List<Running> runningOn(NetworkId network) {
+  private List<RunningTasks> runningOn(NetworkId network) {
     return state
         .holdings()
         .tasksOn(network)
         .flatMap(id -> state.tasks().get(id).stream())
-        .filter(task -> runs(task) && task.serviceId().isPresent())
+        .filter(task -> isRunning(task) && task.serviceId().isPresent())
         .collect(Collectors.groupingBy(task -> task.serviceId().orElseThrow()))
         .entrySet()
         .stream()
@@ -153,19 +155,19 @@ final class LastTables {
         .toList();
   }
 
-  private static Running running(ServiceId service, List<Task> tasks, NetworkId network) {
-    return new Running(
+  private static RunningTasks running(ServiceId service, List<Task> tasks, NetworkId network) {
+    return new RunningTasks(
         service,
         tasks.stream().mapToLong(task -> task.bookkeeping().createdAtMillis()).max().orElseThrow(),
         NumberRuns.of(
             tasks.stream()
                 .flatMap(task -> task.attachmentsOrEmpty().stream())
-                .filter(on -> on.network().id().equals(network))
-                .flatMap(on -> on.addresses().stream())
+                .filter(link -> link.network().id().equals(network))
+                .flatMap(link -> link.addresses().stream())
                 .mapToLong(cidr -> Ipv4.number(Ipv4.withoutLength(cidr)))));
   }
 
-  private static boolean runs(Task task) {
+  private static boolean isRunning(Task task) {
     return task.state() == TaskState.RUNNING && !task.desiredState().isAfter(TaskState.COMPLETE);
   }
 }

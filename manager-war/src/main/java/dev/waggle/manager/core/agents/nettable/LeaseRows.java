@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Builds the network table's rows for addresses leased to standalone containers. */
 final class LeaseRows {
   /** Limited because a node inspects these addresses' containers several times a second. */
-  private static final int MAX_WANTED_OF_A_NODE = 32;
+  private static final int MAX_RECLAIMS_PER_NODE = 32;
 
   private LeaseRows() {}
 
@@ -46,37 +46,37 @@ final class LeaseRows {
       }
       // Skip the requests of a Down node, where no client is waiting.
       part.filter(one -> node.status().state() != NodeState.DOWN)
-          .ifPresent(one -> refused.addAll(refused(one, network)));
+          .ifPresent(one -> refused.addAll(refusedRequests(one, network)));
     }
     return Optional.of(
         new NetworkRow.Leasing(
             recalled,
             refused.stream().map(LeaseClaims.Request::id).toList(),
-            wanted(state, network, refused)));
+            addressesToReclaim(state, network, refused)));
   }
 
   /** Returns the addresses to reclaim: those requested, or idle ones if the network is full. */
-  private static List<String> wanted(
+  private static List<String> addressesToReclaim(
       ClusterState state, NetworkId network, List<LeaseClaims.Request> refused) {
     boolean isFull = refused.stream().anyMatch(request -> request.ip().isEmpty());
     return Stream.concat(
             refused.stream().flatMap(request -> request.ip().stream()),
             isFull
-                ? state.nodes().stream().flatMap(node -> idle(state, node, network))
+                ? state.nodes().stream().flatMap(node -> idleAddresses(state, node, network))
                 : Stream.empty())
         .distinct()
         .toList();
   }
 
-  private static Stream<String> idle(ClusterState state, Node node, NetworkId network) {
+  private static Stream<String> idleAddresses(ClusterState state, Node node, NetworkId network) {
     return of(node)
         .flatMap(lease -> lease.addressOn(network).stream())
         .filter(ip -> !state.holdings().isHeld(Holding.standalone(network), Ipv4.number(ip)))
-        .limit(MAX_WANTED_OF_A_NODE);
+        .limit(MAX_RECLAIMS_PER_NODE);
   }
 
   /** Returns the requests without a lease. They were refused, since leases are granted at once. */
-  private static List<LeaseClaims.Request> refused(NodeNetwork part, NetworkId network) {
+  private static List<LeaseClaims.Request> refusedRequests(NodeNetwork part, NetworkId network) {
     return part.reported().leases().orElse(LeaseClaims.NONE).requests().stream()
         .filter(request -> request.network().equals(network))
         .filter(one -> part.leases().stream().noneMatch(lease -> lease.request().equals(one.id())))

@@ -68,12 +68,14 @@ final class MemberRows {
   }
 
   private static MemberRow.Duty duty(Task task, Node node) {
-    boolean stops =
+    boolean isStopping =
         node.bookkeeping()
             .network()
             .filter(part -> part.reported().stopping().contains(task.id()))
             .isPresent();
-    if (stops || task.desiredState().isAfter(TaskState.COMPLETE) || task.state().isTerminal()) {
+    if (isStopping
+        || task.desiredState().isAfter(TaskState.COMPLETE)
+        || task.state().isTerminal()) {
       return MemberRow.Duty.LEAVING;
     }
     return task.state() == TaskState.RUNNING ? MemberRow.Duty.SERVING : MemberRow.Duty.COMING;
@@ -87,7 +89,7 @@ final class MemberRows {
             .map(text -> expanded(text, scope(name, task, spec, node)))
             .orElse("");
     String container = task.status().containerStatus().map(ContainerStatus::containerId).orElse("");
-    return SafePatterns.only(
+    return SafePatterns.matching(
         SafePatterns.NAME,
         List.of(name, hostname, container.substring(0, Math.min(SHORT_ID, container.length()))));
   }
@@ -118,7 +120,7 @@ final class MemberRows {
   }
 
   private static List<String> nameservers(RetainedSpec spec) {
-    return SafePatterns.only(
+    return SafePatterns.matching(
         SafePatterns.NAMESERVER,
         spec.taskTemplate()
             .containerOrEmpty()
@@ -129,26 +131,27 @@ final class MemberRows {
 
   /** A task of an older spec serves a port if its published or its target port matches. */
   private static List<MeshPort> ports(ClusterState state, RetainedSpec spec) {
-    List<MeshPort> own =
+    List<MeshPort> taskPorts =
         ObjectRows.ports(spec.endpoint().orElse(EndpointSpec.EMPTY).portsOrEmpty());
-    Set<MeshPort> known = new HashSet<>(own);
+    Set<MeshPort> exactPorts = new HashSet<>(taskPorts);
     List<MeshPort> served = new ArrayList<>();
     for (MeshPort port :
-        state.services().get(spec.serviceId()).map(ObjectRows::published).orElse(List.of())) {
-      if (known.contains(port)) {
+        state.services().get(spec.serviceId()).map(ObjectRows::publishedPorts).orElse(List.of())) {
+      if (exactPorts.contains(port)) {
         served.add(port);
       } else {
-        List<MeshPort> alike =
-            own.stream().filter(mine -> mine.protocol() == port.protocol()).toList();
-        alike.stream()
-            .filter(mine -> mine.published() == port.published())
+        List<MeshPort> sameProtocol =
+            taskPorts.stream().filter(old -> old.protocol() == port.protocol()).toList();
+        sameProtocol.stream()
+            .filter(old -> old.published() == port.published())
             .findFirst()
             .or(
                 () ->
                     Optional.of(port)
                         .filter(
                             same ->
-                                alike.stream().anyMatch(mine -> mine.target() == same.target())))
+                                sameProtocol.stream()
+                                    .anyMatch(old -> old.target() == same.target())))
             .ifPresent(served::add);
       }
     }
@@ -167,7 +170,7 @@ final class MemberRows {
     for (Node node : state.nodes()) {
       for (MemberRow lease : LeaseRows.of(node).toList()) {
         rows.put(lease.id(), lease);
-        leased.put(lease.addresses().get(0), machine(node));
+        leased.put(lease.addresses().get(0), machineAddress(node));
       }
     }
     for (Node node : state.nodes()) {
@@ -175,12 +178,16 @@ final class MemberRows {
         List<MemberRow.Address> addresses =
             container.addresses().stream()
                 .filter(
-                    at ->
-                        (machine(node)
-                                    .equals(leased.get(MemberRow.Address.of(at.network(), at.ip())))
-                                || isOpenToStandalone(state.holdings(), at))
-                            && taken.add(MemberRow.Address.of(at.network(), at.ip())))
-                .map(at -> new MemberRow.Address(at.network(), at.ip(), at.mac(), at.aliases()))
+                    addr ->
+                        (machineAddress(node)
+                                    .equals(
+                                        leased.get(MemberRow.Address.of(addr.network(), addr.ip())))
+                                || isOpenToStandalone(state.holdings(), addr))
+                            && taken.add(MemberRow.Address.of(addr.network(), addr.ip())))
+                .map(
+                    addr ->
+                        new MemberRow.Address(
+                            addr.network(), addr.ip(), addr.mac(), addr.aliases()))
                 .toList();
         if (!addresses.isEmpty()) {
           rows.putIfAbsent(
@@ -200,16 +207,16 @@ final class MemberRows {
     return rows;
   }
 
-  private static String machine(Node node) {
+  private static String machineAddress(Node node) {
     return node.bookkeeping().network().map(part -> part.reported().address()).orElse("");
   }
 
-  private static boolean isOpenToStandalone(Holdings holdings, NodeNetwork.StandaloneAddress at) {
-    long address = Ipv4.number(at.ip());
-    return !holdings.isHeld(Holding.addresses(at.network()), address)
+  private static boolean isOpenToStandalone(Holdings holdings, NodeNetwork.StandaloneAddress addr) {
+    long address = Ipv4.number(addr.ip());
+    return !holdings.isHeld(Holding.addresses(addr.network()), address)
         && holdings
-            .everywhere()
-            .get(at.network())
+            .onAllNodes()
+            .get(addr.network())
             .filter(
                 overlay ->
                     overlay.network().spec().isAttachable()

@@ -17,35 +17,38 @@ import java.util.Optional;
 public record NetworkRemarks(
     CheckedReport report,
     Optional<NodeNetwork> stored,
-    Table<NetworkId, Overlay> everywhere,
+    Table<NetworkId, Overlay> overlaysOnAllNodes,
     boolean hasTasks) {
   public static final String LOCAL_MODE =
       "networks are in local mode: they reach this machine only";
 
   List<String> texts() {
-    List<String> remarks = new ArrayList<>(report.troubles());
+    List<String> remarks = new ArrayList<>(report.problems());
 
     // Warn of missing prerequisites only if overlay networks are in use.
     if (hasTasks
-        || everywhere.stream().anyMatch(overlay -> overlay.network().spec().isAttachable())) {
-      report.kept().lack().ifPresent(remarks::add);
+        || overlaysOnAllNodes.stream()
+            .anyMatch(overlay -> overlay.network().spec().isAttachable())) {
+      report.storable().lack().ifPresent(remarks::add);
       stored
-          .filter(part -> part.reported().carries())
+          .filter(network -> network.reported().carries())
           .ifPresent(
-              part -> everywhere.forEach(overlay -> fault(part, overlay).ifPresent(remarks::add)));
+              network ->
+                  overlaysOnAllNodes.forEach(
+                      overlay -> addressShortage(network, overlay).ifPresent(remarks::add)));
     }
-    if (report.kept().local()) {
+    if (report.storable().local()) {
       remarks.add(LOCAL_MODE);
     }
     return remarks;
   }
 
-  private Optional<String> fault(NodeNetwork part, Overlay overlay) {
+  private Optional<String> addressShortage(NodeNetwork network, Overlay overlay) {
     if (overlay.network().spec().isIngress()) {
       boolean hasAddress =
-          everywhere.stream()
+          overlaysOnAllNodes.stream()
               .anyMatch(
-                  one -> one.network().spec().isIngress() && part.shareOf(one.id()).isPresent());
+                  one -> one.network().spec().isIngress() && network.shareOf(one.id()).isPresent());
       return hasAddress || Overlay.isExtension(overlay.network())
           ? Optional.empty()
           : Optional.of(
@@ -55,9 +58,9 @@ public record NetworkRemarks(
                   + IngressExtensions.ADVICE);
     }
 
-    boolean leases =
-        overlay.network().spec().isAttachable() && part.reported().leases().isPresent();
-    return leases || part.shares().containsKey(overlay.id().value())
+    boolean usesLeases =
+        overlay.network().spec().isAttachable() && network.reported().leases().isPresent();
+    return usesLeases || network.shares().containsKey(overlay.id().value())
         ? Optional.empty()
         : Optional.of(
             "network "

@@ -29,7 +29,7 @@ public final class NodeReports {
   /** After this many heartbeats without a report, the agent counts as an older version. */
   private static final int BEATS_TO_REPORT = 10;
 
-  private final Map<NodeId, Integer> bareBeats = new HashMap<>();
+  private final Map<NodeId, Integer> beatsWithoutReport = new HashMap<>();
   private final Map<NodeId, Received> byNode = new HashMap<>();
   private final Set<NodeId> unwritten = new HashSet<>();
 
@@ -37,45 +37,47 @@ public final class NodeReports {
   private final Set<NodeId> postponed = new HashSet<>();
 
   /** Why a node's reported data path address or tunnel key was refused. */
-  private final Map<NodeId, String> refused = new HashMap<>();
+  private final Map<NodeId, String> refusals = new HashMap<>();
 
   /** Cached because the leader may recompute node statuses after every batch of events. */
-  private final Map<NodeId, Remarked> remarked = new HashMap<>();
+  private final Map<NodeId, CachedWarnings> warningCache = new HashMap<>();
 
-  private record Remarked(NetworkRemarks from, List<String> texts) {}
+  private record CachedWarnings(NetworkRemarks from, List<String> texts) {}
 
-  private record Received(NetworkReport said, CheckedReport checked) {}
+  private record Received(NetworkReport latest, CheckedReport checked) {}
 
   public void clear() {
     byNode.clear();
-    bareBeats.clear();
-    remarked.clear();
+    beatsWithoutReport.clear();
+    warningCache.clear();
     postponed.clear();
-    refused.clear();
+    refusals.clear();
     unwritten.clear();
   }
 
   /** Drops the node's report when it opens a session, since its version may have changed. */
   public void forget(NodeId node) {
     byNode.remove(node);
-    bareBeats.remove(node);
-    remarked.remove(node);
+    beatsWithoutReport.remove(node);
+    warningCache.remove(node);
     postponed.remove(node);
-    refused.remove(node);
+    refusals.remove(node);
   }
 
-  public void take(NodeId node, NetworkReport arrived) {
-    Received known = byNode.get(node);
-    NetworkReport said =
-        known != null && serial(known.said()) > serial(arrived)
-            ? arrived.withLeases(known.said().leases())
+  public void onReport(NodeId node, NetworkReport arrived) {
+    Received previous = byNode.get(node);
+    NetworkReport latest =
+        previous != null && serial(previous.latest()) > serial(arrived)
+            ? arrived.withLeases(previous.latest().leases())
             : arrived;
     CheckedReport checked =
-        known != null && known.said().withApplied(said.applied()).equals(said)
-            ? known.checked()
-            : CheckedReport.of(said);
-    byNode.put(node, new Received(said, checked));
-    if (postponed.remove(node) || known == null || !known.checked().kept().equals(checked.kept())) {
+        previous != null && previous.latest().withApplied(latest.applied()).equals(latest)
+            ? previous.checked()
+            : CheckedReport.of(latest);
+    byNode.put(node, new Received(latest, checked));
+    if (postponed.remove(node)
+        || previous == null
+        || !previous.checked().storable().equals(checked.storable())) {
       unwritten.add(node);
     }
   }
@@ -84,8 +86,9 @@ public final class NodeReports {
     return report.leases().map(LeaseClaims::serial).orElse(0L);
   }
 
-  public void takeNone(NodeId node) {
-    if (!byNode.containsKey(node) && bareBeats.merge(node, 1, Integer::sum) == BEATS_TO_REPORT) {
+  public void onMissingReport(NodeId node) {
+    if (!byNode.containsKey(node)
+        && beatsWithoutReport.merge(node, 1, Integer::sum) == BEATS_TO_REPORT) {
       unwritten.add(node);
     }
   }
@@ -97,16 +100,16 @@ public final class NodeReports {
   /**
    * Stores the changed reports.
    *
-   * @param pays charges one write to a node's budget; false if that is exhausted
+   * @param trySpend charges one write to a node's budget; false if that is exhausted
    */
-  public void write(Draft draft, DecisionContext context, Predicate<NodeId> pays) {
+  public void write(Draft draft, DecisionContext context, Predicate<NodeId> trySpend) {
     if (!byNode.isEmpty()) {
       NetworkUpgrade.step(draft, byNode::containsKey, context);
     }
     SortedSet<NodeId> due = draft.changedNodes();
     due.addAll(unwritten);
     if (!due.isEmpty()) {
-      due.addAll(refused.keySet()); // the conflicting node may be gone
+      due.addAll(refusals.keySet()); // the conflicting node may be gone
     }
     unwritten.clear();
     for (NodeId id : due) {
@@ -115,25 +118,26 @@ public final class NodeReports {
         forget(id);
       } else if (Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)) {
         checked(id)
-            .map(CheckedReport::kept)
-            .or(() -> withdrawn(node.get()))
-            .map(now -> withLeases(draft, context, node.get(), now))
-            .ifPresent(now -> write(draft, node.get(), now, pays));
+            .map(CheckedReport::storable)
+            .or(() -> disabledIfDowngraded(node.get()))
+            .map(current -> withLeases(draft, context, node.get(), current))
+            .ifPresent(current -> write(draft, node.get(), current, trySpend));
       }
     }
   }
 
-  private void write(Draft draft, Node node, NodeNetwork.Reported now, Predicate<NodeId> pays) {
-    Claims.Decision decided =
-        new Claims(draft.state(), byNode::containsKey).decide(node, reporting(node, now));
-    refused.remove(node.id());
-    decided.refusal().ifPresent(why -> refused.put(node.id(), why));
-    if (!decided.node().equals(node) && !pays.test(node.id())) {
+  private void write(
+      Draft draft, Node node, NodeNetwork.Reported current, Predicate<NodeId> trySpend) {
+    Claims.Decision decision =
+        new Claims(draft.state(), byNode::containsKey).decide(node, withReport(node, current));
+    refusals.remove(node.id());
+    decision.refusal().ifPresent(why -> refusals.put(node.id(), why));
+    if (!decision.node().equals(node) && !trySpend.test(node.id())) {
       postponed.add(node.id());
       return;
     }
-    draft.put(decided.node());
-    for (Node other : decided.displaced()) {
+    draft.put(decision.node());
+    for (Node other : decision.displaced()) {
       draft.put(other);
       unwritten.add(other.id()); // so that its status shows the reason
     }
@@ -141,9 +145,10 @@ public final class NodeReports {
 
   /** Keeps the stored lease claims if none are reported, or the format cannot hold them yet. */
   private static NodeNetwork.Reported withLeases(
-      Draft draft, DecisionContext context, Node node, NodeNetwork.Reported now) {
-    return now.withLeases(
-        now.leases()
+      Draft draft, DecisionContext context, Node node, NodeNetwork.Reported current) {
+    return current.withLeases(
+        current
+            .leases()
             .filter(
                 one ->
                     one.equals(LeaseClaims.NONE)
@@ -151,25 +156,25 @@ public final class NodeReports {
             .or(() -> node.bookkeeping().network().flatMap(part -> part.reported().leases())));
   }
 
-  private Optional<NodeNetwork.Reported> withdrawn(Node node) {
+  private Optional<NodeNetwork.Reported> disabledIfDowngraded(Node node) {
     return node.bookkeeping()
         .network()
-        .filter(part -> bareBeats.getOrDefault(node.id(), 0) >= BEATS_TO_REPORT)
+        .filter(part -> beatsWithoutReport.getOrDefault(node.id(), 0) >= BEATS_TO_REPORT)
         .map(part -> part.reported().withCarries(false));
   }
 
-  private static Node reporting(Node node, NodeNetwork.Reported now) {
+  private static Node withReport(Node node, NodeNetwork.Reported current) {
     // Keep the old address if none is reported: the node's tasks must stay reachable.
     NodeNetwork part =
         node.bookkeeping()
             .network()
             .map(
-                known ->
-                    known.withReported(
-                        now.address().isEmpty()
-                            ? now.withAddress(known.reported().address())
-                            : now))
-            .orElseGet(() -> new NodeNetwork(now, 0, Map.of()));
+                previous ->
+                    previous.withReported(
+                        current.address().isEmpty()
+                            ? current.withAddress(previous.reported().address())
+                            : current))
+            .orElseGet(() -> new NodeNetwork(current, 0, Map.of()));
     return node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(part)));
   }
 
@@ -178,30 +183,34 @@ public final class NodeReports {
   }
 
   /** The index of the table that is in effect on the node; empty if it has not reported. */
-  Optional<Long> applied(NodeId node) {
-    return Optional.ofNullable(byNode.get(node)).map(received -> received.said().applied());
+  Optional<Long> appliedIndex(NodeId node) {
+    return Optional.ofNullable(byNode.get(node)).map(received -> received.latest().applied());
   }
 
   /** Returns the network warnings for the node's status. */
-  public List<String> remarks(ClusterState state, Node node) {
+  public List<String> warnings(ClusterState state, Node node) {
     Optional<CheckedReport> report = checked(node.id());
     if (report.isEmpty()) {
       return List.of();
     }
-    NetworkRemarks now =
+    NetworkRemarks current =
         new NetworkRemarks(
             report.get(),
             node.bookkeeping().network(),
-            state.holdings().everywhere(),
+            state.holdings().onAllNodes(),
             state.holdings().hasTasks());
-    Remarked known = remarked.get(node.id());
-    Remarked said =
-        new Remarked(now, known != null && known.from().equals(now) ? known.texts() : now.texts());
-    remarked.put(node.id(), said);
+    CachedWarnings previous = warningCache.get(node.id());
+    CachedWarnings latest =
+        new CachedWarnings(
+            current,
+            previous != null && previous.from().equals(current)
+                ? previous.texts()
+                : current.texts());
+    warningCache.put(node.id(), latest);
     return Stream.of(
-            Stream.ofNullable(refused.get(node.id())),
-            ObjectRows.ignoredMtu(node).stream(),
-            said.texts().stream())
+            Stream.ofNullable(refusals.get(node.id())),
+            ObjectRows.smallMtuWarning(node).stream(),
+            latest.texts().stream())
         .flatMap(texts -> texts)
         .toList();
   }

@@ -53,7 +53,7 @@ final class ObjectRows {
   private ObjectRows() {}
 
   /** Returns no row for a node that has never supported overlay networks. */
-  static Optional<NodeRow> node(ClusterState state, Node node, boolean answers) {
+  static Optional<NodeRow> node(ClusterState state, Node node, boolean isReachable) {
     return node.bookkeeping()
         .network()
         .filter(part -> part.number() != 0)
@@ -73,9 +73,9 @@ final class ObjectRows {
                         .probe()
                         .map(Node.ProbeTarget::address)
                         .filter(SafePatterns.HOST_AND_PORT),
-                    answers && node.status().state() != NodeState.DOWN,
+                    isReachable && node.status().state() != NodeState.DOWN,
                     part.reported().otherAddresses(),
-                    Impairments.isDoubted(node),
+                    Impairments.isLastResort(node),
                     Impairment.of(node).broken()));
   }
 
@@ -87,29 +87,31 @@ final class ObjectRows {
         linkMtu(state),
         state.nodes().stream()
             .flatMap(node -> node.bookkeeping().network().stream())
-            .anyMatch(part -> part.number() != 0 && Ipv6.is(part.reported().address())));
+            .anyMatch(part -> part.number() != 0 && Ipv6.isIpv6(part.reported().address())));
   }
 
   private static int linkMtu(ClusterState state) {
     return state.nodes().stream()
-        .filter(node -> ignoredMtu(node).isEmpty())
+        .filter(node -> smallMtuWarning(node).isEmpty())
         .flatMap(node -> node.bookkeeping().network().stream())
         .filter(part -> part.number() != 0)
         .mapToInt(part -> part.reported().mtu())
         .min()
-        .orElse(CheckedReport.USUAL_MTU);
+        .orElse(CheckedReport.DEFAULT_MTU);
   }
 
   /** Returns a warning for a worker whose MTU is so small that the swarm does not adopt it. */
-  static Optional<String> ignoredMtu(Node node) {
+  static Optional<String> smallMtuWarning(Node node) {
     return node.bookkeeping()
         .network()
         .map(NodeNetwork::reported)
-        .filter(said -> said.mtu() < MIN_WORKER_MTU && !said.local() && node.role() != Role.MANAGER)
+        .filter(
+            report ->
+                report.mtu() < MIN_WORKER_MTU && !report.local() && node.role() != Role.MANAGER)
         .map(
-            said ->
+            report ->
                 "this node's MTU of %d is too small for the swarm's networks: raise it to %d, or create its networks with --opt %s=%d"
-                    .formatted(said.mtu(), MIN_WORKER_MTU, Overlay.MTU, said.mtu()));
+                    .formatted(report.mtu(), MIN_WORKER_MTU, Overlay.MTU, report.mtu()));
   }
 
   /** A removed network keeps its row while a task has an address on it. */
@@ -143,13 +145,13 @@ final class ObjectRows {
                       .ifPresent(slice -> slices.put(node.id().value(), slice.toString())));
     }
     // As in Docker, the option is the MTU of the links, not that of the containers.
-    int link =
+    int baseMtu =
         Optional.ofNullable(Overlay.optionsOf(overlay.network()).get(Overlay.MTU))
             .map(Integer::valueOf)
             .orElse(path.mtu());
     int headers =
         (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES) + (path.ipv6() ? IPV6_BYTES : 0);
-    int mtu = Math.max(spec.asksForIpv6() ? Ipv6Pool.MIN_MTU : MIN_MTU, link - headers);
+    int mtu = Math.max(spec.asksForIpv6() ? Ipv6Pool.MIN_MTU : MIN_MTU, baseMtu - headers);
     boolean hasSuccessor =
         !state.networks().contains(overlay.id()) && state.holdings().ingress().isPresent();
     return new NetworkRow(
@@ -193,14 +195,14 @@ final class ObjectRows {
   static Optional<ServiceRow> service(ClusterState state, Service service) {
     ServiceSpec spec = service.spec();
     List<ServiceRow.Presence> networks =
-        NetworkTargets.attachments(state, spec.networksInForce(), spec.endpointSpec()).stream()
+        NetworkTargets.attachments(state, spec.taskNetworks(), spec.endpointSpec()).stream()
             .filter(on -> Overlay.usesOverlayDriver(on.network()))
             .map(
                 on ->
                     new ServiceRow.Presence(
                         on.network().id(),
                         service.endpoint().vipOn(on.network().id()).map(Ipv4::withoutLength),
-                        SafePatterns.only(SafePatterns.NAME, on.aliases().orElse(List.of()))))
+                        SafePatterns.matching(SafePatterns.NAME, on.aliases().orElse(List.of()))))
             .toList();
     Map<String, String> labels = spec.labelsOrEmpty();
     return networks.isEmpty()
@@ -213,7 +215,7 @@ final class ObjectRows {
                 !"node".equals(labels.get(Label.CLIENT_ADDRESS.key()))
                     && !mayBypassItsNode(state, service),
                 networks,
-                published(service)));
+                publishedPorts(service)));
   }
 
   /**
@@ -225,7 +227,7 @@ final class ObjectRows {
     boolean updating = service.updateStatus().flatMap(UpdateStatus::completedAt).isEmpty();
     return Stream.concat(
             Stream.of(service.spec()), service.previousSpec().filter(old -> updating).stream())
-        .flatMap(spec -> spec.networksInForce().stream())
+        .flatMap(spec -> spec.taskNetworks().stream())
         .flatMap(config -> NetworkTargets.find(state, config).stream())
         .filter(network -> !Overlay.usesOverlayDriver(network))
         .flatMap(network -> network.spec().driverConfiguration().flatMap(Driver::name).stream())
@@ -233,7 +235,7 @@ final class ObjectRows {
   }
 
   /** The ports that every node answers on for the service. */
-  static List<MeshPort> published(Service service) {
+  static List<MeshPort> publishedPorts(Service service) {
     return ports(service.endpoint().portsOrEmpty()).stream()
         .filter(port -> port.published() != 0)
         .toList();

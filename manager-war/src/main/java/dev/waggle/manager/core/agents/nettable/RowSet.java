@@ -28,7 +28,7 @@ final class RowSet<T> {
   private final Map<Part, Long> sums = new HashMap<>();
 
   // Replaced instead of cleared, because a hash table never shrinks and would stay slow to visit.
-  private Map<String, Optional<T>> former = new HashMap<>();
+  private Map<String, Optional<T>> lastSentRows = new HashMap<>();
   private Set<String> unhashed = new HashSet<>();
 
   /** The rows of one bucket that go to the same nodes. */
@@ -53,10 +53,10 @@ final class RowSet<T> {
   Optional<T> set(String id, Optional<T> row) {
     Optional<T> before = get(id);
     if (!before.equals(row)) {
-      former.putIfAbsent(id, before);
+      lastSentRows.putIfAbsent(id, before);
       Optional.ofNullable(hashes.remove(id))
-          .ifPresent(hash -> sum(id, before.orElseThrow(), -hash));
-      row.ifPresentOrElse(now -> unhashed.add(id), () -> unhashed.remove(id));
+          .ifPresent(hash -> addToSum(id, before.orElseThrow(), -hash));
+      row.ifPresentOrElse(value -> unhashed.add(id), () -> unhashed.remove(id));
       for (NetworkId network : before.map(networksOf).orElse(List.of())) {
         byNetwork.computeIfPresent(
             network, (key, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids);
@@ -65,51 +65,52 @@ final class RowSet<T> {
         byNetwork.computeIfAbsent(network, key -> new HashSet<>()).add(id);
       }
       Map<String, T> rows = buckets.computeIfAbsent(TableDigest.bucket(id), key -> new HashMap<>());
-      row.ifPresentOrElse(now -> rows.put(id, now), () -> rows.remove(id));
+      row.ifPresentOrElse(value -> rows.put(id, value), () -> rows.remove(id));
     }
     return before;
   }
 
   boolean hasChanges() {
-    return !former.isEmpty();
+    return !lastSentRows.isEmpty();
   }
 
   /** Marks all changes as sent to every node. */
   void markSent() {
-    former = new HashMap<>();
+    lastSentRows = new HashMap<>();
   }
 
   /** Returns the rows for a node with these networks, by id, without the left-out buckets. */
-  List<T> whole(Set<NetworkId> has, Set<Integer> leftOut) {
+  List<T> rowsFor(Set<NetworkId> current, Set<Integer> skipped) {
     return buckets.entrySet().stream()
-        .filter(bucket -> !leftOut.contains(bucket.getKey()))
+        .filter(bucket -> !skipped.contains(bucket.getKey()))
         .flatMap(bucket -> bucket.getValue().entrySet().stream())
-        .filter(row -> isOn(row.getValue(), has))
+        .filter(row -> isOn(row.getValue(), current))
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
         .toList();
   }
 
   /** Adds the rows of a node with these networks to the sums of a {@link TableDigest}. */
-  void addHashes(Set<NetworkId> has, long[] digest) {
-    hash();
-    sums.forEach((part, sum) -> digest[part.bucket()] += reaches(part.networks(), has) ? sum : 0);
+  void addHashes(Set<NetworkId> current, long[] digest) {
+    hashChanged();
+    sums.forEach(
+        (part, sum) -> digest[part.bucket()] += reaches(part.networks(), current) ? sum : 0);
   }
 
   /** Hashes the rows that have changed. That can wait until a session asks for a digest. */
-  void hash() {
+  void hashChanged() {
     for (String id : unhashed) {
       T row = get(id).orElseThrow();
       long hash = TableDigest.hash(row);
       hashes.put(id, hash);
-      sum(id, row, hash);
+      addToSum(id, row, hash);
     }
     unhashed = new HashSet<>();
   }
 
-  private void sum(String id, T row, long more) {
+  private void addToSum(String id, T row, long delta) {
     Part part = new Part(TableDigest.bucket(id), networksOf.apply(row));
-    if (sums.merge(part, more, Long::sum) == 0) {
+    if (sums.merge(part, delta, Long::sum) == 0) {
       sums.remove(part);
     }
   }
@@ -117,35 +118,35 @@ final class RowSet<T> {
   /**
    * Returns the new and changed rows for a node, sorted by id.
    *
-   * @param had the networks in the last table sent to the node
+   * @param previous the networks in the last table sent to the node
    * @param removed gets the ids of the rows that it must drop
    */
-  List<T> changes(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
-    SortedSet<String> ids = new TreeSet<>(former.keySet());
-    Stream.concat(had.stream(), has.stream())
-        .filter(network -> had.contains(network) != has.contains(network))
+  List<T> changes(Set<NetworkId> previous, Set<NetworkId> current, List<String> removed) {
+    SortedSet<String> ids = new TreeSet<>(lastSentRows.keySet());
+    Stream.concat(previous.stream(), current.stream())
+        .filter(network -> previous.contains(network) != current.contains(network))
         .forEach(network -> ids.addAll(byNetwork.getOrDefault(network, Set.of())));
     List<T> put = new ArrayList<>();
     for (String id : ids) {
-      Optional<T> was = lastSent(id, had);
-      Optional<T> is = get(id).filter(row -> isOn(row, has));
-      if (!is.equals(was)) {
-        is.ifPresentOrElse(put::add, () -> removed.add(id));
+      Optional<T> oldRow = lastSent(id, previous);
+      Optional<T> newRow = get(id).filter(row -> isOn(row, current));
+      if (!newRow.equals(oldRow)) {
+        newRow.ifPresentOrElse(put::add, () -> removed.add(id));
       }
     }
     return put;
   }
 
   /** Returns the row as it was last sent to a node with these networks. */
-  Optional<T> lastSent(String id, Set<NetworkId> had) {
-    return former.getOrDefault(id, get(id)).filter(row -> isOn(row, had));
+  Optional<T> lastSent(String id, Set<NetworkId> previous) {
+    return lastSentRows.getOrDefault(id, get(id)).filter(row -> isOn(row, previous));
   }
 
   private boolean isOn(T row, Set<NetworkId> networks) {
     return reaches(networksOf.apply(row), networks);
   }
 
-  private static boolean reaches(List<NetworkId> own, Set<NetworkId> networks) {
-    return own.isEmpty() || !Collections.disjoint(networks, own);
+  private static boolean reaches(List<NetworkId> rowNetworks, Set<NetworkId> networks) {
+    return rowNetworks.isEmpty() || !Collections.disjoint(networks, rowNetworks);
   }
 }

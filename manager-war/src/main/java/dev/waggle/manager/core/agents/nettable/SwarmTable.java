@@ -52,23 +52,23 @@ final class SwarmTable {
   private final List<RowSet<?>> kinds = List.of(nodes, networks, services, members, localNetworks);
 
   /** How many members each node has on each network. */
-  private final Map<NodeId, Map<NetworkId, Integer>> present = new HashMap<>();
+  private final Map<NodeId, Map<NetworkId, Integer>> memberCounts = new HashMap<>();
 
-  private final Map<String, List<NodeId>> machines = new HashMap<>();
+  private final Map<String, List<NodeId>> nodesByAddress = new HashMap<>();
   private final SortedMap<NodeId, SortedMap<String, Leaving>> leaving = new TreeMap<>();
 
-  private Set<TaskId> dueTasks = new HashSet<>();
-  private final Set<ServiceId> dueServices = new HashSet<>();
-  private final Set<NetworkId> dueNetworks = new HashSet<>();
-  private final Set<NodeId> dueNodes = new HashSet<>();
-  private Table<NetworkId, Overlay> everywhere = Table.empty();
+  private Set<TaskId> dirtyTasks = new HashSet<>();
+  private final Set<ServiceId> dirtyServices = new HashSet<>();
+  private final Set<NetworkId> dirtyNetworks = new HashSet<>();
+  private final Set<NodeId> dirtyNodes = new HashSet<>();
+  private Table<NetworkId, Overlay> overlaysOnAllNodes = Table.empty();
   private Optional<NetworkId> ingress = Optional.empty();
   private Set<String> standalone = Set.of();
-  private Set<NodeId> silent = Set.of();
+  private Set<NodeId> unreachable = Set.of();
   private List<NodeId> nodeIds = List.of();
-  private Iterator<Task> unread;
+  private Iterator<Task> unreadTasks;
   private boolean isNew = true;
-  private boolean standaloneDue;
+  private boolean standaloneDirty;
   private ObjectRows.DataPath path = new ObjectRows.DataPath(0, false);
   private long index;
 
@@ -77,154 +77,160 @@ final class SwarmTable {
 
   /** Creates an empty table. It is complete once {@link #build} returns true. */
   SwarmTable(ClusterState state) {
-    state.nodes().forEach(this::touched);
-    state.networks().forEach(this::touched);
-    state.services().forEach(this::touched);
-    unread = state.tasks().iterator();
+    state.nodes().forEach(this::markDirty);
+    state.networks().forEach(this::markDirty);
+    state.services().forEach(this::markDirty);
+    unreadTasks = state.tasks().iterator();
   }
 
   /** Adds the rows of more tasks. Returns true when the table is complete and may be sent. */
-  boolean build(ClusterState state, Set<NodeId> nowSilent, int tasks) {
-    for (int i = 0; i < tasks && unread.hasNext(); i++) {
-      touched(unread.next());
+  boolean build(ClusterState state, Set<NodeId> nowUnreachable, int tasks) {
+    for (int i = 0; i < tasks && unreadTasks.hasNext(); i++) {
+      markDirty(unreadTasks.next());
     }
-    follow(state, nowSilent);
+    update(state, nowUnreachable);
     isNew = false;
-    kinds.forEach(RowSet::hash);
+    kinds.forEach(RowSet::hashChanged);
     markSent();
-    if (unread.hasNext()) {
+    if (unreadTasks.hasNext()) {
       return false;
     }
-    unread = Collections.emptyIterator(); // releases the initial state
+    unreadTasks = Collections.emptyIterator(); // releases the initial state
     return true;
   }
 
-  void applied(ClusterEvent event, ClusterState state) {
-    event.before().ifPresent(this::touched);
-    event.after().ifPresent(this::touched);
-    if (!standaloneDue && !Holding.isUntouched(event.before(), event.after())) {
+  void onApplied(ClusterEvent event, ClusterState state) {
+    event.before().ifPresent(this::markDirty);
+    event.after().ifPresent(this::markDirty);
+    if (!standaloneDirty && !Holding.isUnchanged(event.before(), event.after())) {
       // A standalone container may have been waiting for this address.
-      standaloneDue =
+      standaloneDirty =
           event.before().stream()
               .flatMap(former -> Holding.of(former).stream())
               .anyMatch(held -> state.holdings().isHeldByStandalone(held));
     }
   }
 
-  private void touched(StoredObject object) {
+  private void markDirty(StoredObject object) {
     if (object instanceof Task task && task.networksAttachments().isPresent()) {
-      dueTasks.add(task.id());
-      task.attachmentsOrEmpty().forEach(on -> dueNetworks.add(on.network().id()));
+      dirtyTasks.add(task.id());
+      task.attachmentsOrEmpty().forEach(on -> dirtyNetworks.add(on.network().id()));
     } else if (object instanceof Service service) {
-      dueServices.add(service.id());
+      dirtyServices.add(service.id());
     } else if (object instanceof Network network) {
-      dueNetworks.add(network.id());
+      dirtyNetworks.add(network.id());
     } else if (object instanceof Cluster) {
-      networks.all().stream().filter(NetworkRow::ingress).forEach(row -> dueNetworks.add(row.id()));
+      networks.all().stream()
+          .filter(NetworkRow::ingress)
+          .forEach(row -> dirtyNetworks.add(row.id()));
     } else if (object instanceof Node node) {
-      dueNodes.add(node.id());
-      node.bookkeeping().network().ifPresent(part -> dueTasks.addAll(part.reported().stopping()));
+      dirtyNodes.add(node.id());
+      node.bookkeeping().network().ifPresent(part -> dirtyTasks.addAll(part.reported().stopping()));
     }
   }
 
   /**
    * Updates the rows from the state. Returns whether there may be changes to send.
    *
-   * @param nowSilent the nodes whose machines do not answer
+   * @param nowUnreachable the nodes whose machines do not answer
    */
-  boolean follow(ClusterState state, Set<NodeId> nowSilent) {
+  boolean update(ClusterState state, Set<NodeId> nowUnreachable) {
     index = state.appliedIndex();
-    if (!silent.equals(nowSilent)) {
-      dueNodes.addAll(silent);
-      dueNodes.addAll(nowSilent);
-      silent = nowSilent;
+    if (!unreachable.equals(nowUnreachable)) {
+      dirtyNodes.addAll(unreachable);
+      dirtyNodes.addAll(nowUnreachable);
+      unreachable = nowUnreachable;
     }
-    if (!dueNetworks.isEmpty()) {
-      followSharedNetworks(state);
+    if (!dirtyNetworks.isEmpty()) {
+      updateSharedNetworks(state);
     }
-    boolean hasNodes = !dueNodes.isEmpty();
-    if (hasNodes) {
-      followNodes(state);
+    boolean nodesChanged = !dirtyNodes.isEmpty();
+    if (nodesChanged) {
+      updateNodes(state);
     }
-    if (hasNodes || standaloneDue) {
-      followStandalone(state);
+    if (nodesChanged || standaloneDirty) {
+      updateStandalone(state);
     }
-    dueNetworks.forEach(id -> networks.set(id.value(), ObjectRows.network(state, id, path)));
-    dueNetworks.forEach(id -> localNetworks.set(id.value(), ObjectRows.localNetwork(state, id)));
-    dueServices.forEach(id -> followService(state, id));
-    dueTasks.forEach(
+    dirtyNetworks.forEach(id -> networks.set(id.value(), ObjectRows.network(state, id, path)));
+    dirtyNetworks.forEach(id -> localNetworks.set(id.value(), ObjectRows.localNetwork(state, id)));
+    dirtyServices.forEach(id -> updateService(state, id));
+    dirtyTasks.forEach(
         id ->
-            member(id.value(), state.tasks().get(id).flatMap(task -> MemberRows.of(state, task))));
-    Stream.of(dueNodes, dueNetworks, dueServices).forEach(Set::clear);
-    dueTasks = new HashSet<>(); // clear() would keep the capacity, and slow every step
+            setMember(
+                id.value(), state.tasks().get(id).flatMap(task -> MemberRows.of(state, task))));
+    Stream.of(dirtyNodes, dirtyNetworks, dirtyServices).forEach(Set::clear);
+    dirtyTasks = new HashSet<>(); // clear() would keep the capacity, and slow every step
 
-    return hasNodes || kinds.stream().anyMatch(RowSet::hasChanges);
+    return nodesChanged || kinds.stream().anyMatch(RowSet::hasChanges);
   }
 
-  private void followSharedNetworks(ClusterState state) {
-    Optional<NetworkId> now = state.holdings().ingress().map(Network::id);
-    if (!now.equals(ingress)) {
-      state.services().keys().forEach(dueServices::add);
+  private void updateSharedNetworks(ClusterState state) {
+    Optional<NetworkId> latest = state.holdings().ingress().map(Network::id);
+    if (!latest.equals(ingress)) {
+      state.services().keys().forEach(dirtyServices::add);
     }
-    if (!now.equals(ingress) || !everywhere.equals(state.holdings().everywhere())) {
-      state.nodes().keys().forEach(dueNodes::add);
+    if (!latest.equals(ingress) || !overlaysOnAllNodes.equals(state.holdings().onAllNodes())) {
+      state.nodes().keys().forEach(dirtyNodes::add);
     }
-    ingress = now;
-    everywhere = state.holdings().everywhere();
+    ingress = latest;
+    overlaysOnAllNodes = state.holdings().onAllNodes();
   }
 
-  private void followNodes(ClusterState state) {
-    for (NodeId id : dueNodes) {
+  private void updateNodes(ClusterState state) {
+    for (NodeId id : dirtyNodes) {
       Optional<Node> node = state.nodes().get(id);
       Optional<NodeRow> row =
-          node.flatMap(found -> ObjectRows.node(state, found, !silent.contains(id)));
+          node.flatMap(found -> ObjectRows.node(state, found, !unreachable.contains(id)));
       if (!nodes.set(id.value(), row).map(NodeRow::hostname).equals(row.map(NodeRow::hostname))
           && !isNew) {
-        state.tasksOn(id).forEach(this::touched);
+        state.tasksOn(id).forEach(this::markDirty);
       }
     }
     nodeIds = List.copyOf(nodes.all().stream().map(NodeRow::id).sorted().toList());
-    machines.clear();
+    nodesByAddress.clear();
     nodes
         .all()
         .forEach(
-            row -> machines.computeIfAbsent(row.address(), key -> new ArrayList<>()).add(row.id()));
+            row ->
+                nodesByAddress
+                    .computeIfAbsent(row.address(), key -> new ArrayList<>())
+                    .add(row.id()));
     ObjectRows.DataPath before = path;
     path = ObjectRows.dataPath(state);
     networks.all().stream()
         .filter(
             row -> !path.equals(before) || row.attachable() || !state.networks().contains(row.id()))
-        .forEach(row -> dueNetworks.add(row.id()));
+        .forEach(row -> dirtyNetworks.add(row.id()));
   }
 
-  private void followStandalone(ClusterState state) {
-    Map<String, MemberRow> now = MemberRows.standalone(state);
-    Stream.concat(standalone.stream(), now.keySet().stream())
-        .forEach(id -> member(id, Optional.ofNullable(now.get(id))));
-    standalone = now.keySet();
-    standaloneDue = false;
+  private void updateStandalone(ClusterState state) {
+    Map<String, MemberRow> latest = MemberRows.standalone(state);
+    Stream.concat(standalone.stream(), latest.keySet().stream())
+        .forEach(id -> setMember(id, Optional.ofNullable(latest.get(id))));
+    standalone = latest.keySet();
+    standaloneDirty = false;
   }
 
-  private void followService(ClusterState state, ServiceId id) {
+  private void updateService(ClusterState state, ServiceId id) {
     Optional<ServiceRow> row =
         state.services().get(id).flatMap(service -> ObjectRows.service(state, service));
     if (!services.set(id.value(), row).map(ServiceRow::ports).equals(row.map(ServiceRow::ports))
         && !isNew) {
-      state.tasksOf(id).forEach(task -> dueTasks.add(task.id()));
+      state.tasksOf(id).forEach(task -> dirtyTasks.add(task.id()));
     }
   }
 
-  private void member(String id, Optional<MemberRow> row) {
-    row.ifPresent(now -> count(now, 1));
+  private void setMember(String id, Optional<MemberRow> row) {
+    row.ifPresent(latest -> count(latest, 1));
     Optional<MemberRow> before = members.set(id, row);
     before.ifPresent(was -> count(was, -1));
     long since = before.flatMap(this::forgetLeaving).map(Leaving::since).orElse(index);
-    row.filter(now -> now.duty() == MemberRow.Duty.LEAVING)
+    row.filter(latest -> latest.duty() == MemberRow.Duty.LEAVING)
         .ifPresent(
-            now ->
+            latest ->
                 leaving
-                    .computeIfAbsent(now.node(), node -> new TreeMap<>())
-                    .put(id, new Leaving(now, since)));
+                    .computeIfAbsent(latest.node(), node -> new TreeMap<>())
+                    .put(id, new Leaving(latest, since)));
   }
 
   private Optional<Leaving> forgetLeaving(MemberRow member) {
@@ -232,30 +238,34 @@ final class SwarmTable {
     if (ofNode == null) {
       return Optional.empty();
     }
-    Optional<Leaving> known = Optional.ofNullable(ofNode.remove(member.id()));
+    Optional<Leaving> entry = Optional.ofNullable(ofNode.remove(member.id()));
     if (ofNode.isEmpty()) {
       leaving.remove(member.node());
     }
-    return known;
+    return entry;
   }
 
-  private void count(MemberRow member, int more) {
-    Map<NetworkId, Integer> counts = present.computeIfAbsent(member.node(), id -> new HashMap<>());
+  private void count(MemberRow member, int delta) {
+    Map<NetworkId, Integer> counts =
+        memberCounts.computeIfAbsent(member.node(), id -> new HashMap<>());
     for (MemberRow.Address at : member.addresses()) {
-      counts.merge(at.network(), more, Integer::sum);
+      counts.merge(at.network(), delta, Integer::sum);
       counts.remove(at.network(), 0);
     }
     if (counts.isEmpty()) {
-      present.remove(member.node());
+      memberCounts.remove(member.node());
     }
   }
 
   /** Ingress, the attachable networks, and those of the members on the node's machine. */
   Set<NetworkId> networksOf(NodeId node) {
-    Set<NetworkId> all = new HashSet<>(everywhere.keys().toList());
-    for (NodeId beside :
-        nodes.get(node.value()).map(row -> machines.get(row.address())).orElse(List.of(node))) {
-      all.addAll(present.getOrDefault(beside, Map.of()).keySet());
+    Set<NetworkId> all = new HashSet<>(overlaysOnAllNodes.keys().toList());
+    for (NodeId colocated :
+        nodes
+            .get(node.value())
+            .map(row -> nodesByAddress.get(row.address()))
+            .orElse(List.of(node))) {
+      all.addAll(memberCounts.getOrDefault(colocated, Map.of()).keySet());
     }
     return all;
   }
@@ -265,37 +275,37 @@ final class SwarmTable {
     return leaving;
   }
 
-  NetworkTable whole(Set<NetworkId> has, Set<Integer> leftOut) {
+  NetworkTable fullTable(Set<NetworkId> current, Set<Integer> skipped) {
     return new NetworkTable(
-        nodes.whole(has, leftOut),
-        networks.whole(has, leftOut),
-        services.whole(has, leftOut),
-        members.whole(has, leftOut),
-        localNetworks.whole(has, leftOut));
+        nodes.rowsFor(current, skipped),
+        networks.rowsFor(current, skipped),
+        services.rowsFor(current, skipped),
+        members.rowsFor(current, skipped),
+        localNetworks.rowsFor(current, skipped));
   }
 
   /** Returns the digest of the table for a node with these networks. */
-  TableDigest digest(Set<NetworkId> has) {
+  TableDigest digest(Set<NetworkId> current) {
     long[] sums = new long[TableDigest.BUCKETS];
-    kinds.forEach(kind -> kind.addHashes(has, sums));
+    kinds.forEach(kind -> kind.addHashes(current, sums));
     return TableDigest.of(sums);
   }
 
-  NetworkTable changes(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
+  NetworkTable changes(Set<NetworkId> previous, Set<NetworkId> current, List<String> removed) {
     return new NetworkTable(
-        nodes.changes(had, has, removed),
-        networks.changes(had, has, removed),
-        services.changes(had, has, removed),
-        members.changes(had, has, removed),
-        localNetworks.changes(had, has, removed));
+        nodes.changes(previous, current, removed),
+        networks.changes(previous, current, removed),
+        services.changes(previous, current, removed),
+        members.changes(previous, current, removed),
+        localNetworks.changes(previous, current, removed));
   }
 
   /** Returns the base for delta-encoding a message to nodes that last had these networks. */
-  TableBase base(ManagerMessage.Networks message, Set<NetworkId> had) {
+  TableBase base(ManagerMessage.Networks message, Set<NetworkId> previous) {
     Map<String, MemberRow> replaced = new HashMap<>();
     if (!message.whole()) {
       for (MemberRow row : message.put().members()) {
-        members.lastSent(row.id(), had).ifPresent(was -> replaced.put(row.id(), was));
+        members.lastSent(row.id(), previous).ifPresent(was -> replaced.put(row.id(), was));
       }
     }
     return new TableBase(nodeIds, replaced);

@@ -17,33 +17,36 @@ import java.util.function.Predicate;
 
 /** Tracks what one stream has been sent of the network table. */
 final class TableFeed {
-  private final Optional<TableDigest> held;
+  private final Optional<TableDigest> nodeDigest;
 
   /** The node's stopping tasks that it was told are drained: no node sends them new connections. */
   private final Set<String> drained = new HashSet<>();
 
   private Optional<Set<NetworkId>> networks = Optional.empty();
-  private long wholeIndex = Long.MAX_VALUE;
+  private long fullTableIndex = Long.MAX_VALUE;
   private long sentIndex;
 
-  TableFeed(Optional<TableDigest> held) {
-    this.held = held;
+  TableFeed(Optional<TableDigest> nodeDigest) {
+    this.nodeDigest = nodeDigest;
   }
 
   /**
    * Returns the whole table on the first call, and later its changes, if any.
    *
-   * @param now the node's networks
+   * @param current the node's networks
    * @param leaving its own leaving members, by their ids
    */
-  Optional<Networks> next(TableMessages news, Set<NetworkId> now, Map<String, Leaving> leaving) {
+  Optional<Networks> next(
+      TableMessages messages, Set<NetworkId> current, Map<String, Leaving> leaving) {
     Optional<Networks> message =
-        networks.isEmpty() ? Optional.of(news.whole(now, held)) : news.change(networks.get(), now);
-    networks = Optional.of(now);
+        networks.isEmpty()
+            ? Optional.of(messages.fullTable(current, nodeDigest))
+            : messages.change(networks.get(), current);
+    networks = Optional.of(current);
     drained.retainAll(leaving.keySet());
     if (message.isPresent()) {
       sentIndex = message.get().fence().index();
-      wholeIndex = Math.min(wholeIndex, sentIndex);
+      fullTableIndex = Math.min(fullTableIndex, sentIndex);
     }
     return message.map(this::withDrained);
   }
@@ -70,7 +73,7 @@ final class TableFeed {
 
   /** Returns whether the table with that index was sent on this stream. */
   boolean hasSent(long applied) {
-    return applied >= wholeIndex;
+    return applied >= fullTableIndex;
   }
 
   /** Returns whether a node that has applied that index is up to date. */
@@ -79,7 +82,7 @@ final class TableFeed {
   }
 
   /** Returns a message with the node's stopping members that are newly drained, if any. */
-  Optional<Networks> drained(
+  Optional<Networks> drainNotice(
       Collection<Leaving> leaving, Predicate<Leaving> isDrained, Fence fence) {
     List<MemberRow> rows =
         leaving.stream()

@@ -42,24 +42,24 @@ public final class TableFeeds {
   private static final int ROWS_PER_MILLI_IN_A_DRAIN = 500;
 
   /** Caps the pause, because tasks wait for their rows to start, and drains time out after 5 s. */
-  private static final long LONGEST_REST_MILLIS = 2_000;
+  private static final long MAX_PAUSE_MILLIS = 2_000;
 
   /** A new table is built in batches, so that writes and sessions are served in between. */
   private static final int TASKS_PER_STEP = 2_000;
 
   /** After this time the batches grow, because draining tasks wait for the table. */
-  private static final long LONGEST_BUILD_MILLIS = 1_000;
+  private static final long BUILD_TARGET_MILLIS = 1_000;
 
-  private static final SortedMap<String, Leaving> NONE_LEAVES = Collections.emptySortedMap();
+  private static final SortedMap<String, Leaving> NONE_LEAVING = Collections.emptySortedMap();
 
-  private final Pace pace = new Pace();
+  private final SwarmThrottle pace = new SwarmThrottle();
   private final NodeReports reports;
   private final Impairments impairments;
-  private final Audience audience;
+  private final NodeConnectivity connectivity;
   private final SortedMap<NodeId, TableFeed> feeds = new TreeMap<>();
 
   /** The streams that have not been sent a table yet, with the digests of their nodes' tables. */
-  private final SortedMap<NodeId, Optional<TableDigest>> unfed = new TreeMap<>();
+  private final SortedMap<NodeId, Optional<TableDigest>> newStreams = new TreeMap<>();
 
   private Optional<SwarmTable> table = Optional.empty();
   private long builtByMillis;
@@ -67,11 +67,11 @@ public final class TableFeeds {
   private long steppedMillis = Long.MIN_VALUE;
 
   /** The leader's unreplicated knowledge of the nodes. */
-  public interface Audience {
+  public interface NodeConnectivity {
     boolean hasSession(NodeId node);
 
     /** Returns the nodes whose machines have missed a probe, as a set that is never modified. */
-    Set<NodeId> silent();
+    Set<NodeId> unreachableNodes();
 
     /** Whether the nodes have had the time to find this leader. */
     boolean isSettled(ClusterState state);
@@ -89,42 +89,42 @@ public final class TableFeeds {
     }
   }
 
-  public TableFeeds(NodeReports reports, Impairments impairments, Audience audience) {
+  public TableFeeds(NodeReports reports, Impairments impairments, NodeConnectivity connectivity) {
     this.reports = reports;
     this.impairments = impairments;
-    this.audience = audience;
+    this.connectivity = connectivity;
   }
 
   /** Registers a node's new stream, with the digest of the table that the node has. */
-  public void opened(NodeId node, Optional<TableDigest> held) {
+  public void onOpened(NodeId node, Optional<TableDigest> digest) {
     feeds.remove(node);
-    unfed.put(node, held);
+    newStreams.put(node, digest);
   }
 
-  public void closed(NodeId node) {
+  public void onClosed(NodeId node) {
     feeds.remove(node);
-    unfed.remove(node);
-    if (feeds.isEmpty() && unfed.isEmpty()) {
+    newStreams.remove(node);
+    if (feeds.isEmpty() && newStreams.isEmpty()) {
       table = Optional.empty();
       pace.clear();
     }
   }
 
   /** Called when the state was replaced. Every stream gets the whole table again. */
-  public void restored() {
-    impairments.releases().restored();
-    beginAnew();
+  public void onSnapshot() {
+    impairments.releases().onRestored();
+    reset();
   }
 
-  private void beginAnew() {
-    feeds.keySet().forEach(node -> unfed.put(node, Optional.empty()));
+  private void reset() {
+    feeds.keySet().forEach(node -> newStreams.put(node, Optional.empty()));
     feeds.clear();
     table = Optional.empty();
   }
 
-  public void applied(Applied entry) {
-    impairments.releases().applied(entry);
-    table.ifPresent(rows -> entry.events().forEach(event -> rows.applied(event, entry.state())));
+  public void onApplied(Applied entry) {
+    impairments.releases().onApplied(entry);
+    table.ifPresent(rows -> entry.events().forEach(event -> rows.onApplied(event, entry.state())));
   }
 
   /** Returns the messages to send now, in order. */
@@ -136,55 +136,57 @@ public final class TableFeeds {
     List<Delivery> deliveries = step(state, fence, nowMillis);
     long messages = deliveries.stream().mapToLong(one -> one.nodes().size()).sum();
     long rows = deliveries.stream().mapToLong(one -> (long) one.rows() * one.nodes().size()).sum();
-    boolean drains = table.filter(all -> !all.leaving().isEmpty()).isPresent();
-    long rest =
+    boolean isDraining = table.filter(all -> !all.leaving().isEmpty()).isPresent();
+    long pauseMillis =
         messages / MESSAGES_PER_MILLI
-            + rows / (drains ? ROWS_PER_MILLI_IN_A_DRAIN : ROWS_PER_MILLI);
-    pace.rest(feeds.size(), Math.min(rest, LONGEST_REST_MILLIS), nowMillis);
+            + rows / (isDraining ? ROWS_PER_MILLI_IN_A_DRAIN : ROWS_PER_MILLI);
+    pace.pause(feeds.size(), Math.min(pauseMillis, MAX_PAUSE_MILLIS), nowMillis);
     return deliveries;
   }
 
   /** When a step that was put off is due; {@link Long#MAX_VALUE} if none was. */
   public long nextMillis() {
-    return builds() && pace.nextMillis() == Long.MAX_VALUE ? steppedMillis : pace.nextMillis();
+    return isBuilding() && pace.nextMillis() == Long.MAX_VALUE ? steppedMillis : pace.nextMillis();
   }
 
   /** Until when the next step may be put off: drains and confirmations wait for it. */
   public long latestStepMillis() {
-    return steppedMillis + (builds() ? 0 : LONGEST_REST_MILLIS);
+    return steppedMillis + (isBuilding() ? 0 : MAX_PAUSE_MILLIS);
   }
 
-  private boolean builds() {
+  private boolean isBuilding() {
     return table.isPresent() && feeds.isEmpty();
   }
 
   private List<Delivery> step(ClusterState state, Fence fence, long nowMillis) {
     if (epoch != fence.epoch()) {
       epoch = fence.epoch();
-      beginAnew(); // an agent may have refused the previous epoch's table
+      reset(); // an agent may have refused the previous epoch's table
     }
-    List<NodeId> fresh = unfed.keySet().stream().filter(node -> canBegin(state, node)).toList();
-    if (feeds.isEmpty() && fresh.isEmpty()) {
+    List<NodeId> starting =
+        newStreams.keySet().stream().filter(node -> canBegin(state, node)).toList();
+    if (feeds.isEmpty() && starting.isEmpty()) {
       table = Optional.empty();
       return List.of();
     }
     if (feeds.isEmpty() && !build(state, nowMillis)) {
       return List.of();
     }
-    fresh.forEach(
-        node -> feeds.put(node, new TableFeed(unfed.getOrDefault(node, Optional.empty()))));
-    fresh.forEach(unfed::remove);
-    fresh.forEach(node -> impairments.sentWhole(node, nowMillis));
+    starting.forEach(
+        node -> feeds.put(node, new TableFeed(newStreams.getOrDefault(node, Optional.empty()))));
+    starting.forEach(newStreams::remove);
+    starting.forEach(node -> impairments.onFullTableSent(node, nowMillis));
     List<Delivery> deliveries = new ArrayList<>();
     SwarmTable rows = table.orElseThrow();
-    if (rows.follow(state, audience.silent()) || !fresh.isEmpty()) {
+    if (rows.update(state, connectivity.unreachableNodes()) || !starting.isEmpty()) {
       addChanges(state, rows, fence, deliveries);
       rows.markSent();
     }
     feeds.forEach((node, feed) -> confirm(node, feed, fence, nowMillis));
-    impairments.confirmedAll(state, nowMillis);
-    if (!rows.leaving().isEmpty() && audience.isSettled(state)) {
-      droppedUpTo(state).ifPresent(dropped -> addDrained(state, rows, dropped, fence, deliveries));
+    impairments.afterConfirmations(state, nowMillis);
+    if (!rows.leaving().isEmpty() && connectivity.isSettled(state)) {
+      oldestAppliedIndexes(state)
+          .ifPresent(indexes -> addDrained(state, rows, indexes, fence, deliveries));
     }
     return deliveries;
   }
@@ -193,40 +195,42 @@ public final class TableFeeds {
   private boolean build(ClusterState state, long nowMillis) {
     if (table.isEmpty()) {
       table = Optional.of(new SwarmTable(state));
-      builtByMillis = nowMillis + LONGEST_BUILD_MILLIS;
+      builtByMillis = nowMillis + BUILD_TARGET_MILLIS;
     }
     int tasks = nowMillis < builtByMillis ? TASKS_PER_STEP : 4 * TASKS_PER_STEP;
-    return table.orElseThrow().build(state, audience.silent(), tasks);
+    return table.orElseThrow().build(state, connectivity.unreachableNodes(), tasks);
   }
 
   private void confirm(NodeId node, TableFeed feed, Fence fence, long nowMillis) {
-    long applied = reports.applied(node).orElse(0L);
+    long applied = reports.appliedIndex(node).orElse(0L);
     if (feed.hasSent(applied)) {
-      boolean isAll = feed.isNewest(applied);
-      impairments.confirmed(node, isAll ? fence.index() : applied, isAll, nowMillis);
+      boolean isCaughtUp = feed.isNewest(applied);
+      impairments.onConfirmed(node, isCaughtUp ? fence.index() : applied, isCaughtUp, nowMillis);
     }
   }
 
   private void addChanges(
       ClusterState state, SwarmTable rows, Fence fence, List<Delivery> deliveries) {
-    TableMessages messages = new TableMessages(rows, fence, feeds.size() > Pace.FEW_NODES);
+    TableMessages messages =
+        new TableMessages(rows, fence, feeds.size() > SwarmThrottle.SMALL_SWARM);
     IdentityHashMap<Networks, Delivery> shared = new IdentityHashMap<>();
     feeds.forEach(
         (node, feed) -> {
           if (state.nodes().contains(node)) {
-            Map<String, Leaving> own = rows.leaving().getOrDefault(node, NONE_LEAVES);
-            Set<NetworkId> had = feed.networks();
+            Map<String, Leaving> own = rows.leaving().getOrDefault(node, NONE_LEAVING);
+            Set<NetworkId> previous = feed.networks();
             feed.next(messages, rows.networksOf(node), own)
                 .map(
                     message ->
                         shared.computeIfAbsent(
-                            message, first -> begun(first, rows.base(first, had), deliveries)))
+                            message,
+                            first -> addDelivery(first, rows.base(first, previous), deliveries)))
                 .ifPresent(delivery -> delivery.nodes().add(node));
           }
         });
   }
 
-  private static Delivery begun(Networks message, TableBase base, List<Delivery> deliveries) {
+  private static Delivery addDelivery(Networks message, TableBase base, List<Delivery> deliveries) {
     Delivery delivery = new Delivery(new ArrayList<>(), message, base);
     deliveries.add(delivery);
     return delivery;
@@ -235,20 +239,20 @@ public final class TableFeeds {
   private void addDrained(
       ClusterState state,
       SwarmTable rows,
-      Map<NetworkId, Long> dropped,
+      Map<NetworkId, Long> indexes,
       Fence fence,
       List<Delivery> deliveries) {
     Predicate<Leaving> isDrained =
         member ->
             member.row().addresses().stream()
                 .allMatch(
-                    at -> dropped.getOrDefault(at.network(), Long.MAX_VALUE) >= member.since());
+                    at -> indexes.getOrDefault(at.network(), Long.MAX_VALUE) >= member.since());
     rows.leaving()
         .forEach(
             (node, own) ->
                 Optional.ofNullable(feeds.get(node))
                     .filter(feed -> state.nodes().contains(node))
-                    .flatMap(feed -> feed.drained(own.values(), isDrained, fence))
+                    .flatMap(feed -> feed.drainNotice(own.values(), isDrained, fence))
                     .ifPresent(
                         message ->
                             deliveries.add(new Delivery(List.of(node), message, TableBase.NONE))));
@@ -256,7 +260,7 @@ public final class TableFeeds {
 
   /** Waits until a node's first report is stored, so that its table includes the node itself. */
   private boolean canBegin(ClusterState state, NodeId id) {
-    return reports.applied(id).isPresent()
+    return reports.appliedIndex(id).isPresent()
         && state
             .nodes()
             .get(id)
@@ -274,7 +278,7 @@ public final class TableFeeds {
             node ->
                 node.bookkeeping().network().filter(part -> part.reported().carries()).isPresent())
         .map(Node::id)
-        .filter(audience::hasSession)
+        .filter(connectivity::hasSession)
         .toList();
   }
 
@@ -282,14 +286,14 @@ public final class TableFeeds {
    * Returns, for each network, the oldest table index that any of its load-balancing nodes has
    * applied. Empty while such a node has been sent no table, because its networks are unknown.
    */
-  private Optional<Map<NetworkId, Long>> droppedUpTo(ClusterState state) {
+  private Optional<Map<NetworkId, Long>> oldestAppliedIndexes(ClusterState state) {
     Map<NetworkId, Long> oldest = new HashMap<>();
     for (NodeId node : balancers(state)) {
       TableFeed feed = feeds.get(node);
       if (feed == null) {
         return Optional.empty();
       }
-      long applied = reports.applied(node).orElse(0L);
+      long applied = reports.appliedIndex(node).orElse(0L);
       feed.networks().forEach(network -> oldest.merge(network, applied, Math::min));
     }
     return Optional.of(oldest);

@@ -20,13 +20,13 @@ final class TableMessages {
   private final SwarmTable table;
   private final Fence fence;
   private final boolean unhurried;
-  private final Map<Change, Optional<Networks>> changes = new HashMap<>();
-  private final Map<Whole, Networks> wholes = new HashMap<>();
+  private final Map<ChangeKey, Optional<Networks>> changes = new HashMap<>();
+  private final Map<FullKey, Networks> fullTables = new HashMap<>();
   private final Map<Set<NetworkId>, TableDigest> digests = new HashMap<>();
 
-  private record Change(Set<NetworkId> had, Set<NetworkId> has) {}
+  private record ChangeKey(Set<NetworkId> previous, Set<NetworkId> current) {}
 
-  private record Whole(Set<NetworkId> has, List<Integer> kept) {}
+  private record FullKey(Set<NetworkId> current, List<Integer> sameBuckets) {}
 
   TableMessages(SwarmTable table, Fence fence, boolean unhurried) {
     this.table = table;
@@ -35,12 +35,12 @@ final class TableMessages {
   }
 
   /** Returns the changes for a node that has the previous step; empty if there are none. */
-  Optional<Networks> change(Set<NetworkId> had, Set<NetworkId> has) {
+  Optional<Networks> change(Set<NetworkId> previous, Set<NetworkId> current) {
     return changes.computeIfAbsent(
-        new Change(had, has),
+        new ChangeKey(previous, current),
         key -> {
           List<String> removed = new ArrayList<>();
-          NetworkTable put = table.changes(had, has, removed);
+          NetworkTable put = table.changes(previous, current, removed);
           return removed.isEmpty() && put.equals(NetworkTable.EMPTY)
               ? Optional.empty()
               : Optional.of(new Networks(fence, false, put, removed, List.of(), unhurried));
@@ -48,14 +48,20 @@ final class TableMessages {
   }
 
   /** Returns a new stream's table, without the buckets that match the node's digest. */
-  Networks whole(Set<NetworkId> has, Optional<TableDigest> held) {
-    List<Integer> kept =
-        held.map(theirs -> digests.computeIfAbsent(has, table::digest).sameBuckets(theirs))
+  Networks fullTable(Set<NetworkId> current, Optional<TableDigest> nodeDigest) {
+    List<Integer> sameBuckets =
+        nodeDigest
+            .map(theirs -> digests.computeIfAbsent(current, table::digest).sameBuckets(theirs))
             .orElse(List.of());
-    return wholes.computeIfAbsent(
-        new Whole(has, kept),
+    return fullTables.computeIfAbsent(
+        new FullKey(current, sameBuckets),
         key ->
             new Networks(
-                fence, true, table.whole(has, Set.copyOf(kept)), List.of(), kept, unhurried));
+                fence,
+                true,
+                table.fullTable(current, Set.copyOf(sameBuckets)),
+                List.of(),
+                sameBuckets,
+                unhurried));
   }
 }

@@ -84,9 +84,9 @@ public final class NetworkCommands {
   }
 
   private static Verdict<NetworkId> remove(Draft draft, Network network) {
-    Optional<String> needed = new NetworkUsers(draft.state()).whyNeeded(network);
-    if (needed.isPresent()) {
-      return Verdict.refused(Rejection.failedPrecondition(needed.get()));
+    Optional<String> inUseReason = new NetworkUsers(draft.state()).whyInUse(network);
+    if (inUseReason.isPresent()) {
+      return Verdict.refused(Rejection.failedPrecondition(inUseReason.get()));
     }
     if (draft.state().holdings().ingress().equals(Optional.of(network))) {
       draft.state().holdings().ingressNetworks().skip(1).toList().forEach(draft::remove);
@@ -105,7 +105,7 @@ public final class NetworkCommands {
       NetworkUsers users = new NetworkUsers(draft.state());
       List<Network> unused =
           draft.state().networks().stream()
-              .filter(network -> !network.spec().isIngress() && users.whyNeeded(network).isEmpty())
+              .filter(network -> !network.spec().isIngress() && users.whyInUse(network).isEmpty())
               .filter(network -> filter.test(network.createdAt(), network.spec().labelsOrEmpty()))
               .toList();
       unused.forEach(draft::remove);

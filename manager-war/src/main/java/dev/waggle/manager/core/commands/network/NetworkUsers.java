@@ -22,13 +22,13 @@ public final class NetworkUsers {
   /** The first user of each network, by network id. */
   private final Map<String, String> users = new TreeMap<>();
 
-  private final Optional<Service> publisher;
+  private final Optional<Service> ingressUser;
 
   public NetworkUsers(ClusterState state) {
     state.services().stream().forEach(this::add);
     state.tasks().stream().forEach(task -> add(state, task));
     state.nodes().stream().forEach(this::addStandaloneContainers);
-    publisher = state.services().stream().filter(NetworkUsers::publishes).findFirst();
+    ingressUser = state.services().stream().filter(NetworkUsers::usesIngress).findFirst();
   }
 
   private void add(Service service) {
@@ -47,23 +47,23 @@ public final class NetworkUsers {
       return;
     }
     task.attachmentsOrEmpty()
-        .forEach(on -> users.putIfAbsent(on.network().key(), "task " + task.id()));
+        .forEach(attachment -> users.putIfAbsent(attachment.network().key(), "task " + task.id()));
   }
 
   private void addStandaloneContainers(Node node) {
     for (NodeNetwork.StandaloneContainer container : StandaloneAttachments.of(node)) {
       String user = "container " + container.id().substring(0, 12) + " on node " + node.hostname();
-      container.addresses().forEach(at -> users.putIfAbsent(at.network().value(), user));
+      container.addresses().forEach(address -> users.putIfAbsent(address.network().value(), user));
     }
   }
 
-  private static boolean publishes(Service service) {
+  private static boolean usesIngress(Service service) {
     return service.spec().endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().stream()
         .anyMatch(port -> port.publishModeOrDefault() == PublishMode.INGRESS);
   }
 
   /** Returns Docker's message for why the network cannot be removed; empty if it can. */
-  public Optional<String> whyNeeded(Network network) {
+  public Optional<String> whyInUse(Network network) {
     if (PredefinedNetworks.isPredefined(network)) {
       return Optional.of(
           "network "
@@ -72,10 +72,10 @@ public final class NetworkUsers {
               + network.name()
               + ") is a swarm predefined network and cannot be removed");
     }
-    if (network.spec().isIngress() && publisher.isPresent()) {
+    if (network.spec().isIngress() && ingressUser.isPresent()) {
       return Optional.of(
           "ingress network cannot be removed because service "
-              + publisher.get().id()
+              + ingressUser.get().id()
               + " depends on it");
     }
     return Optional.ofNullable(users.get(network.key()))

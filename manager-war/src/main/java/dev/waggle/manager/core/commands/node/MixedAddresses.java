@@ -25,37 +25,37 @@ public final class MixedAddresses {
    *
    * @param source the address that its request comes from
    */
-  public static Optional<Rejection> ofJoin(
+  public static Optional<Rejection> joinRefusal(
       ClusterState state, Role role, String source, String advertised, Optional<String> dataPath) {
-    String data = dataPath.orElse(advertised);
+    String dataAddress = dataPath.orElse(advertised);
     // A worker only has to dial the managers, and any of its addresses shows that it can.
-    List<String> shown =
-        role == Role.MANAGER ? List.of(advertised) : List.of(advertised, source, data);
-    return otherFamily(managers(state), shown)
+    List<String> candidates =
+        role == Role.MANAGER ? List.of(advertised) : List.of(advertised, source, dataAddress);
+    return otherFamily(managers(state), candidates)
         .map(
             family ->
                 "the managers advertise %s addresses, and this node advertises %s: join with an %1$s address as --advertise-addr"
                     .formatted(family, host(advertised)))
         .or(
             () ->
-                otherFamily(dataPaths(state), List.of(data))
+                otherFamily(dataPaths(state), List.of(dataAddress))
                     .map(
                         family ->
                             "the swarm's overlay networks run over %s, and this node's data path address is %s: join with an %1$s address as --data-path-addr"
-                                .formatted(family, host(data))))
+                                .formatted(family, host(dataAddress))))
         .map(Rejection::badParameter);
   }
 
-  /** Whether {@link #ofJoin} has refused a node for lack of IPv4. */
+  /** Whether {@link #joinRefusal} has refused a node for lack of IPv4. */
   public static boolean asksForIpv4(Rejection refusal) {
     return refusal.message().contains("join with an IPv4 address");
   }
 
   /** Why the node cannot be given that role; empty if it can. */
-  static Optional<Rejection> ofPromotion(ClusterState state, Node node, Role wanted) {
+  static Optional<Rejection> promotionRefusal(ClusterState state, Node node, Role newRole) {
     return node.bookkeeping()
         .clusterAddr()
-        .filter(any -> wanted == Role.MANAGER && node.spec().wantedRole() != wanted)
+        .filter(any -> newRole == Role.MANAGER && node.spec().wantedRole() != newRole)
         .flatMap(
             advertised ->
                 otherFamily(managers(state), List.of(advertised))
@@ -76,7 +76,7 @@ public final class MixedAddresses {
     return members(state)
         .flatMap(node -> node.bookkeeping().network().stream())
         .map(NodeNetwork::reported)
-        .filter(said -> said.carries() && !said.local())
+        .filter(report -> report.carries() && !report.local())
         .map(NodeNetwork.Reported::address);
   }
 
@@ -87,11 +87,11 @@ public final class MixedAddresses {
 
   /** The swarm's family, if the node has only the other one. */
   private static Optional<IpVersion> otherFamily(Stream<String> swarm, List<String> node) {
-    List<IpVersion> used = families(swarm);
-    List<IpVersion> offered = families(node.stream());
-    return offered.isEmpty() || used.stream().anyMatch(offered::contains)
+    List<IpVersion> swarmFamilies = families(swarm);
+    List<IpVersion> nodeFamilies = families(node.stream());
+    return nodeFamilies.isEmpty() || swarmFamilies.stream().anyMatch(nodeFamilies::contains)
         ? Optional.empty()
-        : used.stream().findFirst();
+        : swarmFamilies.stream().findFirst();
   }
 
   private static List<IpVersion> families(Stream<String> addresses) {

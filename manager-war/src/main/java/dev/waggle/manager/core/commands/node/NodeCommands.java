@@ -36,14 +36,14 @@ public final class NodeCommands {
    *
    * @param reference id, hostname or beginning of the id
    * @param version the version that the client read
-   * @param sent the whole new spec
+   * @param sentSpec the whole new spec
    * @param log supplies the current Raft voters, to refuse a demotion that would lose the quorum
    * @throws RejectedException if the role or the availability is unknown
    */
   public static Command<NodeId> update(
-      String reference, long version, NodeSpec sent, Supplier<LogMembers> log) {
-    SpecFaults.refuse(SpecValidator.node(sent));
-    NodeSpec spec = SpecNormalizer.node(sent);
+      String reference, long version, NodeSpec sentSpec, Supplier<LogMembers> log) {
+    SpecFaults.throwIfPresent(SpecValidator.node(sentSpec));
+    NodeSpec spec = SpecNormalizer.node(sentSpec);
     return Command.of(
         NodeId::new,
         (draft, context) ->
@@ -65,8 +65,10 @@ public final class NodeCommands {
             : OlderNodes.refusal(draft.state(), node, spec.wantedRole());
     refusal =
         refusal
-            .or(() -> MixedAddresses.ofPromotion(draft.state(), node, spec.wantedRole()))
-            .or(() -> SpecFaults.newLabel(Labels.faults(spec), () -> Labels.faults(node.spec())))
+            .or(() -> MixedAddresses.promotionRefusal(draft.state(), node, spec.wantedRole()))
+            .or(
+                () ->
+                    SpecFaults.newLabelFault(Labels.faults(spec), () -> Labels.faults(node.spec())))
             .or(() -> PolicyAdmission.refusal(draft, context, node, spec));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
@@ -76,10 +78,10 @@ public final class NodeCommands {
     }
     Node changed = node.withSpec(spec).withUpdatedAt(context.wallClock());
     draft.put(
-        NodePins.relabelled(
+        NodePins.markManualPins(
             draft.state(),
             node,
-            changed.withBookkeeping(inRole(node, spec.wantedRole(), demotes))));
+            changed.withBookkeeping(bookkeepingFor(node, spec.wantedRole(), demotes))));
     return Verdict.accepted(node.id());
   }
 
@@ -118,15 +120,16 @@ public final class NodeCommands {
    * A raft id is never reused. So a manager that is promoted during its demotion first becomes a
    * worker, and is promoted again in the same entry.
    */
-  private static Node.Bookkeeping inRole(Node node, Role wanted, boolean demotes) {
-    Node.Bookkeeping kept = node.bookkeeping();
+  private static Node.Bookkeeping bookkeepingFor(Node node, Role wanted, boolean demotes) {
+    Node.Bookkeeping current = node.bookkeeping();
     if (demotes) {
-      return kept.withRaft(Optional.empty(), Optional.empty())
+      return current
+          .withRaft(Optional.empty(), Optional.empty())
           .withMembership(Node.Bookkeeping.ACCEPTED);
     }
     return wanted == Role.MANAGER && RoleStep.isBeingDemoted(node)
-        ? kept.withMembership(Node.Bookkeeping.PENDING)
-        : kept;
+        ? current.withMembership(Node.Bookkeeping.PENDING)
+        : current;
   }
 
   /**

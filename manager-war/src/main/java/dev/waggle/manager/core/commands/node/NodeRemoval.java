@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /** Removes a node, blocks its certificate and orphans its tasks, all in one transaction. */
 final class NodeRemoval {
   // As in Docker, a removed node stays blocked for this long after its certificate expires.
-  private static final Duration REMEMBERED = Duration.ofDays(7);
+  private static final Duration BLOCK_AFTER_EXPIRY = Duration.ofDays(7);
 
   private static final String DELETED = "Task belonged to a node that has been deleted";
 
@@ -36,7 +36,10 @@ final class NodeRemoval {
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    draft.state().cluster().ifPresent(cluster -> draft.put(refusing(cluster, node, context)));
+    draft
+        .state()
+        .cluster()
+        .ifPresent(cluster -> draft.put(withBlockedNode(cluster, node, context)));
     boolean isLost =
         node.status().state() == NodeState.DOWN && !NodeStanding.hasLeft(draft.state(), node.id());
     String why = isLost ? RestartRule.LOST : DELETED;
@@ -60,11 +63,11 @@ final class NodeRemoval {
       return Optional.of(
           Rejection.failedPrecondition("node " + node.id() + " is not down and can't be removed"));
     }
-    return force ? Optional.empty() : pinned(node);
+    return force ? Optional.empty() : pinRefusal(node);
   }
 
   /** Refuses if volumes are pinned to the node: it may have rejoined with them under a new id. */
-  private static Optional<Rejection> pinned(Node node) {
+  private static Optional<Rejection> pinRefusal(Node node) {
     return Optional.of(Labels.pins(node.spec()))
         .filter(volumes -> !volumes.isEmpty())
         .map(
@@ -78,15 +81,15 @@ final class NodeRemoval {
                             Label.PIN.key())));
   }
 
-  private static Cluster refusing(Cluster cluster, Node node, DecisionContext context) {
+  private static Cluster withBlockedNode(Cluster cluster, Node node, DecisionContext context) {
     long now = context.clusterMillis();
-    Map<String, Long> refused = new TreeMap<>(cluster.bookkeeping().removedNodes());
-    refused.values().removeIf(until -> until < now);
-    refused.put(
+    Map<String, Long> blockedUntil = new TreeMap<>(cluster.bookkeeping().removedNodes());
+    blockedUntil.values().removeIf(until -> until < now);
+    blockedUntil.put(
         node.id().value(),
-        now + cluster.spec().nodeCertExpiry().toMillis() + REMEMBERED.toMillis());
+        now + cluster.spec().nodeCertExpiry().toMillis() + BLOCK_AFTER_EXPIRY.toMillis());
     return cluster
-        .withBookkeeping(cluster.bookkeeping().withRemovedNodes(refused))
+        .withBookkeeping(cluster.bookkeeping().withRemovedNodes(blockedUntil))
         .withUpdatedAt(context.wallClock());
   }
 

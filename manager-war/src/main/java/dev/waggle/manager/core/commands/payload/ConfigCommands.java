@@ -38,7 +38,7 @@ public final class ConfigCommands {
    * @throws RejectedException when the spec is faulty
    */
   public static Command<ConfigId> create(ConfigSpec sent) {
-    SpecFaults.refuse(SpecValidator.config(sent));
+    SpecFaults.throwIfPresent(SpecValidator.config(sent));
 
     ConfigSpec spec = SpecNormalizer.config(sent);
     return Command.of(
@@ -81,13 +81,13 @@ public final class ConfigCommands {
    */
   public static Command<Replaced> replace(String reference, Payload data, Optional<Long> version) {
     return CONFIG
-        .replacing()
+        .replacer()
         .command(
             reference,
             version,
             (stored, context) -> {
               ConfigSpec spec = stored.spec().withData(Optional.of(data));
-              return Replacing.checked(SpecValidator.config(spec), newConfig(spec, context));
+              return PayloadReplacer.checked(SpecValidator.config(spec), newConfig(spec, context));
             });
   }
 

@@ -20,50 +20,51 @@ import java.util.stream.Stream;
  */
 public final class OutdatedUsers {
   /** Time for a deployment to reach all its services. */
-  private static final Duration USUAL = Duration.ofMinutes(5);
+  private static final Duration GRACE_PERIOD = Duration.ofMinutes(5);
 
   private static final int MAX_WARNINGS = 5;
-  private static final Pattern PLAIN = Pattern.compile("[\\w./=,-]+");
+  private static final Pattern SHELL_SAFE = Pattern.compile("[\\w./=,-]+");
 
   private OutdatedUsers() {}
 
   /** Returns the first few warnings for {@code docker info}, each with a command to fix it. */
   public static List<String> warnings(ClusterState state, Instant now) {
     return Stream.concat(
-            of(SecretCommands.SECRET, state, now), of(ConfigCommands.CONFIG, state, now))
+            warningsFor(SecretCommands.SECRET, state, now),
+            warningsFor(ConfigCommands.CONFIG, state, now))
         .limit(MAX_WARNINGS)
         .toList();
   }
 
-  private static <I, T extends StoredObject & PayloadObject<T>> Stream<String> of(
+  private static <I, T extends StoredObject & PayloadObject<T>> Stream<String> warningsFor(
       PayloadKind<I, T> kind, ClusterState state, Instant now) {
-    Instant since = now.minus(USUAL);
+    Instant cutoff = now.minus(GRACE_PERIOD);
     return kind.superseded().apply(state).stream()
-        .filter(old -> old.updatedAt().isBefore(since))
+        .filter(old -> old.updatedAt().isBefore(cutoff))
         .flatMap(
             old ->
                 kind.usersOf(state, List.of(old)).stream()
-                    .filter(service -> service.updatedAt().isBefore(since))
-                    .map(service -> warning(kind.word(), old.name(), service)));
+                    .filter(service -> service.updatedAt().isBefore(cutoff))
+                    .map(service -> warning(kind.typeName(), old.name(), service)));
   }
 
   private static String warning(String kind, String name, Service service) {
-    String added =
+    String addFlags =
         files(kind, name, service.spec().taskTemplateOrEmpty().containerOrEmpty())
             .map(file -> " --" + kind + "-add " + quoted(option(name, file)))
             .collect(Collectors.joining());
     return "WARNING: Service %3$s uses an older content of %1$s %2$s. To give it the current one, run: docker service update --%1$s-rm %2$s%4$s %3$s"
-        .formatted(kind, name, service.name(), added);
+        .formatted(kind, name, service.name(), addFlags);
   }
 
   private static Stream<FileTarget> files(String kind, String name, ContainerSpec container) {
-    return kind.equals(SecretCommands.SECRET.word())
+    return kind.equals(SecretCommands.SECRET.typeName())
         ? container.secretsOrEmpty().stream()
-            .filter(used -> used.secretName().equals(Optional.of(name)))
-            .flatMap(used -> used.file().stream())
+            .filter(ref -> ref.secretName().equals(Optional.of(name)))
+            .flatMap(ref -> ref.file().stream())
         : container.configsOrEmpty().stream()
-            .filter(used -> used.configName().equals(Optional.of(name)))
-            .flatMap(used -> used.file().stream());
+            .filter(ref -> ref.configName().equals(Optional.of(name)))
+            .flatMap(ref -> ref.file().stream());
   }
 
   /** Returns the CLI flag value that reproduces the file target, omitting defaults. */
@@ -89,6 +90,6 @@ public final class OutdatedUsers {
   }
 
   private static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    return SHELL_SAFE.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /**
  * The command logic shared by secrets and configs, which are both called payloads.
  *
- * @param word "secret" or "config", for messages
+ * @param typeName "secret" or "config", for messages
  * @param replacement the feature that replacing a payload requires
  * @param id parses an id
  * @param resolve resolves a client's reference
@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * @param users lists the services whose spec uses a payload
  */
 record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
-    String word,
+    String typeName,
     Feature replacement,
     Function<String, I> id,
     BiFunction<ClusterState, String, Verdict<T>> resolve,
@@ -50,31 +50,31 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
 
   /** Stores a new payload. Replaces one of the same name if both have the on-change label. */
   Verdict<I> create(Draft draft, T created, DecisionContext context) {
-    Optional<T> holder = named.apply(draft.state(), created.name());
-    Optional<Rejection> fault = labelFault(created.spec(), holder);
+    Optional<T> existing = named.apply(draft.state(), created.name());
+    Optional<Rejection> fault = labelFault(created.spec(), existing);
     if (fault.isPresent()) {
       return Verdict.refused(fault.get());
     }
-    if (holder.isPresent()) {
-      T stored = holder.get();
+    if (existing.isPresent()) {
+      T stored = existing.get();
       boolean replaces =
           stored.name().equals(created.name())
-              && Replacing.isAskedBy(stored.spec())
-              && Replacing.isAskedBy(created.spec());
+              && PayloadReplacer.isEnabledBy(stored.spec())
+              && PayloadReplacer.isEnabledBy(created.spec());
       return replaces
-          ? replacing()
-              .everywhere(draft, stored, created, context)
+          ? replacer()
+              .replaceInServices(draft, stored, created, context)
               .then(replaced -> Verdict.accepted(id.apply(replaced.id())))
-          : Verdict.refused(PayloadRules.nameTaken(word, created.name()));
+          : Verdict.refused(PayloadRules.nameTaken(typeName, created.name()));
     }
     Optional<Rejection> refusal =
-        PayloadRules.full(draft.state(), PayloadSize.of(created))
-            .or(() -> admit(draft, holder, created, context));
+        PayloadRules.overSizeLimit(draft.state(), PayloadSize.of(created))
+            .or(() -> admit(draft, existing, created, context));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, created);
   }
 
   private Optional<Rejection> labelFault(PayloadSpec sent, Optional<T> stored) {
-    return SpecFaults.newLabel(
+    return SpecFaults.newLabelFault(
         Labels.faults(sent), () -> stored.map(old -> Labels.faults(old.spec())).orElse(List.of()));
   }
 
@@ -111,8 +111,8 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
                         + ": create it without a driver"));
   }
 
-  Replacing<I, T> replacing() {
-    return new Replacing<>(this);
+  PayloadReplacer<I, T> replacer() {
+    return new PayloadReplacer<>(this);
   }
 
   /**
@@ -120,13 +120,13 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
    * data creates a new object. Services are not updated: {@code stack deploy} sends the new id
    * next, with the rest of the spec, so that one rollback restores both.
    *
-   * @param made builds a new object from the sent spec, or rejects it
+   * @param factory builds a new object from the sent spec, or rejects it
    */
   Command<I> update(
       String reference,
       long version,
       PayloadSpec sent,
-      Function<DecisionContext, Verdict<T>> made) {
+      Function<DecisionContext, Verdict<T>> factory) {
 
     return Command.of(
         id,
@@ -140,37 +140,42 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
                             .orElse(Verdict.accepted(stored)))
                 .then(
                     stored ->
-                        asksForNewOne(stored, sent)
-                            ? made.apply(context)
-                                .then(next -> renew(draft, stored, version, next, context))
+                        asksForReplacement(stored, sent)
+                            ? factory
+                                .apply(context)
+                                .then(next -> replace(draft, stored, version, next, context))
                             : relabel(draft, stored, version, sent, context)));
   }
 
-  private boolean asksForNewOne(T stored, PayloadSpec sent) {
-    return Replacing.isAskedBy(sent)
+  private boolean asksForReplacement(T stored, PayloadSpec sent) {
+    return PayloadReplacer.isEnabledBy(sent)
         && stored.name().equals(sent.nameOrEmpty())
         && (PayloadRules.hasOtherData(stored.spec(), sent)
             || PayloadRules.hasOtherDriver(stored.spec(), sent));
   }
 
-  private Verdict<I> renew(Draft draft, T stored, long version, T next, DecisionContext context) {
-    return replacing()
-        .superseded(stored)
+  private Verdict<I> replace(Draft draft, T stored, long version, T next, DecisionContext context) {
+    return replacer()
+        .refuseSuperseded(stored)
         .or(() -> PayloadRules.outOfSequence(draft, stored, version))
         .map(Verdict::<I>refused)
-        .orElseGet(() -> replacing().takeOver(draft, stored, next, context));
+        .orElseGet(() -> replacer().supersede(draft, stored, next, context));
   }
 
   private Verdict<I> relabel(
       Draft draft, T stored, long version, PayloadSpec sent, DecisionContext context) {
-    T changed = stored.labelled(sent.labelsOrEmpty(), context.wallClock());
-    long more = PayloadSize.of(changed) - PayloadSize.of(stored);
+    T changed = stored.withLabels(sent.labelsOrEmpty(), context.wallClock());
+    long addedBytes = PayloadSize.of(changed) - PayloadSize.of(stored);
     Optional<Rejection> refusal =
-        replacing()
-            .superseded(stored)
+        replacer()
+            .refuseSuperseded(stored)
             .or(() -> PayloadRules.notOnlyLabels(stored.spec(), sent))
             .or(() -> PayloadRules.outOfSequence(draft, stored, version))
-            .or(() -> more > 0 ? PayloadRules.full(draft.state(), more) : Optional.empty())
+            .or(
+                () ->
+                    addedBytes > 0
+                        ? PayloadRules.overSizeLimit(draft.state(), addedBytes)
+                        : Optional.empty())
             .or(() -> admit(draft, Optional.of(stored), changed, context));
     return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, changed);
   }
@@ -189,10 +194,10 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   }
 
   private Verdict<I> remove(Draft draft, T stored) {
-    List<T> all = stored.isSuperseded() ? List.of(stored) : contents(draft.state(), stored);
+    List<T> all = stored.isSuperseded() ? List.of(stored) : versions(draft.state(), stored);
     Optional<Rejection> refusal =
-        PayloadRules.inUse(word, stored.name(), usersOf(draft.state(), all))
-            .or(() -> PayloadRules.inUse(word, stored.name(), heldUsersOf(draft.state(), all)));
+        PayloadRules.inUse(typeName, stored.name(), usersOf(draft.state(), all))
+            .or(() -> PayloadRules.inUse(typeName, stored.name(), heldUsersOf(draft.state(), all)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -201,7 +206,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   }
 
   /** Returns the current payload and the superseded ones of the same name. */
-  List<T> contents(ClusterState state, T current) {
+  List<T> versions(ClusterState state, T current) {
     return Stream.concat(
             Stream.of(current),
             superseded.apply(state).stream().filter(old -> old.name().equals(current.name())))
@@ -224,7 +229,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
         .filter(
             held ->
                 !Collections.disjoint(
-                    ids, PayloadIds.of(TaskFactory.inForce(held).spec().taskTemplateOrEmpty())))
+                    ids, PayloadIds.of(TaskFactory.effective(held).spec().taskTemplateOrEmpty())))
         .toList();
   }
 

@@ -23,9 +23,9 @@ final class PayloadRules {
     return new Rejection.ByStore(StoreCode.ALREADY_EXISTS, kind + " " + name + " already exists");
   }
 
-  /** Returns a rejection if {@code more} additional bytes would exceed the limit. */
-  static Optional<Rejection> full(ClusterState state, long more) {
-    return state.payloadBytes() + more > MAX_BYTES
+  /** Returns a rejection if {@code addedBytes} additional bytes would exceed the limit. */
+  static Optional<Rejection> overSizeLimit(ClusterState state, long addedBytes) {
+    return state.payloadBytes() + addedBytes > MAX_BYTES
         ? Optional.of(
             new Rejection.ByStore(
                 StoreCode.RESOURCE_EXHAUSTED,

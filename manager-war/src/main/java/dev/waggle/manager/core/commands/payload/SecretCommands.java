@@ -39,7 +39,7 @@ public final class SecretCommands {
    * @throws RejectedException when the spec is faulty
    */
   public static Command<SecretId> create(SecretSpec sent) {
-    SpecFaults.refuse(SpecValidator.secret(sent));
+    SpecFaults.throwIfPresent(SpecValidator.secret(sent));
 
     SecretSpec spec = SpecNormalizer.secret(sent);
     return Command.of(
@@ -82,7 +82,7 @@ public final class SecretCommands {
    */
   public static Command<Replaced> replace(String reference, Payload data, Optional<Long> version) {
     return SECRET
-        .replacing()
+        .replacer()
         .command(
             reference,
             version,
@@ -95,7 +95,7 @@ public final class SecretCommands {
                             + " has a driver: change the value there, then update its services with --force"));
               }
               SecretSpec spec = stored.spec().withData(Optional.of(data));
-              return Replacing.checked(SpecValidator.secret(spec), newSecret(spec, context));
+              return PayloadReplacer.checked(SpecValidator.secret(spec), newSecret(spec, context));
             });
   }
 

@@ -54,7 +54,7 @@ public final class StackPayloads {
    */
   public static Verdict<?> put(Draft draft, PayloadSpec sent, DecisionContext context) {
     if (sent instanceof SecretSpec secret) {
-      SpecFaults.refuse(SpecValidator.secret(secret));
+      SpecFaults.throwIfPresent(SpecValidator.secret(secret));
       return put(
           SecretCommands.SECRET,
           draft,
@@ -62,7 +62,7 @@ public final class StackPayloads {
           context);
     }
     ConfigSpec config = (ConfigSpec) sent;
-    SpecFaults.refuse(SpecValidator.config(config));
+    SpecFaults.throwIfPresent(SpecValidator.config(config));
     return put(
         ConfigCommands.CONFIG,
         draft,
@@ -71,33 +71,33 @@ public final class StackPayloads {
   }
 
   private static <I, T extends StoredObject & PayloadObject<T>> Verdict<I> put(
-      PayloadKind<I, T> kind, Draft draft, T made, DecisionContext context) {
-    T stored = kind.named().apply(draft.state(), made.name()).orElse(null);
-    if (stored == null || !stored.name().equals(made.name())) {
-      return kind.create(draft, made, context);
+      PayloadKind<I, T> kind, Draft draft, T created, DecisionContext context) {
+    T stored = kind.named().apply(draft.state(), created.name()).orElse(null);
+    if (stored == null || !stored.name().equals(created.name())) {
+      return kind.create(draft, created, context);
     }
-    Map<String, String> labels = made.spec().labelsOrEmpty();
-    boolean own =
+    Map<String, String> labels = created.spec().labelsOrEmpty();
+    boolean sameStack =
         Objects.equals(labels.get(Labels.STACK), stored.spec().labelsOrEmpty().get(Labels.STACK));
-    if (stored.spec().hasContentOf(made.spec())) {
-      return own
-          ? kind.replacing()
-              .relabelled(draft, stored, labels, context)
+    if (stored.spec().hasContentOf(created.spec())) {
+      return sameStack
+          ? kind.replacer()
+              .relabel(draft, stored, labels, context)
               .then(same -> Verdict.accepted(kind.idOf(stored)))
           : Verdict.accepted(kind.idOf(stored));
     }
-    if (!own && !Replacing.isAskedBy(made.spec())) {
+    if (!sameStack && !PayloadReplacer.isEnabledBy(created.spec())) {
       return Verdict.refused(
           Rejection.badParameter(
               "it exists with other content, and is not of this stack: give it another name, or declare it external"));
     }
     // Content equal to an older version reuses its id, so tasks that still use it keep running.
     T next =
-        kind.contents(draft.state(), stored).stream()
-            .filter(old -> old.spec().hasContentOf(made.spec()))
+        kind.versions(draft.state(), stored).stream()
+            .filter(old -> old.spec().hasContentOf(created.spec()))
             .findFirst()
-            .map(old -> old.revived().labelled(labels, context.wallClock()))
-            .orElse(made);
-    return kind.replacing().takeOver(draft, stored, next, context);
+            .map(old -> old.asCurrent().withLabels(labels, context.wallClock()))
+            .orElse(created);
+    return kind.replacer().supersede(draft, stored, next, context);
   }
 }

@@ -50,9 +50,9 @@ final class GeneratedNames {
 
   /** Returns an unused service name, with {@code freshId} as the source of randomness. */
   static String unusedIn(ClusterState state, String freshId) {
-    int draw = Math.floorMod(freshId.hashCode(), ADJECTIVES.size() * SURNAMES.size());
+    int index = Math.floorMod(freshId.hashCode(), ADJECTIVES.size() * SURNAMES.size());
     String name =
-        ADJECTIVES.get(draw % ADJECTIVES.size()) + "_" + SURNAMES.get(draw / ADJECTIVES.size());
+        ADJECTIVES.get(index % ADJECTIVES.size()) + "_" + SURNAMES.get(index / ADJECTIVES.size());
     String candidate = name;
     for (int number = 1; state.serviceNamed(candidate).isPresent(); number++) {
       candidate = name + number;

@@ -72,12 +72,12 @@ public record ServiceAdjustment(
         Unchanged.since(draft, service, "service " + service.name(), version)
             .or(() -> SpecWrite.justRolledBack(draft, service))
             .or(() -> notReplicated(service))
-            .or(() -> autoscales(service))
+            .or(() -> autoscaleConflict(service))
             .or(() -> otherRepository(service));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    ServiceSpec spec = restarted(withImage(scaled(service.spec())));
+    ServiceSpec spec = withForcedUpdate(withImage(scaled(service.spec())));
     return spec.equals(service.spec())
         ? Verdict.accepted(service.id())
         : SpecWrite.of(Cause.ADJUST, draft, context, service, spec).store();
@@ -95,26 +95,27 @@ public record ServiceAdjustment(
                 + service.spec().modeOrDefault().apiName()));
   }
 
-  private Optional<Rejection> autoscales(Service service) {
-    long present = service.spec().replicas();
+  private Optional<Rejection> autoscaleConflict(Service service) {
+    long current = service.spec().replicas();
     return replicas
-        .filter(count -> count != 0 && present != 0 && count != present)
+        .filter(count -> count != 0 && current != 0 && count != current)
         .flatMap(any -> service.policies().autoscale())
         .map(
             policy ->
                 Rejection.badParameter(
-                    "invalid Replicas: " + policy.explainReplicas(service.name(), present)));
+                    "invalid Replicas: " + policy.explainReplicas(service.name(), current)));
   }
 
   private Optional<Rejection> otherRepository(Service service) {
-    Optional<String> own = ImageReference.repository(imageOf(service.spec()));
+    Optional<String> currentRepo = ImageReference.repository(imageOf(service.spec()));
     return image
-        .filter(wanted -> !ImageReference.repository(wanted).equals(own))
+        .filter(wanted -> !ImageReference.repository(wanted).equals(currentRepo))
         .map(
             wanted ->
                 Rejection.badParameter(
                     "invalid Image: "
-                        + own.map(name -> "it must be a tag or digest of " + name)
+                        + currentRepo
+                            .map(name -> "it must be a tag or digest of " + name)
                             .orElse("this service names its image by id")
                         + ". For another repository use \"docker service update --image\""));
   }
@@ -141,7 +142,7 @@ public record ServiceAdjustment(
         : ImageReference.tag(wanted).equals(ImageReference.tag(stored));
   }
 
-  private ServiceSpec restarted(ServiceSpec spec) {
+  private ServiceSpec withForcedUpdate(ServiceSpec spec) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     return force
         ? spec.withTaskTemplate(task.withForceUpdate(Optional.of(task.forceUpdateOrZero() + 1)))

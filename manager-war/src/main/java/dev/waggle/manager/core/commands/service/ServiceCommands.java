@@ -35,7 +35,7 @@ public final class ServiceCommands {
    * @throws RejectedException when the spec is faulty
    */
   public static Command<ServiceId> create(ServiceSpec sent, Optional<String> registryAuth) {
-    ServiceSpec spec = SpecCheck.accepted(sent, true);
+    ServiceSpec spec = SpecCheck.validate(sent, true);
     return Command.of(
         ServiceId::new,
         (draft, context) -> create(Cause.CREATE, spec, registryAuth, draft, context));
@@ -65,7 +65,7 @@ public final class ServiceCommands {
 
   static Command<ServiceId> command(
       String reference, ServiceUpdate sent, Function<UpdateDecision, Verdict<ServiceId>> decide) {
-    ServiceSpec spec = SpecCheck.accepted(sent.spec(), false);
+    ServiceSpec spec = SpecCheck.validate(sent.spec(), false);
     ServiceUpdate update =
         new ServiceUpdate(sent.version(), spec, sent.registryAuth(), sent.authFrom());
     return Command.of(
@@ -96,7 +96,7 @@ public final class ServiceCommands {
             ? spec.withName(GeneratedNames.unusedIn(draft.state(), context.freshId()))
             : spec;
     Optional<Rejection> refusal =
-        SpecFaults.newLabel(Labels.faults(named), List::of)
+        SpecFaults.newLabelFault(Labels.faults(named), List::of)
             .or(() -> NetworkTargets.refusal(draft.state(), named))
             .or(() -> PublishedPorts.conflict(draft.state(), named, Optional.empty()))
             .or(() -> UsedPayloads.missing(draft.state(), named))

@@ -38,20 +38,20 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
         ServiceId::new,
         (draft, context) ->
             References.service(draft.state(), reference)
-                .then(service -> goBack(draft, service, context)));
+                .then(service -> rollBack(draft, service, context)));
   }
 
-  private Verdict<ServiceId> goBack(Draft draft, Service service, DecisionContext context) {
+  private Verdict<ServiceId> rollBack(Draft draft, Service service, DecisionContext context) {
     // Always check the version: after a change in this round, "previous" would be ambiguous.
-    Optional<Long> seen = version.or(() -> Optional.of(service.version().index()));
-    Optional<Rejection> changed =
-        Unchanged.since(draft, service, "service " + service.name(), seen);
-    if (changed.isPresent()) {
-      return Verdict.refused(changed.get());
+    Optional<Long> readVersion = version.or(() -> Optional.of(service.version().index()));
+    Optional<Rejection> conflict =
+        Unchanged.since(draft, service, "service " + service.name(), readVersion);
+    if (conflict.isPresent()) {
+      return Verdict.refused(conflict.get());
     } else if (service.previousSpec().isEmpty()) {
       return invalid("service " + service.name() + " has no previous spec");
-    } else if (!administrator && !isOpenToOperators(service)) {
-      return Verdict.refused(beyondRole(service));
+    } else if (!administrator && !mayOperatorRollBack(service)) {
+      return Verdict.refused(needsAdministrator(service));
     }
     // Only an administrator may change the credentials.
     Optional<String> auth =
@@ -62,7 +62,7 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
   }
 
   /** Whether the previous spec differs only in replicas, restarts, and the tag of the image. */
-  public static boolean isOpenToOperators(Service service) {
+  public static boolean mayOperatorRollBack(Service service) {
     return service
         .previousSpec()
         .filter(previous -> isSameRepository(previous, service.spec()))
@@ -82,7 +82,7 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
     return SpecEquivalence.sameButForPlacement(task(one), task(other))
         && placement(one).equals(placement(other))
         && SpecEquivalence.same(one.endpointSpec(), other.endpointSpec())
-        && rest(one).equals(rest(other));
+        && otherFields(one).equals(otherFields(other));
   }
 
   private static TaskSpec task(ServiceSpec spec) {
@@ -101,7 +101,7 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
         .withPlatforms(List.of());
   }
 
-  private static ServiceSpec rest(ServiceSpec spec) {
+  private static ServiceSpec otherFields(ServiceSpec spec) {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     labels.remove(ServiceAdjustment.STACK_IMAGE);
     return (spec.isReplicated() ? spec.withReplicas(0) : spec)
@@ -114,7 +114,7 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
     return Verdict.refused(Rejection.badParameter("invalid Rollback: " + why));
   }
 
-  private static Rejection beyondRole(Service service) {
+  private static Rejection needsAdministrator(Service service) {
     return Rejection.forbidden(
         "the previous spec of "
             + service.name()

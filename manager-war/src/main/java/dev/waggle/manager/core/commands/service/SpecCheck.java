@@ -17,10 +17,10 @@ final class SpecCheck {
    *
    * @throws RejectedException for the first violation
    */
-  static ServiceSpec accepted(ServiceSpec sent, boolean nameIsMadeUp) {
-    SpecFaults.refuse(SpecValidator.service(sent));
-    if (!nameIsMadeUp && sent.nameOrEmpty().isEmpty()) {
-      SpecFaults.refuse(
+  static ServiceSpec validate(ServiceSpec sent, boolean nameIsOptional) {
+    SpecFaults.throwIfPresent(SpecValidator.service(sent));
+    if (!nameIsOptional && sent.nameOrEmpty().isEmpty()) {
+      SpecFaults.throwIfPresent(
           Optional.of(
               new Violation(Violation.Kind.INVALID_ARGUMENT, "meta: name must be provided")));
     }

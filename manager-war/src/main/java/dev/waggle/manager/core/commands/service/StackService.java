@@ -26,7 +26,7 @@ public final class StackService {
     if (old == null) {
       Cause cause = rollback ? Cause.STACK_ROLLBACK : Cause.CREATE;
       Optional<String> auth = rollback ? siblingsLogin(draft.base(), spec) : Optional.empty();
-      return ServiceCommands.create(cause, SpecCheck.accepted(spec, true), auth, draft, context);
+      return ServiceCommands.create(cause, SpecCheck.validate(spec, true), auth, draft, context);
     }
     Cause cause = rollback ? Cause.STACK_ROLLBACK : Cause.UPDATE;
     ServiceUpdate update =
@@ -47,7 +47,7 @@ public final class StackService {
   public static void retry(Draft draft, Service service, DecisionContext context) {
     if (service.hold().isPresent()) {
       Hold hold = service.hold().get().withWrittenAtMillis(context.clusterMillis());
-      draft.put(Holds.with(service.withoutUpdateStatus(), hold));
+      draft.put(Holds.withHold(service.withoutUpdateStatus(), hold));
     } else {
       UpdateRetry.begin(draft, service, context);
     }

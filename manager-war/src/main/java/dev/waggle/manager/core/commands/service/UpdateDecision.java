@@ -27,7 +27,10 @@ record UpdateDecision(
         NetworkTargets.refusal(draft.state(), sent)
             .or(() -> UsedPayloads.missing(draft.state(), sent))
             .or(this::otherModeOrName)
-            .or(() -> SpecFaults.newLabel(Labels.faults(sent), () -> Labels.faults(service.spec())))
+            .or(
+                () ->
+                    SpecFaults.newLabelFault(
+                        Labels.faults(sent), () -> Labels.faults(service.spec())))
             .or(this::noPreviousCredentials)
             .or(() -> PublishedPorts.conflict(draft.state(), sent, Optional.of(service)))
             .or(this::staleVersion);

@@ -18,11 +18,11 @@ public interface ConsoleLogins {
   }
 
   /** Creates a login link, and opens the console's port on this manager. */
-  LinkGrant link(LinkRequest request);
+  LinkGrant createLink(LinkRequest request);
 
   Opened open(SignIn request);
 
-  SessionSummary own();
+  SessionSummary callerSession();
 
   /** All links and sessions that this manager knows, the newest first. */
   List<SessionSummary> list();
@@ -30,9 +30,9 @@ public interface ConsoleLogins {
   /**
    * Ends a link or a session. The id may also be that of an ended session that created others.
    *
-   * @param keepMade whether to keep the links and sessions that it created
+   * @param keepDerived whether to keep the links and sessions that it created
    */
-  void end(String id, boolean keepMade);
+  void end(String id, boolean keepDerived);
 
   void endAll();
 }

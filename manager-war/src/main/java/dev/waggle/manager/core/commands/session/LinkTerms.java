@@ -14,8 +14,8 @@ import java.util.Optional;
 /** The user name, role and session lifetime that a login link grants. */
 public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
   private static final Duration DEFAULT_LIFETIME = Duration.ofHours(24);
-  private static final Duration LONGEST = Duration.ofDays(30);
-  private static final Duration LONGEST_LOCAL = Duration.ofHours(1);
+  private static final Duration MAX_LIFETIME = Duration.ofDays(30);
+  private static final Duration MAX_LOCAL_LIFETIME = Duration.ofHours(1);
 
   /** Validates the request and applies the defaults. */
   public static Verdict<LinkTerms> of(LinkRequest request) {
@@ -24,29 +24,29 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
         ConsoleRole.fromApi(request.role().orElse(ConsoleRole.ADMINISTRATOR.apiName()));
     Duration lifetime = request.lifetime().orElse(DEFAULT_LIFETIME);
     if (!name.matches(ConsoleSession.NAME)) {
-      return wrong(
+      return invalid(
           "invalid Name: up to 63 letters, digits and _.-, beginning with a letter or a digit");
     }
     if (role.isEmpty()) {
-      return wrong("invalid Role: must be viewer, operator or administrator");
+      return invalid("invalid Role: must be viewer, operator or administrator");
     }
-    if (lifetime.toSeconds() < 1 || lifetime.compareTo(LONGEST) > 0) {
-      return wrong("invalid Lifetime: must be between 1 second and 30 days");
+    if (lifetime.toSeconds() < 1 || lifetime.compareTo(MAX_LIFETIME) > 0) {
+      return invalid("invalid Lifetime: must be between 1 second and 30 days");
     }
     if (role.get() == ConsoleRole.ADMINISTRATOR && lifetime.compareTo(DEFAULT_LIFETIME) > 0) {
-      return wrong(
+      return invalid(
           "invalid Lifetime: an administrator's session lasts 24 hours at most; choose a shorter time or another role");
     }
     return Verdict.accepted(new LinkTerms(name, role.get(), lifetime));
   }
 
-  private static Verdict<LinkTerms> wrong(String message) {
+  private static Verdict<LinkTerms> invalid(String message) {
     return Verdict.refused(Rejection.badParameter(message));
   }
 
   /** Returns the reduced terms that a manager grants without a leader: view-only and short. */
-  public LinkTerms local() {
-    return new LinkTerms(name, ConsoleRole.VIEWER, lifetime).atMost(LONGEST_LOCAL);
+  public LinkTerms withoutLeader() {
+    return new LinkTerms(name, ConsoleRole.VIEWER, lifetime).atMost(MAX_LOCAL_LIFETIME);
   }
 
   LinkTerms atMost(Duration longest) {
@@ -54,8 +54,8 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
   }
 
   /** Creates an unopened link with these terms. */
-  public ConsoleSession link(
-      ConsoleSessionId id, String codeHash, String by, Instant now, long clusterMillis) {
+  public ConsoleSession newLink(
+      ConsoleSessionId id, String codeHash, String createdBy, Instant now, long clusterMillis) {
     return new ConsoleSession(
         id,
         Version.NONE,
@@ -63,7 +63,7 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
         role,
         now,
         clusterMillis,
-        by,
+        createdBy,
         lifetime,
         codeHash,
         Optional.empty(),

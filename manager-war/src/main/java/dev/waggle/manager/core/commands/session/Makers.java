@@ -14,22 +14,22 @@ import java.util.stream.Stream;
  * creators ("makers"), so the chain survives when sessions in the middle end.
  */
 public final class Makers {
-  static final int MAX = 16;
+  static final int MAX_CHAIN_LENGTH = 16;
 
   /** The width of the history's actor column. */
-  private static final int LONGEST_ACTOR = 200;
+  private static final int MAX_ACTOR_LENGTH = 200;
 
-  private static final Pattern PERSON =
+  private static final Pattern ACTOR_FORMAT =
       Pattern.compile(
           "(%1$s)(?: \\(by (%1$s)(?: via %1$s)?\\))? @ .*".formatted(ConsoleSession.NAME));
 
   private Makers() {}
 
   /** Returns the link with the maker's chain, extended by the maker itself. */
-  static ConsoleSession through(ConsoleSession maker, ConsoleSession link) {
+  static ConsoleSession withMaker(ConsoleSession maker, ConsoleSession link) {
     return link.withMakers(
             Optional.of(Stream.concat(of(maker).stream(), Stream.of(maker.id())).toList()))
-        .withMakersLost(isUntraced(maker) ? Optional.of(true) : Optional.empty());
+        .withMakersLost(hasUnknownMakers(maker) ? Optional.of(true) : Optional.empty());
   }
 
   /** Returns the session's stored makers, oldest first. */
@@ -52,7 +52,8 @@ public final class Makers {
         .filter(
             one ->
                 of(one).contains(id)
-                    || isUntraced(one) && maker.map(it -> mayHaveMade(it, one)).orElse(madeAny))
+                    || hasUnknownMakers(one)
+                        && maker.map(it -> mayHaveMade(it, one)).orElse(madeAny))
         .toList();
   }
 
@@ -63,7 +64,7 @@ public final class Makers {
   }
 
   /** Returns whether the chain of makers is incomplete, as with sessions of older versions. */
-  public static boolean isUntraced(ConsoleSession session) {
+  public static boolean hasUnknownMakers(ConsoleSession session) {
     return session.makersLost().orElse(false)
         || session.makers().isEmpty() && !session.createdBy().startsWith("uid ");
   }
@@ -75,19 +76,19 @@ public final class Makers {
    *
    * @param actor the user's name and host, from the gate
    */
-  static String named(String actor, ConsoleSession session) {
-    Matcher maker = PERSON.matcher(session.createdBy());
+  static String actorName(String actor, ConsoleSession session) {
+    Matcher maker = ACTOR_FORMAT.matcher(session.createdBy());
     if (!maker.matches()) {
       return actor;
     }
     if (maker.group(2) == null) {
-      return by(actor, maker.group(1));
+      return appendMakers(actor, maker.group(1));
     }
-    String both = by(actor, maker.group(2) + " via " + maker.group(1));
-    return both.length() <= LONGEST_ACTOR ? both : by(actor, maker.group(2));
+    String both = appendMakers(actor, maker.group(2) + " via " + maker.group(1));
+    return both.length() <= MAX_ACTOR_LENGTH ? both : appendMakers(actor, maker.group(2));
   }
 
-  private static String by(String actor, String makers) {
+  private static String appendMakers(String actor, String makers) {
     return actor.replace(" @ ", " (by " + makers + ") @ ");
   }
 }

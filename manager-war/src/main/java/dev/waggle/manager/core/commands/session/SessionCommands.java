@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Commands on the console's login links and sessions. Each is one log entry. */
 public final class SessionCommands {
   /** The maximum number of links and sessions in a swarm. */
-  public static final int MAX = 200;
+  public static final int MAX_SESSIONS = 200;
 
   public static final Rejection NO_SESSION =
       new Rejection.ByEngine(
@@ -36,7 +36,7 @@ public final class SessionCommands {
       new Rejection.ByEngine(
           Rejection.EngineKind.CONFLICT,
           "this session is the last of a chain of "
-              + Makers.MAX
+              + Makers.MAX_CHAIN_LENGTH
               + " invitations: run \"waggle console\" on a manager for the link");
 
   private static final Verdict<Boolean> DONE = Verdict.accepted(true);
@@ -46,23 +46,23 @@ public final class SessionCommands {
   /** Returns the command for the change, attributed to its caller. */
   public static Command<Boolean> of(SessionChange change) {
     if (change instanceof SessionChange.Link link) {
-      return by(
+      return attributed(
           link.asker().actor(),
           link.asker().session(),
-          (draft, context) -> link(link, draft, context));
+          (draft, context) -> createLink(link, draft, context));
     }
     if (change instanceof SessionChange.Open open) {
-      return by(
+      return attributed(
           open.actor(), Optional.of(open.id()), (draft, context) -> open(open, draft, context));
     }
     SessionChange.End end = (SessionChange.End) change;
-    return by(
+    return attributed(
         end.asker().actor(), end.asker().session(), (draft, context) -> end(end, draft, context));
   }
 
-  private static Command<Boolean> by(
+  private static Command<Boolean> attributed(
       String actor, Optional<ConsoleSessionId> session, Command<Boolean> command) {
-    return (draft, context) -> command.by(named(actor, session, draft)).decide(draft, context);
+    return (draft, context) -> command.by(actorName(actor, session, draft)).decide(draft, context);
   }
 
   /**
@@ -75,8 +75,8 @@ public final class SessionCommands {
     return new Command<>() {
       @Override
       public Verdict<R> decide(Draft draft, DecisionContext context) {
-        return valid(id, draft, context)
-            .map(session -> command.by(Makers.named(actor, session)).decide(draft, context))
+        return validSession(id, draft, context)
+            .map(session -> command.by(Makers.actorName(actor, session)).decide(draft, context))
             .orElseGet(() -> Verdict.refused(NO_SESSION));
       }
 
@@ -87,55 +87,56 @@ public final class SessionCommands {
     };
   }
 
-  private static String named(String actor, Optional<ConsoleSessionId> session, Draft draft) {
+  private static String actorName(String actor, Optional<ConsoleSessionId> session, Draft draft) {
     return session
         .flatMap(draft.state().consoleSessions()::get)
-        .map(known -> Makers.named(actor, known))
+        .map(stored -> Makers.actorName(actor, stored))
         .orElse(actor);
   }
 
-  private static Verdict<Boolean> link(
+  private static Verdict<Boolean> createLink(
       SessionChange.Link link, Draft draft, DecisionContext context) {
     if (draft.state().consoleSessions().contains(link.id())) {
       return DONE;
     }
     LinkTerms terms = link.terms();
     Instant now = context.wallClock();
-    Optional<ConsoleSession> asking = administrator(link.asker(), draft, context);
+    Optional<ConsoleSession> caller = administrator(link.asker(), draft, context);
     if (link.asker().session().isPresent()) {
-      if (asking.isEmpty()) {
+      if (caller.isEmpty()) {
         return Verdict.refused(NO_SESSION);
       }
-      if (Makers.of(asking.get()).size() >= Makers.MAX) {
+      if (Makers.of(caller.get()).size() >= Makers.MAX_CHAIN_LENGTH) {
         return Verdict.refused(TOO_DEEP);
       }
       if (terms.role() != ConsoleRole.VIEWER) {
         // Otherwise a session could keep its right to write for ever.
-        terms = terms.atMost(Duration.between(now, asking.get().expiresAt()));
+        terms = terms.atMost(Duration.between(now, caller.get().expiresAt()));
       }
     }
-    Optional<Rejection> older = Features.require(draft, context, Feature.CONSOLE_SESSIONS);
-    if (older.isPresent()) {
-      return Verdict.refused(older.get());
+    Optional<Rejection> unsupported = Features.require(draft, context, Feature.CONSOLE_SESSIONS);
+    if (unsupported.isPresent()) {
+      return Verdict.refused(unsupported.get());
     }
     draft.state().consoleSessions().stream()
         .filter(one -> !isValid(one, context))
         .toList()
         .forEach(draft::remove);
-    if (draft.state().consoleSessions().size() >= MAX) {
-      return Verdict.refused(full());
+    if (draft.state().consoleSessions().size() >= MAX_SESSIONS) {
+      return Verdict.refused(limitReached());
     }
-    String by = named(link.asker().actor(), link.asker().session(), draft);
-    ConsoleSession made = terms.link(link.id(), link.codeHash(), by, now, context.clusterMillis());
-    draft.put(asking.map(maker -> Makers.through(maker, made)).orElse(made));
+    String createdBy = actorName(link.asker().actor(), link.asker().session(), draft);
+    ConsoleSession made =
+        terms.newLink(link.id(), link.codeHash(), createdBy, now, context.clusterMillis());
+    draft.put(caller.map(maker -> Makers.withMaker(maker, made)).orElse(made));
     return DONE;
   }
 
-  public static Rejection full() {
+  public static Rejection limitReached() {
     return new Rejection.ByEngine(
         Rejection.EngineKind.CONFLICT,
         "there are "
-            + MAX
+            + MAX_SESSIONS
             + " console links and sessions already: end some in the console's settings, or with \"waggle console end\"");
   }
 
@@ -143,33 +144,33 @@ public final class SessionCommands {
       SessionChange.Open open, Draft draft, DecisionContext context) {
     Optional<String> proof = Optional.of(open.proofHash());
     Optional<ConsoleSession> link =
-        valid(open.id(), draft, context)
+        validSession(open.id(), draft, context)
             .filter(one -> !one.isOpened() || one.proofHash().equals(proof));
     link.ifPresent(one -> draft.put(one.withProofHash(proof)));
     return link.isPresent() ? DONE : Verdict.refused(NO_LINK);
   }
 
   private static Verdict<Boolean> end(SessionChange.End end, Draft draft, DecisionContext context) {
-    List<ConsoleSession> ended = ended(end, draft.state());
-    Optional<ConsoleSessionId> own = end.asker().session();
-    boolean ofOthers =
-        own.isPresent() && ended.stream().anyMatch(one -> !one.id().equals(own.get()));
-    if (ofOthers && administrator(end.asker(), draft, context).isEmpty()) {
+    List<ConsoleSession> ended = sessionsToEnd(end, draft.state());
+    Optional<ConsoleSessionId> ownId = end.asker().session();
+    boolean endsOthers =
+        ownId.isPresent() && ended.stream().anyMatch(one -> !one.id().equals(ownId.get()));
+    if (endsOthers && administrator(end.asker(), draft, context).isEmpty()) {
       return Verdict.refused(NO_SESSION);
     }
     ended.forEach(draft::remove);
     return DONE;
   }
 
-  private static List<ConsoleSession> ended(SessionChange.End end, ClusterState state) {
+  private static List<ConsoleSession> sessionsToEnd(SessionChange.End end, ClusterState state) {
     if (end.id().isEmpty()) {
       return state.consoleSessions().stream().toList();
     }
     ConsoleSessionId id = end.id().get();
-    Optional<ConsoleSession> named = state.consoleSessions().get(id);
+    Optional<ConsoleSession> target = state.consoleSessions().get(id);
     List<ConsoleSession> made =
-        end.keepsMade() ? List.of() : Makers.madeBy(id, named, state.consoleSessions().stream());
-    return Stream.concat(named.stream(), made.stream()).toList();
+        end.keepsMade() ? List.of() : Makers.madeBy(id, target, state.consoleSessions().stream());
+    return Stream.concat(target.stream(), made.stream()).toList();
   }
 
   /** Returns the caller's administrator session. The forwarding manager's check may be stale. */
@@ -177,11 +178,11 @@ public final class SessionCommands {
       Asker asker, Draft draft, DecisionContext context) {
     return asker
         .session()
-        .flatMap(id -> valid(id, draft, context))
+        .flatMap(id -> validSession(id, draft, context))
         .filter(one -> one.isOpened() && one.role() == ConsoleRole.ADMINISTRATOR);
   }
 
-  private static Optional<ConsoleSession> valid(
+  private static Optional<ConsoleSession> validSession(
       ConsoleSessionId id, Draft draft, DecisionContext context) {
     return draft.state().consoleSessions().get(id).filter(one -> isValid(one, context));
   }

@@ -46,21 +46,21 @@ public record SessionSummary(
 
   /** Summarizes a session. In a creator like {@code uid 0 @ NODE}, shows the host name. */
   public static SessionSummary of(ConsoleSession session, ClusterState state, String hostname) {
-    String by = Words.actor(session.createdBy());
-    int place = by.lastIndexOf(' ') + 1;
+    String creator = Words.actor(session.createdBy());
+    int hostStart = creator.lastIndexOf(' ') + 1;
     String host =
-        Optional.of(by.substring(place))
+        Optional.of(creator.substring(hostStart))
             .filter(Ids::isWellFormed)
             .flatMap(id -> state.nodes().get(new NodeId(id)))
             .map(Node::hostname)
             .filter(name -> !name.isEmpty())
-            .orElse(by.substring(place));
+            .orElse(creator.substring(hostStart));
     return new SessionSummary(
         session.id(),
         session.name(),
         session.role(),
         session.createdAt(),
-        by.substring(0, place) + host,
+        creator.substring(0, hostStart) + host,
         session.expiresAt(),
         session.isOpened(),
         !state.consoleSessions().contains(session.id()),

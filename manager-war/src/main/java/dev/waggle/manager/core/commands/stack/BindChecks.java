@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.manager.core.deciders.data.Sightings;
+import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.model.meta.Extra;
@@ -17,25 +17,25 @@ import java.util.Optional;
 
 /** Checks the source of each bind mount against what exists on the nodes. */
 record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> notes) {
-  ServiceSpec checked(ServiceSpec spec, WrittenBind bind) {
+  ServiceSpec check(ServiceSpec spec, WrittenBind bind) {
     Mount mount = Specs.mountAt(spec, bind.target()).orElseThrow();
     LocalData data = LocalData.of(spec.nameOrEmpty(), mount, 1).orElse(null);
     if (data == null) {
       return spec;
     }
-    Sightings seen = survey.of(stack.state(), data);
-    Optional<Mount> running =
+    DataCopies sightings = survey.of(stack.state(), data);
+    Optional<Mount> deployed =
         stack
             .service(spec.nameOrEmpty())
             .flatMap(service -> Specs.mountAt(service.spec(), bind.target()))
             .filter(old -> old.source().equals(mount.source()));
-    boolean missing = seen.filled().isEmpty() && seen.empty().isEmpty();
+    boolean missing = sightings.filled().isEmpty() && sightings.empty().isEmpty();
     boolean pinned = DataClaims.of(spec, Labels.policies(spec), 1).contains(data);
     if (bind.relative().isPresent()) {
       if (keepsData
-          && (pinned || seen.shared())
+          && (pinned || sightings.shared())
           && notes.remove(bind.place().withMessage(Note.Level.WARNING, WrittenBind.NOT_COPIED))
-          && seen.isNowhere()) {
+          && sightings.isNowhere()) {
         notes.add(
             bind.place()
                 .withMessage(
@@ -46,8 +46,8 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
     }
     // An unresponsive node may have the path. A pinned task waits for that node's answer, but an
     // unpinned one would start with an empty directory.
-    boolean isNew = seen.isNowhere() || (missing && pinned);
-    if (keepsData && bind.creates() && running.map(BindChecks::creates).orElse(isNew)) {
+    boolean isNew = sightings.isNowhere() || (missing && pinned);
+    if (keepsData && bind.creates() && deployed.map(BindChecks::createsSource).orElse(isNew)) {
       BindOptions options =
           mount
               .bindOptions()
@@ -56,7 +56,7 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
           spec,
           mount.withBindOptions(Optional.of(options.withCreateMountpoint(Optional.of(true)))));
     }
-    if (seen.isNowhere() && !creates(mount)) {
+    if (sightings.isNowhere() && !createsSource(mount)) {
       notes.add(
           bind.place()
               .withMessage(
@@ -66,7 +66,7 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
     return spec;
   }
 
-  private static boolean creates(Mount mount) {
+  private static boolean createsSource(Mount mount) {
     return mount.bindOptions().flatMap(BindOptions::createMountpoint).orElse(false);
   }
 }

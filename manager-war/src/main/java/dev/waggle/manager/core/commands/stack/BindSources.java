@@ -27,37 +27,37 @@ final class BindSources {
   private final List<WrittenBind> binds;
 
   /** For each relative path, the base directory that it has been resolved against. */
-  private final Map<String, String> homes = new TreeMap<>();
+  private final Map<String, String> baseDirs = new TreeMap<>();
 
   BindSources(Stack stack, String directory, List<WrittenBind> binds) {
     this.stack = stack;
     this.directory = directory;
     this.binds = binds;
-    Map<String, String> known = stack.memory().directories();
+    Map<String, String> storedDirs = stack.memory().directories();
     binds.forEach(
         bind ->
             bind.relative()
                 .ifPresent(
                     path ->
-                        home(known, path)
-                            .or(() -> ofRunning(bind, path))
-                            .ifPresent(home -> homes.put(path, home))));
-    binds.forEach(bind -> bind.relative().ifPresent(path -> homes.putIfAbsent(path, directory)));
+                        baseDir(storedDirs, path)
+                            .or(() -> inferBaseDir(bind, path))
+                            .ifPresent(baseDir -> baseDirs.put(path, baseDir))));
+    binds.forEach(bind -> bind.relative().ifPresent(path -> baseDirs.putIfAbsent(path, directory)));
   }
 
   /** Returns the path's base directory, or that of a known path above or below it. */
-  private static Optional<String> home(Map<String, String> known, String path) {
-    return Optional.ofNullable(known.get(path))
+  private static Optional<String> baseDir(Map<String, String> storedDirs, String path) {
+    return Optional.ofNullable(storedDirs.get(path))
         .or(
             () ->
-                known.entrySet().stream()
+                storedDirs.entrySet().stream()
                     .filter(other -> LocalData.overlap(other.getKey(), path))
                     .map(Map.Entry::getValue)
                     .findFirst());
   }
 
   /** Infers the base directory from the source, as {@code docker stack deploy} stores none. */
-  private Optional<String> ofRunning(WrittenBind bind, String path) {
+  private Optional<String> inferBaseDir(WrittenBind bind, String path) {
     return stack
         .service(bind.service())
         .filter(any -> stack.newest().flatMap(StackRevision::source).isEmpty())
@@ -69,8 +69,8 @@ final class BindSources {
 
   /** Returns the absolute sources, resolved against the remembered directories. */
   List<String> paths() {
-    return homes.entrySet().stream()
-        .map(home -> ProjectPaths.resolve(home.getValue(), home.getKey()))
+    return baseDirs.entrySet().stream()
+        .map(baseDir -> ProjectPaths.resolve(baseDir.getValue(), baseDir.getKey()))
         .filter(path -> path.startsWith("/"))
         .toList();
   }
@@ -79,36 +79,36 @@ final class BindSources {
    * Switches a path to the new directory if it is read-only and exists there, or if its old source
    * is unused and gone.
    */
-  void release(DataSurvey survey, Set<String> written) {
-    Set<String> running =
+  void rebase(DataSurvey survey, Set<String> writableSources) {
+    Set<String> mountedSources =
         stack.services().stream()
             .flatMap(service -> Specs.mounts(service.spec()).stream())
             .flatMap(mount -> mount.source().stream())
             .collect(Collectors.toSet());
-    homes.replaceAll(
-        (path, home) -> {
-          String old = ProjectPaths.resolve(home, path);
+    baseDirs.replaceAll(
+        (path, baseDir) -> {
+          String old = ProjectPaths.resolve(baseDir, path);
           String next = ProjectPaths.resolve(directory, path);
           boolean replaced =
-              !Specs.overlaps(written, next)
+              !Specs.overlaps(writableSources, next)
                   && survey.of(stack.state(), LocalData.path(next)).copies() > 0;
           boolean gone =
-              !Specs.overlaps(running, old)
+              !Specs.overlaps(mountedSources, old)
                   && survey.of(stack.state(), LocalData.path(old)).isNowhere();
-          return replaced || gone ? directory : home;
+          return replaced || gone ? directory : baseDir;
         });
   }
 
   ServiceSpec applyTo(ServiceSpec spec, List<Note> notes) {
-    ServiceSpec kept = spec;
+    ServiceSpec result = spec;
     for (WrittenBind bind : binds) {
       if (bind.service().equals(spec.nameOrEmpty()) && bind.relative().isPresent()) {
         Mount mount = Specs.mountAt(spec, bind.target()).orElseThrow();
         String source =
             ProjectPaths.resolve(
-                homes.getOrDefault(bind.relative().get(), directory), bind.relative().get());
+                baseDirs.getOrDefault(bind.relative().get(), directory), bind.relative().get());
         if (!mount.source().equals(Optional.of(source))) {
-          kept = Specs.withMount(kept, mount.withSource(Optional.of(source)));
+          result = Specs.withMount(result, mount.withSource(Optional.of(source)));
           notes.add(
               bind.place()
                   .withMessage(
@@ -119,15 +119,15 @@ final class BindSources {
         }
       }
     }
-    return kept;
+    return result;
   }
 
   Map<String, String> directories() {
-    return homes;
+    return baseDirs;
   }
 
   /** Merges the stored directories and volumes of two deploys. {@code later} takes precedence. */
-  static StackMemory after(StackMemory earlier, StackMemory later) {
+  static StackMemory merge(StackMemory earlier, StackMemory later) {
     return new StackMemory(
         later.rules(),
         merged(earlier.directories(), later.directories()),

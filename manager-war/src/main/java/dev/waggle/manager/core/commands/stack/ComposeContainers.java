@@ -38,8 +38,8 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
    * @param adopted volume names by {@code SERVICE:TARGET}; newly found ones are added
    */
   ServiceSpec adopt(ServiceSpec spec, Map<String, String> adopted) {
-    Optional<Boolean> keeps = Labels.policies(spec).volumeRules().keepsAnonymous();
-    if (!keeps.orElse(true)) {
+    Optional<Boolean> keepAnonymous = Labels.policies(spec).volumeRules().keepsAnonymous();
+    if (!keepAnonymous.orElse(true)) {
       return spec;
     }
     String prefix = spec.nameOrEmpty() + ":";
@@ -50,14 +50,15 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
               old ->
                   old.getKey().startsWith(prefix)
                       && survey.of(stack.state(), LocalData.volume(old.getValue())).isNowhere());
-      if (keeps.isPresent()
+      if (keepAnonymous.isPresent()
           && VolumePins.isSingle(spec)
-          && survey.keptBy(spec.nameOrEmpty(), 1).isEmpty()
+          && survey.keptVolumes(spec.nameOrEmpty(), 1).isEmpty()
           && adopted.keySet().stream().noneMatch(key -> key.startsWith(prefix))) {
-        anonymousOf(spec).forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
+        anonymousMounts(spec)
+            .forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
       }
     }
-    ServiceSpec with = spec;
+    ServiceSpec result = spec;
     for (Map.Entry<String, String> volume : adopted.entrySet()) {
       String target = volume.getKey().substring(volume.getKey().indexOf(':') + 1);
       if (volume.getKey().startsWith(prefix) && isUnnamed(spec, target)) {
@@ -70,10 +71,10 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                             .target(Optional.of(target))
                             .extra(Extra.NONE)
                             .build());
-        with = Specs.withMount(with, mount.withSource(Optional.of(volume.getValue())));
+        result = Specs.withMount(result, mount.withSource(Optional.of(volume.getValue())));
       }
     }
-    return with;
+    return result;
   }
 
   /**
@@ -81,12 +82,12 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
    * volumes whose names are unknown.
    */
   void checkSilentNodes(ServiceSpec spec, List<Note> notes) {
-    List<String> silent =
+    List<String> silentNames =
         DataSearch.nodesOf(stack.state()).stream()
             .filter(node -> survey.inventory().silent().containsKey(node.id()))
             .map(Node::displayName)
             .toList();
-    if (silent.isEmpty()
+    if (silentNames.isEmpty()
         || survey.isOneEngine()
         || !stack.isNew()
         || !spec.isReplicated()
@@ -95,12 +96,12 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
         || spec.labelsOrEmpty().containsKey(Label.VOLUMES_ANONYMOUS.key())) {
       return;
     }
-    Optional<List<String>> ofImage = survey.imageVolumes(spec);
+    Optional<List<String>> imageTargets = survey.imageVolumes(spec);
     String text =
         "no answer from %s, where Compose may have left anonymous volumes of %s"
-            .formatted(Words.names(silent), stack.shortName(spec.nameOrEmpty()));
+            .formatted(Words.names(silentNames), stack.shortName(spec.nameOrEmpty()));
     if (Specs.mounts(spec).stream().anyMatch(AnonymousVolumes::isAnonymous)
-        || ofImage.orElse(List.of()).stream().anyMatch(target -> isUnnamed(spec, target))) {
+        || imageTargets.orElse(List.of()).stream().anyMatch(target -> isUnnamed(spec, target))) {
       throw refusal(
           text
               + ". Deploy when all nodes answer, or start with empty ones by the label "
@@ -108,7 +109,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
               + "=keep");
     }
     // No node reported the image. Only warn, because most images declare no VOLUME.
-    if (ofImage.isEmpty()) {
+    if (imageTargets.isEmpty()) {
       notes.add(
           Note.warning(
               text
@@ -120,7 +121,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     return Specs.mountAt(spec, target).map(AnonymousVolumes::isAnonymous).orElse(true);
   }
 
-  private List<UsedMount> anonymousOf(ServiceSpec spec) {
+  private List<UsedMount> anonymousMounts(ServiceSpec spec) {
     String service = stack.shortName(spec.nameOrEmpty());
     Map<List<UsedMount>, String> found = new LinkedHashMap<>();
     survey
@@ -165,10 +166,10 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
 
   /** Refuses a service that would become the second writer of data. */
   void refuseWriters(ServiceSpec spec) {
-    Set<String> written = new HashSet<>(Specs.written(List.of(spec)));
+    Set<String> newSources = new HashSet<>(Specs.writableSources(List.of(spec)));
     stack
         .service(spec.nameOrEmpty())
-        .ifPresent(running -> written.removeAll(Specs.written(List.of(running.spec()))));
+        .ifPresent(running -> newSources.removeAll(Specs.writableSources(List.of(running.spec()))));
     survey
         .inventory()
         .reports()
@@ -179,7 +180,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                 for (UsedMount mount : container.mounts()) {
                   if (isPredecessor(container, node, spec)
                       && mount.writable()
-                      && written.contains(LocalData.normalized(mount.source()))) {
+                      && newSources.contains(LocalData.normalized(mount.source()))) {
                     throw refusal(
                         "Compose's container %s still writes to %s, and a second writer can corrupt it. On %s run %s, then deploy again"
                             .formatted(
@@ -188,7 +189,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                                     ? "its volume at " + mount.target()
                                     : mount.source(),
                                 Locator.names(stack.state(), List.of(node)),
-                                stop(report, container.project())));
+                                stopCommand(report, container.project())));
                   }
                 }
               }
@@ -210,7 +211,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
   }
 
   /** Suggests {@code stop} if {@code down} would remove the only link to anonymous volumes. */
-  private static String stop(DataReport report, String project) {
+  private static String stopCommand(DataReport report, String project) {
     return report.containers().stream()
             .filter(one -> one.isOfCompose() && one.project().equals(project))
             .flatMap(one -> one.mounts().stream())

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.manager.core.deciders.data.Sightings;
+import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DataGroup;
@@ -26,19 +26,19 @@ final class DataLabels {
   private final Stack stack;
   private final DataSurvey survey;
   private final VolumePins pins;
-  private final Set<String> written;
-  private final List<ServiceSpec> all;
+  private final Set<String> writableSources;
+  private final List<ServiceSpec> specs;
 
   /** The mounted volumes and host paths, by service name, of the services that can be pinned. */
   private final Map<String, Set<String>> sources = new HashMap<>();
 
-  DataLabels(Stack stack, DataSurvey survey, List<ServiceSpec> all) {
+  DataLabels(Stack stack, DataSurvey survey, List<ServiceSpec> specs) {
     this.stack = stack;
     this.survey = survey;
     pins = VolumePins.of(stack.state());
-    written = Specs.written(all);
-    this.all = all;
-    all.stream()
+    writableSources = Specs.writableSources(specs);
+    this.specs = specs;
+    specs.stream()
         .filter(DataLabels::mayBePinned)
         .forEach(
             spec ->
@@ -57,36 +57,41 @@ final class DataLabels {
   }
 
   /** Adds the label that keeps anonymous volumes, unless several replicas update start-first. */
-  static ServiceSpec keepingAnonymous(Stack stack, DataSurvey survey, ServiceSpec spec) {
-    Optional<String> before =
+  static ServiceSpec addAnonymousLabel(Stack stack, DataSurvey survey, ServiceSpec spec) {
+    Optional<String> oldValue =
         stack
             .service(spec.nameOrEmpty())
             .filter(running -> running.policies().volumeRules().keepsAnonymous().orElse(false))
             .map(running -> running.spec().labelsOrEmpty().get(Label.VOLUMES_ANONYMOUS.key()));
     boolean keeps =
-        before.isPresent()
+        oldValue.isPresent()
             || VolumePins.isSingle(spec)
             || spec.updateOrDefault().orderOrDefault() != UpdateOrder.START_FIRST;
     return keeps && spec.isReplicated() && mayBePinned(spec)
         ? Specs.withLabel(
             spec,
             Label.VOLUMES_ANONYMOUS,
-            before.orElse(survey.isOneEngine() ? VolumeRules.SHARED : VolumeRules.KEEP))
+            oldValue.orElse(survey.isOneEngine() ? VolumeRules.SHARED : VolumeRules.KEEP))
         : spec;
   }
 
-  ServiceSpec pinned(ServiceSpec spec) {
-    List<LocalData> own =
-        DataClaims.mounted(spec).stream().filter(data -> needsNode(spec, data)).toList();
-    boolean stays =
+  ServiceSpec addPinLabels(ServiceSpec spec) {
+    List<LocalData> dataToPin =
+        DataClaims.mounted(spec).stream().filter(data -> needsPin(spec, data)).toList();
+    boolean canPin =
         VolumePins.isSingle(spec)
             || Labels.policies(spec).pinned()
-            || own.stream().anyMatch(data -> tiesReplicas(spec, data));
-    if (own.isEmpty() || !stays || !mayBePinned(spec)) {
+            || dataToPin.stream().anyMatch(data -> pinsAllReplicas(spec, data));
+    if (dataToPin.isEmpty() || !canPin || !mayBePinned(spec)) {
       return spec;
     }
     List<String> binds =
-        own.stream().filter(LocalData::isBind).map(LocalData::target).distinct().sorted().toList();
+        dataToPin.stream()
+            .filter(LocalData::isBind)
+            .map(LocalData::target)
+            .distinct()
+            .sorted()
+            .toList();
     ServiceSpec labelled =
         Specs.withLabel(
             binds.isEmpty()
@@ -98,49 +103,50 @@ final class DataLabels {
     return Labels.policies(labelled).pinned() ? labelled : spec;
   }
 
-  private boolean needsNode(ServiceSpec spec, LocalData data) {
-    Optional<Service> running = mounting(spec, data);
+  private boolean needsPin(ServiceSpec spec, LocalData data) {
+    Optional<Service> running = deployedUser(spec, data);
     if (running
         .filter(old -> old.policies().pinned() && old.policies().volumeRules().covers(data))
         .isPresent()) {
       return true;
     }
-    if (isOneOfMany(spec, data)) {
+    if (hasCopyPerWriter(spec, data)) {
       return false;
     }
     if (pins.holder(data).isPresent()) {
       return true;
     }
-    Sightings seen =
-        Sightings.of(stack.state(), survey.inventory(), data, DataGroup.allowedFor(List.of(spec)));
-    boolean judgedBefore =
+    DataCopies sightings =
+        DataCopies.of(stack.state(), survey.inventory(), data, DataGroup.allowedFor(List.of(spec)));
+    boolean decidedEarlier =
         running.filter(old -> mayBePinned(old.spec())).isPresent() && stack.memory().keepsData();
-    if ((seen.shared() && seen.copies() <= 1) || survey.isOneEngine()) {
+    if ((sightings.shared() && sightings.copies() <= 1) || survey.isOneEngine()) {
       return false;
     }
-    if (Specs.overlaps(written, data.source())) {
+    if (Specs.overlaps(writableSources, data.source())) {
       // Data once found on shared storage stays unpinned, even if a node is down or lacks it.
       boolean wasShared =
-          judgedBefore
-              && (seen.filled().size() > seen.copies()
-                  || (!seen.silent().isEmpty()
+          decidedEarlier
+              && (sightings.filled().size() > sightings.copies()
+                  || (!sightings.silent().isEmpty()
                       && VolumePins.isSingle(running.orElseThrow().spec())));
       return !wasShared;
     }
     // Copies of read-only data are interchangeable, so pin only if there may be just one.
-    return !judgedBefore
-        && (seen.copies() == 1 || (seen.copies() == 0 && !seen.silent().isEmpty()));
+    return !decidedEarlier
+        && (sightings.copies() == 1 || (sightings.copies() == 0 && !sightings.silent().isEmpty()));
   }
 
   /** Whether constraints keep the data's writers apart, so that each has its own copy. */
-  private boolean isOneOfMany(ServiceSpec spec, LocalData data) {
-    Stream<ServiceSpec> here =
-        all.stream()
+  private boolean hasCopyPerWriter(ServiceSpec spec, LocalData data) {
+    Stream<ServiceSpec> users =
+        specs.stream()
             .filter(
                 other ->
                     sources.getOrDefault(other.nameOrEmpty(), Set.of()).contains(data.source()));
     List<ServiceSpec> members =
-        here.filter(
+        users
+            .filter(
                 other ->
                     !other.isJob()
                         && Specs.haveSameRepository(other, spec)
@@ -152,24 +158,26 @@ final class DataLabels {
                 .anyMatch(other -> !stack.owns(other.spec().labelsOrEmpty())));
   }
 
-  private Optional<Service> mounting(ServiceSpec spec, LocalData data) {
+  private Optional<Service> deployedUser(ServiceSpec spec, LocalData data) {
     return stack
         .service(spec.nameOrEmpty())
         .filter(running -> DataClaims.mounted(running.spec(), 1).contains(data));
   }
 
   /** Whether the data pins all replicas: it is per slot, pinned, or used by another service. */
-  private boolean tiesReplicas(ServiceSpec spec, LocalData data) {
-    boolean spreads =
-        mounting(spec, data).filter(running -> !running.policies().pinned()).isPresent();
+  private boolean pinsAllReplicas(ServiceSpec spec, LocalData data) {
+    boolean runsUnpinned =
+        deployedUser(spec, data).filter(running -> !running.policies().pinned()).isPresent();
     boolean shared =
         sources.entrySet().stream()
             .anyMatch(
                 other ->
                     !other.getKey().equals(spec.nameOrEmpty())
                         && Specs.overlaps(other.getValue(), data.source()));
-    return Specs.overlaps(written, data.source())
-        ? shared || !DataClaims.mounted(spec, 1).contains(data) || (!spreads && pins.isPinned(data))
-        : !data.isBind() && !spreads && (shared || pins.isPinned(data));
+    return Specs.overlaps(writableSources, data.source())
+        ? shared
+            || !DataClaims.mounted(spec, 1).contains(data)
+            || (!runsUnpinned && pins.isPinned(data))
+        : !data.isBind() && !runsUnpinned && (shared || pins.isPinned(data));
   }
 }

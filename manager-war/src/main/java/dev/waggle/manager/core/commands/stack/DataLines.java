@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Locator;
-import dev.waggle.manager.core.deciders.data.Sightings;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.NodePins;
@@ -37,32 +37,32 @@ final class DataLines {
 
   private final Stack before;
   private final Stack after;
-  private final Wanted wanted;
+  private final DesiredStack wanted;
   private final Map<String, String> obstacles;
-  private final VolumePins earlier;
+  private final VolumePins oldPins;
   private final VolumePins pins;
   private final List<DataLine> lines = new ArrayList<>();
   private final DataNotes notes;
   private final List<String> unpinned = new ArrayList<>();
-  private boolean pinsMore;
+  private boolean addsPins;
 
   /**
    * @param obstacles why data gets no node yet, by its key
    */
-  DataLines(Stack before, Stack after, Wanted wanted, Map<String, String> obstacles) {
+  DataLines(Stack before, Stack after, DesiredStack wanted, Map<String, String> obstacles) {
     this.before = before;
     this.after = after;
     this.wanted = wanted;
     this.obstacles = obstacles;
     notes = new DataNotes(after, wanted, new ArrayList<>());
-    earlier = VolumePins.of(before.state());
+    oldPins = VolumePins.of(before.state());
     pins = VolumePins.of(after.state());
     Map<String, LocalData> data = new TreeMap<>();
     Map<String, Set<Service>> users = new HashMap<>();
     for (Service service : after.services()) {
       DataAdvice advice = new DataAdvice(after.state(), pins, service);
       for (LocalData one :
-          Stream.concat(DataClaims.mounted(service.spec()).stream(), advice.ties().stream())
+          Stream.concat(DataClaims.mounted(service.spec()).stream(), advice.pinningData().stream())
               .toList()) {
         data.merge(one.source(), one, (first, next) -> first.writable() ? first : next);
         users
@@ -70,14 +70,14 @@ final class DataLines {
                 one.source(), any -> new TreeSet<>(Comparator.comparing(Service::name)))
             .add(service);
       }
-      advice.ofSpec().forEach(text -> notes.note(service, text));
-      anonymous(service, advice);
+      advice.specWarnings().forEach(text -> notes.note(service, text));
+      addAnonymous(service, advice);
     }
     data.values().stream()
         .filter(one -> one.writable() || pins.isPinned(one))
         .limit(MAX_LINES)
         .forEach(one -> add(one, List.copyOf(users.getOrDefault(one.source(), Set.of()))));
-    if (pinsMore && wanted.memory().keepsData()) {
+    if (addsPins && wanted.memory().keepsData()) {
       notes
           .all()
           .add(
@@ -107,16 +107,16 @@ final class DataLines {
   }
 
   private void add(LocalData data, List<Service> users) {
-    Optional<Sightings> seen =
+    Optional<DataCopies> sightings =
         Optional.of(data)
             .filter(wanted.survey()::covers)
             .map(any -> wanted.survey().of(after.state(), data));
     Optional<Node> holder = pins.holder(data);
-    List<String> tied =
+    List<String> pinnedUsers =
         users.stream()
             .filter(
                 user ->
-                    (VolumePins.follows(user)
+                    (VolumePins.followsData(user)
                             && (user.policies().pinned()
                                 || !pins.isUnrelatedPath(user.spec(), data)))
                         || data.target().isEmpty())
@@ -124,33 +124,34 @@ final class DataLines {
             .toList();
 
     String text;
-    if (holder.isPresent() && !tied.isEmpty()) {
+    if (holder.isPresent() && !pinnedUsers.isEmpty()) {
       text =
-          onNode(data, holder.get(), seen)
+          describeLocation(data, holder.get(), sightings)
               + "; "
-              + subject(tied, "stay")
+              + clause(pinnedUsers, "stay")
               + " there"
-              + seen.map(all -> others(all, holder.get())).orElse("");
-    } else if (obstacles.containsKey(data.key()) && !tied.isEmpty()) {
-      text = subject(tied, "wait") + ": " + obstacles.get(data.key());
-    } else if (pins.isPinned(data) && !tied.isEmpty()) {
+              + sightings.map(all -> otherCopies(all, holder.get())).orElse("");
+    } else if (obstacles.containsKey(data.key()) && !pinnedUsers.isEmpty()) {
+      text = clause(pinnedUsers, "wait") + ": " + obstacles.get(data.key());
+    } else if (pins.isPinned(data) && !pinnedUsers.isEmpty()) {
       text =
-          earlier
+          oldPins
                   .holder(data)
                   .map(old -> "was removed from " + old.displayName() + ", and starts empty")
                   .orElse(
-                      seen.filter(all -> all.copies() == 0).isPresent()
+                      sightings.filter(all -> all.copies() == 0).isPresent()
                           ? "new and empty"
                           : "has no node yet")
               + "; "
-              + subject(tied, "stay")
+              + clause(pinnedUsers, "stay")
               + " where it is first used";
-    } else if (seen.filter(Sightings::shared).isPresent()) {
+    } else if (sightings.filter(DataCopies::shared).isPresent()) {
       text = "the nodes share it, so it is not pinned";
     } else {
       text =
           "not pinned, so each node has its own"
-              + seen.filter(all -> all.copies() > 0)
+              + sightings
+                  .filter(all -> all.copies() > 0)
                   .map(all -> "; found on " + Locator.names(after.state(), all.filled().keySet()))
                   .orElse("");
       if (users.stream()
@@ -162,15 +163,15 @@ final class DataLines {
       }
     }
 
-    pinsMore |= pins.isPinned(data) && !earlier.isPinned(data);
+    addsPins |= pins.isPinned(data) && !oldPins.isPinned(data);
     lines.add(
         new DataLine(
             Printable.line(nameOf(data)),
             holder.map(Node::displayName),
             users.stream().map(Service::name).toList(),
             Printable.line(text)));
-    if (!data.isBind() && holder.isEmpty() && seen.filter(Sightings::isNowhere).isPresent()) {
-      notes.missing(data, users.get(0));
+    if (!data.isBind() && holder.isEmpty() && sightings.filter(DataCopies::isNowhere).isPresent()) {
+      notes.noteMissing(data, users.get(0));
     }
   }
 
@@ -183,50 +184,54 @@ final class DataLines {
         .orElse(data.source());
   }
 
-  private static String subject(List<String> services, String verb) {
+  private static String clause(List<String> services, String verb) {
     return Words.names(services) + " " + Words.form(services.size(), verb + "s", verb);
   }
 
-  private String onNode(LocalData data, Node node, Optional<Sightings> seen) {
+  private String describeLocation(LocalData data, Node node, Optional<DataCopies> sightings) {
     String name = node.displayName();
-    if (seen.filter(all -> !all.isOn(node.id()) && !all.silent().containsKey(node.id())).isPresent()
+    if (sightings
+            .filter(all -> !all.isOn(node.id()) && !all.silent().containsKey(node.id()))
+            .isPresent()
         && DataSearch.nodesOf(after.state()).contains(node)) {
       return NodePins.isWritten(node, data.key())
           ? "is gone from " + name + ", and no task starts until it is restored or created"
           : "new and empty on " + name;
     }
-    return (earlier.holder(data).isEmpty() ? "found on " : "on ")
+    return (oldPins.holder(data).isEmpty() ? "found on " : "on ")
         + name
-        + (seen.filter(all -> all.empty().contains(node.id())).isPresent() ? ", empty" : "");
+        + (sightings.filter(all -> all.empty().contains(node.id())).isPresent() ? ", empty" : "");
   }
 
-  private String others(Sightings seen, Node holder) {
+  private String otherCopies(DataCopies sightings, Node holder) {
     List<NodeId> nodes =
-        seen.filled().keySet().stream()
+        sightings.filled().keySet().stream()
             .filter(
                 node ->
-                    !seen.shared()
-                        && !Objects.equals(seen.filled().get(node), seen.filled().get(holder.id())))
+                    !sightings.shared()
+                        && !Objects.equals(
+                            sightings.filled().get(node), sightings.filled().get(holder.id())))
             .toList();
     return nodes.isEmpty() ? "" : "; another copy is on " + Locator.names(after.state(), nodes);
   }
 
   /** Adds lines for unpinned anonymous volumes. Pinned ones are listed with the other data. */
-  private void anonymous(Service service, DataAdvice advice) {
+  private void addAnonymous(Service service, DataAdvice advice) {
     ServiceSpec spec = service.spec();
     VolumeRules rules = service.policies().volumeRules();
-    if (rules.perNode() || advice.ties().stream().anyMatch(data -> data.target().isEmpty())) {
+    if (rules.perNode()
+        || advice.pinningData().stream().anyMatch(data -> data.target().isEmpty())) {
       return;
     }
     boolean keeps = rules.keepsAnonymous().orElse(false);
-    boolean pinned = keeps && !rules.sharesAnonymous() && VolumePins.follows(service);
-    Optional<List<String>> ofImage = wanted.survey().imageVolumes(spec);
+    boolean pinned = keeps && !rules.sharesAnonymous() && VolumePins.followsData(service);
+    Optional<List<String>> imageTargets = wanted.survey().imageVolumes(spec);
     List<String> targets =
         Stream.concat(
                 Specs.mounts(spec).stream()
                     .filter(AnonymousVolumes::isAnonymous)
                     .flatMap(mount -> mount.target().stream()),
-                ofImage.orElse(List.of()).stream()
+                imageTargets.orElse(List.of()).stream()
                     .filter(target -> !spec.isJob() && Specs.mountAt(spec, target).isEmpty()))
             .limit(MAX_LINES)
             .toList();
@@ -245,13 +250,15 @@ final class DataLines {
                     Optional.empty(),
                     List.of(service.name()),
                     text)));
-    pinsMore |=
+    addsPins |=
         pinned
             && before.service(service.name()).isEmpty()
-            && (ofImage.isEmpty() || !targets.isEmpty());
-    if (keeps && !targets.isEmpty() && advice.ties().isEmpty()) {
-      advice.order(Printable.line(targets.get(0))).ifPresent(order -> notes.note(service, order));
+            && (imageTargets.isEmpty() || !targets.isEmpty());
+    if (keeps && !targets.isEmpty() && advice.pinningData().isEmpty()) {
+      advice
+          .orderWarning(Printable.line(targets.get(0)))
+          .ifPresent(order -> notes.note(service, order));
     }
-    notes.ending(service);
+    notes.noteUnkeptVolumes(service);
   }
 }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Locator;
-import dev.waggle.manager.core.deciders.data.Sightings;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.meta.Printable;
@@ -13,22 +13,22 @@ import dev.waggle.model.task.TaskState;
 import java.util.List;
 
 /** A deploy plan's notes about volumes. All are {@code info}, so that {@code --strict} passes. */
-record DataNotes(Stack after, Wanted wanted, List<Note> all) {
+record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
   /** Adds a note if a volume that the user probably expects to exist starts empty. */
-  void missing(LocalData data, Service user) {
+  void noteMissing(LocalData data, Service user) {
     DataSurvey survey = wanted.survey();
-    Sightings namesake =
+    DataCopies composeVolume =
         survey.of(
             after.state(),
             LocalData.volume(survey.project() + "_" + after.shortName(data.source())));
-    if (namesake.copies() > 0) {
+    if (composeVolume.copies() > 0) {
       note(
           user,
           "%s starts empty, but %s is on %s. To use that one, call the stack %s, or give the volume that name"
               .formatted(
                   data.shown(),
-                  namesake.data().shown(),
-                  Locator.names(after.state(), namesake.filled().keySet()),
+                  composeVolume.data().shown(),
+                  Locator.names(after.state(), composeVolume.filled().keySet()),
                   survey.project()));
     } else if (Specs.mountAt(user.spec(), data.target())
         .filter(mount -> mount.volumeOptions().flatMap(VolumeOptions::labels).isEmpty())
@@ -37,14 +37,14 @@ record DataNotes(Stack after, Wanted wanted, List<Note> all) {
     }
   }
 
-  void ending(Service service) {
+  void noteUnkeptVolumes(Service service) {
     if (after.state().tasksOf(service.id()).stream()
         .anyMatch(
             task ->
                 !service.spec().isJob()
                     && task.state() == TaskState.RUNNING
                     && task.anonymousVolumes().size()
-                        > new TaskData(after.state(), task).kept().size())) {
+                        > new TaskData(after.state(), task).keptVolumes().size())) {
       note(
           service,
           "its running tasks have anonymous volumes that end with them. If that data counts, copy it to a named volume before an update");

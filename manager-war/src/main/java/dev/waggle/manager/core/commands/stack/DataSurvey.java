@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
-import dev.waggle.manager.core.deciders.data.Sightings;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataClaims;
@@ -34,16 +34,20 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
   /**
    * Queries the nodes, unless all services exist and none mounts local data.
    *
-   * @param more paths to query in addition to those in the specs
+   * @param extraPaths paths to query in addition to those in the specs
    */
   static DataSurvey of(
-      Stack stack, List<ServiceSpec> specs, List<String> more, String directory, NodeDisks disks) {
+      Stack stack,
+      List<ServiceSpec> specs,
+      List<String> extraPaths,
+      String directory,
+      NodeDisks disks) {
     DataQuery mounted =
         DataSearch.queryFor(
             specs.stream().flatMap(spec -> DataClaims.mounted(spec).stream()).toList());
-    List<ServiceSpec> added =
+    List<ServiceSpec> newServices =
         specs.stream().filter(spec -> stack.service(spec.nameOrEmpty()).isEmpty()).toList();
-    if (added.isEmpty() && mounted.equals(NONE.query)) {
+    if (newServices.isEmpty() && mounted.equals(NONE.query)) {
       return NONE;
     }
     String project =
@@ -53,13 +57,13 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
             .replaceAll("[^a-z0-9_-]|^[_-]+", "");
     List<String> volumes = new ArrayList<>(mounted.volumes());
     mounted.volumes().forEach(name -> volumes.add(project + "_" + stack.shortName(name)));
-    added.forEach(spec -> volumes.add(spec.nameOrEmpty() + "."));
+    newServices.forEach(spec -> volumes.add(spec.nameOrEmpty() + "."));
     volumes.addAll(stack.memory().volumes().values());
     DataQuery query =
         new DataQuery(
             volumes.stream().distinct().toList(),
-            Stream.concat(mounted.paths().stream(), more.stream()).distinct().toList(),
-            added.stream().map(DataSurvey::image).distinct().toList(),
+            Stream.concat(mounted.paths().stream(), extraPaths.stream()).distinct().toList(),
+            newServices.stream().map(DataSurvey::image).distinct().toList(),
             List.of(stack.name()));
     return new DataSurvey(query, disks.ask(stack.state().nodes().values(), query), project);
   }
@@ -73,8 +77,8 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
     return DataSearch.covers(query, data);
   }
 
-  Sightings of(ClusterState state, LocalData data) {
-    return Sightings.of(state, inventory, data);
+  DataCopies of(ClusterState state, LocalData data) {
+    return DataCopies.of(state, inventory, data);
   }
 
   /** Returns the image's {@code VOLUME} paths; empty if no node has the image. */
@@ -90,7 +94,7 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
   }
 
   /** The anonymous volumes that an earlier service of that name has kept in the slot. */
-  List<LocalData> keptBy(String service, long slot) {
+  List<LocalData> keptVolumes(String service, long slot) {
     return inventory.reports().values().stream()
         .flatMap(report -> report.volumes().stream())
         .map(DataReport.VolumeCopy::name)

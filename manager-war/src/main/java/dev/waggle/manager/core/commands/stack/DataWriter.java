@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The part of {@link StackWriter} that pins each volume or host path to the node that has it. */
-record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wanted) {
+record DataWriter(Draft draft, DecisionContext context, Stack before, DesiredStack wanted) {
   /** Unpins deleted data. Must run before services are written, as pins in use are kept. */
   void prepare() {
     if (wanted.memory().keepsData()) {
@@ -53,7 +53,8 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
   Map<String, String> pin(List<StackPlan.Change> changes) {
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
-    Function<DataGroup, Location> locator = Locator.over(state, pins, wanted.survey().inventory());
+    Function<DataGroup, Location> locator =
+        Locator.caching(state, pins, wanted.survey().inventory());
     Map<String, String> obstacles = new HashMap<>();
     Set<String> changed =
         changes.stream()
@@ -61,8 +62,8 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
             .map(StackPlan.Change::name)
             .collect(Collectors.toSet());
     for (Service service : new Stack(state, before.name()).services()) {
-      refuseTwin(pins, service);
-      DataHint hint = DataHint.NONE.withLastNode(onlyCopy(service));
+      refuseSecondWriter(pins, service);
+      DataHint hint = DataHint.NONE.withLastNode(nodeWithOnlyCopy(service));
       List<DataGroup> groups =
           DataClaims.slots(service.spec())
               .map(slot -> groupOf(pins, service, slot))
@@ -82,7 +83,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
           hint = hint.withSearched(true).withObstacle(hint.obstacle().or(location::obstacle));
         }
       }
-      draft.markSearched(service.id(), hint);
+      draft.setDataHint(service.id(), hint);
     }
     return obstacles;
   }
@@ -90,11 +91,11 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
   private void store(VolumePins pins, Service service, Location location) {
     // A task can wait for an unresponsive node, unless it has unpinned anonymous volumes: without a
     // pin, it does not know of them.
-    if (location instanceof Location.Undecided open
-        && (!open.isTransient() || !pins.withoutNode(kept(service, 1)).isEmpty())) {
+    if (location instanceof Location.Undecided undecided
+        && (!undecided.isTransient() || !pins.withoutNode(keptVolumes(service, 1)).isEmpty())) {
       refuse(
           service,
-          open.why()
+          undecided.why()
               + ". If each node may have its own, give the volume, or the service for all its data, the label "
               + DataAdvice.PER_NODE);
     }
@@ -102,7 +103,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
   }
 
   /** Refuses a renamed service or stack that would start a second server on the same files. */
-  private void refuseTwin(VolumePins pins, Service service) {
+  private void refuseSecondWriter(VolumePins pins, Service service) {
     if (!wanted.memory().keepsData()
         || before.service(service.name()).isPresent()
         || service.spec().replicas() == 0
@@ -110,7 +111,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
         || service.policies().volumeRules().overlap()) {
       return;
     }
-    for (LocalData data : pins.ties(service, 1).stream().filter(LocalData::writable).toList()) {
+    for (LocalData data : pins.tiedData(service, 1).stream().filter(LocalData::writable).toList()) {
       pins.holder(data).stream()
           .flatMap(node -> draft.state().tasksOn(node.id()).stream())
           .filter(DesiredState::isWanted)
@@ -125,12 +126,12 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
               other -> wanted.services().stream().noneMatch(own -> own.name().equals(other.name())))
           .findFirst()
           .ifPresent(
-              twin ->
+              writer ->
                   refuse(
                       service,
                       "%s runs the same image on %s, and a second writer can corrupt it. Remove that service first, as --prune does within a stack, or allow both with the label %s=%s"
                           .formatted(
-                              twin.nameOrEmpty(),
+                              writer.nameOrEmpty(),
                               data.shown(),
                               Label.VOLUMES.key(),
                               VolumeRules.OVERLAP)));
@@ -145,22 +146,23 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
     return pins.claims()
         .groupOf(
             Optional.of(service),
-            Stream.concat(pins.ties(service, slot).stream(), kept(service, slot).stream())
+            Stream.concat(
+                    pins.tiedData(service, slot).stream(), keptVolumes(service, slot).stream())
                 .toList());
   }
 
   /** Returns the slot's kept anonymous volumes. A rejoin or restore may have lost their pins. */
-  private List<LocalData> kept(Service service, long slot) {
+  private List<LocalData> keptVolumes(Service service, long slot) {
     VolumeRules rules = service.policies().volumeRules();
-    return VolumePins.follows(service)
+    return VolumePins.followsData(service)
             && rules.keepsAnonymous().orElse(false)
             && !rules.sharesAnonymous()
-        ? wanted.survey().keptBy(service.name(), slot)
+        ? wanted.survey().keptVolumes(service.name(), slot)
         : List.of();
   }
 
   /** Returns the only node with the data, where a new unpinned service is tried first. */
-  private Optional<NodeId> onlyCopy(Service service) {
+  private Optional<NodeId> nodeWithOnlyCopy(Service service) {
     List<NodeId> nodes =
         DataClaims.mounted(service.spec(), 1).stream()
             .filter(data -> data.writable() && VolumePins.isSingle(service.spec()))

@@ -41,10 +41,11 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
   }
 
   private Optional<Lookup> lookup(ServiceSpec spec) {
-    boolean asks =
-        mode == ResolveImage.ALWAYS || (mode == ResolveImage.CHANGED && sameImage(spec).isEmpty());
+    boolean needsLookup =
+        mode == ResolveImage.ALWAYS
+            || (mode == ResolveImage.CHANGED && deployedWithImage(spec).isEmpty());
     return Optional.of(image(spec))
-        .filter(image -> asks && ImageReference.repository(image).isPresent())
+        .filter(image -> needsLookup && ImageReference.repository(image).isPresent())
         .map(image -> new Lookup(image, auth(spec)));
   }
 
@@ -68,15 +69,15 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
   }
 
   /** Adds the digests. If a lookup failed, an unchanged image keeps its deployed digest. */
-  public List<ServiceSpec> pinned(Map<Lookup, HostEngine.Manifest> found) {
+  public List<ServiceSpec> pinned(Map<Lookup, HostEngine.Manifest> manifests) {
     return specs.services().stream()
         .map(
             spec ->
                 lookup(spec)
-                    .map(found::get)
+                    .map(manifests::get)
                     .map(
                         manifest ->
-                            with(
+                            withDigest(
                                 spec,
                                 ImageReference.hasDigest(image(spec))
                                     ? image(spec)
@@ -84,23 +85,24 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
                                 manifest.platforms()))
                     .or(
                         () ->
-                            sameImage(spec)
+                            deployedWithImage(spec)
                                 .map(
-                                    runs ->
-                                        with(
+                                    deployed ->
+                                        withDigest(
                                             spec,
-                                            image(runs),
-                                            runs.taskTemplateOrEmpty()
+                                            image(deployed),
+                                            deployed
+                                                .taskTemplateOrEmpty()
                                                 .placementOrDefault()
                                                 .platformsOrEmpty())))
                     .orElse(spec))
         .toList();
   }
 
-  public Optional<Note> warning(Map<Lookup, HostEngine.Manifest> found) {
+  public Optional<Note> warning(Map<Lookup, HostEngine.Manifest> manifests) {
     List<String> images =
         lookups().stream()
-            .filter(lookup -> !found.containsKey(lookup))
+            .filter(lookup -> !manifests.containsKey(lookup))
             .map(Lookup::image)
             .filter(image -> !ImageReference.hasDigest(image))
             .distinct()
@@ -115,14 +117,14 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
                         + ". A digest that runs is kept; without one, nodes may run different versions. For local images use --resolve-image never"));
   }
 
-  private Optional<ServiceSpec> sameImage(ServiceSpec spec) {
+  private Optional<ServiceSpec> deployedWithImage(ServiceSpec spec) {
     return stack
         .service(spec.nameOrEmpty())
         .map(Service::spec)
-        .filter(runs -> (image(runs) + "@").startsWith(image(spec) + "@"));
+        .filter(deployed -> (image(deployed) + "@").startsWith(image(spec) + "@"));
   }
 
-  private static ServiceSpec with(ServiceSpec spec, String image, List<Platform> platforms) {
+  private static ServiceSpec withDigest(ServiceSpec spec, String image, List<Platform> platforms) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     task = task.withContainerSpec(Optional.of(task.containerOrEmpty().withImage(image)));
     return spec.withTaskTemplate(

@@ -60,7 +60,7 @@ public final class KeptInputs {
   }
 
   /** Adds the stored inputs that the request keeps. The loader reports any that are gone. */
-  public static Completed completed(Stack stack, DeployRequest request) {
+  public static Completed complete(Stack stack, DeployRequest request) {
     KeptSource kept = stack.newest().flatMap(StackRevision::source).orElse(KeptSource.NONE);
     Map<String, Payload> files = new TreeMap<>(kept.source().files());
     Map<String, String> variables = new TreeMap<>(kept.source().variables());

@@ -24,24 +24,28 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
   static final long MAX_BYTES = 16L << 20;
 
   /** Stores a revision if anything changed. Returns the newest revision's number. */
-  long store(Wanted wanted, StackWriter.Written written, String check, String message) {
+  long store(DesiredStack wanted, StackWriter.Written written, String check, String message) {
     StackRevision newest = before.newest().orElse(null);
     boolean changed = !written.changes().isEmpty();
     if (newest != null && !changed && matches(newest, wanted, written)) {
       return newest.number();
     }
-    long number = before.number();
+    long number = before.newestNumber();
     if (newest != null && !newest.hasConverged()) {
-      close(newest);
+      recordFinalState(newest);
     }
     if (changed
         && before.state().hasStack(before.name())
         && (newest == null
-            || Drift.byOthers(before, newest).stream().anyMatch(change -> !isRecreated(change)))) {
+            || Drift.manualDrift(before, newest).stream()
+                .anyMatch(change -> !isRecreated(change)))) {
       StackRevision found = revision(before, ++number, Origin.FOUND, before.dialect());
       put(
           found.withSummary(
-              found.summary().withBy("").withState(StackReport.worst(StackReport.running(before)))),
+              found
+                  .summary()
+                  .withBy("")
+                  .withState(StackReport.worst(StackReport.currentProgress(before)))),
           0);
     }
     StackRevision next =
@@ -70,7 +74,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         && draft.state().serviceNamed(drift.name()).isPresent();
   }
 
-  private boolean matches(StackRevision newest, Wanted wanted, StackWriter.Written written) {
+  private boolean matches(StackRevision newest, DesiredStack wanted, StackWriter.Written written) {
     return newest.summary().dialect() == wanted.dialect()
         && before.memory().rules() == wanted.memory().rules()
         && newest.leftOver().equals(written.leftOver())
@@ -78,12 +82,12 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
   }
 
   /** Records the final state of a revision whose rollout was still being watched. */
-  private void close(StackRevision revision) {
-    Rollout last = StackReport.worst(StackReport.status(before).services());
-    if (last != Rollout.CONVERGED
+  private void recordFinalState(StackRevision revision) {
+    Rollout finalState = StackReport.worst(StackReport.status(before).services());
+    if (finalState != Rollout.CONVERGED
         || before.services().stream()
             .allMatch(service -> StackReport.rollout(before, service).isStable())) {
-      draft.put(revision.withState(last));
+      draft.put(revision.withState(finalState));
     }
   }
 
@@ -116,25 +120,25 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
   }
 
   private void trim() {
-    List<StackRevision> own = draft.state().revisionsOf(before.name());
-    dispensable(own.stream()).stream()
-        .limit(Math.max(0, own.size() - MAX_PER_STACK))
+    List<StackRevision> stackHistory = draft.state().revisionsOf(before.name());
+    deletable(stackHistory.stream()).stream()
+        .limit(Math.max(0, stackHistory.size() - MAX_PER_STACK))
         .forEach(draft::remove);
     if (draft.state().revisionBytes() > MAX_BYTES) {
-      dispensable(draft.state().stackRevisions().stream()).stream()
+      deletable(draft.state().stackRevisions().stream()).stream()
           .takeWhile(any -> draft.state().revisionBytes() > MAX_BYTES)
           .forEach(draft::remove);
     }
   }
 
   /** Returns deletable revisions, oldest first: never a stack's newest or its rollback target. */
-  private List<StackRevision> dispensable(Stream<StackRevision> revisions) {
+  private List<StackRevision> deletable(Stream<StackRevision> revisions) {
     return revisions
         .filter(
             revision -> {
               List<StackRevision> all = draft.state().revisionsOf(revision.stack());
               return all.get(0).number() != revision.number()
-                  && RollbackTarget.before(all)
+                  && RollbackTarget.lastGood(all)
                       .filter(target -> target.number() == revision.number())
                       .isEmpty();
             })

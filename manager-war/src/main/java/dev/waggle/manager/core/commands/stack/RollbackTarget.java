@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 final class RollbackTarget {
   private RollbackTarget() {}
 
-  static Wanted of(Stack stack, RollbackRequest request) {
-    if (request.from().filter(from -> from != stack.number()).isPresent()) {
+  static DesiredStack of(Stack stack, RollbackRequest request) {
+    if (request.from().filter(from -> from != stack.newestNumber()).isPresent()) {
       throw new RejectedException(
           Rejection.conflict(
               "revision %s is no longer the newest of stack %s: nothing was rolled back"
@@ -43,7 +43,7 @@ final class RollbackTarget {
                     stack
                         .newest()
                         .filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
-            .or(() -> before(stack.revisions()))
+            .or(() -> lastGood(stack.revisions()))
             .orElseThrow(
                 () ->
                     new RejectedException(
@@ -75,14 +75,16 @@ final class RollbackTarget {
             // Tokens expire, so the newest registry credentials stay.
             .filter(spec -> Labels.registry(spec).isEmpty())
             .toList();
-    Set<Optional<String>> used =
+    Set<Optional<String>> usedNetworks =
         content.services().stream()
-            .flatMap(spec -> spec.networksInForce().stream())
+            .flatMap(spec -> spec.taskNetworks().stream())
             .map(NetworkAttachmentConfig::target)
             .collect(Collectors.toSet());
-    return new Wanted(
+    return new DesiredStack(
         content.services(),
-        content.networks().stream().filter(network -> used.contains(network.name())).toList(),
+        content.networks().stream()
+            .filter(network -> usedNetworks.contains(network.name()))
+            .toList(),
         payloads,
         true,
         target.summary().dialect(),
@@ -90,7 +92,7 @@ final class RollbackTarget {
         Map.of(),
         notes,
         Optional.of(target),
-        BindSources.after(stack.memory(), Stack.memoryOf(target)).withRules(stack.memory().rules()),
+        BindSources.merge(stack.memory(), Stack.memoryOf(target)).withRules(stack.memory().rules()),
         DataSurvey.NONE);
   }
 
@@ -106,7 +108,7 @@ final class RollbackTarget {
   /**
    * The newest earlier revision that converged or was found running; else one that has not failed.
    */
-  static Optional<StackRevision> before(List<StackRevision> newestFirst) {
+  static Optional<StackRevision> lastGood(List<StackRevision> newestFirst) {
     List<StackRevision> earlier =
         newestFirst.stream()
             .skip(1)

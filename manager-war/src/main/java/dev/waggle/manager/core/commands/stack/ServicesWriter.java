@@ -43,16 +43,16 @@ record ServicesWriter(
     Draft draft,
     DecisionContext context,
     Stack before,
-    Wanted wanted,
+    DesiredStack wanted,
     List<Change> changes,
     List<Note> notes) {
   /** Removes services that left the Compose file, if pruning. Otherwise returns their names. */
   List<String> prune() {
     List<String> leftOver = new ArrayList<>();
-    Set<String> named =
+    Set<String> wantedNames =
         wanted.services().stream().map(ServiceSpec::nameOrEmpty).collect(Collectors.toSet());
     for (Service other :
-        before.services().stream().filter(one -> !named.contains(one.name())).toList()) {
+        before.services().stream().filter(one -> !wantedNames.contains(one.name())).toList()) {
       if (wanted.prune()) {
         remove(other);
       } else {
@@ -88,21 +88,21 @@ record ServicesWriter(
     steps.stream()
         .filter(step -> !step.fields().isEmpty())
         .forEach(step -> step.running().ifPresent(old -> SpecWrite.suspendClaims(draft, old)));
-    int earlier = changes.size();
+    int changesBefore = changes.size();
     for (Step step : steps) {
       step.running().ifPresent(draft::put);
       action(step, changed).ifPresent(action -> write(step, action));
       // Mark unchanged services too, so that their dependents do not wait for a later write.
       step.running().ifPresent(service -> draft.markWritten(service.id()));
     }
-    return steps.size() - (changes.size() - earlier);
+    return steps.size() - (changes.size() - changesBefore);
   }
 
   private Step step(ServiceSpec sent) {
     ClusterState state = draft.state();
     Optional<Service> running = before.service(sent.nameOrEmpty());
     ServiceSpec spec = PayloadReferences.resolved(state, sent);
-    SpecFaults.refuse(SpecValidator.service(spec));
+    SpecFaults.throwIfPresent(SpecValidator.service(spec));
     spec = NetworkTargets.resolved(state, SpecNormalizer.service(spec, () -> ""));
     refuseIf(
         running.isEmpty() && state.serviceNamed(spec.nameOrEmpty()).isPresent(),
@@ -132,11 +132,11 @@ record ServicesWriter(
         spec.withTaskTemplate(
             spec.taskTemplate()
                 .map(task -> task.withForceUpdate(stored.taskTemplateOrEmpty().forceUpdate())));
-    Stack now = new Stack(state, before.name());
-    List<Field> fields = StackFields.of(now.withNames(stored), now.withNames(spec));
+    Stack stack = new Stack(state, before.name());
+    List<Field> fields = StackFields.of(stack.withNames(stored), stack.withNames(spec));
     if (fields.isEmpty()
         && wanted.target().isEmpty()
-        && PolicyAdmission.awaitsWrite(state, running.get())) {
+        && PolicyAdmission.writeWouldActivate(state, running.get())) {
       fields = List.of(StackFields.hidden("Policies", Action.UPDATE));
     }
     return new Step(spec, running, fields);
@@ -147,7 +147,7 @@ record ServicesWriter(
     if (service == null || !step.fields().isEmpty()) {
       return Optional.of(service == null ? Action.CREATE : Action.UPDATE);
     }
-    Rollout rollout = StackReport.rollout(before, service).part().state();
+    Rollout rollout = StackReport.rollout(before, service).progress().state();
     if (!service.spec().isJob() || service.cron().isPresent()) {
       return Optional.of(Action.RETRY).filter(any -> rollout == Rollout.FAILED);
     }
@@ -156,8 +156,8 @@ record ServicesWriter(
       draft.put(PolicyRules.closeRun(draft, service, context));
     }
     // A job that is still running is not restarted, because it may be a database migration.
-    boolean runs = rollout == Rollout.FAILED || (changed && rollout == Rollout.CONVERGED);
-    return Optional.of(Action.RUN).filter(any -> runs && wanted.target().isEmpty());
+    boolean shouldRun = rollout == Rollout.FAILED || (changed && rollout == Rollout.CONVERGED);
+    return Optional.of(Action.RUN).filter(any -> shouldRun && wanted.target().isEmpty());
   }
 
   private void write(Step step, Action action) {
@@ -193,8 +193,8 @@ record ServicesWriter(
             .anyMatch(task -> task.state() == TaskState.RUNNING);
   }
 
-  private static void refuseIf(boolean wrong, String why) {
-    if (wrong) {
+  private static void refuseIf(boolean condition, String why) {
+    if (condition) {
       throw new RejectedException(Rejection.badParameter(why));
     }
   }

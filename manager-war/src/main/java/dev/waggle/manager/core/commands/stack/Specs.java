@@ -59,7 +59,7 @@ final class Specs {
     return ImageReference.repository(image(one)).equals(ImageReference.repository(image(other)));
   }
 
-  static Set<String> written(List<ServiceSpec> services) {
+  static Set<String> writableSources(List<ServiceSpec> services) {
     return services.stream()
         .flatMap(spec -> DataClaims.mounted(spec).stream())
         .filter(LocalData::writable)

@@ -33,10 +33,10 @@ public final class StackCommand implements Command<StackCommand.Done> {
   private static final long MAX_BYTES = 1_900_000;
 
   /** These actions depend on rollout progress, so the plan's check hash leaves them out. */
-  private static final Set<StackPlan.Action> BY_PROGRESS =
+  private static final Set<StackPlan.Action> UNHASHED_ACTIONS =
       Set.of(StackPlan.Action.RUN, StackPlan.Action.RETRY);
 
-  private static final int LONGEST_MESSAGE = 500;
+  private static final int MAX_MESSAGE_LENGTH = 500;
 
   /**
    * The result. Its string form is stored to answer retries.
@@ -60,14 +60,14 @@ public final class StackCommand implements Command<StackCommand.Done> {
   public record Options(Optional<String> check, String message, boolean strict) {}
 
   private final String name;
-  private final Function<ClusterState, Wanted> wanted;
+  private final Function<ClusterState, DesiredStack> wanted;
   private final String requestHash;
   private final Options options;
   private final StackCodec codec;
 
   private StackCommand(
       String name,
-      Function<ClusterState, Wanted> wanted,
+      Function<ClusterState, DesiredStack> wanted,
       List<?> request,
       Options options,
       StackCodec codec) {
@@ -78,7 +78,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
     this.codec = codec;
   }
 
-  public static StackCommand deploy(String name, Wanted wanted, Options options, StackCodec codec) {
+  public static StackCommand deploy(
+      String name, DesiredStack wanted, Options options, StackCodec codec) {
     return new StackCommand(
         name,
         any -> wanted,
@@ -113,13 +114,13 @@ public final class StackCommand implements Command<StackCommand.Done> {
   @Override
   public Verdict<Done> decide(Draft draft, DecisionContext context) {
     try {
-      return Verdict.accepted(carryOut(draft, context));
+      return Verdict.accepted(execute(draft, context));
     } catch (RejectedException refused) {
       return Verdict.refused(refused.rejection());
     }
   }
 
-  private Done carryOut(Draft draft, DecisionContext context) {
+  private Done execute(Draft draft, DecisionContext context) {
     if (!draft.state().hasStack(name)) {
       draft.state().revisionsOf(name).forEach(draft::remove); // stack removed in this round
     }
@@ -127,26 +128,27 @@ public final class StackCommand implements Command<StackCommand.Done> {
     // Hash with a secret key: plan hashes appear in CI logs, where anyone could otherwise test
     // guesses of the stack's passwords against them.
     String key = draft.state().cluster().orElseThrow().bookkeeping().managerToken();
-    String asked = codec.hash(List.of(key, requestHash));
+    String checkPrefix = codec.hash(List.of(key, requestHash));
     if (before
         .newest()
         .map(StackRevision::check)
-        .filter(check -> check.startsWith(asked) && options.check().equals(Optional.of(check)))
+        .filter(
+            check -> check.startsWith(checkPrefix) && options.check().equals(Optional.of(check)))
         .isPresent()) {
-      return new Done(before.number(), true, Optional.empty());
+      return new Done(before.newestNumber(), true, Optional.empty());
     }
-    refuse(Features.require(draft, context, Feature.STACK_REVISIONS));
-    refuse(
+    refuseIf(Features.require(draft, context, Feature.STACK_REVISIONS));
+    refuseIf(
         before.services().stream()
-            .filter(draft::changes)
+            .filter(draft::hasChanged)
             .findFirst()
             .map(
                 service ->
                     Rejection.conflict(
                         "service " + service.name() + " has just been changed: try again")));
 
-    Wanted next = wanted.apply(draft.state());
-    refuse(
+    DesiredStack next = wanted.apply(draft.state());
+    refuseIf(
         Optional.of(
                 Rejection.badParameter(
                     "the stack would have no service: remove it with \"docker stack rm\""))
@@ -154,32 +156,32 @@ public final class StackCommand implements Command<StackCommand.Done> {
     StackWriter.Written written = StackWriter.write(draft, context, before, next);
     Optional<Long> target = next.target().map(StackRevision::number);
     String check =
-        asked
+        checkPrefix
             + codec.hash(
                 List.of(
                     key,
-                    before.number(),
+                    before.newestNumber(),
                     before.content(),
                     target,
                     written.changes().stream()
-                        .filter(change -> !BY_PROGRESS.contains(change.action()))
+                        .filter(change -> !UNHASHED_ACTIONS.contains(change.action()))
                         .toList()));
-    refuse(
+    refuseIf(
         options
             .check()
-            .filter(seen -> !seen.equals(check))
+            .filter(sentCheck -> !sentCheck.equals(check))
             .map(
-                seen ->
+                sentCheck ->
                     Rejection.conflict(
-                        (seen.startsWith(asked)
+                        (sentCheck.startsWith(checkPrefix)
                                 ? "stack " + name + " has changed since the plan"
                                 : "the files or the images are not those of the plan, or a registry did not answer")
                             + ": nothing was done. Plan again")));
-    refuse(
+    refuseIf(
         written.notes().stream()
             .filter(note -> options.strict() && note.strict().isError())
             .findFirst()
-            .map(note -> Rejection.badParameter(note.located() + " (refused by --strict)")));
+            .map(note -> Rejection.badParameter(note.format() + " (refused by --strict)")));
 
     long revision =
         new Revisions(draft, context, codec, before)
@@ -187,8 +189,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 next,
                 written,
                 check,
-                Printable.cut(Printable.line(options.message()), LONGEST_MESSAGE));
-    refuse(tooLarge(before.state(), draft));
+                Printable.cut(Printable.line(options.message()), MAX_MESSAGE_LENGTH));
+    refuseIf(tooLarge(before.state(), draft));
     return new Done(
         revision,
         !written.changes().isEmpty(),
@@ -234,7 +236,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
                                 .collect(Collectors.joining(", ")))));
   }
 
-  private static void refuse(Optional<Rejection> refusal) {
+  private static void refuseIf(Optional<Rejection> refusal) {
     if (refusal.isPresent()) {
       throw new RejectedException(refusal.get());
     }

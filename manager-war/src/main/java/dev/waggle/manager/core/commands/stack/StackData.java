@@ -20,20 +20,21 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
    *
    * @throws RejectedException while Compose still writes the data
    */
-  public Wanted applyTo(Wanted loaded) {
+  public DesiredStack applyTo(DesiredStack loaded) {
     String directory = loaded.source().flatMap(kept -> kept.source().directory()).orElse("");
     BindSources sources = new BindSources(stack, directory, binds);
-    DataSurvey first = DataSurvey.of(stack, loaded.services(), sources.paths(), directory, disks);
-    sources.release(first, Specs.written(loaded.services()));
+    DataSurvey firstSurvey =
+        DataSurvey.of(stack, loaded.services(), sources.paths(), directory, disks);
+    sources.rebase(firstSurvey, Specs.writableSources(loaded.services()));
     List<Note> notes = new ArrayList<>(loaded.notes());
     List<ServiceSpec> specs = new ArrayList<>(loaded.services());
     specs.replaceAll(spec -> sources.applyTo(spec, notes));
     boolean keepsData = loaded.memory().keepsData();
     Map<String, String> adopted = new TreeMap<>(stack.memory().volumes());
-    ComposeContainers compose = new ComposeContainers(stack, first);
+    ComposeContainers compose = new ComposeContainers(stack, firstSurvey);
     if (keepsData) {
       specs.forEach(spec -> compose.checkSilentNodes(spec, notes));
-      specs.replaceAll(spec -> DataLabels.keepingAnonymous(stack, first, spec));
+      specs.replaceAll(spec -> DataLabels.addAnonymousLabel(stack, firstSurvey, spec));
     }
     specs.replaceAll(spec -> compose.adopt(spec, adopted));
     if (!stack.memory().volumes().values().containsAll(adopted.values())) {
@@ -44,20 +45,23 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
     specs.stream()
         .filter(spec -> !Labels.policies(spec).volumeRules().perNode())
         .forEach(compose::refuseWriters);
-    boolean known =
-        specs.stream().flatMap(spec -> DataClaims.mounted(spec).stream()).allMatch(first::covers);
-    DataSurvey survey = known ? first : DataSurvey.of(stack, specs, List.of(), directory, disks);
+    boolean allSurveyed =
+        specs.stream()
+            .flatMap(spec -> DataClaims.mounted(spec).stream())
+            .allMatch(firstSurvey::covers);
+    DataSurvey survey =
+        allSurveyed ? firstSurvey : DataSurvey.of(stack, specs, List.of(), directory, disks);
     if (keepsData) {
-      specs.replaceAll(new DataLabels(stack, survey, specs)::pinned);
+      specs.replaceAll(new DataLabels(stack, survey, specs)::addPinLabels);
     }
     BindChecks checks = new BindChecks(stack, survey, keepsData, notes);
     binds.forEach(
         bind ->
             specs.replaceAll(
                 spec ->
-                    spec.nameOrEmpty().equals(bind.service()) ? checks.checked(spec, bind) : spec));
+                    spec.nameOrEmpty().equals(bind.service()) ? checks.check(spec, bind) : spec));
     StackMemory memory =
-        BindSources.after(stack.memory(), loaded.memory().withDirectories(sources.directories()))
+        BindSources.merge(stack.memory(), loaded.memory().withDirectories(sources.directories()))
             .withVolumes(adopted);
     return loaded.with().services(specs).notes(notes).memory(memory).survey(survey).build();
   }

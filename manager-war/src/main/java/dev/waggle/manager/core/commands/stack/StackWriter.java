@@ -32,7 +32,7 @@ record StackWriter(
     Draft draft,
     DecisionContext context,
     Stack before,
-    Wanted wanted,
+    DesiredStack wanted,
     List<Change> changes,
     List<Note> notes) {
   /**
@@ -45,12 +45,12 @@ record StackWriter(
       List<String> leftOver,
       List<StackPlan.DataLine> data) {}
 
-  static Written write(Draft draft, DecisionContext context, Stack before, Wanted wanted) {
+  static Written write(Draft draft, DecisionContext context, Stack before, DesiredStack wanted) {
     StackWriter writer =
         new StackWriter(
             draft, context, before, wanted, new ArrayList<>(), new ArrayList<>(wanted.notes()));
-    wanted.networks().forEach(writer::network);
-    wanted.payloads().forEach(writer::payload);
+    wanted.networks().forEach(writer::writeNetwork);
+    wanted.payloads().forEach(writer::writePayload);
     ServicesWriter services =
         new ServicesWriter(draft, context, before, wanted, writer.changes, writer.notes);
     DataWriter data = new DataWriter(draft, context, before, wanted);
@@ -69,7 +69,7 @@ record StackWriter(
         lines.lines());
   }
 
-  private void network(NetworkSpec spec) {
+  private void writeNetwork(NetworkSpec spec) {
     String name = spec.nameOrEmpty();
     NetworkSpec stored =
         draft.state().networks().stream()
@@ -95,33 +95,34 @@ record StackWriter(
     }
   }
 
-  private void payload(PayloadSpec spec) {
+  private void writePayload(PayloadSpec spec) {
     boolean secret = spec instanceof SecretSpec;
     String type = secret ? "secret" : "config";
     String name = spec.nameOrEmpty();
-    PayloadSpec was = StackPayloads.current(draft.state(), secret, name).orElse(null);
+    PayloadSpec oldSpec = StackPayloads.current(draft.state(), secret, name).orElse(null);
     wanted.attempt(type, name, () -> StackPayloads.put(draft, spec, context));
-    PayloadSpec is = StackPayloads.current(draft.state(), secret, name).orElseThrow();
-    if (was == null) {
+    PayloadSpec newSpec = StackPayloads.current(draft.state(), secret, name).orElseThrow();
+    if (oldSpec == null) {
       changes.add(new Change(type, name, Action.CREATE, List.of()));
-    } else if (!was.equals(is)) {
+    } else if (!oldSpec.equals(newSpec)) {
       changes.add(
           new Change(
               type,
               name,
               Action.UPDATE,
               List.of(
-                  StackFields.hidden(was.hasContentOf(is) ? "Labels" : "Data", Action.UPDATE))));
-      List<String> outside =
+                  StackFields.hidden(
+                      oldSpec.hasContentOf(newSpec) ? "Labels" : "Data", Action.UPDATE))));
+      List<String> outsideUsers =
           users(secret, name).stream()
               .filter(user -> !before.owns(user.spec().labelsOrEmpty()))
               .map(Service::name)
               .toList();
-      if (!outside.isEmpty() && !was.hasContentOf(is)) {
+      if (!outsideUsers.isEmpty() && !oldSpec.hasContentOf(newSpec)) {
         notes.add(
             Note.warning(
                 "services outside the stack keep the old content of %s %s until they are deployed: %s"
-                    .formatted(type, name, Words.names(outside))));
+                    .formatted(type, name, Words.names(outsideUsers))));
       }
     }
   }

@@ -37,7 +37,7 @@ import java.util.function.Function;
 /** API commands on cluster volumes. No command waits for a plugin. */
 public final class VolumeCommands {
   /** Limits the number of volumes, because each round visits all of them. */
-  private static final int MAX = 1_000;
+  private static final int MAX_VOLUMES = 1_000;
 
   private VolumeCommands() {}
 
@@ -45,7 +45,7 @@ public final class VolumeCommands {
    * @throws RejectedException if the request is faulty
    */
   public static Command<VolumeId> create(VolumeCreateRequest sent) {
-    VolumeSpec spec = VolumeSpecs.checked(sent);
+    VolumeSpec spec = VolumeSpecs.validate(sent);
     return Command.of(
         VolumeId::new,
         (draft, context) ->
@@ -63,7 +63,7 @@ public final class VolumeCommands {
                               Optional.of(sent.driver()),
                               Optional.of(sent.driverOpts()),
                               Extra.NONE);
-                      Volume.Bookkeeping kept =
+                      Volume.Bookkeeping bookkeeping =
                           new Volume.Bookkeeping(
                               sent.name(),
                               sent.labels(),
@@ -86,7 +86,7 @@ public final class VolumeCommands {
                               spec,
                               Optional.empty(),
                               Optional.empty(),
-                              kept),
+                              bookkeeping),
                           context);
                     }));
   }
@@ -97,11 +97,11 @@ public final class VolumeCommands {
           new Rejection.ByStore(
               Rejection.StoreCode.UNKNOWN, "name conflicts with an existing object"));
     }
-    if (state.volumes().size() >= MAX) {
+    if (state.volumes().size() >= MAX_VOLUMES) {
       return Optional.of(
           new Rejection.ByStore(
               Rejection.StoreCode.RESOURCE_EXHAUSTED,
-              "a swarm can have " + MAX + " cluster volumes: remove one first"));
+              "a swarm can have " + MAX_VOLUMES + " cluster volumes: remove one first"));
     }
     // The plugin would reuse the storage of a force-removed volume with this name. A mount by group
     // does not record the name, so match the group too.
@@ -161,7 +161,7 @@ public final class VolumeCommands {
         availability.orElse("").isEmpty()
             ? Optional.empty()
             : VolumeSpecs.availability(availability);
-    return on(
+    return onVolume(
         reference,
         volume ->
             (draft, context) ->
@@ -176,7 +176,7 @@ public final class VolumeCommands {
 
   /** Marks the volume for removal. It is removed once the plugin has deleted the storage. */
   public static Command<VolumeId> remove(String reference) {
-    return on(
+    return onVolume(
         reference,
         volume ->
             (draft, context) ->
@@ -189,13 +189,13 @@ public final class VolumeCommands {
   }
 
   /** {@code rm --force}: removes only the record. The storage and running tasks are kept. */
-  public static Command<VolumeId> forget(String reference) {
-    return on(
+  public static Command<VolumeId> forceRemove(String reference) {
+    return onVolume(
         reference,
         volume ->
             (draft, context) -> {
-              for (Publication one : volume.publications()) {
-                VolumeKeeper.users(draft.state(), volume, one).stream()
+              for (Publication publication : volume.publications()) {
+                VolumeKeeper.users(draft.state(), volume, publication).stream()
                     .filter(task -> task.state().isBefore(TaskState.RUNNING))
                     .forEach(
                         task ->
@@ -210,7 +210,7 @@ public final class VolumeCommands {
             });
   }
 
-  private static Command<VolumeId> on(
+  private static Command<VolumeId> onVolume(
       String reference, Function<Volume, Command<VolumeId>> command) {
     return Command.of(
         VolumeId::new,

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Checks the request for a cluster volume, and gives its spec the form that Docker shows. */
 final class VolumeSpecs {
   /** The limit of the CSI specification. */
-  private static final int NAME_BYTES = 128;
+  private static final int MAX_NAME_BYTES = 128;
 
   private static final int MAX_CHARACTERS = 16_000;
 
@@ -28,14 +28,15 @@ final class VolumeSpecs {
   /**
    * @throws RejectedException if the request is faulty
    */
-  static VolumeSpec checked(VolumeCreateRequest sent) {
+  static VolumeSpec validate(VolumeCreateRequest sent) {
     VolumeSpec spec = sent.clusterVolumeSpec();
     require(!sent.name().isEmpty(), "meta: name must be provided");
     require(
-        Printable.is(sent.name())
-            && sent.name().getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES,
-        "the name must be printable, and have at most " + NAME_BYTES + " bytes");
-    require(!sent.driver().isEmpty() && Printable.is(sent.driver()), "driver must be specified");
+        Printable.isSafe(sent.name())
+            && sent.name().getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES,
+        "the name must be printable, and have at most " + MAX_NAME_BYTES + " bytes");
+    require(
+        !sent.driver().isEmpty() && Printable.isSafe(sent.driver()), "driver must be specified");
     require(
         sent.toString().length() <= MAX_CHARACTERS,
         "a cluster volume's spec, labels and options must not exceed "
@@ -43,21 +44,21 @@ final class VolumeSpecs {
             + " characters");
     require(spec.accessMode().isPresent(), "AccessMode must not be nil");
     return new VolumeSpec(
-        text(spec.group()),
+        nonEmpty(spec.group()),
         spec.accessMode().map(VolumeSpecs::mode),
         spec.capacityRange().map(VolumeSpecs::range),
-        some(spec.secrets()),
+        nonEmptyList(spec.secrets()),
         spec.accessibilityRequirements()
             .map(
                 all ->
                     new TopologyRequirement(
-                        some(all.requisite()), some(all.preferred()), Extra.NONE)),
+                        nonEmptyList(all.requisite()), nonEmptyList(all.preferred()), Extra.NONE)),
         availability(spec.availability()),
         Extra.NONE);
   }
 
   static Optional<String> availability(Optional<String> sent) {
-    return word("Availability", sent, List.of("active", "pause", "drain"));
+    return keyword("Availability", sent, List.of("active", "pause", "drain"));
   }
 
   private static VolumeAccessMode mode(VolumeAccessMode sent) {
@@ -65,12 +66,13 @@ final class VolumeSpecs {
         sent.mountVolume().isPresent() || sent.blockVolume().isPresent(),
         "Volume AccessMode must specify either Mount or Block access type");
     return new VolumeAccessMode(
-        word("Scope", sent.scope(), List.of("single", "multi")),
-        word("Sharing", sent.sharing(), Stream.of(Sharing.values()).map(Sharing::word).toList()),
+        keyword("Scope", sent.scope(), List.of("single", "multi")),
+        keyword("Sharing", sent.sharing(), Stream.of(Sharing.values()).map(Sharing::word).toList()),
         sent.mountVolume()
             .map(
                 mount ->
-                    new MountVolume(text(mount.fsType()), some(mount.mountFlags()), Extra.NONE)),
+                    new MountVolume(
+                        nonEmpty(mount.fsType()), nonEmptyList(mount.mountFlags()), Extra.NONE)),
         sent.blockVolume().filter(any -> sent.mountVolume().isEmpty()),
         Extra.NONE);
   }
@@ -85,23 +87,24 @@ final class VolumeSpecs {
   }
 
   /** Validates a keyword; the first is the default. Unlike Docker, refuses an unknown one. */
-  private static Optional<String> word(String field, Optional<String> sent, List<String> known) {
-    String word = text(sent).orElse(known.get(0));
-    require(known.contains(word), field + " must be one of " + String.join(", ", known));
-    return Optional.of(word);
+  private static Optional<String> keyword(
+      String field, Optional<String> sent, List<String> allowed) {
+    String keyword = nonEmpty(sent).orElse(allowed.get(0));
+    require(allowed.contains(keyword), field + " must be one of " + String.join(", ", allowed));
+    return Optional.of(keyword);
   }
 
-  private static Optional<String> text(Optional<String> sent) {
+  private static Optional<String> nonEmpty(Optional<String> sent) {
     return sent.filter(text -> !text.isEmpty());
   }
 
-  private static <T> Optional<List<T>> some(Optional<List<T>> sent) {
+  private static <T> Optional<List<T>> nonEmptyList(Optional<List<T>> sent) {
     return sent.filter(all -> !all.isEmpty());
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new RejectedException(Rejection.invalidArgument(otherwise));
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new RejectedException(Rejection.invalidArgument(message));
     }
   }
 }

@@ -51,15 +51,15 @@ public final class Allocator implements Decider {
 
   private final Quarantine quarantine;
   private final Leases leases = new Leases();
-  private final Map<NetworkId, String> unsettledNetworks = new HashMap<>();
-  private final Set<NodeId> unsettledNodes = new HashSet<>();
+  private final Map<NetworkId, String> waitingNetworks = new HashMap<>();
+  private final Set<NodeId> waitingNodes = new HashSet<>();
 
   /** For each waiting service, the exhausted number spaces (address or port pools) it needs. */
-  private final Map<ServiceId, Set<String>> unsettledServices = new HashMap<>();
+  private final Map<ServiceId, Set<String>> waitingServices = new HashMap<>();
 
-  private final Map<NodeId, List<String>> usedByNode = new HashMap<>();
-  private Set<Subnet> used = Set.of();
-  private Table<NetworkId, Overlay> everywhere = Table.empty();
+  private final Map<NodeId, List<String>> hostSubnetsByNode = new HashMap<>();
+  private Set<Subnet> hostSubnets = Set.of();
+  private Table<NetworkId, Overlay> lastOverlaysOnAllNodes = Table.empty();
 
   /** Creates an allocator that knows of no recently released addresses. */
   public Allocator() {
@@ -70,36 +70,37 @@ public final class Allocator implements Decider {
     this.quarantine = new Quarantine(releases);
   }
 
-  public static boolean holdsBack(Task task) {
+  public static boolean awaitsAllocation(Task task) {
     return WAITING.equals(task.status().message().orElse(""));
   }
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    if (draft.isAboutEverything()) {
-      unsettledNetworks.clear();
-      unsettledNodes.clear();
-      unsettledServices.clear();
-      usedByNode.clear();
+    if (draft.isFullCheck()) {
+      waitingNetworks.clear();
+      waitingNodes.clear();
+      waitingServices.clear();
+      hostSubnetsByNode.clear();
     }
-    Set<String> freed = quarantine.update(draft, context.clusterMillis());
+    Set<String> freedSpaces = quarantine.update(draft, context.clusterMillis());
     List<String> ingress = ingressSpaces(draft.state());
-    if (!Collections.disjoint(freed, ingress)) {
-      freed.addAll(ingress); // a waiting task or service can use any ingress network
+    if (!Collections.disjoint(freedSpaces, ingress)) {
+      freedSpaces.addAll(ingress); // a waiting task or service can use any ingress network
     }
     Pools pools = new Pools(draft, quarantine);
-    Map<NetworkId, String> reasons = Map.copyOf(unsettledNetworks);
-    TaskAllocation tasks = new TaskAllocation(draft, context, pools, unsettledNetworks);
+    Map<NetworkId, String> reasons = Map.copyOf(waitingNetworks);
+    TaskAllocation tasks = new TaskAllocation(draft, context, pools, waitingNetworks);
     if (Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)) {
-      networks(draft, context, pools, !freed.isEmpty());
-      leases.grant(draft, pools, !freed.isEmpty());
-      allocateReplacements(draft, freed, tasks, pools);
-      nodes(draft, pools, !freed.isEmpty());
+      allocateNetworks(draft, context, pools, !freedSpaces.isEmpty());
+      leases.grant(draft, pools, !freedSpaces.isEmpty());
+      allocateReplacements(draft, freedSpaces, tasks, pools);
+      allocateNodes(draft, pools, !freedSpaces.isEmpty());
     }
-    Set<ServiceId> whole = due(draft, freed, !reasons.equals(unsettledNetworks));
-    services(draft, whole, tasks, pools);
+    Set<ServiceId> toCheckFully =
+        servicesToCheckFully(draft, freedSpaces, !reasons.equals(waitingNetworks));
+    allocateServices(draft, toCheckFully, tasks, pools);
     growIngress(draft, context, ingress);
-    leases.recall(draft, context, unsettledServices.values());
+    leases.recall(draft, context, waitingServices.values());
   }
 
   private static List<String> ingressSpaces(ClusterState state) {
@@ -112,77 +113,82 @@ public final class Allocator implements Decider {
   private void growIngress(Draft draft, DecisionContext context, List<String> spaces) {
     ClusterState state = draft.state();
     boolean isFull =
-        unsettledServices.values().stream().anyMatch(some -> !Collections.disjoint(some, spaces))
-            || unsettledNodes.stream()
+        waitingServices.values().stream()
+                .anyMatch(awaited -> !Collections.disjoint(awaited, spaces))
+            || waitingNodes.stream()
                 .flatMap(id -> state.nodes().get(id).stream())
                 .flatMap(node -> node.bookkeeping().network().stream())
-                .anyMatch(part -> state.holdings().ingressShare(part).isEmpty());
+                .anyMatch(nodeNet -> state.holdings().ingressShare(nodeNet).isEmpty());
     if (isFull
         && IngressExtensions.mayGrow(state)
-        && new SubnetChoice(draft, quarantine, used).forExtension().isPresent()) {
+        && new SubnetChoice(draft, quarantine, hostSubnets).forExtension().isPresent()) {
       IngressExtensions.grow(draft, context);
     }
   }
 
   /** Serves replacement tasks first, so that they get the addresses that restarts have freed. */
   private void allocateReplacements(
-      Draft draft, Set<String> freed, TaskAllocation tasks, Pools pools) {
+      Draft draft, Set<String> freedSpaces, TaskAllocation tasks, Pools pools) {
     ServiceAllocation services = new ServiceAllocation(draft, pools);
-    new TreeSet<>(due(draft, freed, false))
+    new TreeSet<>(servicesToCheckFully(draft, freedSpaces, false))
         .stream()
-            .filter(id -> draft.state().services().get(id).filter(services::isSettled).isPresent())
+            .filter(
+                id -> draft.state().services().get(id).filter(services::isAllocated).isPresent())
             .flatMap(id -> draft.state().unassignedTasksOf(id).stream())
-            .filter(task -> holdsBack(task) && isSuccessor(task))
+            .filter(task -> awaitsAllocation(task) && isReplacement(task))
             .toList()
-            .forEach(task -> tasks.settle(task, Optional.empty()));
+            .forEach(task -> tasks.reconcile(task, Optional.empty()));
   }
 
-  private void networks(Draft draft, DecisionContext context, Pools pools, boolean hasFreed) {
-    SortedSet<NetworkId> due = draft.changedNetworks();
-    if (checkHosts(draft)) {
-      draft.state().networks().keys().forEach(due::add);
-    } else if (hasFreed || !due.isEmpty()) {
-      due.addAll(unsettledNetworks.keySet());
+  private void allocateNetworks(
+      Draft draft, DecisionContext context, Pools pools, boolean anyFreed) {
+    SortedSet<NetworkId> toCheck = draft.changedNetworks();
+    if (refreshHostSubnets(draft)) {
+      draft.state().networks().keys().forEach(toCheck::add);
+    } else if (anyFreed || !toCheck.isEmpty()) {
+      toCheck.addAll(waitingNetworks.keySet());
     }
-    due.forEach(unsettledNetworks::remove);
+    toCheck.forEach(waitingNetworks::remove);
     NetworkAllocation allocation =
-        new NetworkAllocation(draft, context, pools, new SubnetChoice(draft, quarantine, used));
+        new NetworkAllocation(
+            draft, context, pools, new SubnetChoice(draft, quarantine, hostSubnets));
     // Networks with an explicit subnet go first, or it might be given to another network.
-    due.stream()
+    toCheck.stream()
         .flatMap(id -> draft.state().networks().get(id).stream())
         .sorted(
-            Comparator.comparing((Network network) -> NetworkAllocation.asked(network).isEmpty())
+            Comparator.comparing(
+                    (Network network) -> NetworkAllocation.requestedPools(network).isEmpty())
                 .thenComparing(network -> !network.spec().isIngress()))
         .toList()
         .forEach(
             network ->
                 allocation
-                    .settle(network)
-                    .ifPresent(why -> unsettledNetworks.put(network.id(), why)));
+                    .reconcile(network)
+                    .ifPresent(why -> waitingNetworks.put(network.id(), why)));
   }
 
   /** Updates the set of subnets that the hosts use. Returns whether it may have changed. */
-  private boolean checkHosts(Draft draft) {
-    boolean differs = draft.isAboutEverything();
+  private boolean refreshHostSubnets(Draft draft) {
+    boolean differs = draft.isFullCheck();
     for (NodeId id : draft.changedNodes()) {
-      List<String> now =
+      List<String> subnets =
           draft
               .state()
               .nodes()
               .get(id)
               .flatMap(node -> node.bookkeeping().network())
-              .map(part -> part.reported().used())
+              .map(nodeNet -> nodeNet.reported().used())
               .orElse(List.of());
-      differs |= !now.equals(usedByNode.getOrDefault(id, List.of()));
-      if (now.isEmpty()) {
-        usedByNode.remove(id);
+      differs |= !subnets.equals(hostSubnetsByNode.getOrDefault(id, List.of()));
+      if (subnets.isEmpty()) {
+        hostSubnetsByNode.remove(id);
       } else {
-        usedByNode.put(id, now);
+        hostSubnetsByNode.put(id, subnets);
       }
     }
     if (differs) {
-      used =
-          usedByNode.values().stream()
+      hostSubnets =
+          hostSubnetsByNode.values().stream()
               .flatMap(List::stream)
               .map(Subnet::of)
               .collect(Collectors.toCollection(TreeSet::new));
@@ -190,84 +196,86 @@ public final class Allocator implements Decider {
     return differs;
   }
 
-  private void nodes(Draft draft, Pools pools, boolean hasFreed) {
-    SortedSet<NodeId> due = draft.changedNodes();
-    if (!everywhere.equals(draft.state().holdings().everywhere())) {
-      draft.state().nodes().keys().forEach(due::add);
-    } else if (hasFreed) {
-      due.addAll(unsettledNodes);
+  private void allocateNodes(Draft draft, Pools pools, boolean anyFreed) {
+    SortedSet<NodeId> toCheck = draft.changedNodes();
+    if (!lastOverlaysOnAllNodes.equals(draft.state().holdings().onAllNodes())) {
+      draft.state().nodes().keys().forEach(toCheck::add);
+    } else if (anyFreed) {
+      toCheck.addAll(waitingNodes);
     }
-    everywhere = draft.state().holdings().everywhere();
+    lastOverlaysOnAllNodes = draft.state().holdings().onAllNodes();
     NodeAllocation allocation = new NodeAllocation(draft, pools);
-    for (NodeId id : due) {
-      if (draft.state().nodes().get(id).map(allocation::settle).orElse(true)) {
-        unsettledNodes.remove(id);
+    for (NodeId id : toCheck) {
+      if (draft.state().nodes().get(id).map(allocation::reconcile).orElse(true)) {
+        waitingNodes.remove(id);
       } else {
-        unsettledNodes.add(id);
+        waitingNodes.add(id);
       }
     }
   }
 
-  private Set<ServiceId> due(Draft draft, Set<String> freed, boolean hasOtherReasons) {
+  private Set<ServiceId> servicesToCheckFully(
+      Draft draft, Set<String> freedSpaces, boolean waitReasonsChanged) {
     ClusterState state = draft.state();
     Set<NetworkId> networks = draft.changedNetworks();
-    Set<ServiceId> due = new HashSet<>();
-    if (draft.isAboutEverything() || networks.stream().anyMatch(id -> hasMoved(draft, id))) {
-      Stream.concat(state.services().keys(), state.servicesWithTasks()).forEach(due::add);
+    Set<ServiceId> toCheck = new HashSet<>();
+    if (draft.isFullCheck() || networks.stream().anyMatch(id -> subnetMayHaveChanged(draft, id))) {
+      Stream.concat(state.services().keys(), state.servicesWithTasks()).forEach(toCheck::add);
     }
     networks.stream()
         .flatMap(state.holdings()::tasksOn)
-        .forEach(id -> state.tasks().get(id).flatMap(Task::serviceId).ifPresent(due::add));
+        .forEach(id -> state.tasks().get(id).flatMap(Task::serviceId).ifPresent(toCheck::add));
     // A removed node or standalone container frees addresses that tasks can use, but these are
     // recorded in other number spaces than the tasks wait for. So retry every service.
-    boolean anyMayHelp =
-        hasOtherReasons
+    boolean retryAll =
+        waitReasonsChanged
             || !networks.isEmpty()
-            || (!freed.isEmpty() && !draft.changedNodes().isEmpty());
-    unsettledServices.forEach(
+            || (!freedSpaces.isEmpty() && !draft.changedNodes().isEmpty());
+    waitingServices.forEach(
         (id, spaces) -> {
-          if (anyMayHelp
-              || !Collections.disjoint(spaces, freed)
-              || state.services().get(id).map(draft::changes).orElse(true)) {
-            due.add(id);
+          if (retryAll
+              || !Collections.disjoint(spaces, freedSpaces)
+              || state.services().get(id).map(draft::hasChanged).orElse(true)) {
+            toCheck.add(id);
           }
         });
-    return due;
+    return toCheck;
   }
 
-  private static boolean hasMoved(Draft draft, NetworkId id) {
+  private static boolean subnetMayHaveChanged(Draft draft, NetworkId id) {
     return draft.base().networks().get(id).flatMap(Network::ipamOptions).isPresent()
-        && draft.state().networks().get(id).filter(draft::changes).isPresent();
+        && draft.state().networks().get(id).filter(draft::hasChanged).isPresent();
   }
 
-  private void services(Draft draft, Set<ServiceId> whole, TaskAllocation tasks, Pools pools) {
-    whole.forEach(unsettledServices::remove);
-    SortedSet<ServiceId> due = draft.dirtyServices();
-    due.addAll(whole);
+  private void allocateServices(
+      Draft draft, Set<ServiceId> toCheckFully, TaskAllocation tasks, Pools pools) {
+    toCheckFully.forEach(waitingServices::remove);
+    SortedSet<ServiceId> toCheck = draft.dirtyServices();
+    toCheck.addAll(toCheckFully);
     ServiceAllocation services = new ServiceAllocation(draft, pools);
     Map<ServiceId, Shortage> shortages = new HashMap<>();
-    Set<ServiceId> withTasks = new HashSet<>(whole);
+    Set<ServiceId> checkAllTasksOf = new HashSet<>(toCheckFully);
     for (Service service :
-        due.stream().flatMap(id -> draft.state().services().get(id).stream()).toList()) {
-      for (Shortage shortage : services.settle(service)) {
+        toCheck.stream().flatMap(id -> draft.state().services().get(id).stream()).toList()) {
+      for (Shortage shortage : services.reconcile(service)) {
         shortages.putIfAbsent(service.id(), shortage);
         if (recordShortage(service.id(), shortage)) {
-          withTasks.add(service.id());
+          checkAllTasksOf.add(service.id());
         }
       }
       tasks
-          .missing(service.spec().networksInForce(), service.spec().endpointSpec())
+          .missingNetwork(service.spec().taskNetworks(), service.spec().endpointSpec())
           .ifPresent(shortage -> recordShortage(service.id(), shortage));
     }
 
-    for (Task task : dueTasks(draft, withTasks)) {
+    for (Task task : tasksToCheck(draft, checkAllTasksOf)) {
       tasks
-          .settle(task, task.serviceId().map(shortages::get))
+          .reconcile(task, task.serviceId().map(shortages::get))
           .ifPresent(shortage -> task.serviceId().ifPresent(id -> recordShortage(id, shortage)));
     }
   }
 
-  private static boolean isSuccessor(Task task) {
+  private static boolean isReplacement(Task task) {
     return task.bookkeeping().awaits().isPresent()
         || task.bookkeeping().startAtMillis().isPresent()
         || task.bookkeeping().trial().isPresent();
@@ -275,40 +283,40 @@ public final class Allocator implements Decider {
 
   /** Records the service's shortage. Returns false if it was already recorded. */
   private boolean recordShortage(ServiceId service, Shortage shortage) {
-    return unsettledServices.computeIfAbsent(service, id -> new HashSet<>()).add(shortage.space());
+    return waitingServices.computeIfAbsent(service, id -> new HashSet<>()).add(shortage.space());
   }
 
   /**
    * Returns the tasks to check, oldest first. Replacements precede all others, so that a freed
    * address stays in its slot.
    */
-  private static List<Task> dueTasks(Draft draft, Set<ServiceId> services) {
+  private static List<Task> tasksToCheck(Draft draft, Set<ServiceId> services) {
     ClusterState state = draft.state();
-    Set<TaskId> due = draft.changedTasks();
+    Set<TaskId> toCheck = draft.changedTasks();
     Map<NodeId, Boolean> down = new HashMap<>();
     Predicate<NodeId> isDown =
         node -> down.computeIfAbsent(node, id -> TaskAllocation.isDown(state, id));
-    Predicate<Task> mayDiffer =
+    Predicate<Task> needsCheck =
         task ->
             task.state().isBefore(TaskState.ASSIGNED)
                 || (task.networksAttachments().isPresent()
                     && (task.state().isTerminal() || task.nodeId().filter(isDown).isPresent()));
     services.stream()
         .flatMap(id -> state.tasksOf(id).stream())
-        .filter(mayDiffer)
-        .forEach(task -> due.add(task.id()));
+        .filter(needsCheck)
+        .forEach(task -> toCheck.add(task.id()));
     draft.changedNodes().stream()
         .flatMap(node -> state.tasksOn(node).stream())
         .filter(
             task ->
                 task.networksAttachments().isPresent()
                     && task.desiredState().isAfter(TaskState.COMPLETE))
-        .forEach(task -> due.add(task.id()));
-    return due.stream()
+        .forEach(task -> toCheck.add(task.id()));
+    return toCheck.stream()
         .flatMap(id -> state.tasks().get(id).stream())
-        .filter(mayDiffer)
+        .filter(needsCheck)
         .sorted(
-            Comparator.comparing((Task task) -> !isSuccessor(task))
+            Comparator.comparing((Task task) -> !isReplacement(task))
                 .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
                 .thenComparingLong(Task::slot)
                 .thenComparing(Task::id))

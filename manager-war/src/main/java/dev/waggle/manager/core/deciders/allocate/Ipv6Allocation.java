@@ -16,24 +16,24 @@ import java.util.UUID;
 final class Ipv6Allocation {
   private Ipv6Allocation() {}
 
-  static IpamConfig config(Network network, Subnet span, String ipv4Gateway) {
-    Optional<IpamConfig> asked =
+  static IpamConfig config(Network network, Subnet ipv4Subnet, String ipv4Gateway) {
+    Optional<IpamConfig> requested =
         OverlayPools.of(network.spec().ipamOptions()).ipv6Configs().stream().findFirst();
     IpPrefix subnet =
-        IpPrefix.of(asked.flatMap(IpamConfig::subnet).orElseGet(() -> uniqueLocal(network)));
-    Optional<IpPrefix> range = asked.flatMap(IpamConfig::range).map(IpPrefix::of);
+        IpPrefix.of(requested.flatMap(IpamConfig::subnet).orElseGet(() -> uniqueLocal(network)));
+    Optional<IpPrefix> range = requested.flatMap(IpamConfig::range).map(IpPrefix::of);
     String gateway =
-        asked
+        requested
             .flatMap(IpamConfig::gateway)
             .map(Ipv6::canonical)
             .orElse(
-                new Ipv6Pool(subnet, range.orElse(subnet), Optional.empty(), span)
+                new Ipv6Pool(subnet, range.orElse(subnet), Optional.empty(), ipv4Subnet)
                     .address(ipv4Gateway));
     return new IpamConfig(
         Optional.of(text(subnet)),
         range.map(Ipv6Allocation::text),
         Optional.of(gateway),
-        asked.flatMap(IpamConfig::auxiliaryAddresses),
+        requested.flatMap(IpamConfig::auxiliaryAddresses),
         Extra.NONE);
   }
 

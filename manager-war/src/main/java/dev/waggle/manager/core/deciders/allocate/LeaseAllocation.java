@@ -30,51 +30,51 @@ record LeaseAllocation(Draft draft, Pools pools) {
    *
    * @param ip empty if any address will do
    */
-  record Wanted(NetworkId network, Optional<String> ip) {
-    static Wanted by(Request request) {
-      return new Wanted(request.network(), request.ip());
+  record Claim(NetworkId network, Optional<String> ip) {
+    static Claim by(Request request) {
+      return new Claim(request.network(), request.ip());
     }
 
-    static Wanted of(NetworkId network, String ip) {
-      return new Wanted(network, Optional.of(ip));
+    static Claim of(NetworkId network, String ip) {
+      return new Claim(network, Optional.of(ip));
     }
   }
 
   /** Updates the node's leases. Returns the addresses that could not be granted. */
-  List<Wanted> settle(NodeId id) {
-    Optional<NodeNetwork> found = partOf(id);
+  List<Claim> reconcile(NodeId id) {
+    Optional<NodeNetwork> found = networkOf(id);
     if (found.isEmpty()) {
       return List.of();
     }
-    NodeNetwork part = found.get();
-    LeaseClaims claims = part.reported().leases().orElse(LeaseClaims.NONE);
-    Map<Wanted, Lease> leases = new LinkedHashMap<>();
-    Map<Wanted, String> chosen = chosen(claims);
+    NodeNetwork nodeNet = found.get();
+    LeaseClaims claims = nodeNet.reported().leases().orElse(LeaseClaims.NONE);
+    Map<Claim, Lease> leases = new LinkedHashMap<>();
+    Map<Claim, String> staticClaims = staticClaims(claims);
     Set<String> requests = new HashSet<>(claims.requests().stream().map(Request::id).toList());
-    for (Lease lease : part.leases()) {
-      Wanted address = Wanted.of(lease.network(), lease.ip());
+    for (Lease lease : nodeNet.leases()) {
+      Claim address = Claim.of(lease.network(), lease.ip());
       if (overlay(address).isEmpty()) {
         continue;
       }
-      if (requests.contains(lease.request()) || part.reported().leases().isEmpty()) {
+      if (requests.contains(lease.request()) || nodeNet.reported().leases().isEmpty()) {
         leases.put(address, lease);
-      } else if (chosen.containsKey(address)) {
+      } else if (staticClaims.containsKey(address)) {
         // Use the new request's id: the node ignores a lease whose request it has released.
-        String request = chosen.get(address);
+        String request = staticClaims.get(address);
         leases.put(
             address, request.isEmpty() ? lease : new Lease(lease.network(), lease.ip(), request));
       }
     }
-    List<Wanted> lacking = new ArrayList<>();
-    Set<Wanted> running = running(part);
-    chosen.forEach(
+    List<Claim> unmet = new ArrayList<>();
+    Set<Claim> inUse = inUse(nodeNet);
+    staticClaims.forEach(
         (address, request) -> {
           if (!leases.containsKey(address) && overlay(address).isPresent()) {
-            if (isOpen(address, running.contains(address))) {
+            if (isGrantable(address, inUse.contains(address))) {
               leases.put(
                   address, new Lease(address.network(), address.ip().orElseThrow(), request));
             } else {
-              lacking.add(address);
+              unmet.add(address);
             }
           }
         });
@@ -82,7 +82,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
     leases.values().forEach(lease -> requests.remove(lease.request()));
     for (Request request : claims.requests()) {
       if (request.ip().isEmpty() && requests.contains(request.id())) {
-        overlay(Wanted.by(request))
+        overlay(Claim.by(request))
             .ifPresent(
                 overlay ->
                     pools
@@ -90,63 +90,63 @@ record LeaseAllocation(Draft draft, Pools pools) {
                         .take()
                         .map(address -> new Lease(overlay.id(), Ipv4.text(address), request.id()))
                         .ifPresentOrElse(
-                            lease -> leases.put(Wanted.of(lease.network(), lease.ip()), lease),
-                            () -> lacking.add(Wanted.by(request))));
+                            lease -> leases.put(Claim.of(lease.network(), lease.ip()), lease),
+                            () -> unmet.add(Claim.by(request))));
       }
     }
     put(id, leases);
-    return lacking;
+    return unmet;
   }
 
   /** Maps each specific address that the node claims to its first request's id, or to "". */
-  private static Map<Wanted, String> chosen(LeaseClaims claims) {
-    Map<Wanted, String> requests = new HashMap<>();
-    Map<Wanted, String> chosen = new LinkedHashMap<>();
-    claims.requests().forEach(request -> requests.putIfAbsent(Wanted.by(request), request.id()));
+  private static Map<Claim, String> staticClaims(LeaseClaims claims) {
+    Map<Claim, String> requests = new HashMap<>();
+    Map<Claim, String> staticClaims = new LinkedHashMap<>();
+    claims.requests().forEach(request -> requests.putIfAbsent(Claim.by(request), request.id()));
     for (LeaseClaims.Kept kept : claims.kept()) {
       kept.ips().stream()
-          .map(ip -> Wanted.of(kept.network(), ip))
-          .forEach(address -> chosen.put(address, requests.getOrDefault(address, "")));
+          .map(ip -> Claim.of(kept.network(), ip))
+          .forEach(address -> staticClaims.put(address, requests.getOrDefault(address, "")));
     }
     claims.requests().stream()
         .filter(request -> request.ip().isPresent())
-        .forEach(request -> chosen.putIfAbsent(Wanted.by(request), request.id()));
-    return chosen;
+        .forEach(request -> staticClaims.putIfAbsent(Claim.by(request), request.id()));
+    return staticClaims;
   }
 
-  private static Set<Wanted> running(NodeNetwork part) {
-    Set<Wanted> running = new HashSet<>();
-    part.reported().guests().stream()
+  private static Set<Claim> inUse(NodeNetwork nodeNet) {
+    Set<Claim> inUse = new HashSet<>();
+    nodeNet.reported().guests().stream()
         .flatMap(container -> container.addresses().stream())
-        .forEach(at -> running.add(Wanted.of(at.network(), at.ip())));
-    return running;
+        .forEach(at -> inUse.add(Claim.of(at.network(), at.ip())));
+    return inUse;
   }
 
-  private boolean isOpen(Wanted address, boolean runsHere) {
+  private boolean isGrantable(Claim address, boolean usedByNode) {
     long number = Ipv4.number(address.ip().orElseThrow());
-    return pools.isOpen(overlay(address).orElseThrow(), number)
-        && (runsHere || pools.isFree(Holding.standalone(address.network()), number));
+    return pools.isRequestable(overlay(address).orElseThrow(), number)
+        && (usedByNode || pools.isFree(Holding.standalone(address.network()), number));
   }
 
   /** Returns the network, if it is attachable and its subnet contains the address. */
-  private Optional<Overlay> overlay(Wanted address) {
+  private Optional<Overlay> overlay(Claim address) {
     return draft
         .state()
         .holdings()
-        .everywhere()
+        .onAllNodes()
         .get(address.network())
         .filter(overlay -> overlay.network().spec().isAttachable())
         .filter(
             overlay -> address.ip().map(Ipv4::number).map(overlay.subnet()::contains).orElse(true));
   }
 
-  private Optional<NodeNetwork> partOf(NodeId id) {
+  private Optional<NodeNetwork> networkOf(NodeId id) {
     return draft.state().nodes().get(id).flatMap(node -> node.bookkeeping().network());
   }
 
-  private void put(NodeId id, Map<Wanted, Lease> leases) {
+  private void put(NodeId id, Map<Claim, Lease> leases) {
     Node node = draft.state().nodes().get(id).orElseThrow();
-    NodeNetwork part = partOf(id).orElseThrow().withLeases(List.copyOf(leases.values()));
-    draft.put(node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(part))));
+    NodeNetwork nodeNet = networkOf(id).orElseThrow().withLeases(List.copyOf(leases.values()));
+    draft.put(node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(nodeNet))));
   }
 }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.allocate;
 
-import dev.waggle.manager.core.deciders.allocate.LeaseAllocation.Wanted;
+import dev.waggle.manager.core.deciders.allocate.LeaseAllocation.Claim;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
@@ -28,22 +28,22 @@ import java.util.stream.Stream;
  * block of addresses) when others need it. Only the unmet requests are kept in memory.
  */
 final class Leases {
-  private final SortedMap<NodeId, List<Wanted>> lacking = new TreeMap<>();
+  private final SortedMap<NodeId, List<Claim>> unmetClaims = new TreeMap<>();
 
-  void grant(Draft draft, Pools pools, boolean hasFreed) {
-    if (draft.isAboutEverything()) {
-      lacking.clear();
+  void grant(Draft draft, Pools pools, boolean anyFreed) {
+    if (draft.isFullCheck()) {
+      unmetClaims.clear();
     }
-    SortedSet<NodeId> due = draft.changedNodes();
+    SortedSet<NodeId> toCheck = draft.changedNodes();
     if (!draft.changedNetworks().isEmpty()) {
-      draft.state().nodes().keys().forEach(due::add);
-    } else if (hasFreed) {
-      due.addAll(lacking.keySet());
+      draft.state().nodes().keys().forEach(toCheck::add);
+    } else if (anyFreed) {
+      toCheck.addAll(unmetClaims.keySet());
     }
     LeaseAllocation allocation = new LeaseAllocation(draft, pools);
-    for (NodeId id : due) {
-      lacking.put(id, allocation.settle(id));
-      lacking.remove(id, List.of());
+    for (NodeId id : toCheck) {
+      unmetClaims.put(id, allocation.reconcile(id));
+      unmetClaims.remove(id, List.of());
     }
   }
 
@@ -55,42 +55,45 @@ final class Leases {
    * @param awaited the number spaces that services wait for
    */
   void recall(Draft draft, DecisionContext context, Collection<Set<String>> awaited) {
-    if (lacking.isEmpty() && awaited.isEmpty()) {
+    if (unmetClaims.isEmpty() && awaited.isEmpty()) {
       return;
     }
-    List<Wanted> wanted = new ArrayList<>();
-    lacking.values().forEach(wanted::addAll);
-    for (Overlay overlay : draft.state().holdings().everywhere()) {
+    List<Claim> claims = new ArrayList<>();
+    unmetClaims.values().forEach(claims::addAll);
+    for (Overlay overlay : draft.state().holdings().onAllNodes()) {
       String space = Holding.addresses(overlay.id());
       if (overlay.network().spec().isAttachable()
           && awaited.stream().anyMatch(spaces -> spaces.contains(space))) {
-        wanted.add(new Wanted(overlay.id(), Optional.empty()));
+        claims.add(new Claim(overlay.id(), Optional.empty()));
       }
     }
-    for (Node node : wanted.isEmpty() ? List.<Node>of() : draft.state().nodes().stream().toList()) {
+    for (Node node : claims.isEmpty() ? List.<Node>of() : draft.state().nodes().stream().toList()) {
       node.bookkeeping()
           .network()
-          .filter(part -> part.reported().leases().isPresent())
-          .flatMap(part -> recalling(draft, part, wanted))
-          .filter(part -> Features.tryEnable(draft, context, Feature.LEASES))
+          .filter(nodeNet -> nodeNet.reported().leases().isPresent())
+          .flatMap(nodeNet -> withRecalls(draft, nodeNet, claims))
+          .filter(nodeNet -> Features.tryEnable(draft, context, Feature.LEASES))
           .ifPresent(
-              part ->
+              nodeNet ->
                   draft.put(
-                      node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(part)))));
+                      node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(nodeNet)))));
     }
   }
 
   /** Returns the node's network state with the new recalls, or empty if there are none. */
-  private static Optional<NodeNetwork> recalling(
-      Draft draft, NodeNetwork part, List<Wanted> wanted) {
+  private static Optional<NodeNetwork> withRecalls(
+      Draft draft, NodeNetwork nodeNet, List<Claim> claims) {
     Stream<NetworkId> needed =
-        wanted.stream()
-            .filter(one -> one.ip().map(ip -> isIn(part.shareOf(one.network()), ip)).orElse(true))
-            .map(Wanted::network)
+        claims.stream()
+            .filter(
+                one -> one.ip().map(ip -> isIn(nodeNet.shareOf(one.network()), ip)).orElse(true))
+            .map(Claim::network)
             // Otherwise the next round would end the recall and start it again.
-            .filter(id -> NodeAllocation.isRecallNeeded(draft.state().holdings(), part, id));
-    List<NetworkId> all = Stream.concat(part.recalled().stream(), needed).distinct().toList();
-    return all.equals(part.recalled()) ? Optional.empty() : Optional.of(part.withRecalled(all));
+            .filter(id -> NodeAllocation.isRecallNeeded(draft.state().holdings(), nodeNet, id));
+    List<NetworkId> all = Stream.concat(nodeNet.recalled().stream(), needed).distinct().toList();
+    return all.equals(nodeNet.recalled())
+        ? Optional.empty()
+        : Optional.of(nodeNet.withRecalled(all));
   }
 
   private static boolean isIn(Optional<Subnet> slice, String ip) {

@@ -34,7 +34,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
    * Allocates or moves the network. Returns the reason on failure; the caller retries when a subnet
    * or number is freed.
    */
-  Optional<String> settle(Network network) {
+  Optional<String> reconcile(Network network) {
     if (!Overlay.usesOverlayDriver(network)) {
       if (network.driverState().isEmpty()) {
         draft.put(PredefinedNetworks.withoutAddresses(network));
@@ -43,25 +43,26 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
     }
     Optional<Overlay> overlay = Overlay.of(network);
     return overlay.isPresent()
-        ? move(overlay.get())
+        ? moveIfOverlapping(overlay.get())
         : allocate(network).map(why -> "network " + network.name() + ": " + why);
   }
 
   /** Returns the IPv4 pools that the user specified. */
-  static List<IpamConfig> asked(Network network) {
+  static List<IpamConfig> requestedPools(Network network) {
     return network.spec().ipamOptions().flatMap(IpamOptions::configs).orElse(List.of()).stream()
         .filter(pool -> !pool.isIpv6())
         .toList();
   }
 
-  private Optional<String> move(Overlay overlay) {
-    if (!asked(overlay.network()).isEmpty() || subnets.ofHosts(overlay.subnet()).isEmpty()) {
+  private Optional<String> moveIfOverlapping(Overlay overlay) {
+    if (!requestedPools(overlay.network()).isEmpty()
+        || subnets.hostOverlap(overlay.subnet()).isEmpty()) {
       return Optional.empty();
     }
     boolean inUse = isInUse(draft.base(), overlay.id()) || isInUse(draft.state(), overlay.id());
     Optional<Subnet> other = inUse ? Optional.empty() : subnets.freeFor(overlay.network());
     other.ifPresent(subnet -> put(overlay.network(), subnet, overlay.vni()));
-    return other.isPresent() ? Optional.empty() : Optional.of(overlay.clash());
+    return other.isPresent() ? Optional.empty() : Optional.of(overlay.overlapMessage());
   }
 
   private static boolean isInUse(ClusterState state, NetworkId id) {
@@ -73,13 +74,13 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
         || state.holdings().count(Holding.standalone(id)) > 0
         || state.nodes().stream()
             .flatMap(node -> node.bookkeeping().network().stream())
-            .flatMap(part -> part.leases().stream())
+            .flatMap(nodeNet -> nodeNet.leases().stream())
             .anyMatch(lease -> lease.network().equals(id));
   }
 
   private Optional<String> allocate(Network network) {
-    List<IpamConfig> asked = asked(network);
-    if (asked.isEmpty()) {
+    List<IpamConfig> requested = requestedPools(network);
+    if (requested.isEmpty()) {
       Optional<Subnet> free = subnets.freeDespiteWorkers(network);
       return free.isPresent()
           ? allocate(network, free.get())
@@ -89,9 +90,9 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
                   + " (other networks or the nodes' host networks use them): remove a network, or"
                   + " create this one with --subnet");
     }
-    Subnet subnet = new OverlayPools(asked).span().orElseThrow();
+    Subnet subnet = new OverlayPools(requested).span().orElseThrow();
     return subnets
-        .taken(subnet)
+        .networkOverlap(subnet)
         .map(
             other ->
                 subnet
@@ -102,16 +103,17 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
   }
 
   private Optional<String> allocate(Network network, Subnet subnet) {
-    Optional<String> lack =
+    Optional<String> ipv6Error =
         new OverlayPools(configs(network, subnet)).ipv6().flatMap(Ipv6Pool::sizeError);
-    if (lack.isPresent()) {
-      return lack;
+    if (ipv6Error.isPresent()) {
+      return ipv6Error;
     }
-    Optional<String> named = Optional.ofNullable(Overlay.optionsOf(network).get(Overlay.VNI));
+    Optional<String> requestedVni =
+        Optional.ofNullable(Overlay.optionsOf(network).get(Overlay.VNI));
     Optional<Long> vni =
-        named.isEmpty()
+        requestedVni.isEmpty()
             ? pools.vnis().take()
-            : named.map(Long::valueOf).filter(number -> pools.isFree(Holding.VNIS, number));
+            : requestedVni.map(Long::valueOf).filter(number -> pools.isFree(Holding.VNIS, number));
     vni.ifPresent(number -> put(network, subnet, number));
     return vni.isPresent()
         ? Optional.empty()
@@ -137,8 +139,8 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
 
   private List<IpamConfig> configs(Network network, Subnet span) {
     List<IpamConfig> configs = new ArrayList<>();
-    for (IpamConfig asked : asked(network)) {
-      configs.add(config(Optional.of(asked), Subnet.of(asked.subnet().orElseThrow())));
+    for (IpamConfig requested : requestedPools(network)) {
+      configs.add(config(Optional.of(requested), Subnet.of(requested.subnet().orElseThrow())));
     }
     if (configs.isEmpty()) {
       configs.add(config(Optional.empty(), span));
@@ -149,20 +151,20 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
     return configs;
   }
 
-  private IpamConfig config(Optional<IpamConfig> asked, Subnet subnet) {
-    Map<String, String> auxiliary = asked.map(IpamConfig::auxiliaryOrEmpty).orElse(Map.of());
-    Optional<Subnet> range = asked.flatMap(IpamConfig::range).flatMap(Subnet::parse);
+  private IpamConfig config(Optional<IpamConfig> requested, Subnet subnet) {
+    Map<String, String> auxiliary = requested.map(IpamConfig::auxiliaryOrEmpty).orElse(Map.of());
+    Optional<Subnet> range = requested.flatMap(IpamConfig::range).flatMap(Subnet::parse);
     long first = Math.max(subnet.first() + 1, range.orElse(subnet).first());
     while (first < subnet.last() - 1
         && (!pools.isFree(Holding.MACHINES, first) || auxiliary.containsValue(Ipv4.text(first)))) {
       first++;
     }
-    long gateway = Ipv4.parse(asked.flatMap(IpamConfig::gateway).orElse("")).orElse(first);
+    long gateway = Ipv4.parse(requested.flatMap(IpamConfig::gateway).orElse("")).orElse(first);
     return new IpamConfig(
         Optional.of(subnet.toString()),
         range.map(Subnet::toString),
         Optional.of(Ipv4.text(gateway)),
-        asked.flatMap(IpamConfig::auxiliaryAddresses),
+        requested.flatMap(IpamConfig::auxiliaryAddresses),
         Extra.NONE);
   }
 }

@@ -21,81 +21,83 @@ import java.util.TreeMap;
  */
 record NodeAllocation(Draft draft, Pools pools) {
   /** Allocates for the node. Returns true if nothing is missing or waits to be released. */
-  boolean settle(Node node) {
+  boolean reconcile(Node node) {
     Optional<NodeNetwork> found =
         node.bookkeeping()
             .network()
-            .filter(part -> part.reported().carries() || part.number() != 0);
+            .filter(nodeNet -> nodeNet.reported().carries() || nodeNet.number() != 0);
     if (found.isEmpty()) {
       return true;
     }
-    NodeNetwork part = found.get();
+    NodeNetwork nodeNet = found.get();
     Holdings holdings = draft.state().holdings();
     // Keep a removed network's slice until its tasks stop: the engine cannot change it in use.
-    Map<String, String> shares = new TreeMap<>(part.shares());
+    Map<String, String> shares = new TreeMap<>(nodeNet.shares());
     shares
         .keySet()
         .removeIf(
             id ->
-                holdings.everywhere().contains(new NetworkId(id))
+                holdings.onAllNodes().contains(new NetworkId(id))
                     || holdings.tasksOn(new NetworkId(id)).findAny().isEmpty());
-    boolean settled = shares.isEmpty();
+    boolean complete = shares.isEmpty();
     List<NetworkId> recalled =
-        part.recalled().stream().filter(id -> isRecallNeeded(holdings, part, id)).toList();
-    settled &= recalled.isEmpty();
+        nodeNet.recalled().stream().filter(id -> isRecallNeeded(holdings, nodeNet, id)).toList();
+    complete &= recalled.isEmpty();
     Optional<Overlay> ingress =
         holdings.ingressOverlays().stream()
-            .filter(one -> part.shareOf(one.id()).filter(one.subnet()::overlaps).isPresent())
+            .filter(one -> nodeNet.shareOf(one.id()).filter(one.subnet()::overlaps).isPresent())
             .findFirst()
             .or(() -> pools.ingress(Optional.empty()));
-    for (Overlay overlay : holdings.everywhere()) {
+    for (Overlay overlay : holdings.onAllNodes()) {
       if (overlay.network().spec().isIngress() && !ingress.equals(Optional.of(overlay))) {
         continue; // one address serves all ingress networks
       }
       boolean isRecalled = recalled.contains(overlay.id());
-      if (isRecalled && (isReturned(part, overlay.id()) || part.shareOf(overlay.id()).isEmpty())) {
+      if (isRecalled
+          && (isReturned(nodeNet, overlay.id()) || nodeNet.shareOf(overlay.id()).isEmpty())) {
         shares.remove(overlay.id().value());
         continue;
       }
       Optional<Subnet> share =
-          part.shareOf(overlay.id())
+          nodeNet
+              .shareOf(overlay.id())
               .filter(overlay.subnet()::overlaps)
               .filter(held -> hasOneHolder(Holding.share(overlay.id(), held)))
-              .or(() -> take(overlay, part));
-      share.ifPresent(given -> shares.put(overlay.id().value(), given.toString()));
-      settled &= share.isPresent();
+              .or(() -> allocateShare(overlay, nodeNet));
+      share.ifPresent(subnet -> shares.put(overlay.id().value(), subnet.toString()));
+      complete &= share.isPresent();
     }
     int number =
-        part.number() != 0 && hasOneHolder(new Holding(Holding.NODE_NUMBERS, part.number()))
-            ? part.number()
+        nodeNet.number() != 0 && hasOneHolder(new Holding(Holding.NODE_NUMBERS, nodeNet.number()))
+            ? nodeNet.number()
             : pools.nodeNumbers().take().orElse(0L).intValue();
     draft.put(
         node.withBookkeeping(
             node.bookkeeping()
                 .withNetwork(
                     Optional.of(
-                        part.with().number(number).shares(shares).recalled(recalled).build()))));
-    return settled && number != 0;
+                        nodeNet.with().number(number).shares(shares).recalled(recalled).build()))));
+    return complete && number != 0;
   }
 
   /**
    * Whether the leader must keep asking the node to give its slice back. The recall lasts until the
    * node has seen the slice removed, so that a stale report cannot free the node's next slice.
    */
-  static boolean isRecallNeeded(Holdings holdings, NodeNetwork part, NetworkId id) {
+  static boolean isRecallNeeded(Holdings holdings, NodeNetwork nodeNet, NetworkId id) {
     return holdings
-        .everywhere()
+        .onAllNodes()
         .get(id)
         .filter(
             overlay ->
-                part.shareOf(id).isPresent()
-                    || isReturned(part, id)
+                nodeNet.shareOf(id).isPresent()
+                    || isReturned(nodeNet, id)
                     || holdings.count(Holding.addresses(id)) > overlay.range().size() / 4)
         .isPresent();
   }
 
-  private static boolean isReturned(NodeNetwork part, NetworkId id) {
-    return part.reported().leases().filter(claims -> claims.returned().contains(id)).isPresent();
+  private static boolean isReturned(NodeNetwork nodeNet, NetworkId id) {
+    return nodeNet.reported().leases().filter(claims -> claims.returned().contains(id)).isPresent();
   }
 
   /**
@@ -106,10 +108,10 @@ record NodeAllocation(Draft draft, Pools pools) {
     return !draft.state().holdings().isShared(held.space(), held.number());
   }
 
-  private Optional<Subnet> take(Overlay overlay, NodeNetwork part) {
+  private Optional<Subnet> allocateShare(Overlay overlay, NodeNetwork nodeNet) {
     return overlay.network().spec().isIngress()
         ? pools.addresses(overlay).take().map(address -> new Subnet(address, 32))
-        : pools.takeSlice(overlay, part.reported().leases().isPresent() && canLease());
+        : pools.takeSlice(overlay, nodeNet.reported().leases().isPresent() && canLease());
   }
 
   private boolean canLease() {

@@ -28,9 +28,9 @@ final class NumberPool {
           Comparator.comparingLong(Quarantined::sinceMillis)
               .thenComparingLong(Quarantined::number));
   private final List<Long> pinned = new ArrayList<>();
-  private Optional<NumberPool> reserve = Optional.empty();
+  private Optional<NumberPool> fallback = Optional.empty();
   private OptionalLong next = OptionalLong.empty();
-  private boolean awaits;
+  private boolean waitRecorded;
 
   private record Quarantined(long sinceMillis, long number) {}
 
@@ -45,7 +45,7 @@ final class NumberPool {
   }
 
   NumberPool withFallback(NumberPool other) {
-    reserve = Optional.of(other);
+    fallback = Optional.of(other);
     return this;
   }
 
@@ -59,7 +59,7 @@ final class NumberPool {
         pinned.add(number);
       } else {
         quarantine
-            .since(new Holding(space, number))
+            .freedAt(new Holding(space, number))
             .ifPresentOrElse(
                 since -> quarantined.add(new Quarantined(since, number)),
                 () -> next = OptionalLong.of(number));
@@ -68,25 +68,25 @@ final class NumberPool {
     while (next.isEmpty() && !quarantined.isEmpty()) {
       next = LongStream.of(quarantined.remove().number()).filter(isFree).findFirst();
     }
-    if (next.isEmpty() && !awaits) {
-      awaits = true;
+    if (next.isEmpty() && !waitRecorded) {
+      waitRecorded = true;
       pinned.forEach(number -> quarantine.pins().await(new Holding(space, number)));
     }
-    return next.isPresent() || reserve.filter(NumberPool::hasNext).isPresent();
+    return next.isPresent() || fallback.filter(NumberPool::hasNext).isPresent();
   }
 
   /** Whether a number is available to the service, including pinned ones that it last owned. */
   boolean hasNext(ServiceId service) {
     return hasNext()
         || pinnedOf(service).isPresent()
-        || reserve.filter(other -> other.hasNext(service)).isPresent();
+        || fallback.filter(other -> other.hasNext(service)).isPresent();
   }
 
   /** Takes a number. Pinned ones come last: an absent node routes them to their old location. */
   Optional<Long> take(ServiceId service) {
     return take()
         .or(() -> pinnedOf(service).filter(pinned::remove))
-        .or(() -> reserve.flatMap(other -> other.take(service)));
+        .or(() -> fallback.flatMap(other -> other.take(service)));
   }
 
   /** Returns the name of an absent node that pins numbers. Valid once the pool is exhausted. */
@@ -94,7 +94,7 @@ final class NumberPool {
     return pinned.stream()
         .flatMap(number -> quarantine.pins().holder(new Holding(space, number)).stream())
         .findFirst()
-        .or(() -> reserve.flatMap(NumberPool::pinnedBy));
+        .or(() -> fallback.flatMap(NumberPool::pinnedBy));
   }
 
   private Optional<Long> pinnedOf(ServiceId service) {
@@ -106,11 +106,11 @@ final class NumberPool {
 
   Optional<Long> take() {
     if (!hasNext() || next.isEmpty()) {
-      return reserve.flatMap(NumberPool::take);
+      return fallback.flatMap(NumberPool::take);
     }
     long number = next.orElseThrow();
     next = OptionalLong.empty();
-    quarantine.took(space, number);
+    quarantine.recordTaken(space, number);
     return Optional.of(number);
   }
 }

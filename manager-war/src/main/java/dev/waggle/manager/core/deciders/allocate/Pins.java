@@ -23,21 +23,22 @@ import java.util.stream.Stream;
  */
 final class Pins {
   private final Releases releases;
-  private final SortedMap<NodeId, Absent> absent = new TreeMap<>();
+  private final SortedMap<NodeId, AbsentNode> absentNodes = new TreeMap<>();
 
   /** The numbers pinned by any absent node, by space. Computed lazily. */
-  private final Map<String, NumberRuns> ofAll = new HashMap<>();
+  private final Map<String, NumberRuns> pinnedBySpace = new HashMap<>();
 
-  private record Absent(String hostname, Map<String, String> stored, Map<String, NumberRuns> runs) {
-    static Absent of(Node node, Map<String, String> stored) {
+  private record AbsentNode(
+      String hostname, Map<String, String> stored, Map<String, NumberRuns> runs) {
+    static AbsentNode of(Node node, Map<String, String> stored) {
       Map<String, NumberRuns> runs = new HashMap<>();
       stored.forEach((space, text) -> runs.put(space, NumberRuns.parse(text)));
-      return new Absent(node.hostname(), stored, runs);
+      return new AbsentNode(node.hostname(), stored, runs);
     }
 
-    boolean has(Holding free) {
-      NumberRuns numbers = runs.get(free.space());
-      return numbers != null && numbers.contains(free.number());
+    boolean has(Holding freed) {
+      NumberRuns numbers = runs.get(freed.space());
+      return numbers != null && numbers.contains(freed.number());
     }
   }
 
@@ -48,55 +49,55 @@ final class Pins {
   /** Updates the pins from the state. Returns the spaces in which numbers may be unpinned. */
   Set<String> update(Draft draft) {
     Set<String> spaces = new HashSet<>(releases.takeConfirmed());
-    Set<NodeId> due = draft.changedNodes();
-    if (draft.isAboutEverything()) {
-      due.addAll(absent.keySet());
+    Set<NodeId> toCheck = draft.changedNodes();
+    if (draft.isFullCheck()) {
+      toCheck.addAll(absentNodes.keySet());
     }
-    for (NodeId id : due) {
+    for (NodeId id : toCheck) {
       Optional<Node> node = draft.state().nodes().get(id);
-      Map<String, String> now =
+      Map<String, String> current =
           node.flatMap(found -> Impairment.of(found).lastTable())
               .map(Impairment.LastTable::numbers)
               .orElse(Map.of());
       Map<String, String> before =
-          Optional.ofNullable(absent.get(id)).map(Absent::stored).orElse(Map.of());
-      if (!now.equals(before)) {
+          Optional.ofNullable(absentNodes.get(id)).map(AbsentNode::stored).orElse(Map.of());
+      if (!current.equals(before)) {
         spaces.addAll(before.keySet());
-        spaces.addAll(now.keySet()); // so that waiting tasks name the absent node
-        ofAll.clear();
-        absent.remove(id);
-        node.filter(found -> !now.isEmpty())
-            .ifPresent(found -> absent.put(id, Absent.of(found, now)));
+        spaces.addAll(current.keySet()); // so that waiting tasks name the absent node
+        pinnedBySpace.clear();
+        absentNodes.remove(id);
+        node.filter(found -> !current.isEmpty())
+            .ifPresent(found -> absentNodes.put(id, AbsentNode.of(found, current)));
       }
     }
     return spaces;
   }
 
-  boolean isPinned(Holding free) {
-    return releases.isUnconfirmed(free)
-        || ofAll.computeIfAbsent(free.space(), this::union).contains(free.number());
+  boolean isPinned(Holding freed) {
+    return releases.isUnconfirmed(freed)
+        || pinnedBySpace.computeIfAbsent(freed.space(), this::union).contains(freed.number());
   }
 
   private NumberRuns union(String space) {
-    return absent.values().stream()
+    return absentNodes.values().stream()
         .flatMap(node -> Stream.ofNullable(node.runs().get(space)))
         .reduce(NumberRuns.parse(""), NumberRuns::union);
   }
 
   /** Returns the hostname of an absent node that pins the number. */
-  Optional<String> holder(Holding free) {
-    return absent.values().stream()
-        .filter(node -> node.has(free))
+  Optional<String> holder(Holding freed) {
+    return absentNodes.values().stream()
+        .filter(node -> node.has(freed))
         .findFirst()
-        .map(Absent::hostname);
+        .map(AbsentNode::hostname);
   }
 
-  boolean belongsTo(Holding free, ServiceId service) {
-    return releases.ownerOf(free).filter(service::equals).isPresent();
+  boolean belongsTo(Holding freed, ServiceId service) {
+    return releases.ownerOf(freed).filter(service::equals).isPresent();
   }
 
   /** Records that an allocation waits for this pinned number. */
-  void await(Holding free) {
-    releases.await(free);
+  void await(Holding freed) {
+    releases.await(freed);
   }
 }

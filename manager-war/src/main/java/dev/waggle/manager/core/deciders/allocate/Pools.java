@@ -28,12 +28,12 @@ final class Pools {
   private static final long LAST_NODE = 65_534;
 
   /** Limits the slices (per-node address blocks) of a /24 or smaller: a quarter of a /24. */
-  private static final int FEW_SLICES = 8;
+  private static final int MAX_SMALL_SLICES = 8;
 
-  private static final int SMALL = 24;
+  private static final int SMALL_PREFIX = 24;
 
   /** Prefix length of the smallest range with room for both a slice and tasks. */
-  private static final int SMALLEST = 27;
+  private static final int MAX_SLICED_PREFIX = 27;
 
   private final Draft draft;
   private final Quarantine quarantine;
@@ -45,7 +45,7 @@ final class Pools {
   }
 
   NumberPool ports(PortProtocol protocol) {
-    return serial(Holding.ports(protocol), FIRST_PORT, LAST_PORT);
+    return roundRobinPool(Holding.ports(protocol), FIRST_PORT, LAST_PORT);
   }
 
   /** Returns the first ingress network with an address for the service, or else the first. */
@@ -59,11 +59,11 @@ final class Pools {
   }
 
   NumberPool vnis() {
-    return serial(Holding.VNIS, FIRST_VNI, LAST_VNI);
+    return roundRobinPool(Holding.VNIS, FIRST_VNI, LAST_VNI);
   }
 
   NumberPool nodeNumbers() {
-    return serial(Holding.NODE_NUMBERS, 1, LAST_NODE);
+    return roundRobinPool(Holding.NODE_NUMBERS, 1, LAST_NODE);
   }
 
   /**
@@ -97,15 +97,15 @@ final class Pools {
    * Takes a slice whose addresses are all unused, since the engine may assign any of them. The top
    * of the range comes last, because users choose their static addresses there.
    *
-   * @param few whether to limit a small network's slices, as nodes can lease addresses
+   * @param limitSlices whether to limit a small network's slices, as nodes can lease addresses
    */
-  Optional<Subnet> takeSlice(Overlay overlay, boolean few) {
+  Optional<Subnet> takeSlice(Overlay overlay, boolean limitSlices) {
     String space = Holding.slices(overlay.id());
     Subnet range = overlay.range();
-    if (range.length() > SMALLEST
-        || (few
-            && range.length() >= SMALL
-            && draft.state().holdings().count(space) >= FEW_SLICES)) {
+    if (range.length() > MAX_SLICED_PREFIX
+        || (limitSlices
+            && range.length() >= SMALL_PREFIX
+            && draft.state().holdings().count(space) >= MAX_SMALL_SLICES)) {
       return Optional.empty();
     }
     long size = slice(overlay, range.last()).size();
@@ -128,7 +128,7 @@ final class Pools {
   }
 
   /** Whether a user may request the address. Ignores running standalone containers. */
-  boolean isOpen(Overlay overlay, long address) {
+  boolean isRequestable(Overlay overlay, long address) {
     return overlay.pools().hasHost(address)
         && isFree(Holding.MACHINES, address)
         && isFree(Holding.addresses(overlay.id()), address)
@@ -155,7 +155,7 @@ final class Pools {
     return range.first() + (range.size() + 1) / 2;
   }
 
-  private NumberPool serial(String space, long first, long last) {
+  private NumberPool roundRobinPool(String space, long first, long last) {
     return pool(space, () -> roundRobin(space, first, last), number -> isFree(space, number));
   }
 
@@ -166,13 +166,13 @@ final class Pools {
 
   /** Cycles through the range from the last number taken, or else from the highest held. */
   private LongStream roundRobin(String space, long first, long last) {
-    long before =
+    long cursor =
         quarantine
             .lastTaken(space)
             .or(() -> draft.base().holdings().highest(space, last))
             .filter(number -> first <= number && number <= last)
             .orElse(last);
     return LongStream.concat(
-        LongStream.rangeClosed(before + 1, last), LongStream.rangeClosed(first, before));
+        LongStream.rangeClosed(cursor + 1, last), LongStream.rangeClosed(first, cursor));
   }
 }

@@ -35,7 +35,7 @@ final class Quarantine {
 
   /** Records what was freed since the last round, and returns the spaces that it belongs to. */
   Set<String> update(Draft draft, long nowMillis) {
-    if (draft.isAboutEverything()) {
+    if (draft.isFullCheck()) {
       lastTaken.clear(); // another leader may have allocated since
     }
     Iterator<Long> oldest = freedMillis.values().iterator();
@@ -44,7 +44,7 @@ final class Quarantine {
     }
     Set<String> spaces = pins.update(draft);
     draft.events().stream()
-        .filter(event -> !Holding.isUntouched(event.before(), event.after()))
+        .filter(event -> !Holding.isUnchanged(event.before(), event.after()))
         .flatMap(event -> event.before().stream())
         .flatMap(former -> Holding.of(former).stream())
         .filter(held -> !draft.base().holdings().isHeld(held.space(), held.number()))
@@ -58,7 +58,7 @@ final class Quarantine {
   }
 
   /** Returns the cluster time at which the number was freed, if it is still quarantined. */
-  Optional<Long> since(Holding free) {
+  Optional<Long> freedAt(Holding free) {
     return Optional.ofNullable(freedMillis.get(free));
   }
 
@@ -66,7 +66,7 @@ final class Quarantine {
     return Optional.ofNullable(lastTaken.get(space));
   }
 
-  void took(String space, long number) {
+  void recordTaken(String space, long number) {
     lastTaken.remove(space);
     lastTaken.put(space, number);
     if (lastTaken.size() > MAX_CURSORS) {

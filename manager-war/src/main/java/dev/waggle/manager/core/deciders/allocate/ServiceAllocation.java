@@ -22,14 +22,14 @@ import java.util.Optional;
 /** Allocates a service's VIPs and dynamic published ports. */
 record ServiceAllocation(Draft draft, Pools pools) {
   /** Allocates as much as is available, and returns the shortages. */
-  List<Shortage> settle(Service service) {
+  List<Shortage> reconcile(Service service) {
     ServiceSpec spec = service.spec();
-    Endpoint endpoint = service.endpoint().changedTo(spec);
+    Endpoint endpoint = service.endpoint().forSpec(spec);
     List<Shortage> shortages = new ArrayList<>();
     List<VirtualIp> vips = new ArrayList<>();
     if (endpoint.spec().modeOrDefault() == ResolutionMode.VIP) {
       for (NetworkAttachment on :
-          NetworkTargets.attachments(draft.state(), spec.networksInForce(), spec.endpointSpec())) {
+          NetworkTargets.attachments(draft.state(), spec.taskNetworks(), spec.endpointSpec())) {
         Network network =
             on.network().spec().isIngress() ? ingress(service).orElse(on.network()) : on.network();
         vips.add(new VirtualIp(network.id().value(), vip(service, network, shortages)));
@@ -37,8 +37,8 @@ record ServiceAllocation(Draft draft, Pools pools) {
     }
     List<PortConfig> ports = new ArrayList<>();
     for (PortConfig port : endpoint.portsOrEmpty()) {
-      PortConfig asked = endpoint.spec().portsOrEmpty().get(ports.size());
-      ports.add(asked.isDynamic() && needsNumber(port) ? numbered(port, shortages) : port);
+      PortConfig requested = endpoint.spec().portsOrEmpty().get(ports.size());
+      ports.add(requested.isDynamic() && needsNumber(port) ? allocatePort(port, shortages) : port);
     }
     draft.put(
         service.withEndpoint(
@@ -50,8 +50,8 @@ record ServiceAllocation(Draft draft, Pools pools) {
   }
 
   /** Whether the service is fully allocated and unchanged in this round. */
-  boolean isSettled(Service service) {
-    return !draft.changes(service)
+  boolean isAllocated(Service service) {
+    return !draft.hasChanged(service)
         && service.endpoint().portsOrEmpty().stream().noneMatch(PortConfig::isDynamic)
         && service.endpoint().virtualIpsOrEmpty().stream()
             .allMatch(
@@ -101,7 +101,7 @@ record ServiceAllocation(Draft draft, Pools pools) {
                 .isShared(Holding.ports(port.protocolOrDefault()), port.publishedPortOrZero()));
   }
 
-  private PortConfig numbered(PortConfig port, List<Shortage> shortages) {
+  private PortConfig allocatePort(PortConfig port, List<Shortage> shortages) {
     Optional<Long> number = pools.ports(port.protocolOrDefault()).take();
     if (number.isEmpty()) {
       shortages.add(Shortage.ofPorts(port.protocolOrDefault()));

@@ -17,14 +17,14 @@ record Shortage(String space, String text) {
     return new Shortage(Holding.SUBNETS, text);
   }
 
-  static Shortage ofAddresses(Overlay overlay, NumberPool usedUp) {
+  static Shortage ofAddresses(Overlay overlay, NumberPool exhaustedPool) {
     boolean isIngress = overlay.network().spec().isIngress();
     String prune =
         overlay.network().spec().isAttachable()
             ? "remove its stopped containers with docker container prune on each node, "
             : "";
     String advice =
-        usedUp
+        exhaustedPool
             .pinnedBy()
             .map(
                 node ->

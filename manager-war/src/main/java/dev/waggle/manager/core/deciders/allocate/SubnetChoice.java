@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 /**
  * Finds subnets in the swarm's address pools.
  *
- * @param used the subnets that the hosts use outside the swarm
+ * @param hostSubnets the subnets that the hosts use outside the swarm
  */
-record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
-  private static final int USUAL = 24;
-  private static final int ATTACHABLE = 22;
-  private static final int ROOMY_POOL = 16;
-  private static final int EXTENSION = 20;
-  private static final int SMALLEST_EXTENSION = 26;
+record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> hostSubnets) {
+  private static final int DEFAULT_PREFIX = 24;
+  private static final int ATTACHABLE_PREFIX = 22;
+  private static final int LARGE_POOL_PREFIX = 16;
+  private static final int EXTENSION_PREFIX = 20;
+  private static final int MAX_EXTENSION_PREFIX = 26;
 
   List<Subnet> pools() {
     return draft
@@ -87,7 +87,7 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
 
   private static Stream<Subnet> usedBy(Node node) {
     return node.bookkeeping().network().stream()
-        .flatMap(part -> part.reported().used().stream())
+        .flatMap(nodeNet -> nodeNet.reported().used().stream())
         .map(Subnet::of);
   }
 
@@ -97,7 +97,7 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
 
   /** Returns a free subnet. An attachable one is larger, to hold an address block per node. */
   Optional<Subnet> freeFor(Network network) {
-    return Overlay.isExtension(network) ? forExtension() : ofUsualSize(network);
+    return Overlay.isExtension(network) ? forExtension() : ofDefaultSize(network);
   }
 
   /**
@@ -105,16 +105,16 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
    * networks, and takes at most a quarter of the pool.
    */
   Optional<Subnet> forExtension() {
-    for (int length = EXTENSION; length <= SMALLEST_EXTENSION; length++) {
+    for (int length = EXTENSION_PREFIX; length <= MAX_EXTENSION_PREFIX; length++) {
       for (Subnet pool : pools()) {
         long size = new Subnet(pool.first(), length).size();
         for (long at = pool.last() + 1 - size;
             4 * size <= pool.size() && at >= pool.first();
             at -= size) {
           Subnet candidate = new Subnet(at, length);
-          if (taken(candidate)
+          if (networkOverlap(candidate)
               .or(() -> ReservedSubnets.overlapping(candidate))
-              .or(() -> ofHosts(candidate))
+              .or(() -> hostOverlap(candidate))
               .isEmpty()) {
             return Optional.of(candidate);
           }
@@ -124,37 +124,37 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
     return Optional.empty();
   }
 
-  private Optional<Subnet> ofUsualSize(Network network) {
+  private Optional<Subnet> ofDefaultSize(Network network) {
     int length =
         draft
             .state()
             .cluster()
             .map(cluster -> (int) cluster.subnetSize())
             .filter(size -> size > 0)
-            .orElse(USUAL);
+            .orElse(DEFAULT_PREFIX);
     boolean larger =
         network.spec().isAttachable()
-            && length == USUAL
-            && pools().stream().anyMatch(pool -> pool.length() <= ROOMY_POOL);
-    return larger ? free(ATTACHABLE).or(() -> free(length)) : free(length);
+            && length == DEFAULT_PREFIX
+            && pools().stream().anyMatch(pool -> pool.length() <= LARGE_POOL_PREFIX);
+    return larger ? findFree(ATTACHABLE_PREFIX).or(() -> findFree(length)) : findFree(length);
   }
 
   /**
    * Returns the lowest free subnet outside quarantine, which keeps the used range compact. If all
    * are quarantined, returns the one that was freed first.
    */
-  private Optional<Subnet> free(int length) {
+  private Optional<Subnet> findFree(int length) {
     SortedMap<Long, Subnet> quarantined = new TreeMap<>();
     for (Subnet pool : pools()) {
       long at = pool.first();
       while (pool.length() <= length && at <= pool.last()) {
         Subnet candidate = new Subnet(at, length);
         Optional<Subnet> obstacle =
-            taken(candidate)
+            networkOverlap(candidate)
                 .or(() -> ReservedSubnets.overlapping(candidate))
-                .or(() -> ofHosts(candidate));
+                .or(() -> hostOverlap(candidate));
         if (obstacle.isEmpty()) {
-          Optional<Long> since = quarantine.since(Holding.subnet(candidate));
+          Optional<Long> since = quarantine.freedAt(Holding.subnet(candidate));
           if (since.isEmpty()) {
             return Optional.of(candidate);
           }
@@ -166,7 +166,7 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
     return quarantined.values().stream().findFirst();
   }
 
-  Optional<Subnet> taken(Subnet subnet) {
+  Optional<Subnet> networkOverlap(Subnet subnet) {
     return draft
         .state()
         .holdings()
@@ -174,7 +174,7 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
         .or(() -> draft.base().holdings().overlapping(subnet));
   }
 
-  Optional<Subnet> ofHosts(Subnet subnet) {
-    return used.stream().filter(subnet::overlaps).findFirst();
+  Optional<Subnet> hostOverlap(Subnet subnet) {
+    return hostSubnets.stream().filter(subnet::overlaps).findFirst();
   }
 }

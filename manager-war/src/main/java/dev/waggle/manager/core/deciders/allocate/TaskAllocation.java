@@ -30,10 +30,10 @@ import java.util.stream.Stream;
 /**
  * Attaches a task to its networks before scheduling, and releases its addresses when it ends.
  *
- * @param unsettled for each network without a subnet, the reason
+ * @param networkErrors for each network without a subnet, the reason
  */
 record TaskAllocation(
-    Draft draft, DecisionContext context, Pools pools, Map<NetworkId, String> unsettled) {
+    Draft draft, DecisionContext context, Pools pools, Map<NetworkId, String> networkErrors) {
   private static final String OLDER_MANAGERS =
       "overlay networks are not available until every manager is up and runs this version:"
           + " upgrade or demote the others";
@@ -41,18 +41,20 @@ record TaskAllocation(
   /**
    * Allocates or releases the task's addresses. Returns the shortage that blocks the task, if any.
    *
-   * @param ofService the shortage that blocks its service
+   * @param serviceShortage the shortage that blocks its service
    */
-  Optional<Shortage> settle(Task task, Optional<Shortage> ofService) {
+  Optional<Shortage> reconcile(Task task, Optional<Shortage> serviceShortage) {
     if (task.state().isBefore(TaskState.ASSIGNED)
         && !task.desiredState().isAfter(TaskState.COMPLETE)) {
-      return draft.state().specOf(task).flatMap(spec -> attach(task, spec, ofService));
+      return draft.state().specOf(task).flatMap(spec -> attach(task, spec, serviceShortage));
     }
     if (task.networksAttachments().isPresent()
         && !Orphaning.mayHaveContainer(draft.state(), task, context.clusterMillis())) {
-      draft.put(released(task));
+      draft.put(withoutOverlays(task));
     } else if (task.nodeId().filter(node -> isDown(draft.state(), node)).isPresent()) {
-      draft.put(with(task, task.attachmentsOrEmpty().stream().map(this::whileDown).toList()));
+      draft.put(
+          withAttachments(
+              task, task.attachmentsOrEmpty().stream().map(this::reduceIfRemoved).toList()));
     }
     return Optional.empty();
   }
@@ -69,7 +71,7 @@ record TaskAllocation(
    * Reduces a removed network's attachment to its VNI, which isolates the task on a Down node from
    * the next network with that subnet.
    */
-  private NetworkAttachment whileDown(NetworkAttachment on) {
+  private NetworkAttachment reduceIfRemoved(NetworkAttachment on) {
     return on.addresses().isEmpty() || draft.state().networks().contains(on.network().id())
         ? on
         : new NetworkAttachment(
@@ -79,48 +81,51 @@ record TaskAllocation(
             on.driverOpts());
   }
 
-  private static Task released(Task task) {
-    return with(
+  private static Task withoutOverlays(Task task) {
+    return withAttachments(
         task,
         task.attachmentsOrEmpty().stream()
             .filter(on -> !Overlay.usesOverlayDriver(on.network()))
             .toList());
   }
 
-  private static Task with(Task task, List<NetworkAttachment> attachments) {
+  private static Task withAttachments(Task task, List<NetworkAttachment> attachments) {
     return task.withNetworksAttachments(Optional.of(attachments).filter(all -> !all.isEmpty()));
   }
 
   /** Allocates all addresses or none: tasks with partial allocations could deadlock. */
-  private Optional<Shortage> attach(Task task, RetainedSpec spec, Optional<Shortage> ofService) {
-    List<NetworkAttachmentConfig> named = spec.taskTemplate().networksOrEmpty();
-    if (named.isEmpty() && spec.endpoint().filter(EndpointSpec::needsIngress).isEmpty()) {
+  private Optional<Shortage> attach(
+      Task task, RetainedSpec spec, Optional<Shortage> serviceShortage) {
+    List<NetworkAttachmentConfig> configs = spec.taskTemplate().networksOrEmpty();
+    if (configs.isEmpty() && spec.endpoint().filter(EndpointSpec::needsIngress).isEmpty()) {
       return Optional.empty();
     }
     List<NetworkAttachment> wanted =
-        NetworkTargets.attachments(draft.state(), named, spec.endpoint()).stream()
+        NetworkTargets.attachments(draft.state(), configs, spec.endpoint()).stream()
             .map(on -> on.network().spec().isIngress() ? onIngress(task, spec, on) : on)
             .toList();
     Optional<Shortage> shortage =
-        missing(named, spec.endpoint())
-            .or(() -> ofService)
+        missingNetwork(configs, spec.endpoint())
+            .or(() -> serviceShortage)
             .or(
                 () ->
                     wanted.stream()
                         .flatMap(on -> Overlay.of(on.network()).stream())
                         .filter(
                             overlay ->
-                                held(task, overlay).isEmpty()
+                                allocatedOn(task, overlay).isEmpty()
                                     && !pools.addresses(overlay).hasNext(spec.serviceId()))
                         .findFirst()
                         .map(overlay -> Shortage.ofAddresses(overlay, pools.addresses(overlay))));
     if (shortage.isPresent()) {
-      draft.put(withMessage(released(task), Allocator.WAITING, shortage.map(Shortage::text)));
+      draft.put(
+          withMessage(withoutOverlays(task), Allocator.WAITING, shortage.map(Shortage::text)));
     } else {
       Task attached =
-          with(task, wanted.stream().map(on -> addressed(task, spec.serviceId(), on)).toList());
+          withAttachments(
+              task, wanted.stream().map(on -> withAddress(task, spec.serviceId(), on)).toList());
       draft.put(
-          Allocator.holdsBack(task)
+          Allocator.awaitsAllocation(task)
               ? withMessage(attached, Allocator.ALLOCATED, Optional.empty())
               : attached);
     }
@@ -130,7 +135,7 @@ record TaskAllocation(
   /** Returns an attachment to the ingress network where the task has or can get an address. */
   private NetworkAttachment onIngress(Task task, RetainedSpec spec, NetworkAttachment first) {
     return draft.state().holdings().ingressOverlays().stream()
-        .filter(overlay -> held(task, overlay).isPresent())
+        .filter(overlay -> allocatedOn(task, overlay).isPresent())
         .findFirst()
         .or(() -> pools.ingress(Optional.of(spec.serviceId())))
         .map(
@@ -141,7 +146,8 @@ record TaskAllocation(
   }
 
   /** Returns a shortage for the first network that does not exist or has no subnet. */
-  Optional<Shortage> missing(List<NetworkAttachmentConfig> named, Optional<EndpointSpec> endpoint) {
+  Optional<Shortage> missingNetwork(
+      List<NetworkAttachmentConfig> configs, Optional<EndpointSpec> endpoint) {
     ClusterState state = draft.state();
     Stream<Optional<String>> ingress =
         endpoint.filter(EndpointSpec::needsIngress).stream()
@@ -154,7 +160,7 @@ record TaskAllocation(
                                 + " create --driver overlay --ingress ingress\""
                             : OLDER_MANAGERS));
     Stream<Optional<String>> others =
-        named.stream()
+        configs.stream()
             .filter(config -> !NetworkTargets.isBuiltIn(config))
             .map(
                 config ->
@@ -175,10 +181,10 @@ record TaskAllocation(
         ? Optional.of(ifAbsent)
         : network
             .filter(found -> found.driverState().isEmpty())
-            .map(found -> unsettled.getOrDefault(found.id(), OLDER_MANAGERS));
+            .map(found -> networkErrors.getOrDefault(found.id(), OLDER_MANAGERS));
   }
 
-  private static Optional<NetworkAttachment> held(Task task, Overlay overlay) {
+  private static Optional<NetworkAttachment> allocatedOn(Task task, Overlay overlay) {
     return attachment(task, overlay.id())
         .filter(on -> on.addresses().stream().anyMatch(overlay::has));
   }
@@ -189,11 +195,11 @@ record TaskAllocation(
         .findFirst();
   }
 
-  private NetworkAttachment addressed(Task task, ServiceId service, NetworkAttachment wanted) {
+  private NetworkAttachment withAddress(Task task, ServiceId service, NetworkAttachment wanted) {
     return Overlay.of(wanted.network())
         .map(
             overlay ->
-                held(task, overlay)
+                allocatedOn(task, overlay)
                     .orElseGet(
                         () ->
                             new NetworkAttachment(

@@ -27,20 +27,23 @@ final class NodePlugins {
   }
 
   /** The plugin's id of the node, if the volume can be attached there. */
-  static Optional<String> storageNode(Node node, Volume volume) {
+  static Optional<String> csiNodeId(Node node, Volume volume) {
     return of(node, volume).filter(plugin -> reaches(plugin, volume)).flatMap(CsiInfo::nodeId);
   }
 
   static boolean reaches(CsiInfo plugin, Volume volume) {
-    Map<String, String> here =
+    Map<String, String> nodeSegments =
         plugin.accessibleTopology().flatMap(Topology::segments).orElse(Map.of());
-    List<Topology> places =
+    List<Topology> topologies =
         volume.info().flatMap(VolumeDetails::accessibleTopology).orElse(List.of());
-    return here.isEmpty()
-        || places.isEmpty()
-        || places.stream()
+    return nodeSegments.isEmpty()
+        || topologies.isEmpty()
+        || topologies.stream()
             .anyMatch(
-                place -> here.entrySet().containsAll(place.segments().orElse(Map.of()).entrySet()));
+                topology ->
+                    nodeSegments
+                        .entrySet()
+                        .containsAll(topology.segments().orElse(Map.of()).entrySet()));
   }
 
   /** Whether the node may run the CSI controller. Only managers may, as it gets the secrets. */

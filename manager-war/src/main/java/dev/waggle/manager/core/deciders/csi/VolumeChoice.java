@@ -48,12 +48,12 @@ public final class VolumeChoice {
 
   /** Returns why a volume is unavailable, without credentials that a plugin's error may quote. */
   public Optional<String> obstacle() {
-    return obstacle.map(Credentials::without);
+    return obstacle.map(Credentials::redact);
   }
 
   /** Claims the volumes and returns the updated task. Requires an empty {@link #obstacle}. */
   public Task claim(Draft draft, Task task, DecisionContext context) {
-    long stop =
+    long graceMillis =
         state
             .specOf(task)
             .flatMap(spec -> spec.taskTemplate().containerOrEmpty().stopGracePeriod())
@@ -61,24 +61,25 @@ public final class VolumeChoice {
             .toMillis();
     for (Pick pick : picks) {
       Volume volume = draft.state().volumes().get(pick.volume().id()).orElseThrow();
-      Publication here =
+      Publication publication =
           volume
-              .on(node.id())
+              .publicationOn(node.id())
               .orElseGet(
                   () ->
                       Publication.of(
                           node.id(),
-                          NodePlugins.storageNode(node, volume).orElseThrow(),
+                          NodePlugins.csiNodeId(node, volume).orElseThrow(),
                           Phase.ATTACHING,
                           context.freshId()));
       if (pick.isExclusive()) {
-        here =
-            here.withHolder(
+        publication =
+            publication.withHolder(
                 Optional.of(new Holder(Optional.of(task.id()), context.freshId(), false)));
       }
       VolumeKeeper.write(
           draft,
-          volume.withPublication(here.withStopMillis(Math.max(stop, here.stopMillis()))),
+          volume.withPublication(
+              publication.withStopMillis(Math.max(graceMillis, publication.stopMillis()))),
           context);
     }
     return task.withVolumes(
@@ -98,7 +99,7 @@ public final class VolumeChoice {
     List<Pick> all =
         need.candidates().stream()
             .flatMap(id -> state.volumes().get(id).stream())
-            .sorted(Comparator.comparing(volume -> volume.on(node.id()).isEmpty()))
+            .sorted(Comparator.comparing(volume -> volume.publicationOn(node.id()).isEmpty()))
             .map(volume -> new Pick(need.mount(), volume))
             .toList();
     if (all.isEmpty()) {
@@ -112,10 +113,10 @@ public final class VolumeChoice {
   }
 
   private Optional<String> refusal(Pick pick) {
-    return unusable(pick).or(() -> taken(pick)).or(() -> outOfReach(pick.volume()));
+    return whyUnusable(pick).or(() -> whyTaken(pick)).or(() -> whyUnreachable(pick.volume()));
   }
 
-  private Optional<String> unusable(Pick pick) {
+  private Optional<String> whyUnusable(Pick pick) {
     Volume volume = pick.volume();
     if (volume.bookkeeping().pendingDelete()) {
       return Optional.of("is being removed");
@@ -135,7 +136,7 @@ public final class VolumeChoice {
         : Optional.empty();
   }
 
-  private Optional<String> taken(Pick pick) {
+  private Optional<String> whyTaken(Pick pick) {
     Volume volume = pick.volume();
     if (pick.isExclusive()
         && picks.stream()
@@ -144,7 +145,7 @@ public final class VolumeChoice {
     }
     // A machine that rejoined keeps its CSI node id, so detaching its old node would also detach
     // the new one.
-    String machine = NodePlugins.storageNode(node, volume).orElse("");
+    String machine = NodePlugins.csiNodeId(node, volume).orElse("");
     boolean single = volume.spec().isSingleNode();
     boolean exclusive = pick.isExclusive();
     return volume.publications().stream()
@@ -158,7 +159,7 @@ public final class VolumeChoice {
         .map(one -> VolumeTroubles.heldBy(state, volume, one));
   }
 
-  private Optional<String> outOfReach(Volume volume) {
+  private Optional<String> whyUnreachable(Volume volume) {
     Optional<CsiInfo> plugin = NodePlugins.of(node, volume);
     if (plugin.isEmpty()) {
       return Optional.of("needs a working plugin " + volume.plugin());
@@ -167,14 +168,14 @@ public final class VolumeChoice {
       return Optional.of("is outside the node's topology");
     }
     long max = plugin.get().maxVolumesPerNode().orElse(0L);
-    return max > 0 && volume.on(node.id()).isEmpty() && othersHere(volume) >= max
+    return max > 0 && volume.publicationOn(node.id()).isEmpty() && otherVolumesOnNode(volume) >= max
         ? Optional.of("would exceed the plugin's limit of " + max + " on a node")
         : Optional.empty();
   }
 
-  private long othersHere(Volume volume) {
+  private long otherVolumesOnNode(Volume volume) {
     return Stream.concat(
-            state.volumes().stream().filter(other -> other.on(node.id()).isPresent()),
+            state.volumes().stream().filter(other -> other.publicationOn(node.id()).isPresent()),
             picks.stream().map(Pick::volume))
         .filter(other -> other.plugin().equals(volume.plugin()) && !other.id().equals(volume.id()))
         .map(Volume::id)

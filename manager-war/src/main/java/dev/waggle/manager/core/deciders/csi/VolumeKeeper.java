@@ -43,14 +43,14 @@ public final class VolumeKeeper implements Decider {
   /** Time for a removed node that is still alive to learn of its removal and unmount. */
   private static final long LEAVE_MILLIS = 15_000;
 
-  private final Predicate<NodeId> answers;
+  private final Predicate<NodeId> isResponsive;
   private long dueMillis = Long.MAX_VALUE;
 
   /**
-   * @param answers whether the node has a session, and its engine works
+   * @param isResponsive whether the node has a session, and its engine works
    */
-  public VolumeKeeper(Predicate<NodeId> answers) {
-    this.answers = answers;
+  public VolumeKeeper(Predicate<NodeId> isResponsive) {
+    this.isResponsive = isResponsive;
   }
 
   @Override
@@ -59,33 +59,33 @@ public final class VolumeKeeper implements Decider {
     if (draft.state().volumes().isEmpty()) {
       return;
     }
-    Set<NodeId> dirty = draft.dirtyNodes();
+    Set<NodeId> changedNodes = draft.dirtyNodes();
     for (Volume volume : draft.state().volumes()) {
       if (isAbandoned(volume)) {
         draft.remove(volume);
         continue;
       }
-      Volume known =
+      Volume current =
           isOfThisEpoch(draft.state(), volume)
               ? volume
               : reattached(draft.state(), volume, context);
-      boolean all = draft.changes(known) || known.spec().is(Availability.DRAIN);
+      boolean all = draft.hasChanged(current) || current.spec().is(Availability.DRAIN);
       List<Publication> next =
-          known.publications().stream()
-              .filter(one -> !isCovered(known, one))
+          current.publications().stream()
+              .filter(pub -> !sharesAttachment(current, pub))
               .map(
-                  one ->
+                  pub ->
                       all
-                              || dirty.contains(one.node())
-                              || !draft.state().nodes().contains(one.node())
-                          ? next(draft, known, one, context)
-                          : one)
+                              || changedNodes.contains(pub.node())
+                              || !draft.state().nodes().contains(pub.node())
+                          ? advance(draft, current, pub, context)
+                          : pub)
               .toList();
       write(
           draft,
-          controlled(
+          assignController(
               draft.state(),
-              next.equals(known.publications()) ? known : known.withPublications(next),
+              next.equals(current.publications()) ? current : current.withPublications(next),
               context),
           context);
     }
@@ -98,78 +98,84 @@ public final class VolumeKeeper implements Decider {
 
   /** Whether the volume is removed, has no storage, and no first create call is in progress. */
   private static boolean isAbandoned(Volume volume) {
-    Volume.Bookkeeping kept = volume.bookkeeping();
-    return kept.pendingDelete()
+    Volume.Bookkeeping bookkeeping = volume.bookkeeping();
+    return bookkeeping.pendingDelete()
         && volume.info().isEmpty()
-        && (kept.controller().isEmpty() || kept.failure().isPresent());
+        && (bookkeeping.controller().isEmpty() || bookkeeping.failure().isPresent());
   }
 
   /** Whether another node on the same machine needs the attachment and will detach it later. */
-  private static boolean isCovered(Volume volume, Publication one) {
-    return one.phase() == Phase.DETACHING
+  private static boolean sharesAttachment(Volume volume, Publication pub) {
+    return pub.phase() == Phase.DETACHING
         && volume.publications().stream()
             .anyMatch(
                 other ->
                     other.phase() != Phase.DETACHING
-                        && other.storageNode().equals(one.storageNode()));
+                        && other.storageNode().equals(pub.storageNode()));
   }
 
-  private Publication next(Draft draft, Volume volume, Publication one, DecisionContext context) {
-    if (one.phase() == Phase.DETACHING) {
-      return one;
+  private Publication advance(
+      Draft draft, Volume volume, Publication pub, DecisionContext context) {
+    if (pub.phase() == Phase.DETACHING) {
+      return pub;
     }
     if (volume.spec().is(Availability.DRAIN)) {
-      users(draft.state(), volume, one)
+      users(draft.state(), volume, pub)
           .forEach(
               task -> evict(draft, task, "attached to volume which is being drained", context));
     }
-    List<Task> users = users(draft.state(), volume, one);
-    if (one.phase() == Phase.ATTACHING
+    List<Task> users = users(draft.state(), volume, pub);
+    if (pub.phase() == Phase.ATTACHING
         && (users.isEmpty()
-            || NodeStanding.isLost(draft.state(), one.node())
+            || NodeStanding.isLost(draft.state(), pub.node())
                 && users.stream().noneMatch(DesiredState::isWanted))) {
-      return one.in(Phase.DETACHING, context.freshId()); // its node was never told to mount it
+      return pub.inPhase(Phase.DETACHING, context.freshId()); // its node was never told to mount it
     }
-    if (!draft.state().nodes().contains(one.node())) {
-      long at =
-          one.freeAtMillis().orElse(context.clusterMillis() + one.stopMillis() + LEAVE_MILLIS);
-      return isDue(at, context)
-          ? one.in(Phase.DETACHING, context.freshId())
-          : one.withFreeAtMillis(OptionalLong.of(at));
+    if (!draft.state().nodes().contains(pub.node())) {
+      long deadline =
+          pub.freeAtMillis().orElse(context.clusterMillis() + pub.stopMillis() + LEAVE_MILLIS);
+      return isDue(deadline, context)
+          ? pub.inPhase(Phase.DETACHING, context.freshId())
+          : pub.withFreeAtMillis(OptionalLong.of(deadline));
     }
-    if (one.holder().isPresent()) {
-      Holder holder = one.holder().get();
+    if (pub.holder().isPresent()) {
+      Holder holder = pub.holder().get();
       boolean ended =
           users.stream().noneMatch(task -> holder.task().equals(Optional.of(task.id())));
-      return one.withHolder(Optional.of(new Holder(holder.task(), holder.ticket(), ended)));
+      return pub.withHolder(Optional.of(new Holder(holder.task(), holder.ticket(), ended)));
     }
-    return users.isEmpty() && !one.isLeaving() ? one.in(Phase.UNMOUNTING, context.freshId()) : one;
+    return users.isEmpty() && !pub.isLeaving()
+        ? pub.inPhase(Phase.UNMOUNTING, context.freshId())
+        : pub;
   }
 
   /** Assigns one manager as controller, across leader changes, so plugin calls stay in order. */
-  private Volume controlled(ClusterState state, Volume volume, DecisionContext context) {
-    Volume.Bookkeeping kept = volume.bookkeeping();
+  private Volume assignController(ClusterState state, Volume volume, DecisionContext context) {
+    Volume.Bookkeeping bookkeeping = volume.bookkeeping();
     boolean needed = VolumeOrders.needsController(volume);
-    if (!needed && kept.controller().isEmpty()) {
+    if (!needed && bookkeeping.controller().isEmpty()) {
       return volume;
     }
-    Predicate<Node> able = node -> NodePlugins.mayControl(node, volume) && answers.test(node.id());
-    Optional<Node> present = kept.controller().flatMap(state.nodes()::get).filter(able);
-    long at = kept.handoverAtMillis().orElse(context.clusterMillis() + HANDOVER_MILLIS);
-    if (kept.controller().isPresent() && present.isEmpty() && !isDue(at, context)) {
-      return volume.withBookkeeping(kept.withHandoverAtMillis(OptionalLong.of(at)));
+    Predicate<Node> canControl =
+        node -> NodePlugins.mayControl(node, volume) && isResponsive.test(node.id());
+    Optional<Node> incumbent =
+        bookkeeping.controller().flatMap(state.nodes()::get).filter(canControl);
+    long deadline =
+        bookkeeping.handoverAtMillis().orElse(context.clusterMillis() + HANDOVER_MILLIS);
+    if (bookkeeping.controller().isPresent() && incumbent.isEmpty() && !isDue(deadline, context)) {
+      return volume.withBookkeeping(bookkeeping.withHandoverAtMillis(OptionalLong.of(deadline)));
     }
     Optional<NodeId> next =
-        present
+        incumbent
             .or(
                 () ->
                     state.nodes().stream()
-                        .filter(able)
+                        .filter(canControl)
                         .max(Comparator.comparing(node -> node.key().equals(context.leaderNode()))))
             .map(Node::id)
             .filter(any -> needed);
     return volume.withBookkeeping(
-        kept.withController(next).withHandoverAtMillis(OptionalLong.empty()));
+        bookkeeping.withController(next).withHandoverAtMillis(OptionalLong.empty()));
   }
 
   private boolean isDue(long millis, DecisionContext context) {
@@ -188,7 +194,7 @@ public final class VolumeKeeper implements Decider {
     SortedMap<NodeId, Publication> all = new TreeMap<>();
     if (volume.info().isPresent() && (oneWriter || volume.spec().isSingleNode())) {
       for (Node node : state.nodes()) {
-        NodePlugins.storageNode(node, volume)
+        NodePlugins.csiNodeId(node, volume)
             .ifPresent(
                 id ->
                     all.put(
@@ -199,17 +205,17 @@ public final class VolumeKeeper implements Decider {
     volume
         .publications()
         .forEach(
-            one ->
+            pub ->
                 all.put(
-                    one.node(),
-                    one.in(
-                        one.isLeaving() ? Phase.UNMOUNTING : Phase.REATTACHING,
+                    pub.node(),
+                    pub.inPhase(
+                        pub.isLeaving() ? Phase.UNMOUNTING : Phase.REATTACHING,
                         context.freshId())));
     all.replaceAll(
-        (node, one) ->
-            oneWriter && one.holder().isEmpty()
-                ? one.withHolder(Optional.of(new Holder(Optional.empty(), context.freshId(), true)))
-                : one);
+        (node, pub) ->
+            oneWriter && pub.holder().isEmpty()
+                ? pub.withHolder(Optional.of(new Holder(Optional.empty(), context.freshId(), true)))
+                : pub);
     return volume.withBookkeeping(
         volume.bookkeeping().withEpoch(epoch(state)).withPublications(List.copyOf(all.values())));
   }
@@ -222,8 +228,8 @@ public final class VolumeKeeper implements Decider {
     return volume.bookkeeping().epoch() == epoch(state);
   }
 
-  public static List<Task> users(ClusterState state, Volume volume, Publication one) {
-    return state.tasksOn(one.node()).stream()
+  public static List<Task> users(ClusterState state, Volume volume, Publication pub) {
+    return state.tasksOn(pub.node()).stream()
         .filter(task -> !task.state().isTerminal() && task.volumeIds().contains(volume.id()))
         .toList();
   }

@@ -20,8 +20,8 @@ public final class VolumeOrders {
 
   /** An order, its id ({@code ticket}), and the volume's attachment to a node, if it has one. */
   record Work(Action action, String ticket, Optional<Publication> publication) {
-    Work(Action action, Publication one) {
-      this(action, one.ticket(), Optional.of(one));
+    Work(Action action, Publication pub) {
+      this(action, pub.ticket(), Optional.of(pub));
     }
   }
 
@@ -39,22 +39,22 @@ public final class VolumeOrders {
   }
 
   static boolean needsController(Volume volume) {
-    return ofController(volume).findAny().isPresent();
+    return controllerWork(volume).findAny().isPresent();
   }
 
   static Stream<Work> workOf(ClusterState state, Volume volume, NodeId node) {
     if (!VolumeKeeper.isOfThisEpoch(state, volume)) {
-      return volume.on(node).map(one -> new Work(Action.AWAIT, one)).stream();
+      return volume.publicationOn(node).map(pub -> new Work(Action.AWAIT, pub)).stream();
     }
     boolean controls =
         volume.bookkeeping().controller().equals(Optional.of(node))
             && volume.bookkeeping().handoverAtMillis().isEmpty();
     return Stream.concat(
-        controls ? ofController(volume) : Stream.empty(),
-        volume.on(node).stream().flatMap(VolumeOrders::ofNode));
+        controls ? controllerWork(volume) : Stream.empty(),
+        volume.publicationOn(node).stream().flatMap(VolumeOrders::nodeWork));
   }
 
-  private static Stream<Work> ofController(Volume volume) {
+  private static Stream<Work> controllerWork(Volume volume) {
     if (volume.info().isEmpty()
         || volume.bookkeeping().pendingDelete() && volume.publications().isEmpty()) {
       Action action = volume.info().isEmpty() ? Action.CREATE : Action.DELETE;
@@ -62,66 +62,66 @@ public final class VolumeOrders {
     }
     return volume.publications().stream()
         .flatMap(
-            one ->
-                switch (one.phase()) {
+            pub ->
+                switch (pub.phase()) {
                   case ATTACHING, REATTACHING ->
-                      conflict(volume, one).isEmpty()
-                          ? Stream.of(new Work(Action.ATTACH, one))
+                      conflict(volume, pub).isEmpty()
+                          ? Stream.of(new Work(Action.ATTACH, pub))
                           : Stream.empty();
-                  case DETACHING -> Stream.of(new Work(Action.DETACH, one));
+                  case DETACHING -> Stream.of(new Work(Action.DETACH, pub));
                   case PUBLISHED, UNMOUNTING -> Stream.empty();
                 });
   }
 
-  private static Stream<Work> ofNode(Publication one) {
+  private static Stream<Work> nodeWork(Publication pub) {
     Stream<Work> confirm =
-        one
+        pub
             .holder()
             .filter(Holder::ended)
-            .map(holder -> new Work(Action.CONFIRM, holder.ticket(), Optional.of(one)))
+            .map(holder -> new Work(Action.CONFIRM, holder.ticket(), Optional.of(pub)))
             .stream();
-    return switch (one.phase()) {
-      case ATTACHING, REATTACHING -> Stream.concat(confirm, Stream.of(new Work(Action.AWAIT, one)));
-      case PUBLISHED -> Stream.concat(confirm, Stream.of(new Work(Action.MOUNT, one)));
-      case UNMOUNTING -> Stream.of(new Work(Action.UNMOUNT, one));
+    return switch (pub.phase()) {
+      case ATTACHING, REATTACHING -> Stream.concat(confirm, Stream.of(new Work(Action.AWAIT, pub)));
+      case PUBLISHED -> Stream.concat(confirm, Stream.of(new Work(Action.MOUNT, pub)));
+      case UNMOUNTING -> Stream.of(new Work(Action.UNMOUNT, pub));
       case DETACHING -> Stream.empty();
     };
   }
 
   /** Returns another node's attachment that must end first. Occurs only after a swarm restore. */
-  private static Optional<Publication> conflict(Volume volume, Publication one) {
+  private static Optional<Publication> conflict(Volume volume, Publication pub) {
     boolean single = volume.spec().isSingleNode();
-    return !single && one.holder().isEmpty()
+    return !single && pub.holder().isEmpty()
         ? Optional.empty()
         : volume.publications().stream()
             .filter(
-                other -> !other.node().equals(one.node()) && (single || other.holder().isPresent()))
+                other -> !other.node().equals(pub.node()) && (single || other.holder().isPresent()))
             .findFirst();
   }
 
   static VolumeOrder order(ClusterState state, Volume volume, Work work) {
-    Optional<Publication> one = work.publication();
+    Optional<Publication> pub = work.publication();
     Optional<String> failure =
-        one.isPresent() ? one.get().failure() : volume.bookkeeping().failure();
+        pub.isPresent() ? pub.get().failure() : volume.bookkeeping().failure();
     if (work.action() == Action.AWAIT) {
       failure =
-          one.flatMap(own -> conflict(volume, own))
+          pub.flatMap(own -> conflict(volume, own))
               .map(other -> "it " + VolumeTroubles.heldBy(state, volume, other))
               .or(() -> VolumeTroubles.ofController(state, volume))
-              .or(() -> one.flatMap(Publication::failure));
+              .or(() -> pub.flatMap(Publication::failure));
     }
     return new VolumeOrder(
         work.ticket(),
         work.action(),
         subject(volume, work.action()),
-        one.map(Publication::storageNode).orElse(""),
-        one.map(Publication::context).orElse(Map.of()),
-        one.flatMap(Publication::holder).flatMap(Holder::task),
+        pub.map(Publication::storageNode).orElse(""),
+        pub.map(Publication::context).orElse(Map.of()),
+        pub.flatMap(Publication::holder).flatMap(Holder::task),
         failure);
   }
 
   private static VolumeOrder.Subject subject(Volume volume, Action action) {
-    VolumeOrder.Subject whole =
+    VolumeOrder.Subject full =
         new VolumeOrder.Subject(
             volume.id(),
             volume.name(),
@@ -136,6 +136,6 @@ public final class VolumeOrders {
             volume.bookkeeping().secrets(),
             volume.info().flatMap(VolumeDetails::volumeId).orElse(""),
             volume.info().flatMap(VolumeDetails::volumeContext).orElse(Map.of()));
-    return action.isOfController() || action == Action.MOUNT ? whole : whole.bare();
+    return action.isOfController() || action == Action.MOUNT ? full : full.forUnmount();
   }
 }

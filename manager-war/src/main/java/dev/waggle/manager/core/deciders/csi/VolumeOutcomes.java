@@ -22,41 +22,43 @@ import java.util.function.Predicate;
 public final class VolumeOutcomes {
   private VolumeOutcomes() {}
 
-  public static boolean hasNews(ClusterState state, NodeId node, List<VolumeOutcome> outcomes) {
+  public static boolean changesState(
+      ClusterState state, NodeId node, List<VolumeOutcome> outcomes) {
     return outcomes.stream()
         .limit(VolumeOutcome.MAX_PER_HEARTBEAT)
-        .anyMatch(outcome -> answered(state, node, outcome).isPresent());
+        .anyMatch(outcome -> matchingWork(state, node, outcome).isPresent());
   }
 
   public static Command<NodeId> store(NodeId node, List<VolumeOutcome> outcomes) {
     return (draft, context) -> {
       outcomes.stream()
           .limit(VolumeOutcome.MAX_PER_HEARTBEAT)
-          .forEach(outcome -> take(draft, node, outcome, context));
+          .forEach(outcome -> apply(draft, node, outcome, context));
       return Verdict.accepted(node);
     };
   }
 
   /** Simulates the plugins for a forecast: a call succeeds at once, unless it already fails. */
-  public static Decider ideal(Predicate<NodeId> answers) {
+  public static Decider simulated(Predicate<NodeId> isResponsive) {
     return (draft, context) -> {
       ClusterState state = draft.state();
       for (Volume volume : state.volumes()) {
         for (NodeId node :
             VolumeOrders.nodesOf(volume)
-                .filter(answers)
+                .filter(isResponsive)
                 .filter(id -> !NodeStanding.isLost(state, id))
                 .toList()) {
           VolumeOrders.workOf(state, volume, node)
               .map(work -> VolumeOrders.order(state, volume, work))
               .filter(order -> order.failure().isEmpty())
-              .forEach(order -> take(draft, node, VolumeOutcome.done(order), context));
+              .forEach(order -> apply(draft, node, VolumeOutcome.done(order), context));
         }
       }
     };
   }
 
-  private static Optional<Work> answered(ClusterState state, NodeId node, VolumeOutcome outcome) {
+  private static Optional<Work> matchingWork(
+      ClusterState state, NodeId node, VolumeOutcome outcome) {
     return state
         .volumes()
         .get(outcome.volume())
@@ -64,25 +66,25 @@ public final class VolumeOutcomes {
             volume ->
                 VolumeOrders.workOf(state, volume, node)
                     .filter(work -> work.ticket().equals(outcome.ticket()))
-                    .filter(work -> outcome.isNewsFor(VolumeOrders.order(state, volume, work)))
+                    .filter(work -> outcome.isUpdateFor(VolumeOrders.order(state, volume, work)))
                     .findFirst());
   }
 
-  private static void take(
+  private static void apply(
       Draft draft, NodeId node, VolumeOutcome outcome, DecisionContext context) {
-    Optional<Work> work = answered(draft.state(), node, outcome);
+    Optional<Work> work = matchingWork(draft.state(), node, outcome);
     if (work.isEmpty()) {
       return;
     }
     Volume volume = draft.state().volumes().get(outcome.volume()).orElseThrow();
-    Optional<Publication> one = work.get().publication();
-    Optional<String> failure = outcome.failure().map(VolumeOutcome::brief);
-    if (one.isPresent()) {
+    Optional<Publication> pub = work.get().publication();
+    Optional<String> failure = outcome.failure().map(VolumeOutcome::shorten);
+    if (pub.isPresent()) {
       VolumeKeeper.write(
           draft,
           failure.isPresent()
-              ? volume.withPublication(one.get().withFailure(failure))
-              : after(work.get().action(), volume, one.get(), outcome, context),
+              ? volume.withPublication(pub.get().withFailure(failure))
+              : afterSuccess(work.get().action(), volume, pub.get(), outcome, context),
           context);
     } else if (work.get().action() == Action.DELETE && failure.isEmpty()) {
       draft.remove(volume);
@@ -96,18 +98,23 @@ public final class VolumeOutcomes {
     }
   }
 
-  private static Volume after(
-      Action done, Volume volume, Publication one, VolumeOutcome outcome, DecisionContext context) {
-    return switch (done) {
+  private static Volume afterSuccess(
+      Action action,
+      Volume volume,
+      Publication pub,
+      VolumeOutcome outcome,
+      DecisionContext context) {
+    return switch (action) {
       case ATTACH ->
           volume.withPublication(
-              one.in(Phase.PUBLISHED, context.freshId()).withContext(outcome.publishContext()));
+              pub.inPhase(Phase.PUBLISHED, context.freshId())
+                  .withContext(outcome.publishContext()));
       case CONFIRM ->
-          volume.withPublication(one.withHolder(Optional.empty()).withFailure(Optional.empty()));
-      case UNMOUNT -> volume.withPublication(one.in(Phase.DETACHING, context.freshId()));
-      case DETACH -> volume.without(one.node());
+          volume.withPublication(pub.withHolder(Optional.empty()).withFailure(Optional.empty()));
+      case UNMOUNT -> volume.withPublication(pub.inPhase(Phase.DETACHING, context.freshId()));
+      case DETACH -> volume.withoutNode(pub.node());
       case CREATE, DELETE, AWAIT, MOUNT ->
-          throw new AssertionError("no step of a publication: " + done);
+          throw new AssertionError("no step of a publication: " + action);
     };
   }
 }

@@ -20,9 +20,11 @@ public final class VolumeTroubles {
             () ->
                 volume.publications().stream()
                     .filter(
-                        one -> one.failure().isPresent() || NodeStanding.isLost(state, one.node()))
+                        publication ->
+                            publication.failure().isPresent()
+                                || NodeStanding.isLost(state, publication.node()))
                     .findFirst()
-                    .map(one -> "it " + heldBy(state, volume, one)));
+                    .map(publication -> "it " + heldBy(state, volume, publication)));
   }
 
   static Optional<String> ofController(ClusterState state, Volume volume) {
@@ -40,18 +42,20 @@ public final class VolumeTroubles {
   }
 
   /** Describes which node holds the volume, as the rest of a sentence "the volume …". */
-  static String heldBy(ClusterState state, Volume volume, Publication one) {
-    String name = name(state, one.node());
-    boolean listed = state.nodes().contains(one.node());
-    if (listed && one.phase() != Phase.DETACHING && NodeStanding.isLost(state, one.node())) {
+  static String heldBy(ClusterState state, Volume volume, Publication publication) {
+    String name = name(state, publication.node());
+    boolean nodeExists = state.nodes().contains(publication.node());
+    if (nodeExists
+        && publication.phase() != Phase.DETACHING
+        && NodeStanding.isLost(state, publication.node())) {
       return "may be in use on "
           + name
           + ", which is down: start that node, or power it off and run docker node rm "
-          + one.node();
+          + publication.node();
     }
-    return (one.isLeaving() || !listed ? "is being released by " : "is in use on ")
+    return (publication.isLeaving() || !nodeExists ? "is being released by " : "is in use on ")
         + name
-        + ofController(state, volume).or(one::failure).map(": "::concat).orElse("");
+        + ofController(state, volume).or(publication::failure).map(": "::concat).orElse("");
   }
 
   private static String name(ClusterState state, NodeId id) {

@@ -29,23 +29,23 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   private static final int MAX_SLOTS = 50;
 
   /** Returns the data that ties the service's first slots to their nodes. */
-  public List<LocalData> ties() {
+  public List<LocalData> pinningData() {
     return LongStream.rangeClosed(1, Math.min(MAX_SLOTS, Math.max(1, service.spec().replicas())))
         .boxed()
-        .flatMap(slot -> pins.ties(service, slot).stream())
+        .flatMap(slot -> pins.tiedData(service, slot).stream())
         .distinct()
         .toList();
   }
 
   /** Returns warnings about settings that may not do what the spec's author expects. */
-  public List<String> ofSpec() {
-    return Stream.of(order(), unguardedOrder(), writers(), strays())
+  public List<String> specWarnings() {
+    return Stream.of(orderWarning(), startFirstWarning(), writersWarning(), unpinnedWarning())
         .flatMap(Optional::stream)
         .toList();
   }
 
   /** Returns a warning if the last update dropped a mount of pinned data. */
-  public Optional<String> leftBehind() {
+  public Optional<String> droppedMountWarning() {
     Set<String> keys =
         DataClaims.mounted(service.spec(), 1).stream()
             .map(LocalData::key)
@@ -65,15 +65,15 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .findFirst();
   }
 
-  private Optional<String> order() {
-    return ties().stream()
+  private Optional<String> orderWarning() {
+    return pinningData().stream()
         .filter(LocalData::writable)
         .findFirst()
-        .flatMap(data -> order(data.shown()));
+        .flatMap(data -> orderWarning(data.shown()));
   }
 
   /** Returns a warning if this pinned, writable data overrides the start-first order. */
-  public Optional<String> order(String data) {
+  public Optional<String> orderWarning(String data) {
     boolean startsFirst =
         Stream.of(service.spec().updateOrDefault(), service.spec().rollbackOrDefault())
             .anyMatch(config -> config.orderOrDefault() == UpdateOrder.START_FIRST);
@@ -87,11 +87,11 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                     && !service.policies().volumeRules().overlap());
   }
 
-  private Optional<String> unguardedOrder() {
+  private Optional<String> startFirstWarning() {
     boolean overlaps =
-        VolumePins.follows(service)
+        VolumePins.followsData(service)
             && service.spec().updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
-            && ties().isEmpty();
+            && pinningData().isEmpty();
     return DataClaims.mounted(service.spec(), 1).stream()
         .filter(data -> overlaps && data.writable())
         .findFirst()
@@ -101,14 +101,14 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                     .formatted(data.shown()));
   }
 
-  private Optional<String> writers() {
-    return pins.ties(service, 1).stream()
+  private Optional<String> writersWarning() {
+    return pins.tiedData(service, 1).stream()
         .filter(
             data ->
                 data.writable()
                     && !VolumePins.isSingle(service.spec())
                     && !service.policies().volumeRules().overlap())
-        .filter(pins.ties(service, 2)::contains)
+        .filter(pins.tiedData(service, 2)::contains)
         .findFirst()
         .map(
             data ->
@@ -116,11 +116,11 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                     .formatted(service.spec().replicas(), data.shown()));
   }
 
-  private Optional<String> strays() {
+  private Optional<String> unpinnedWarning() {
     return DataClaims.mounted(service.spec(), 1).stream()
         .filter(
             data ->
-                !pins.ties(service, 1).contains(data)
+                !pins.tiedData(service, 1).contains(data)
                     && !TaskData.ignoresPins(service.policies())
                     && pins.isPinned(data))
         .findFirst()
@@ -131,7 +131,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                         data.shown(),
                         pins.holder(data).map(Node::displayName).orElse("one node"),
                         !data.isBind()
-                                && !VolumePins.follows(service)
+                                && !VolumePins.followsData(service)
                                 && service.spec().isReplicated()
                                 && service.policies().autoscale().isEmpty()
                             ? "Keep them there with the label " + Label.VOLUMES.key() + "=pinned"
@@ -157,7 +157,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   }
 
   /** Whether the node refuses to start the task because its data is gone or used by Compose. */
-  public static boolean isHeldByNode(Task task) {
+  public static boolean isBlockedByNode(Task task) {
     return task.state().isBefore(TaskState.RUNNING)
         && task.status()
             .err()
@@ -169,36 +169,36 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   }
 
   private Optional<String> trouble(Task task) {
-    Node own = VolumePins.boundTo(state, task).orElse(null);
-    if (own != null) {
+    Node taskNode = VolumePins.boundTo(state, task).orElse(null);
+    if (taskNode != null) {
       return task.status()
           .err()
-          .filter(any -> isHeldByNode(task))
-          .map(err -> "on " + own.displayName() + ": " + err)
+          .filter(any -> isBlockedByNode(task))
+          .map(err -> "on " + taskNode.displayName() + ": " + err)
           .or(
               () ->
-                  pins.refusal(pins.ties(task), own)
+                  pins.refusal(pins.tiedData(task), taskNode)
                       .map(
                           why ->
                               "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
-                                  .formatted(own.displayName(), why, PER_NODE)));
+                                  .formatted(taskNode.displayName(), why, PER_NODE)));
     }
     return DataSearch.whyWaits(state, pins, task)
         .filter(any -> task.dataHint().searched())
         .or(
             () ->
-                pins.ties(task).stream()
+                pins.tiedData(task).stream()
                     .flatMap(
                         data ->
                             pins
                                 .holder(data)
                                 .filter(node -> NodeStanding.losesTasks(state, node.id()))
-                                .map(node -> away(node, data))
+                                .map(node -> waitMessage(node, data))
                                 .stream())
                     .findFirst());
   }
 
-  private String away(Node node, LocalData data) {
+  private String waitMessage(Node node, LocalData data) {
     return "it waits for %s on %s until that node is %s again. %s"
         .formatted(
             data.shown(),

@@ -43,32 +43,35 @@ public final class DataHints implements Decider {
   }
 
   private static boolean mayHaveData(Service service) {
-    return !Place.isOnNodes(service)
+    return !Place.isGlobal(service)
         && !TaskData.ignoresPins(service.policies())
         && (service.policies().volumes().isPresent()
             || !DataClaims.mounted(service.spec(), 1).isEmpty());
   }
 
   private static DataHint hint(
-      ClusterState state, ServiceId service, Task task, DataHint ofDeploy) {
+      ClusterState state, ServiceId service, Task task, DataHint deployHint) {
     List<TaskData> earlier =
         state.tasksIn(service, task.slot()).stream()
             .filter(old -> !old.id().equals(task.id()))
             .sorted(Comparator.comparingLong(old -> -old.bookkeeping().createdAtMillis()))
             .map(old -> new TaskData(state, old))
             .toList();
-    return ofDeploy
+    return deployHint
         .withLastNode(
             earlier.stream()
                 .flatMap(old -> nodeWithData(old).stream())
                 .findFirst()
-                .or(ofDeploy::lastNode))
-        .withKept(earlier.stream().findFirst().map(DataHints::keptBy).orElse(List.of()));
+                .or(deployHint::lastNode))
+        .withKept(earlier.stream().findFirst().map(DataHints::keptVolumes).orElse(List.of()));
   }
 
-  private static List<String> keptBy(TaskData earlier) {
+  private static List<String> keptVolumes(TaskData earlier) {
     return earlier.hasRun()
-        ? earlier.kept().stream().filter(earlier.claimed()::contains).map(LocalData::key).toList()
+        ? earlier.keptVolumes().stream()
+            .filter(earlier.claimed()::contains)
+            .map(LocalData::key)
+            .toList()
         : earlier.task().dataHint().kept();
   }
 
@@ -86,7 +89,7 @@ public final class DataHints implements Decider {
                                     .state()
                                     .nodes()
                                     .get(before.id())
-                                    .filter(now -> NodePins.has(now, key))
+                                    .filter(after -> NodePins.has(after, key))
                                     .isEmpty()));
     if (pinLost) {
       draft.putTasks(

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 
 /**
  * A search for local data on the nodes. An adapter queries them and submits the {@link
- * #conclusion}. The search is derived from the state, so a new leader repeats it.
+ * #resultCommand}. The search is derived from the state, so a new leader repeats it.
  *
  * @param tasks the tasks that wait for the result; empty in a search for unused pins
  */
@@ -50,11 +50,11 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
     VolumePins pins = VolumePins.of(state);
     List<Task> waiting =
         state.services().stream()
-            .filter(VolumePins::follows)
+            .filter(VolumePins::followsData)
             .flatMap(service -> state.unassignedTasksOf(service.id()).stream())
             .filter(task -> DesiredState.isWanted(task) && whyWaits(state, pins, task).isPresent())
             .toList();
-    List<LocalData> sought =
+    List<LocalData> unlocated =
         waiting.stream()
             .flatMap(task -> pins.withoutNode(groupOf(state, pins, task).data()).stream())
             .toList();
@@ -62,7 +62,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
         ? Optional.empty()
         : Optional.of(
             new DataSearch(
-                nodesOf(state), queryFor(sought), waiting.stream().map(Task::id).toList()));
+                nodesOf(state), queryFor(unlocated), waiting.stream().map(Task::id).toList()));
   }
 
   public static Optional<DataSearch> ofUnusedPins(ClusterState state) {
@@ -72,13 +72,13 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
       return Optional.empty();
     }
     UnusedPins unused = new UnusedPins(state);
-    List<Node> asked = holders.stream().filter(node -> !unused.of(node).isEmpty()).toList();
-    return asked.isEmpty()
+    List<Node> nodesToAsk = holders.stream().filter(node -> !unused.of(node).isEmpty()).toList();
+    return nodesToAsk.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new DataSearch(
-                asked,
-                queryFor(asked.stream().flatMap(node -> unused.of(node).stream()).toList()),
+                nodesToAsk,
+                queryFor(nodesToAsk.stream().flatMap(node -> unused.of(node).stream()).toList()),
                 List.of()));
   }
 
@@ -87,25 +87,25 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
    * the swarm enables {@link Feature#LOCAL_DATA}.
    */
   public static List<Node> nodesOf(ClusterState state) {
-    boolean all = Features.isEnabled(state, Feature.LOCAL_DATA);
+    boolean askAll = Features.isEnabled(state, Feature.LOCAL_DATA);
     return state.nodes().stream()
         .filter(
             node ->
                 !NodeStanding.hasLeft(state, node.id())
-                    && (all || node.supports(Feature.LOCAL_DATA)))
+                    && (askAll || node.supports(Feature.LOCAL_DATA)))
         .toList();
   }
 
   /** Why the scheduler may not choose a node for the task's data yet. */
   public static Optional<String> whyWaits(ClusterState state, VolumePins pins, Task task) {
-    return pins.withoutNode(pins.ties(task)).stream()
+    return pins.withoutNode(pins.tiedData(task)).stream()
         .findFirst()
         .filter(any -> !task.dataHint().isNew() && !nodesOf(state).isEmpty())
         .map(data -> task.dataHint().obstacle().orElse(UNDER_WAY + data.shown()));
   }
 
   public static DataGroup groupOf(ClusterState state, VolumePins pins, Task task) {
-    return pins.claims().groupOf(new TaskData(state, task).service(), pins.ties(task));
+    return pins.claims().groupOf(new TaskData(state, task).service(), pins.tiedData(task));
   }
 
   public static DataQuery queryFor(List<LocalData> data) {
@@ -126,18 +126,18 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   }
 
   /** Returns the command that stores the result, or empty if it would change nothing. */
-  public Optional<Command<?>> conclusion(ClusterState now, Inventory inventory) {
-    Draft trial = new Draft(now);
-    conclude(trial, Instant.EPOCH, inventory);
+  public Optional<Command<?>> resultCommand(ClusterState now, Inventory inventory) {
+    Draft dryRun = new Draft(now);
+    storeResult(dryRun, Instant.EPOCH, inventory);
     Command<Boolean> command =
         (draft, context) -> {
-          conclude(draft, context.wallClock(), inventory);
+          storeResult(draft, context.wallClock(), inventory);
           return Verdict.accepted(true);
         };
-    return trial.isUnchanged() ? Optional.empty() : Optional.of(command);
+    return dryRun.isUnchanged() ? Optional.empty() : Optional.of(command);
   }
 
-  private void conclude(Draft draft, Instant now, Inventory inventory) {
+  private void storeResult(Draft draft, Instant now, Inventory inventory) {
     ClusterState state = draft.state();
     if (tasks.isEmpty()) {
       // A pin that changed after the query was sent may be newer than the answer.
@@ -147,7 +147,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
       return;
     }
     VolumePins pins = VolumePins.of(state);
-    Function<DataGroup, Location> locator = Locator.over(state, pins, inventory);
+    Function<DataGroup, Location> locator = Locator.caching(state, pins, inventory);
     for (Task task : tasks.stream().flatMap(id -> state.tasks().get(id).stream()).toList()) {
       DataGroup group = groupOf(state, pins, task);
       if (whyWaits(state, pins, task).isPresent()
@@ -162,30 +162,31 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   }
 
   /** Simulates the search for a forecast: every reachable node reports that it has no data. */
-  public static Decider assumed(Predicate<NodeId> answers) {
+  public static Decider simulated(Predicate<NodeId> isResponsive) {
     return (draft, context) ->
         ofWaiting(draft.state())
-            .ifPresent(search -> search.assume(draft, context.wallClock(), answers));
+            .ifPresent(search -> search.simulate(draft, context.wallClock(), isResponsive));
   }
 
-  private void assume(Draft draft, Instant now, Predicate<NodeId> answers) {
-    List<TaskId> fresh =
+  private void simulate(Draft draft, Instant now, Predicate<NodeId> isResponsive) {
+    List<TaskId> unsearched =
         tasks.stream()
             .filter(id -> !draft.state().tasks().get(id).orElseThrow().dataHint().searched())
             .toList();
-    if (fresh.isEmpty()) {
+    if (unsearched.isEmpty()) {
       return;
     }
     List<DataReport.HostPath> missing =
         query.paths().stream()
             .map(path -> new DataReport.HostPath(path, DataReport.Content.MISSING, "", "", false))
             .toList();
-    DataReport nothing = new DataReport("", List.of(), missing, List.of(), Map.of());
+    DataReport emptyReport = new DataReport("", List.of(), missing, List.of(), Map.of());
     Map<NodeId, DataReport> reports =
         nodes.stream()
             .map(Node::id)
-            .filter(answers)
-            .collect(Collectors.toMap(id -> id, id -> nothing));
-    new DataSearch(nodes, query, fresh).conclude(draft, now, new Inventory(reports, Map.of()));
+            .filter(isResponsive)
+            .collect(Collectors.toMap(id -> id, id -> emptyReport));
+    new DataSearch(nodes, query, unsearched)
+        .storeResult(draft, now, new Inventory(reports, Map.of()));
   }
 }

@@ -26,13 +26,13 @@ public sealed interface Location {
   record Undecided(String why, boolean isTransient) implements Location {}
 
   default Optional<String> obstacle() {
-    return this instanceof Undecided open ? Optional.of(open.why()) : Optional.empty();
+    return this instanceof Undecided undecided ? Optional.of(undecided.why()) : Optional.empty();
   }
 
   /** Pins the data to the node where it was found. */
   default void store(Draft draft, Instant now, VolumePins pins) {
     if (this instanceof Found found) {
-      pins.take(found.data(), found.node());
+      pins.assign(found.data(), found.node());
       found
           .data()
           .forEach(

@@ -29,7 +29,7 @@ public final class Locator {
   private final VolumePins pins;
   private final DataGroup group;
   private final Set<NodeId> allowed;
-  private final List<Sightings> sought;
+  private final List<DataCopies> sightings;
 
   private Locator(ClusterState state, VolumePins pins, Inventory inventory, DataGroup group) {
     this.state = state;
@@ -37,32 +37,35 @@ public final class Locator {
     this.group = group;
     allowed =
         state.nodes().stream().filter(group.allowed()).map(Node::id).collect(Collectors.toSet());
-    sought =
+    sightings =
         pins.withoutNode(group.data()).stream()
-            .map(data -> Sightings.of(state, inventory, data, node -> allowed.contains(node.id())))
+            .map(data -> DataCopies.of(state, inventory, data, node -> allowed.contains(node.id())))
             .toList();
   }
 
   /** Returns a locator that caches its results, because many tasks share a group. */
-  public static Function<DataGroup, Location> over(
+  public static Function<DataGroup, Location> caching(
       ClusterState state, VolumePins pins, Inventory inventory) {
-    Map<List<?>, Location> known = new HashMap<>();
+    Map<List<?>, Location> cache = new HashMap<>();
     return group -> {
       Set<String> keys =
           pins.withoutNode(group.data()).stream().map(LocalData::key).collect(Collectors.toSet());
       return keys.isEmpty()
           ? new Location.Nowhere()
-          : known.computeIfAbsent(
+          : cache.computeIfAbsent(
               List.of(keys, group.services().stream().map(Service::id).toList()),
               any -> new Locator(state, pins, inventory, group).locate());
     };
   }
 
   private Location locate() {
-    return apart().or(this::copies).or(this::silence).orElseGet(this::node);
+    return constraintConflict()
+        .or(this::multipleCopies)
+        .or(this::missingAnswers)
+        .orElseGet(this::chooseNode);
   }
 
-  private Optional<Location> apart() {
+  private Optional<Location> constraintConflict() {
     return Optional.of(group.services())
         .filter(all -> DataGroup.areKeptApart(state, all.stream().map(Service::spec).toList()))
         .map(
@@ -71,26 +74,26 @@ public final class Locator {
                     "%s share %s, and no node meets the placement constraints of all. Change them"
                         .formatted(
                             Words.names(all.stream().map(Service::name).toList()),
-                            sought.get(0).data().shown()),
+                            sightings.get(0).data().shown()),
                     false));
   }
 
   /** Returns the nodes with a copy. Constraints narrow the list, unless they exclude all. */
-  private List<NodeId> candidates(Sightings seen) {
+  private List<NodeId> candidates(DataCopies seen) {
     boolean narrows = isWithinPlacement(seen);
     return seen.filled().keySet().stream()
         .filter(node -> !narrows || allowed.contains(node))
         .toList();
   }
 
-  private boolean isWithinPlacement(Sightings seen) {
+  private boolean isWithinPlacement(DataCopies seen) {
     return !Collections.disjoint(allowed, seen.filled().keySet());
   }
 
-  private Optional<Location> copies() {
-    List<Sightings> several =
-        sought.stream().filter(seen -> seen.copiesOn(candidates(seen)) > 1).toList();
-    return several.stream()
+  private Optional<Location> multipleCopies() {
+    List<DataCopies> duplicated =
+        sightings.stream().filter(seen -> seen.copiesOn(candidates(seen)) > 1).toList();
+    return duplicated.stream()
         .findFirst()
         .map(
             first ->
@@ -99,13 +102,14 @@ public final class Locator {
                         + " each have "
                         + first.data().shown()
                         + ". Name the node whose copy counts",
-                    several,
+                    duplicated,
                     false));
   }
 
-  private Optional<Location> silence() {
-    List<Sightings> open = sought.stream().filter(seen -> !silent(seen).isEmpty()).toList();
-    return open.stream()
+  private Optional<Location> missingAnswers() {
+    List<DataCopies> unanswered =
+        sightings.stream().filter(seen -> !silentNodes(seen).isEmpty()).toList();
+    return unanswered.stream()
         .findFirst()
         .map(
             first ->
@@ -113,15 +117,15 @@ public final class Locator {
                     "%s may be on a node that cannot tell (%s)%s. It goes on when that node answers, or when you name the node for the data, which for new data may be any"
                         .formatted(
                             first.data().shown(),
-                            Words.names(silent(first)),
+                            Words.names(silentNodes(first)),
                             first.filled().isEmpty()
                                 ? ""
                                 : "; a copy is on " + names(state, first.filled().keySet())),
-                    open,
+                    unanswered,
                     true));
   }
 
-  private List<String> silent(Sightings seen) {
+  private List<String> silentNodes(DataCopies seen) {
     return seen.silent().entrySet().stream()
         .filter(node -> allowed.contains(node.getKey()) || !isWithinPlacement(seen))
         .map(Map.Entry::getValue)
@@ -129,17 +133,21 @@ public final class Locator {
         .toList();
   }
 
-  private Location node() {
-    Optional<LocalData> held =
+  private Location chooseNode() {
+    Optional<LocalData> pinnedData =
         group.data().stream().filter(data -> pins.holder(data).isPresent()).findFirst();
     List<Node> nodes =
         new ArrayList<>(
-            held.flatMap(pins::holder).map(List::of).orElseGet(() -> DataSearch.nodesOf(state)));
-    List<Sightings> existing = sought.stream().filter(seen -> !seen.filled().isEmpty()).toList();
-    for (Sightings seen : existing) {
+            pinnedData
+                .flatMap(pins::holder)
+                .map(List::of)
+                .orElseGet(() -> DataSearch.nodesOf(state)));
+    List<DataCopies> existing =
+        sightings.stream().filter(seen -> !seen.filled().isEmpty()).toList();
+    for (DataCopies seen : existing) {
       List<NodeId> candidates = candidates(seen);
       String where = seen.data().shown() + " is on " + names(state, candidates);
-      String other = VolumePins.has(nodes.get(0), held.orElse(existing.get(0).data()));
+      String other = VolumePins.describe(nodes.get(0), pinnedData.orElse(existing.get(0).data()));
       nodes.removeIf(node -> !candidates.contains(node.id()));
       if (nodes.isEmpty()) {
         return undecided(
@@ -147,7 +155,7 @@ public final class Locator {
                 + ", but "
                 + other
                 + ", and they are mounted together. Copy them to one node, and name it",
-            sought,
+            sightings,
             false);
       }
       // If no node meets the constraints, the node with the data may yet get the required label.
@@ -159,7 +167,7 @@ public final class Locator {
             false);
       }
     }
-    if (existing.isEmpty() && held.isEmpty()) {
+    if (existing.isEmpty() && pinnedData.isEmpty()) {
       // The operator may have prepared an empty directory or volume with an owner or options.
       nodes.removeIf(
           node -> !allowed.contains(node.id()) || NodeStanding.losesTasks(state, node.id()));
@@ -180,13 +188,16 @@ public final class Locator {
   }
 
   private List<LocalData> dataOn(Node node) {
-    return sought.stream().filter(seen -> seen.isOn(node.id())).map(Sightings::data).toList();
+    return sightings.stream().filter(seen -> seen.isOn(node.id())).map(DataCopies::data).toList();
   }
 
-  private static Location undecided(String why, List<Sightings> about, boolean isTransient) {
+  private static Location undecided(String why, List<DataCopies> affected, boolean isTransient) {
     return new Location.Undecided(
         ReportLimits.text(
-            why + ": \"" + NodePins.command(about.stream().map(Sightings::data).toList()) + "\""),
+            why
+                + ": \""
+                + NodePins.command(affected.stream().map(DataCopies::data).toList())
+                + "\""),
         isTransient);
   }
 

@@ -25,20 +25,20 @@ import java.util.Set;
  */
 public final class UnusedPins {
   private final ClusterState state;
-  private final Set<String> mounted = new HashSet<>();
+  private final Set<String> mountedKeys = new HashSet<>();
 
   public UnusedPins(ClusterState state) {
     this.state = state;
     for (Service service : state.services()) {
       if (!TaskData.ignoresPins(service.policies())) {
-        DataClaims.mounted(service.spec()).forEach(data -> mounted.add(data.key()));
+        DataClaims.mounted(service.spec()).forEach(data -> mountedKeys.add(data.key()));
       }
     }
   }
 
   public List<LocalData> of(Node node) {
     List<String> keys = new ArrayList<>(Labels.pins(node.spec()));
-    keys.removeIf(key -> mounted.contains(key) || isKept(key));
+    keys.removeIf(key -> mountedKeys.contains(key) || mayBeNeeded(key));
     if (!keys.isEmpty()) {
       state.tasksOn(node.id()).stream()
           .filter(task -> !task.state().isTerminal())
@@ -49,7 +49,7 @@ public final class UnusedPins {
   }
 
   /** Whether an anonymous volume may still be needed, because its slot has no running task. */
-  private boolean isKept(String key) {
+  private boolean mayBeNeeded(String key) {
     return AnonymousVolumes.serviceOf(key)
         .flatMap(state::serviceNamed)
         .filter(
@@ -71,14 +71,14 @@ public final class UnusedPins {
             (id, report) -> {
               for (LocalData data : state.nodes().get(id).map(this::of).orElse(List.of())) {
                 if (DataSearch.covers(query, data)) {
-                  NodePins.change(draft, now, id, node -> checked(node, data, report));
+                  NodePins.change(draft, now, id, node -> withUpdatedPin(node, data, report));
                 }
               }
             });
   }
 
-  private static Node checked(Node node, LocalData data, DataReport report) {
-    return switch (Sightings.in(report, data).content()) {
+  private static Node withUpdatedPin(Node node, LocalData data, DataReport report) {
+    return switch (DataCopies.lookUp(report, data).content()) {
       case MISSING ->
           NodePins.note(node, data.key()).manual() ? node : NodePins.without(node, data.key());
       case FILLED -> NodePins.withWritten(node, data);

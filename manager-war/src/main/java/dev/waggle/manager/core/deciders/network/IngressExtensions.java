@@ -36,7 +36,7 @@ public final class IngressExtensions {
           + Paths.ENLARGE_INGRESS;
 
   /** Each extension costs every node a bridge and its rules. */
-  static final int MAX = 16;
+  static final int MAX_EXTENSIONS = 16;
 
   private static final Feature FEATURE = Feature.INGRESS_EXTENSIONS;
 
@@ -53,10 +53,10 @@ public final class IngressExtensions {
   public record Extension(String id, String name) {}
 
   /** Adds an extension network. The allocator assigns its subnet. */
-  public static Command<Extension> enlarge(Enlargement asked) {
+  public static Command<Extension> enlarge(Enlargement request) {
     return (draft, context) -> {
-      Optional<Network> first = draft.state().holdings().ingress();
-      if (first.isEmpty()) {
+      Optional<Network> primary = draft.state().holdings().ingress();
+      if (primary.isEmpty()) {
         return Verdict.refused(
             Rejection.failedPrecondition(
                 "no ingress network is present: create one with \"docker network create --driver"
@@ -64,15 +64,15 @@ public final class IngressExtensions {
       }
       // Drop extensions that got no subnet: they would wait forever, and users cannot remove them
       // while ingress is in use.
-      List<Network> waiting =
+      List<Network> unallocated =
           draft
               .state()
               .holdings()
               .ingressNetworks()
               .filter(network -> Overlay.isExtension(network) && network.driverState().isEmpty())
               .toList();
-      waiting.forEach(draft::remove);
-      NetworkSpec spec = spec(draft.state(), first.get(), asked.subnet());
+      unallocated.forEach(draft::remove);
+      NetworkSpec spec = spec(draft.state(), primary.get(), request.subnet());
       NetworkSpecs.check(spec);
       Optional<Rejection> refusal = refusal(draft.state());
       if (refusal.isEmpty() && !Features.tryEnable(draft, context, FEATURE)) {
@@ -93,7 +93,7 @@ public final class IngressExtensions {
     return state
             .holdings()
             .ingress()
-            .filter(first -> NetworkSpecs.subnet(first.spec().ipamOptions()).isEmpty())
+            .filter(primary -> NetworkSpecs.subnet(primary.spec().ipamOptions()).isEmpty())
             .isPresent()
         && state.holdings().ingressNetworks().allMatch(one -> one.driverState().isPresent())
         && refusal(state).isEmpty();
@@ -101,45 +101,47 @@ public final class IngressExtensions {
 
   /** Adds an extension for the allocator. If that fails, waiting tasks show {@link #ADVICE}. */
   public static void grow(Draft draft, DecisionContext context) {
-    Network first = draft.state().holdings().ingress().orElseThrow();
+    Network primary = draft.state().holdings().ingress().orElseThrow();
     if (Features.tryEnable(draft, context, FEATURE)) {
-      NewNetworks.add(draft, spec(draft.state(), first, Optional.empty()), context);
+      NewNetworks.add(draft, spec(draft.state(), primary, Optional.empty()), context);
     }
   }
 
   private static Optional<Rejection> refusal(ClusterState state) {
-    List<String> older =
+    List<String> outdatedNodes =
         state.nodes().stream()
             .filter(node -> node.bookkeeping().network().isPresent() && !node.supports(FEATURE))
             .map(Node::hostname)
             .toList();
-    if (!older.isEmpty()) {
+    if (!outdatedNodes.isEmpty()) {
       return Optional.of(
           Rejection.failedPrecondition(
               FEATURE.subject()
                   + " needs a version that supports it on every node: upgrade or remove "
-                  + ReportLimits.text(String.join(", ", older))));
+                  + ReportLimits.text(String.join(", ", outdatedNodes))));
     }
-    return state.holdings().ingressNetworks().count() > MAX
+    return state.holdings().ingressNetworks().count() > MAX_EXTENSIONS
         ? Optional.of(
             Rejection.failedPrecondition(
                 "ingress has at most "
-                    + MAX
+                    + MAX_EXTENSIONS
                     + " extensions: close all published ports, and recreate it with a larger"
                     + " --subnet"))
         : Optional.empty();
   }
 
   /** Builds an extension's spec with the first ingress network's options, such as encryption. */
-  private static NetworkSpec spec(ClusterState state, Network first, Optional<String> subnet) {
-    Map<String, String> options = new TreeMap<>(Overlay.optionsOf(first));
+  private static NetworkSpec spec(ClusterState state, Network primary, Optional<String> subnet) {
+    Map<String, String> options = new TreeMap<>(Overlay.optionsOf(primary));
     options.remove(Overlay.VNI);
     String name =
         IntStream.iterate(2, number -> number + 1)
-            .mapToObj(number -> first.name() + "-" + number)
+            .mapToObj(number -> primary.name() + "-" + number)
             .filter(
-                free ->
-                    state.networks().stream().map(Network::name).noneMatch(free::equalsIgnoreCase))
+                candidate ->
+                    state.networks().stream()
+                        .map(Network::name)
+                        .noneMatch(candidate::equalsIgnoreCase))
             .findFirst()
             .orElseThrow();
     Optional<List<IpamConfig>> pools =
@@ -148,10 +150,10 @@ public final class IngressExtensions {
                 List.of(
                     new IpamConfig(
                         Optional.of(cidr), Optional.empty(), Optional.empty(), Extra.NONE)));
-    return first
+    return primary
         .spec()
         .withName(Optional.of(name))
-        .withIpv6Enabled(Optional.of(true).filter(on -> first.spec().asksForIpv6()))
+        .withIpv6Enabled(Optional.of(true).filter(on -> primary.spec().asksForIpv6()))
         .withLabels(Optional.of(Map.of(OverlayLabels.EXTENSION, "true")))
         .withDriverConfiguration(
             Optional.of(

@@ -52,7 +52,7 @@ public final class NetworkSpecs {
           EngineKind.SYSTEM,
           "Invalid subnet " + subnet + " : invalid CIDR address: " + subnet);
     }
-    SpecFaults.refuse(SpecValidator.network(spec));
+    SpecFaults.throwIfPresent(SpecValidator.network(spec));
     checkOptions(spec);
     // Each engine makes a network of these drivers by itself, and has its own rules for it.
     if (!hasHostDriver(spec)) {
@@ -83,13 +83,16 @@ public final class NetworkSpecs {
         "cannot downgrade network scope for overlay networks");
   }
 
-  private static void requirePlugin(String asked, String known) {
-    require(asked.equals(known), EngineKind.NOT_FOUND, "plugin \"" + asked + "\" not found");
+  private static void requirePlugin(String requested, String supported) {
+    require(
+        requested.equals(supported),
+        EngineKind.NOT_FOUND,
+        "plugin \"" + requested + "\" not found");
   }
 
   private static void checkOptions(NetworkSpec spec) {
     Map<String, String> options = options(spec.driverConfiguration());
-    long text =
+    long textLength =
         Stream.concat(
                 Stream.of(
                     spec.labelsOrEmpty(),
@@ -100,7 +103,7 @@ public final class NetworkSpecs {
             .mapToLong(entry -> entry.getKey().length() + entry.getValue().length() + 1L)
             .sum();
     require(
-        text <= MAX_TEXT,
+        textLength <= MAX_TEXT,
         "labels, options and auxiliary addresses of a network must not take more than "
             + MAX_TEXT
             + " characters");
@@ -126,7 +129,7 @@ public final class NetworkSpecs {
   }
 
   /** Returns the range that the network reserves; for a local driver, only its first subnet. */
-  static Optional<Subnet> claimed(NetworkSpec spec) {
+  static Optional<Subnet> reservedRange(NetworkSpec spec) {
     return hasHostDriver(spec)
         ? pools(spec.ipamOptions()).stream()
             .findFirst()
@@ -159,20 +162,20 @@ public final class NetworkSpecs {
     return ipam.flatMap(IpamOptions::configs).orElse(List.of());
   }
 
-  private static String name(Optional<Driver> driver, String otherwise) {
-    return driver.flatMap(Driver::name).orElse(otherwise);
+  private static String name(Optional<Driver> driver, String fallback) {
+    return driver.flatMap(Driver::name).orElse(fallback);
   }
 
   private static Map<String, String> options(Optional<Driver> driver) {
     return driver.flatMap(Driver::options).orElse(Map.of());
   }
 
-  static void require(boolean holds, String message) {
-    require(holds, EngineKind.BAD_PARAMETER, message);
+  static void require(boolean condition, String message) {
+    require(condition, EngineKind.BAD_PARAMETER, message);
   }
 
-  private static void require(boolean holds, EngineKind kind, String message) {
-    if (!holds) {
+  private static void require(boolean condition, EngineKind kind, String message) {
+    if (!condition) {
       throw new RejectedException(new Rejection.ByEngine(kind, message));
     }
   }

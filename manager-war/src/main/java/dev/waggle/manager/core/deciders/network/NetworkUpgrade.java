@@ -21,13 +21,14 @@ public final class NetworkUpgrade {
    * Takes the next step, if one is due. The format is raised in a later round than the one that
    * creates the network, since a transaction may be split between the two.
    *
-   * @param knowsNetworks whether a node is known to run a version with networks
+   * @param supportsNetworks whether a node is known to run a version with networks
    */
-  public static void step(Draft draft, Predicate<NodeId> knowsNetworks, DecisionContext context) {
+  public static void step(
+      Draft draft, Predicate<NodeId> supportsNetworks, DecisionContext context) {
     ClusterState state = draft.state();
     if (Features.isEnabled(state, Feature.OVERLAY_NETWORKS)
         || state.nodes().stream()
-            .anyMatch(node -> node.mayLead() && !knowsNetworks.test(node.id()))) {
+            .anyMatch(node -> node.mayLead() && !supportsNetworks.test(node.id()))) {
       return;
     }
     if (state.holdings().ingress().isEmpty()) {
@@ -35,7 +36,7 @@ public final class NetworkUpgrade {
     } else if (draft.base().holdings().ingress().isPresent()) {
       Cluster cluster = state.cluster().orElseThrow();
       draft.put(cluster.withBookkeeping(cluster.bookkeeping().withFormat(Features.BASE_FORMAT)));
-      draft.markEverything();
+      draft.requestFullCheck();
     }
   }
 }

@@ -35,7 +35,7 @@ public final class NewNetworks {
                         .filter(any -> !NetworkSpecs.hasHostDriver(spec))
                         .map(NewNetworks::overlap))
             .or(() -> vxlanIdTaken(others, spec))
-            .or(() -> full(others));
+            .or(() -> overLimit(others));
     if (refusal.isEmpty() && NetworkSpecs.needsPools(spec)) {
       refusal = Features.require(draft, context, Feature.NETWORK_POOLS);
     }
@@ -50,17 +50,21 @@ public final class NewNetworks {
 
   /** Checks for overlap. A network created in this round is unallocated, so its spec is used. */
   private static Optional<Rejection> subnetTaken(List<Network> others, NetworkSpec spec) {
-    Optional<Subnet> asked = NetworkSpecs.claimed(spec);
-    String span =
+    Optional<Subnet> requested = NetworkSpecs.reservedRange(spec);
+    String spanNote =
         OverlayPools.of(spec.ipamOptions()).ipv4().size() > 1
             ? ", and these subnets take all of %s: choose neighbours"
-                .formatted(asked.map(Subnet::toString).orElse(""))
+                .formatted(requested.map(Subnet::toString).orElse(""))
             : "";
     for (Network other : others) {
-      Optional<Subnet> held =
-          NetworkSpecs.subnet(other.ipamOptions()).or(() -> NetworkSpecs.claimed(other.spec()));
-      if (asked.isPresent() && held.isPresent() && held.get().overlaps(asked.get())) {
-        return Optional.of(overlap("network " + other.name() + " has " + held.get() + span));
+      Optional<Subnet> existing =
+          NetworkSpecs.subnet(other.ipamOptions())
+              .or(() -> NetworkSpecs.reservedRange(other.spec()));
+      if (requested.isPresent()
+          && existing.isPresent()
+          && existing.get().overlaps(requested.get())) {
+        return Optional.of(
+            overlap("network " + other.name() + " has " + existing.get() + spanNote));
       }
     }
     return Optional.empty();
@@ -73,21 +77,21 @@ public final class NewNetworks {
   }
 
   private static Optional<Rejection> vxlanIdTaken(List<Network> others, NetworkSpec spec) {
-    Optional<String> asked = NetworkSpecs.vxlanId(spec.driverConfiguration());
+    Optional<String> requested = NetworkSpecs.vxlanId(spec.driverConfiguration());
     for (Network other : others) {
-      if (asked.isPresent()
-          && asked.equals(
+      if (requested.isPresent()
+          && requested.equals(
               NetworkSpecs.vxlanId(other.driverState().or(other.spec()::driverConfiguration)))) {
         return Optional.of(
             new Rejection.ByEngine(
                 Rejection.EngineKind.CONFLICT,
-                "vxlan id " + asked.get() + " is in use by network " + other.name()));
+                "vxlan id " + requested.get() + " is in use by network " + other.name()));
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<Rejection> full(List<Network> others) {
+  private static Optional<Rejection> overLimit(List<Network> others) {
     return others.stream().filter(other -> !PredefinedNetworks.isPredefined(other)).count() < MAX
         ? Optional.empty()
         : Optional.of(

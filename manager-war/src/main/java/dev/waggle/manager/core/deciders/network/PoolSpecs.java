@@ -21,19 +21,21 @@ import java.util.stream.Stream;
 
 /** Refuses subnets that no overlay network can have. */
 final class PoolSpecs {
-  private static final int LONGEST_PREFIX = 29;
-  private static final int MAX = 16;
-  private static final int SHORTEST_IPV6 = 32;
+  private static final int MAX_PREFIX = 29;
+  private static final int MAX_SUBNETS = 16;
+  private static final int MIN_IPV6_PREFIX = 32;
 
   /** An IPv6 prefix length with enough addresses for any usual automatic IPv4 subnet. */
-  private static final int ROOMY_IPV6 = 112;
+  private static final int SUFFICIENT_IPV6_PREFIX = 112;
 
   private PoolSpecs() {}
 
   static void check(OverlayPools pools) {
     require(
-        pools.configs().size() <= MAX,
-        "an overlay network has at most " + MAX + " subnets: specify fewer and larger ones");
+        pools.configs().size() <= MAX_SUBNETS,
+        "an overlay network has at most "
+            + MAX_SUBNETS
+            + " subnets: specify fewer and larger ones");
     pools.configs().stream().filter(pool -> !pool.isIpv6()).forEach(PoolSpecs::checkPool);
     require(pools.ipv6Configs().size() <= 1, "an overlay network can have only one IPv6 subnet");
     pools.ipv6Configs().forEach(pool -> checkIpv6(pool, pools));
@@ -55,7 +57,7 @@ final class PoolSpecs {
   private static void checkIpv6(IpamConfig pool, OverlayPools all) {
     IpPrefix subnet = IpPrefix.of(pool.subnet().orElseThrow());
     require(
-        Ipv6.isRoutable(subnet.first()) && subnet.length() >= SHORTEST_IPV6,
+        Ipv6.isRoutable(subnet.first()) && subnet.length() >= MIN_IPV6_PREFIX,
         "subnet " + subnet.text() + " is reserved or too large: choose a /64 within fd00::/8");
     require(
         !Ipv6.canonical(pool.gateway().orElse("")).equals(Ipv6.text(subnet.first())),
@@ -65,24 +67,24 @@ final class PoolSpecs {
             + subnet.text());
     IpPrefix range = pool.range().map(IpPrefix::of).orElse(subnet);
     require(
-        all.span().isPresent() || range.length() <= ROOMY_IPV6,
+        all.span().isPresent() || range.length() <= SUFFICIENT_IPV6_PREFIX,
         "%s is too small: specify a /%s or larger, or an IPv4 subnet of its size"
-            .formatted(range.text(), ROOMY_IPV6));
-    Optional<String> lack = all.ipv6().flatMap(Ipv6Pool::sizeError);
-    require(lack.isEmpty(), lack.orElse(""));
+            .formatted(range.text(), SUFFICIENT_IPV6_PREFIX));
+    Optional<String> error = all.ipv6().flatMap(Ipv6Pool::sizeError);
+    require(error.isEmpty(), error.orElse(""));
   }
 
   /** Describes the network or node that already uses addresses in the spec's IPv6 subnet. */
   static Optional<String> ipv6Holder(ClusterState state, NetworkSpec spec) {
     return ipv6Subnets(spec.ipamOptions())
         .flatMap(
-            asked ->
+            ours ->
                 Stream.concat(
                     state.networks().stream()
                         .flatMap(
                             other ->
                                 ipv6Subnets(other.ipamOptions().or(other.spec()::ipamOptions))
-                                    .filter(asked::overlaps)
+                                    .filter(ours::overlaps)
                                     .map(
                                         held -> "network " + other.name() + " has " + held.text())),
                     state.nodes().stream()
@@ -91,7 +93,7 @@ final class PoolSpecs {
                                 node
                                     .status()
                                     .addr()
-                                    .filter(asked::has)
+                                    .filter(ours::has)
                                     .map(ip -> "node " + node.id() + " has " + ip)
                                     .stream())))
         .findFirst();
@@ -103,7 +105,7 @@ final class PoolSpecs {
   }
 
   private static void checkPool(IpamConfig pool) {
-    Subnet subnet = sized("subnet", pool.subnet().orElse(""));
+    Subnet subnet = parseChecked("subnet", pool.subnet().orElse(""));
     ReservedSubnets.overlapping(subnet)
         .ifPresent(
             reserved -> {
@@ -119,7 +121,7 @@ final class PoolSpecs {
         .ifPresent(
             range ->
                 require(
-                    sized("range", range).length() >= subnet.length(),
+                    parseChecked("range", range).length() >= subnet.length(),
                     "subnet " + subnet + " does not contain range " + range));
     pool.gateway()
         .ifPresent(
@@ -131,16 +133,16 @@ final class PoolSpecs {
             });
   }
 
-  private static Subnet sized(String what, String cidr) {
-    require(Subnet.parse(cidr).isPresent(), "invalid " + what + " " + cidr);
+  private static Subnet parseChecked(String field, String cidr) {
+    require(Subnet.parse(cidr).isPresent(), "invalid " + field + " " + cidr);
     Subnet subnet = Subnet.of(cidr);
     require(
-        subnet.length() <= LONGEST_PREFIX,
-        what
+        subnet.length() <= MAX_PREFIX,
+        field
             + " "
             + cidr
             + " is too small: an overlay network needs a /"
-            + LONGEST_PREFIX
+            + MAX_PREFIX
             + " or larger");
     return subnet;
   }

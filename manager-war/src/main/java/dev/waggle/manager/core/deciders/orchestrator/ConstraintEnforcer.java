@@ -40,16 +40,16 @@ import java.util.stream.Stream;
  * stay. Resources are not checked on a node that has not reported them.
  */
 public final class ConstraintEnforcer implements Decider {
-  private static final String WHY = "assigned node no longer meets constraints";
+  private static final String EVICTION_ERROR = "assigned node no longer meets constraints";
   private static final Comparator<Task> OLDEST_FIRST =
       Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
           .thenComparing(Task::id);
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    Map<ServiceId, Boolean> known = new HashMap<>();
+    Map<ServiceId, Boolean> cache = new HashMap<>();
     Predicate<ServiceId> hasRequirements =
-        service -> known.computeIfAbsent(service, id -> hasNodeRequirements(draft.state(), id));
+        service -> cache.computeIfAbsent(service, id -> hasNodeRequirements(draft.state(), id));
     List<NodeId> nodes =
         draft.changedNodes().stream()
             .filter(
@@ -57,7 +57,7 @@ public final class ConstraintEnforcer implements Decider {
                     draft.state().tasksOn(id).stream()
                         .anyMatch(
                             task ->
-                                !assigned(task).isEmpty()
+                                !assignedResources(task).isEmpty()
                                     || task.serviceId().filter(hasRequirements).isPresent()))
             .toList();
     for (NodeId id : nodes) {
@@ -103,7 +103,7 @@ public final class ConstraintEnforcer implements Decider {
             // Shut a global task down instead: a rejection would count as a failed restart.
             .map(
                 why ->
-                    isOnNodes(state, task)
+                    isGlobal(state, task)
                         ? Stamps.desired(task, TaskState.SHUTDOWN, context)
                         : evicted(task, why, context))
             .ifPresent(draft::put);
@@ -111,8 +111,8 @@ public final class ConstraintEnforcer implements Decider {
     }
   }
 
-  private static boolean isOnNodes(ClusterState state, Task task) {
-    return task.serviceId().flatMap(state.services()::get).filter(Place::isOnNodes).isPresent();
+  private static boolean isGlobal(ClusterState state, Task task) {
+    return task.serviceId().flatMap(state.services()::get).filter(Place::isGlobal).isPresent();
   }
 
   private static Optional<Node> activeNode(ClusterState state, NodeId id) {
@@ -130,21 +130,20 @@ public final class ConstraintEnforcer implements Decider {
         continue;
       }
       if (meetsConstraints(state, node, task) && fits(state, node, task, free)) {
-        free.take(reservations(state, task), assigned(task));
+        free.reserve(reservations(state, task), assignedResources(task));
       } else {
-        draft.put(evicted(task, WHY, context));
+        draft.put(evicted(task, EVICTION_ERROR, context));
       }
     }
   }
 
   /** Checks only constraints, because changing a service does not change a node's resources. */
-  private static void enforceConstraints(
-      Draft draft, DecisionContext context, List<Task> ofService) {
+  private static void enforceConstraints(Draft draft, DecisionContext context, List<Task> tasks) {
     ClusterState state = draft.state();
-    for (Task task : ofService) {
+    for (Task task : tasks) {
       Optional<Node> node = task.nodeId().flatMap(id -> activeNode(state, id));
       if (isEnforced(task) && node.isPresent() && !meetsConstraints(state, node.get(), task)) {
-        draft.put(evicted(task, WHY, context));
+        draft.put(evicted(task, EVICTION_ERROR, context));
       }
     }
   }
@@ -158,7 +157,7 @@ public final class ConstraintEnforcer implements Decider {
 
   /** Always true for global services: their orchestrator stops misplaced tasks itself. */
   private static boolean meetsConstraints(ClusterState state, Node node, Task task) {
-    return isOnNodes(state, task) || meetsConstraintsInForce(state, node, task);
+    return isGlobal(state, task) || meetsConstraintsInForce(state, node, task);
   }
 
   private static boolean meetsConstraintsInForce(ClusterState state, Node node, Task task) {
@@ -185,7 +184,9 @@ public final class ConstraintEnforcer implements Decider {
     TaskSpec current = service.spec().taskTemplateOrEmpty();
     if (!isUpdating(service) || isOfCurrentSpec(service, task)) {
       return Stream.of(
-          TaskDirt.isSameButForPlacement(state, service, task) ? current : ownSpec(state, task));
+          TaskStaleness.isSameButForPlacement(state, service, task)
+              ? current
+              : ownSpec(state, task));
     }
     return Stream.concat(
         Stream.of(ownSpec(state, task), current),
@@ -214,14 +215,14 @@ public final class ConstraintEnforcer implements Decider {
     Resources total = node.description().resources();
     boolean reported = total.nanoCpus().isPresent() || total.memoryBytes().isPresent();
     return !reported
-        || (free.hasCpuAndMemory(reservations(state, task)) && free.has(assigned(task)));
+        || (free.hasCpuAndMemory(reservations(state, task)) && free.has(assignedResources(task)));
   }
 
   private static Resources reservations(ClusterState state, Task task) {
     return ownSpec(state, task).reservations();
   }
 
-  private static List<GenericResource> assigned(Task task) {
+  private static List<GenericResource> assignedResources(Task task) {
     return task.genericResources().orElse(List.of());
   }
 

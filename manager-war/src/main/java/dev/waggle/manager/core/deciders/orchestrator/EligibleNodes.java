@@ -20,47 +20,49 @@ import java.util.Optional;
 final class EligibleNodes {
   private final ClusterState state;
   private final List<Constraint> constraints;
-  private final Optional<RunOptions> run;
+  private final Optional<RunOptions> runOptions;
 
   enum Eligibility {
-    OPEN,
+    ELIGIBLE,
     /** The node is paused: it keeps its task, but gets no new one. */
-    CLOSED,
+    PAUSED,
     /** The node is paused and fails the constraints. Its task stays until the service changes. */
-    MISFIT,
+    PAUSED_INELIGIBLE,
     /** The node must have no task: it is drained, Down, or fails the constraints. */
-    UNFIT,
-    GONE
+    INELIGIBLE,
+    REMOVED
   }
 
   private EligibleNodes(
-      ClusterState state, List<Constraint> constraints, Optional<RunOptions> run) {
+      ClusterState state, List<Constraint> constraints, Optional<RunOptions> runOptions) {
     this.state = state;
     this.constraints = constraints;
-    this.run = run;
+    this.runOptions = runOptions;
   }
 
   static EligibleNodes of(ClusterState state, Service service) {
-    Service inForce = TaskFactory.inForce(service);
-    List<String> sent =
-        inForce.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
+    Service effective = TaskFactory.effective(service);
+    List<String> expressions =
+        effective.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
     return new EligibleNodes(
-        state, ConstraintParser.parseAll(sent).orElse(List.of()), inForce.policies().run());
+        state,
+        ConstraintParser.parseAll(expressions).orElse(List.of()),
+        effective.policies().run());
   }
 
   Eligibility at(NodeId id) {
     Optional<Node> node = state.nodes().get(id);
     if (node.isEmpty()) {
-      return Eligibility.GONE;
+      return Eligibility.REMOVED;
     }
     if (NodeStanding.losesTasks(state, id)) {
-      return Eligibility.UNFIT;
+      return Eligibility.INELIGIBLE;
     }
     boolean fits =
         ConstraintMatcher.matches(node.get(), constraints)
-            && run.map(options -> options.areAllowedBy(node.get().spec())).orElse(true);
+            && runOptions.map(options -> options.areAllowedBy(node.get().spec())).orElse(true);
     return node.get().spec().availabilityOrDefault() == Availability.PAUSE
-        ? fits ? Eligibility.CLOSED : Eligibility.MISFIT
-        : fits ? Eligibility.OPEN : Eligibility.UNFIT;
+        ? fits ? Eligibility.PAUSED : Eligibility.PAUSED_INELIGIBLE
+        : fits ? Eligibility.ELIGIBLE : Eligibility.INELIGIBLE;
   }
 }

@@ -37,12 +37,12 @@ public final class GlobalOrchestrator implements Decider {
     SortedSet<ServiceId> changed = draft.dirtyServices();
     SortedSet<NodeId> nodes = draft.changedNodes();
     for (ServiceId id : changed) {
-      global(draft.state(), id).ifPresent(service -> reconcile(draft, context, service));
+      globalService(draft.state(), id).ifPresent(service -> reconcile(draft, context, service));
     }
     if (!nodes.isEmpty()) {
       List<Service> others =
           draft.state().services().stream()
-              .filter(service -> Place.isOnNodes(service) && !changed.contains(service.id()))
+              .filter(service -> Place.isGlobal(service) && !changed.contains(service.id()))
               .toList();
       if (!others.isEmpty()) {
         nodes.forEach(node -> reconcile(draft, context, others, node));
@@ -50,8 +50,8 @@ public final class GlobalOrchestrator implements Decider {
     }
   }
 
-  private static Optional<Service> global(ClusterState state, ServiceId id) {
-    return state.services().get(id).filter(Place::isOnNodes);
+  private static Optional<Service> globalService(ClusterState state, ServiceId id) {
+    return state.services().get(id).filter(Place::isGlobal);
   }
 
   /** Gives one global service a task on the nodes where it belongs. */
@@ -59,7 +59,7 @@ public final class GlobalOrchestrator implements Decider {
     ClusterState state = draft.state();
     EligibleNodes eligible = EligibleNodes.of(state, service);
     Map<Place, List<Task>> places = DirtyPlaces.of(draft, service);
-    if (draft.isWhollyDirty(service.id())) {
+    if (draft.allSlotsDirty(service.id())) {
       state.nodes().keys().forEach(node -> places.putIfAbsent(Place.onNode(node), List.of()));
     } else {
       draft
@@ -71,19 +71,20 @@ public final class GlobalOrchestrator implements Decider {
     }
     places.forEach(
         (place, tasks) ->
-            keep(draft, context, service, eligible, place, NodePlace.of(service, tasks)));
+            reconcileNode(draft, context, service, eligible, place, NodePlace.of(service, tasks)));
   }
 
   private void reconcile(
       Draft draft, DecisionContext context, List<Service> services, NodeId node) {
     ClusterState state = draft.state();
-    Map<ServiceId, List<Task>> there = new TreeMap<>();
+    Map<ServiceId, List<Task>> nodeTasks = new TreeMap<>();
     for (Task task : state.tasksOn(node)) {
-      task.serviceId().ifPresent(id -> there.computeIfAbsent(id, s -> new ArrayList<>()).add(task));
+      task.serviceId()
+          .ifPresent(id -> nodeTasks.computeIfAbsent(id, s -> new ArrayList<>()).add(task));
     }
     for (Service service : services) {
-      List<Task> tasks = there.getOrDefault(service.id(), List.of());
-      keep(
+      List<Task> tasks = nodeTasks.getOrDefault(service.id(), List.of());
+      reconcileNode(
           draft,
           context,
           service,
@@ -93,32 +94,33 @@ public final class GlobalOrchestrator implements Decider {
     }
   }
 
-  private void keep(
+  private void reconcileNode(
       Draft draft,
       DecisionContext context,
       Service service,
       EligibleNodes eligible,
       Place place,
-      NodePlace there) {
+      NodePlace nodeTasks) {
     if (service.cron().isPresent()) {
-      there
+      nodeTasks
           .ofEarlierRuns()
           .forEach(task -> ReplicatedJobOrchestrator.cancelEarlierRunTask(draft, context, task));
     } else {
-      setDesired(draft, context, there.ofEarlierRuns(), TaskState.REMOVE);
+      setDesired(draft, context, nodeTasks.ofEarlierRuns(), TaskState.REMOVE);
     }
-    if (there.attempts().stream().anyMatch(DesiredState::isReached)) {
-      setDesired(draft, context, unfinished(there), TaskState.SHUTDOWN);
+    if (nodeTasks.attempts().stream().anyMatch(DesiredState::isJobDone)) {
+      setDesired(draft, context, unfinished(nodeTasks), TaskState.SHUTDOWN);
     }
-    Eligibility here = place.node().map(eligible::at).orElse(Eligibility.GONE);
-    if (here == Eligibility.MISFIT) {
-      here = draft.changes(service) ? Eligibility.UNFIT : Eligibility.CLOSED;
+    Eligibility eligibility = place.node().map(eligible::at).orElse(Eligibility.REMOVED);
+    if (eligibility == Eligibility.PAUSED_INELIGIBLE) {
+      eligibility = draft.hasChanged(service) ? Eligibility.INELIGIBLE : Eligibility.PAUSED;
     }
-    switch (here) {
-      case GONE -> setDesired(draft, context, there.all(), TaskState.REMOVE);
-      case UNFIT -> setDesired(draft, context, unfinished(there), TaskState.SHUTDOWN);
-      case CLOSED, MISFIT -> setDesired(draft, context, failed(there), TaskState.SHUTDOWN);
-      case OPEN -> keepUp(draft, context, service, place, there.asIn(draft.state()));
+    switch (eligibility) {
+      case REMOVED -> setDesired(draft, context, nodeTasks.all(), TaskState.REMOVE);
+      case INELIGIBLE -> setDesired(draft, context, unfinished(nodeTasks), TaskState.SHUTDOWN);
+      case PAUSED, PAUSED_INELIGIBLE ->
+          setDesired(draft, context, failed(nodeTasks), TaskState.SHUTDOWN);
+      case ELIGIBLE -> ensureTask(draft, context, service, place, nodeTasks.reload(draft.state()));
     }
   }
 
@@ -127,25 +129,25 @@ public final class GlobalOrchestrator implements Decider {
     tasks.forEach(task -> draft.put(Stamps.desired(task, desired, context)));
   }
 
-  private static List<Task> unfinished(NodePlace there) {
-    return there.wanted().stream().filter(task -> !DesiredState.isReached(task)).toList();
+  private static List<Task> unfinished(NodePlace nodeTasks) {
+    return nodeTasks.wanted().stream().filter(task -> !DesiredState.isJobDone(task)).toList();
   }
 
-  private static List<Task> failed(NodePlace there) {
-    return unfinished(there).stream().filter(task -> task.state().isTerminal()).toList();
+  private static List<Task> failed(NodePlace nodeTasks) {
+    return unfinished(nodeTasks).stream().filter(task -> task.state().isTerminal()).toList();
   }
 
-  private void keepUp(
-      Draft draft, DecisionContext context, Service service, Place place, NodePlace there) {
+  private void ensureTask(
+      Draft draft, DecisionContext context, Service service, Place place, NodePlace nodeTasks) {
     ClusterState state = draft.state();
     long now = context.clusterMillis();
-    if (there.present(state, service, rule, now).isEmpty()) {
-      replacement.fill(draft, context, service, place, there.all());
+    if (nodeTasks.occupants(state, service, rule, now).isEmpty()) {
+      replacement.fill(draft, context, service, place, nodeTasks.all());
       return;
     }
-    for (Task task : there.wanted()) {
-      if (replacement.isDue(state, task, now)) {
-        replacement.replace(draft, context, service, task, there.all(), there.history());
+    for (Task task : nodeTasks.wanted()) {
+      if (replacement.needsReplacing(state, task, now)) {
+        replacement.replace(draft, context, service, task, nodeTasks.all(), nodeTasks.history());
       }
     }
   }

@@ -30,18 +30,19 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
     Map<Place, List<Task>> places = Place.group(job, tasks);
     List<Task> unfinished =
         places.values().stream()
-            .filter(attempts -> attempts.stream().noneMatch(DesiredState::isReached))
+            .filter(attempts -> attempts.stream().noneMatch(DesiredState::isJobDone))
             .map(attempts -> SlotView.oldestFirst(attempts).get(attempts.size() - 1))
             .toList();
     Stream<Place> toFill =
         job.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob mode
-            ? JobSlots.of(state, tasks, RULE, nowMillis).next(mode).stream().map(Place::inSlot)
-            : openNodes(state, job).stream()
+            ? JobSlots.of(state, tasks, RULE, nowMillis).slotsToStart(mode).stream()
+                .map(Place::inSlot)
+            : eligibleNodes(state, job).stream()
                 .map(Place::onNode)
                 .filter(
                     place ->
                         NodePlace.of(job, places.getOrDefault(place, List.of()))
-                            .present(state, job, RULE, nowMillis)
+                            .occupants(state, job, RULE, nowMillis)
                             .isEmpty());
     boolean isOver =
         unfinished.stream().noneMatch(DesiredState::isWanted)
@@ -51,22 +52,22 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
         isOver,
         places.size() - unfinished.size(),
         unfinished.stream()
-            .filter(task -> isOver && (!Place.isOnNodes(job) || RestartRule.hasEndedByItself(task)))
+            .filter(task -> isOver && (!Place.isGlobal(job) || RestartRule.hasEndedByItself(task)))
             .findFirst());
   }
 
   /** Whether fewer tasks completed than the job requires. A global job requires at least one. */
-  public boolean isShort(Service job) {
-    return completed < (Place.isOnNodes(job) ? 1 : job.spec().modeOrDefault().wantedTasks());
+  public boolean lacksCompletions(Service job) {
+    return completed < (Place.isGlobal(job) ? 1 : job.spec().modeOrDefault().wantedTasks());
   }
 
   /** The nodes on which a global job would run now. */
-  public static List<NodeId> openNodes(ClusterState state, Service job) {
+  public static List<NodeId> eligibleNodes(ClusterState state, Service job) {
     EligibleNodes eligible = EligibleNodes.of(state, job);
     return state
         .nodes()
         .keys()
-        .filter(node -> eligible.at(node) == EligibleNodes.Eligibility.OPEN)
+        .filter(node -> eligible.at(node) == EligibleNodes.Eligibility.ELIGIBLE)
         .toList();
   }
 

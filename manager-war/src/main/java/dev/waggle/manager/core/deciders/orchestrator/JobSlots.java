@@ -15,10 +15,10 @@ import java.util.stream.LongStream;
 /**
  * The state of the slots in one run of a replicated job. Slots are numbered from 0.
  *
- * @param underWay slots with an active task that has not completed, or will be restarted
- * @param settled slots that completed, or failed with no attempts left
+ * @param active slots with an active task that has not completed, or will be restarted
+ * @param finished slots that completed, or failed with no attempts left
  */
-record JobSlots(Set<Long> underWay, Set<Long> settled) {
+record JobSlots(Set<Long> active, Set<Long> finished) {
 
   static JobSlots of(
       ClusterState state, Collection<Task> ofThisRun, RestartRule rule, long nowMillis) {
@@ -29,23 +29,23 @@ record JobSlots(Set<Long> underWay, Set<Long> settled) {
   }
 
   private void add(ClusterState state, SlotView slot, RestartRule rule, long nowMillis) {
-    if (slot.attempts().stream().anyMatch(DesiredState::isReached)) {
-      settled.add(slot.number());
+    if (slot.attempts().stream().anyMatch(DesiredState::isJobDone)) {
+      finished.add(slot.number());
     } else if (!slot.wanted().isEmpty()) {
-      underWay.add(slot.number());
+      active.add(slot.number());
     } else if (!rule.mayRestart(state, slot.newest(), slot.attempts(), nowMillis)) {
-      settled.add(slot.number());
+      finished.add(slot.number());
     }
   }
 
   /** Returns the slots to start now, lowest first, within the job's concurrency and total. */
-  List<Long> next(ServiceMode.ReplicatedJob job) {
+  List<Long> slotsToStart(ServiceMode.ReplicatedJob job) {
     long total = job.totalCompletionsOrDefault();
-    long left = total - settled.size() - underWay.size();
-    long room = job.maxConcurrentOrDefault() - underWay.size();
+    long remaining = total - finished.size() - active.size();
+    long capacity = job.maxConcurrentOrDefault() - active.size();
     return LongStream.range(0, total)
-        .filter(slot -> !settled.contains(slot) && !underWay.contains(slot))
-        .limit(Math.max(0, Math.min(Math.min(left, room), Replacement.MAX_AT_ONCE)))
+        .filter(slot -> !finished.contains(slot) && !active.contains(slot))
+        .limit(Math.max(0, Math.min(Math.min(remaining, capacity), Replacement.MAX_PER_ROUND)))
         .boxed()
         .toList();
   }

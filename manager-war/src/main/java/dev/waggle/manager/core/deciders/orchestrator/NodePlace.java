@@ -18,17 +18,17 @@ import java.util.Optional;
  */
 record NodePlace(List<Task> all, List<Task> attempts) {
 
-  static NodePlace of(Service service, Collection<Task> there) {
+  static NodePlace of(Service service, Collection<Task> nodeTasks) {
     List<Task> ofThisRun =
-        there.stream().filter(t -> DesiredState.isOfThisRun(service, t)).toList();
-    return new NodePlace(List.copyOf(there), SlotView.oldestFirst(ofThisRun));
+        nodeTasks.stream().filter(t -> DesiredState.isOfThisRun(service, t)).toList();
+    return new NodePlace(List.copyOf(nodeTasks), SlotView.oldestFirst(ofThisRun));
   }
 
-  NodePlace asIn(ClusterState state) {
-    return new NodePlace(asIn(state, all), asIn(state, attempts));
+  NodePlace reload(ClusterState state) {
+    return new NodePlace(reload(state, all), reload(state, attempts));
   }
 
-  private static List<Task> asIn(ClusterState state, List<Task> tasks) {
+  private static List<Task> reload(ClusterState state, List<Task> tasks) {
     return tasks.stream().flatMap(task -> state.tasks().get(task.id()).stream()).toList();
   }
 
@@ -45,19 +45,20 @@ record NodePlace(List<Task> all, List<Task> attempts) {
   }
 
   /** Returns the tasks that occupy the node; empty if it needs a new task. */
-  List<Task> present(ClusterState state, Service service, RestartRule rule, long nowMillis) {
-    List<Task> reached = attempts.stream().filter(DesiredState::isReached).toList();
-    if (!reached.isEmpty()) {
-      return reached;
+  List<Task> occupants(ClusterState state, Service service, RestartRule rule, long nowMillis) {
+    List<Task> completed = attempts.stream().filter(DesiredState::isJobDone).toList();
+    if (!completed.isEmpty()) {
+      return completed;
     }
     List<Task> wanted = wanted();
     return wanted.isEmpty()
-        ? newest().filter(task -> isHeld(state, service, task, rule, nowMillis)).stream().toList()
+        ? newest().filter(task -> staysEnded(state, service, task, rule, nowMillis)).stream()
+            .toList()
         : wanted;
   }
 
   /** Whether the ended task must not be restarted. It then stays until the spec changes. */
-  private boolean isHeld(
+  private boolean staysEnded(
       ClusterState state, Service service, Task newest, RestartRule rule, long nowMillis) {
     return newest.desiredState() != TaskState.REMOVE
         && !needsRollbackTask(service, newest)
@@ -67,13 +68,13 @@ record NodePlace(List<Task> all, List<Task> attempts) {
   /** Whether a rollback must replace the ended task. It does so once, whatever the policy. */
   static boolean needsRollbackTask(Service service, Task newest) {
     boolean isRollingBack = service.isRollingBack();
-    long begun =
+    long runStart =
         service
             .bookkeeping()
             .updateRun()
             .map(run -> run.begunAtMillis().orElse(Long.MAX_VALUE))
             .orElse(Long.MAX_VALUE);
-    return isRollingBack && newest.bookkeeping().createdAtMillis() < begun;
+    return isRollingBack && newest.bookkeeping().createdAtMillis() < runStart;
   }
 
   /**

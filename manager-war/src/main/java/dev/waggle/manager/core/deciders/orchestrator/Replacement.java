@@ -28,7 +28,7 @@ final class Replacement {
    * The most new tasks for one service in one round. Later rounds create the rest, so that a large
    * service does not delay other work.
    */
-  static final int MAX_AT_ONCE = 2_000;
+  static final int MAX_PER_ROUND = 2_000;
 
   private final RestartRule rule;
   private final TaskFactory factory;
@@ -39,9 +39,9 @@ final class Replacement {
   }
 
   /** Whether the task should run, but has ended or must leave its node. */
-  boolean isDue(ClusterState state, Task task, long nowMillis) {
+  boolean needsReplacing(ClusterState state, Task task, long nowMillis) {
     return DesiredState.isWanted(task)
-        && !DesiredState.isReached(task)
+        && !DesiredState.isJobDone(task)
         && (task.state().isTerminal()
             ? !rule.mustAwaitDelay(task, nowMillis)
             : NodeStanding.mustLeave(state, task) && !state.isMovingAway(task));
@@ -64,47 +64,48 @@ final class Replacement {
     Task stopped = Stamps.desired(old, TaskState.SHUTDOWN, context);
     draft.put(stopped);
     Place place = Place.of(service, old);
-    if (isOvertaken(old, slot)
+    if (hasNewerTask(old, slot)
         || !JobProgress.mayGetTask(service, place)
         || !rule.mayRestart(draft.state(), old, history, now)) {
       return;
     }
-    List<Task> left = slot.stream().map(task -> task.equals(old) ? stopped : task).toList();
-    StartCondition condition = rule.successorOf(draft.state(), stopped, left, now);
+    List<Task> slotAfterStop =
+        slot.stream().map(task -> task.equals(old) ? stopped : task).toList();
+    StartCondition condition = rule.successorOf(draft.state(), stopped, slotAfterStop, now);
 
     Task created =
-        factory.after(old, factory.create(draft, context, service, place, TaskState.READY));
+        factory.orderAfter(old, factory.create(draft, context, service, place, TaskState.READY));
     // A new spec may fix the crash, so it resets the failure count.
     Optional<Failures> failures =
-        CrashLoop.after(
+        CrashLoop.failuresAfter(
                 draft.state(),
                 old,
-                () -> TaskErrors.toKeep(draft.state(), old),
+                () -> TaskErrors.forStorage(draft.state(), old),
                 context.wallClock())
             .filter(
                 any ->
-                    TaskDirt.isSameButForPlacement(
-                        draft.state(), TaskFactory.inForce(service), old));
-    Task.Bookkeeping handed =
+                    TaskStaleness.isSameButForPlacement(
+                        draft.state(), TaskFactory.effective(service), old));
+    Task.Bookkeeping inheritedState =
         created
             .bookkeeping()
-            .withTrial(inherited(old))
+            .withTrial(inheritedTrial(old))
             .withFailures(failures)
             .withHandover(
                 Optional.of(true).filter(any -> RestartRule.costsNoAttempt(draft.state(), old)));
-    draft.put(condition.applyTo(created.withBookkeeping(handed)));
+    draft.put(condition.applyTo(created.withBookkeeping(inheritedState)));
   }
 
   /** Replaces a task that could not start. The restart policy does not apply or count it. */
-  void withdraw(Draft draft, DecisionContext context, Service service, Task old) {
+  void replaceUnstarted(Draft draft, DecisionContext context, Service service, Task old) {
     draft.put(Stamps.desired(old, TaskState.REMOVE, context));
     List<Task> slot = draft.state().tasksIn(service.id(), old.slot());
-    if (!isOvertaken(old, slot)) {
+    if (!hasNewerTask(old, slot)) {
       Task next = newTask(draft, context, service, Place.of(service, old), slot);
       draft.put(
           next.withBookkeeping(
               next.bookkeeping()
-                  .withTrial(inherited(old))
+                  .withTrial(inheritedTrial(old))
                   .withFailures(old.bookkeeping().failures())));
     }
   }
@@ -130,19 +131,19 @@ final class Replacement {
     TaskState desired = waits ? TaskState.READY : DesiredState.of(service);
     Task created = factory.create(draft, context, service, place, desired);
     for (Task old : earlier) {
-      created = factory.after(old, created);
+      created = factory.orderAfter(old, created);
     }
     return waits ? condition.applyTo(created) : created;
   }
 
   /** Passes an update's pending monitoring on to the new task, unless the old ended by itself. */
-  private static Optional<Trial> inherited(Task old) {
+  private static Optional<Trial> inheritedTrial(Task old) {
     return old.state().isTerminal() && !RestartRule.wasEvicted(old)
         ? Optional.empty()
-        : old.bookkeeping().trial().filter(Trial::isOpen);
+        : old.bookkeeping().trial().filter(Trial::isPending);
   }
 
-  private static boolean isOvertaken(Task task, List<Task> slot) {
+  private static boolean hasNewerTask(Task task, List<Task> slot) {
     return slot.stream()
         .filter(DesiredState::isWanted)
         .anyMatch(

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 public final class ReplicatedJobOrchestrator implements Decider {
   private final RestartRule rule = new RestartRule();
   private final Replacement replacement = new Replacement(rule, new TaskFactory());
-  private final DueTasks due =
-      new DueTasks(
+  private final SlotRestarter restarter =
+      new SlotRestarter(
           replacement,
           service -> service.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob);
 
@@ -39,12 +39,12 @@ public final class ReplicatedJobOrchestrator implements Decider {
     draft.dirtyServices().stream()
         .flatMap(id -> draft.state().services().get(id).stream())
         .forEach(service -> cancelObsolete(draft, context, service));
-    due.replaceIn(draft, context);
+    restarter.replaceIn(draft, context);
     for (ServiceId id : draft.dirtyServices()) {
       Optional<Service> service = draft.state().services().get(id);
       if (service.isPresent()
           && service.get().spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob job) {
-        begin(draft, context, service.get(), job);
+        startTasks(draft, context, service.get(), job);
       }
     }
   }
@@ -58,17 +58,17 @@ public final class ReplicatedJobOrchestrator implements Decider {
     tasks.stream()
         .filter(task -> !DesiredState.isOfThisRun(service, task))
         .forEach(task -> cancelEarlierRunTask(draft, context, task));
-    Set<Long> done =
+    Set<Long> completedSlots =
         ofThisRun(service, tasks).stream()
-            .filter(DesiredState::isReached)
+            .filter(DesiredState::isJobDone)
             .map(Task::slot)
             .collect(Collectors.toSet());
     ofThisRun(service, tasks).stream()
         .filter(
             task ->
                 DesiredState.isWanted(task)
-                    && !DesiredState.isReached(task)
-                    && done.contains(task.slot()))
+                    && !DesiredState.isJobDone(task)
+                    && completedSlots.contains(task.slot()))
         .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
   }
 
@@ -76,7 +76,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
   static void cancelEarlierRunTask(Draft draft, DecisionContext context, Task task) {
     if (!task.state().isTerminal()) {
       draft.put(Stamps.desired(task, TaskState.REMOVE, context));
-    } else if (DesiredState.isWanted(task) && !DesiredState.isReached(task)) {
+    } else if (DesiredState.isWanted(task) && !DesiredState.isJobDone(task)) {
       draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context));
     }
   }
@@ -85,13 +85,14 @@ public final class ReplicatedJobOrchestrator implements Decider {
     return tasks.stream().filter(task -> DesiredState.isOfThisRun(service, task)).toList();
   }
 
-  private void begin(
+  private void startTasks(
       Draft draft, DecisionContext context, Service service, ServiceMode.ReplicatedJob job) {
     ClusterState state = draft.state();
     Collection<Task> tasks = state.tasksOf(service.id());
     List<Task> ofThisRun = ofThisRun(service, tasks);
 
-    for (long slot : JobSlots.of(state, ofThisRun, rule, context.clusterMillis()).next(job)) {
+    for (long slot :
+        JobSlots.of(state, ofThisRun, rule, context.clusterMillis()).slotsToStart(job)) {
       Place place = Place.inSlot(slot);
       replacement.fill(draft, context, service, place, place.tasks(state, service.id()));
     }

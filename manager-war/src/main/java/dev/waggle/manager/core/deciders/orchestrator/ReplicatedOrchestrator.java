@@ -27,29 +27,30 @@ import java.util.SortedMap;
  */
 public final class ReplicatedOrchestrator implements Decider {
   /** New tasks per round while status reports are backlogged, so that the backlog shrinks. */
-  static final int FEW_AT_ONCE = 50;
+  static final int MAX_WHEN_BUSY = 50;
 
   private final RestartRule rule = new RestartRule();
   private final Replacement replacement = new Replacement(rule, new TaskFactory());
-  private final DueTasks due = new DueTasks(replacement, service -> service.spec().isReplicated());
+  private final SlotRestarter restarter =
+      new SlotRestarter(replacement, service -> service.spec().isReplicated());
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    due.replaceIn(draft, context);
+    restarter.replaceIn(draft, context);
     for (ServiceId id : draft.dirtyServices()) {
       Optional<Service> service = draft.state().services().get(id);
       if (service.isEmpty()) {
         remove(draft, context, DirtyPlaces.tasks(draft, id));
-      } else if (service.get().spec().isReplicated() && !isStillFull(draft, service.get())) {
+      } else if (service.get().spec().isReplicated() && !hasAllReplicas(draft, service.get())) {
         reconcile(draft, context, service.get());
       }
     }
   }
 
   /** Whether no slot needs filling or removing, checked without reading the task history. */
-  private static boolean isStillFull(Draft draft, Service service) {
+  private static boolean hasAllReplicas(Draft draft, Service service) {
     ServiceTasks slots = draft.state().slotsOf(service.id());
-    return !draft.isWhollyDirty(service.id())
+    return !draft.allSlotsDirty(service.id())
         && slots.occupiedSlots() == service.spec().replicas()
         && draft.dirtyTasks(service.id()).stream().allMatch(task -> slots.isOccupied(task.slot()));
   }
@@ -59,14 +60,14 @@ public final class ReplicatedOrchestrator implements Decider {
     ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());
     long missing = service.spec().replicas() - slots.count();
     Set<Long> refilled =
-        missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MAX_AT_ONCE)) : Set.of();
+        missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MAX_PER_ROUND)) : Set.of();
     refilled.stream()
-        .limit(draft.isHurried() ? FEW_AT_ONCE : refilled.size())
+        .limit(draft.isBacklogged() ? MAX_WHEN_BUSY : refilled.size())
         .forEach(
             slot ->
                 replacement.fill(draft, context, service, Place.inSlot(slot), slots.tasksIn(slot)));
     // The history of a slot that was scaled away stays, as in Docker, until the next change.
-    if (draft.changes(service)) {
+    if (draft.hasChanged(service)) {
       slots
           .dead()
           .filter(slot -> !refilled.contains(slot))
@@ -85,7 +86,7 @@ public final class ReplicatedOrchestrator implements Decider {
         service.policies().pinned()
             || (service.policies().volumes().isPresent()
                 && state.tasksOf(service.id()).stream()
-                    .anyMatch(task -> !new TaskData(state, task).kept().isEmpty()));
+                    .anyMatch(task -> !new TaskData(state, task).keptVolumes().isEmpty()));
     List<Long> order = ownData ? List.copyOf(present.keySet()) : ScaleDownOrder.of(present);
     return order.subList(Math.toIntExact(service.spec().replicas()), order.size());
   }

@@ -26,24 +26,24 @@ final class ScaleDownOrder {
         slots.entrySet().stream()
             .sorted(Comparator.comparing(slot -> !isRunning(slot.getValue())))
             .toList();
-    Map<NodeId, Integer> onNode = new TreeMap<>();
+    Map<NodeId, Integer> countByNode = new TreeMap<>();
     List<Ranked> ranked = new ArrayList<>();
     for (Map.Entry<Long, List<Task>> slot : runningFirst) {
-      int copy =
-          settledNode(slot.getValue()).map(n -> onNode.merge(n, 1, Integer::sum)).orElse(LAST);
-      ranked.add(new Ranked(slot.getKey(), copy));
+      int rank =
+          soleNode(slot.getValue()).map(n -> countByNode.merge(n, 1, Integer::sum)).orElse(LAST);
+      ranked.add(new Ranked(slot.getKey(), rank));
     }
-    return ranked.stream().sorted(Comparator.comparing(Ranked::copy)).map(Ranked::slot).toList();
+    return ranked.stream().sorted(Comparator.comparing(Ranked::rank)).map(Ranked::slot).toList();
   }
 
   /** A slot and its rank on its node. Slots without exactly one assigned task rank last. */
-  private record Ranked(long slot, int copy) {}
+  private record Ranked(long slot, int rank) {}
 
   private static boolean isRunning(List<Task> slot) {
     return slot.stream().anyMatch(task -> task.state() == TaskState.RUNNING);
   }
 
-  private static Optional<NodeId> settledNode(List<Task> slot) {
+  private static Optional<NodeId> soleNode(List<Task> slot) {
     return slot.size() == 1 ? slot.get(0).nodeId() : Optional.empty();
   }
 }

@@ -24,24 +24,24 @@ import java.util.stream.Stream;
  * one has only old tasks. A slot whose task ended and may not restart stays present until the spec
  * changes. A slot that was scaled away is dead, whatever the restart policy.
  *
- * @param held the present slots without an active task, each with its newest task
+ * @param ended the present slots without an active task, each with its newest task
  */
-record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held) {
+record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> ended) {
   /** Reads only the slots that have no active task. */
   static ServiceSlots of(ClusterState state, Service service, RestartRule rule, long nowMillis) {
-    Map<Long, Task> held = new HashMap<>();
+    Map<Long, Task> ended = new HashMap<>();
     for (long number : state.slotsOf(service.id()).vacantSlots()) {
       SlotView slot = new SlotView(number, state.tasksIn(service.id(), number));
-      if (isHeld(state, service, slot, rule, nowMillis)) {
-        held.put(number, slot.newest());
+      if (staysEnded(state, service, slot, rule, nowMillis)) {
+        ended.put(number, slot.newest());
       }
     }
-    return new ServiceSlots(state, service.id(), held);
+    return new ServiceSlots(state, service.id(), ended);
   }
 
   /** How many slots are present. */
   int count() {
-    return state.slotsOf(service).occupiedSlots() + held.size();
+    return state.slotsOf(service).occupiedSlots() + ended.size();
   }
 
   /** Returns each present slot's current tasks, at least one. Reads all tasks of the service. */
@@ -49,20 +49,20 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held)
     SortedMap<Long, List<Task>> present = new TreeMap<>();
     SlotView.slotsOf(state.tasksOf(service).stream().filter(DesiredState::isWanted).toList())
         .forEach((number, slot) -> present.put(number, slot.attempts()));
-    held.forEach((number, newest) -> present.put(number, List.of(newest)));
+    ended.forEach((number, newest) -> present.put(number, List.of(newest)));
     return present;
   }
 
   /** The slots that have a history and are not present. */
   Stream<Long> dead() {
-    return state.slotsOf(service).vacantSlots().stream().filter(slot -> !held.containsKey(slot));
+    return state.slotsOf(service).vacantSlots().stream().filter(slot -> !ended.containsKey(slot));
   }
 
   /** The lowest numbers that no present slot has. */
   SortedSet<Long> freeNumbers(long count) {
     ServiceTasks slots = state.slotsOf(service);
     return LongStream.iterate(slots.isDense() ? slots.occupiedSlots() + 1 : 1, slot -> slot + 1)
-        .filter(slot -> !slots.isOccupied(slot) && !held.containsKey(slot))
+        .filter(slot -> !slots.isOccupied(slot) && !ended.containsKey(slot))
         .limit(count)
         .boxed()
         .collect(Collectors.toCollection(TreeSet::new));
@@ -70,7 +70,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held)
 
   /** Returns the current tasks of a present slot, without its task history. */
   List<Task> currentTasks(long slot) {
-    Task newest = held.get(slot);
+    Task newest = ended.get(slot);
     return newest == null
         ? tasksIn(slot).stream().filter(DesiredState::isWanted).toList()
         : List.of(newest);
@@ -81,7 +81,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held)
     return SlotView.oldestFirst(state.tasksIn(service, slot));
   }
 
-  private static boolean isHeld(
+  private static boolean staysEnded(
       ClusterState state, Service service, SlotView slot, RestartRule rule, long nowMillis) {
     return slot.newest().desiredState() != TaskState.REMOVE
         && !NodePlace.needsRollbackTask(service, slot.newest())

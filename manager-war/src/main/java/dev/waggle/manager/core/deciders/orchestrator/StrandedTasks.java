@@ -35,7 +35,7 @@ public final class StrandedTasks implements Decider {
   private final Predicate<NodeId> takesTasks;
 
   /** Nodes with a broken network. Checked every round, since any other node may gain capacity. */
-  private final SortedSet<NodeId> suspects = new TreeSet<>();
+  private final SortedSet<NodeId> impairedNodes = new TreeSet<>();
 
   public StrandedTasks(Predicate<NodeId> takesTasks) {
     this.takesTasks = takesTasks;
@@ -44,8 +44,8 @@ public final class StrandedTasks implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
-    suspects.addAll(draft.changedNodes());
-    suspects.removeIf(
+    impairedNodes.addAll(draft.changedNodes());
+    impairedNodes.removeIf(
         id ->
             state
                 .nodes()
@@ -54,7 +54,7 @@ public final class StrandedTasks implements Decider {
                 .isEmpty());
     // Skip nodes that do not respond: their last report may be stale.
     List<Task> stranded =
-        suspects.stream()
+        impairedNodes.stream()
             .filter(takesTasks)
             .flatMap(node -> state.tasksOn(node).stream())
             .filter(task -> isStranded(state, task))
@@ -69,10 +69,10 @@ public final class StrandedTasks implements Decider {
       Service service = task.serviceId().flatMap(state.services()::get).orElse(null);
 
       if (service != null
-          && isDue(service, task)
+          && mayReplace(service, task)
           && !new TaskData(state, task).isTiedToNode(pins)
           && fits.computeIfAbsent(service.id(), id -> fitsAnywhere(state, checks, service))) {
-        replacement.withdraw(draft, context, service, task);
+        replacement.replaceUnstarted(draft, context, service, task);
       }
     }
   }
@@ -101,13 +101,13 @@ public final class StrandedTasks implements Decider {
 
   private static boolean fitsAnywhere(ClusterState state, NodeChecks checks, Service service) {
     return state.nodes().stream()
-        .map(checks.of(TaskFactory.retainedSpec(TaskFactory.inForce(service))))
+        .map(checks.of(TaskFactory.retainedSpec(TaskFactory.effective(service))))
         .anyMatch(Optional::isEmpty);
   }
 
   /** Excludes a task that is moving in from another node, because a move has its own timeout. */
-  private static boolean isDue(Service service, Task task) {
-    return !Place.isOnNodes(service)
+  private static boolean mayReplace(Service service, Task task) {
+    return !Place.isGlobal(service)
         && task.desiredState() == DesiredState.of(service)
         && DesiredState.isOfThisRun(service, task)
         && JobProgress.mayGetTask(service, Place.of(service, task))

@@ -32,7 +32,7 @@ public final class TaskFactory {
    */
   Task create(
       Draft draft, DecisionContext context, Service stored, Place place, TaskState desired) {
-    Service service = inForce(stored);
+    Service service = effective(stored);
     retain(draft, service);
     return new Task(
         new TaskId(context.freshId()),
@@ -55,7 +55,7 @@ public final class TaskFactory {
   }
 
   /** Creates a task to replace {@code old} start-first on another node. Does not store it. */
-  public static Task beside(
+  public static Task createForMove(
       Draft draft,
       DecisionContext context,
       Service service,
@@ -65,7 +65,7 @@ public final class TaskFactory {
     TaskFactory factory = new TaskFactory();
     Task next = factory.create(draft, context, service, Place.of(service, old), TaskState.RUNNING);
     for (Task earlier : slot) {
-      next = factory.after(earlier, next);
+      next = factory.orderAfter(earlier, next);
     }
     return next.withBookkeeping(
         next.bookkeeping().withMove(Optional.of(new TaskMove(old.id(), drain, true))));
@@ -75,7 +75,7 @@ public final class TaskFactory {
    * Returns the service to create tasks from. While an update is held, which means that it waits
    * for the service's dependencies, that is the service with its previous spec.
    */
-  public static Service inForce(Service service) {
+  public static Service effective(Service service) {
     return service.previousSpecServes() ? lastReleased(service) : service;
   }
 
@@ -84,19 +84,19 @@ public final class TaskFactory {
     if (service.hold().filter(hold -> hold.previous() != Hold.Previous.NONE).isEmpty()) {
       return service;
     }
-    Service.Bookkeeping kept = service.bookkeeping();
+    Service.Bookkeeping book = service.bookkeeping();
     ServiceSpec previous = service.previousSpec().orElse(service.spec());
     return service
         .withSpec(previous)
         .withBookkeeping(
-            kept.withSpecVersion(kept.previousSpecVersion())
-                .withRegistryAuth(kept.previousRegistryAuth()))
+            book.withSpecVersion(book.previousSpecVersion())
+                .withRegistryAuth(book.previousRegistryAuth()))
         .withPolicyState(
             policy -> policy.withPolicies(Labels.policies(previous)).withHold(Optional.empty()));
   }
 
   /** Dates the new task after the old, because a slot's tasks are ordered by creation time. */
-  Task after(Task old, Task created) {
+  Task orderAfter(Task old, Task created) {
     Task.Bookkeeping b = created.bookkeeping();
     long createdAt = Math.max(b.createdAtMillis(), old.bookkeeping().createdAtMillis() + 1);
     return created.withBookkeeping(Task.Bookkeeping.of(b.specVersion(), createdAt));

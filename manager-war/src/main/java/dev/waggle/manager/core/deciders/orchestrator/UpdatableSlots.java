@@ -53,9 +53,9 @@ public final class UpdatableSlots {
     Map<Place, List<Task>> all = Place.group(service, state.tasksOf(service.id()));
     SortedMap<Place, List<Task>> places = new TreeMap<>();
     for (NodeId node : state.nodes().stream().map(Node::id).toList()) {
-      NodePlace there = NodePlace.of(service, all.getOrDefault(Place.onNode(node), List.of()));
-      List<Task> present = there.present(state, service, RULE, nowMillis);
-      if (!present.isEmpty() && eligible.at(node) == EligibleNodes.Eligibility.OPEN) {
+      NodePlace nodeTasks = NodePlace.of(service, all.getOrDefault(Place.onNode(node), List.of()));
+      List<Task> present = nodeTasks.occupants(state, service, RULE, nowMillis);
+      if (!present.isEmpty() && eligible.at(node) == EligibleNodes.Eligibility.ELIGIBLE) {
         places.put(Place.onNode(node), present);
       }
     }

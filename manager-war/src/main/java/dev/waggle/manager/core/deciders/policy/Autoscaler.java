@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.policy;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
@@ -34,12 +34,12 @@ public final class Autoscaler implements Decider {
   /** Cooldown after a scaling step, until the usage samples show its effect. */
   private static final long COOLDOWN_MILLIS = 60_000;
 
-  private static final long WARN_MILLIS = 600_000;
-  private static final int SMALL_STEP = 4;
+  private static final long BEYOND_MAX_WARN_MILLIS = 600_000;
+  private static final int MIN_STEP_LIMIT = 4;
   private static final int KEPT_STEPS = 10;
 
   private final UsageBook usage;
-  private Map<ServiceId, NeedWatch> watches = Map.of();
+  private Map<ServiceId, NeedWindow> windows = Map.of();
   private long nextMillis = Long.MAX_VALUE;
 
   public Autoscaler(UsageBook usage) {
@@ -49,8 +49,8 @@ public final class Autoscaler implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     long now = context.clusterMillis();
-    if (draft.isAboutEverything()) {
-      watches = Map.of(); // another leader may have seen a higher need meanwhile
+    if (draft.isFullCheck()) {
+      windows = Map.of(); // another leader may have seen a higher need meanwhile
     }
     for (ServiceId id : draft.state().updatingServices()) {
       draft
@@ -59,29 +59,29 @@ public final class Autoscaler implements Decider {
           .get(id)
           .ifPresent(service -> removeUnschedulable(draft, service, context));
     }
-    if (!watches.isEmpty() && now < nextMillis) {
+    if (!windows.isEmpty() && now < nextMillis) {
       return;
     }
-    Map<ServiceId, NeedWatch> earlier = watches;
-    watches = new HashMap<>();
+    Map<ServiceId, NeedWindow> oldWindows = windows;
+    windows = new HashMap<>();
     for (Service service : draft.state().servicesWithPolicies()) {
       Autoscale policy = service.policies().autoscale().orElse(null);
       if (policy == null || service.spec().replicas() == 0) {
         continue;
       }
-      boolean paused = pause(draft.state(), service).isPresent();
-      NeedWatch watch =
-          Optional.ofNullable(earlier.get(service.id()))
-              .filter(known -> known.goesOn(policy, now) && (!paused || draft.changes(service)))
-              .orElseGet(() -> new NeedWatch(policy, now));
-      watches.put(service.id(), watch);
+      boolean paused = whyPaused(draft.state(), service).isPresent();
+      NeedWindow window =
+          Optional.ofNullable(oldWindows.get(service.id()))
+              .filter(old -> old.isValidFor(policy, now) && (!paused || draft.hasChanged(service)))
+              .orElseGet(() -> new NeedWindow(policy, now));
+      windows.put(service.id(), window);
       // Do not scale in a round with a client's change: the history would attribute the step to
       // that client.
-      if (!paused && !draft.changes(service)) {
-        scale(draft, service, policy, watch, context);
+      if (!paused && !draft.hasChanged(service)) {
+        scale(draft, service, policy, window, context);
       }
     }
-    nextMillis = watches.isEmpty() ? Long.MAX_VALUE : now + UsageReport.PERIOD.toMillis();
+    nextMillis = windows.isEmpty() ? Long.MAX_VALUE : now + UsageReport.PERIOD.toMillis();
   }
 
   @Override
@@ -89,7 +89,7 @@ public final class Autoscaler implements Decider {
     return nextMillis;
   }
 
-  public static Optional<String> pause(ClusterState state, Service service) {
+  public static Optional<String> whyPaused(ClusterState state, Service service) {
     if (service.spec().replicas() == 0) {
       return Optional.of("it is scaled to 0");
     }
@@ -107,14 +107,14 @@ public final class Autoscaler implements Decider {
     return UpdateFailure.hasPaused(service)
         && state.tasksOf(service.id()).stream()
             .anyMatch(
-                task -> DesiredState.isWanted(task) && TaskDirt.isDirty(state, service, task));
+                task -> DesiredState.isWanted(task) && TaskStaleness.isDirty(state, service, task));
   }
 
   /** Removes unschedulable replicas in an update, or updater and autoscaler would deadlock. */
   private static void removeUnschedulable(Draft draft, Service service, DecisionContext context) {
     if (service.bookkeeping().updateRun().isEmpty()
         || service.hold().isPresent()
-        || draft.changes(service)) {
+        || draft.hasChanged(service)) {
       return;
     }
     List<List<Task>> slots = UnschedulableSlots.of(draft.state(), service);
@@ -139,18 +139,18 @@ public final class Autoscaler implements Decider {
   }
 
   private void scale(
-      Draft draft, Service service, Autoscale policy, NeedWatch watch, DecisionContext context) {
+      Draft draft, Service service, Autoscale policy, NeedWindow window, DecisionContext context) {
     long now = context.clusterMillis();
-    Need need = Need.of(draft.state(), service, policy, usage.at(now));
-    watch.add(need, now);
+    ReplicaNeed need = ReplicaNeed.of(draft.state(), service, policy, usage.at(now));
+    window.add(need, now);
     long from = service.spec().replicas();
-    long to = policy.within(replicas(draft.state(), service, need, watch, now));
+    long to = policy.clamp(targetReplicas(draft.state(), service, need, window, now));
     boolean beyondMax =
         to == policy.max()
             && (service.isBeyondMax()
                 ? need.max() > policy.max()
-                : watch.beyondMaxMillis(now) >= WARN_MILLIS);
-    Service next = service.withPolicyState(kept -> kept.withBeyondMax(beyondMax));
+                : window.beyondMaxMillis(now) >= BEYOND_MAX_WARN_MILLIS);
+    Service next = service.withPolicyState(ps -> ps.withBeyondMax(beyondMax));
     if (to != from) {
       ScaleStep step = new ScaleStep(context.wallClock(), now, from, to, need.figures());
       draft.byPolicy(Label.AUTOSCALE, () -> write(draft, context, next, step));
@@ -159,33 +159,33 @@ public final class Autoscaler implements Decider {
     }
   }
 
-  private static long replicas(
-      ClusterState state, Service service, Need need, NeedWatch watch, long now) {
-    long present = service.spec().replicas();
-    Optional<ScaleStep> recent =
+  private static long targetReplicas(
+      ClusterState state, Service service, ReplicaNeed need, NeedWindow window, long now) {
+    long current = service.spec().replicas();
+    Optional<ScaleStep> recentStep =
         service.scaleSteps().stream()
             .findFirst()
             .filter(step -> now - step.atMillis() < COOLDOWN_MILLIS);
     List<Task> tasks = state.tasksOf(service.id());
     if (tasks.stream().anyMatch(state::isMovingAway)) {
-      return present; // wait while a task moves to another node
+      return current; // wait while a task moves to another node
     }
-    if (need.exceeds(present)) {
+    if (need.exceeds(current)) {
       boolean waits =
-          recent.filter(step -> step.to() > step.from()).isPresent()
-              || tasks.stream().anyMatch(Need::isUnplaced);
+          recentStep.filter(step -> step.to() > step.from()).isPresent()
+              || tasks.stream().anyMatch(ReplicaNeed::isUnplaced);
       return waits
-          ? present
-          : Math.min((long) Math.ceil(need.min()), present + Math.max(present, SMALL_STEP));
+          ? current
+          : Math.min((long) Math.ceil(need.min()), current + Math.max(current, MIN_STEP_LIMIT));
     }
-    return recent.isPresent() ? present : Math.min(present, watch.highest());
+    return recentStep.isPresent() ? current : Math.min(current, window.highest());
   }
 
   private static void write(Draft draft, DecisionContext context, Service service, ScaleStep step) {
     List<ScaleStep> steps =
         Stream.concat(Stream.of(step), service.scaleSteps().stream()).limit(KEPT_STEPS).toList();
-    Service noted = service.withPolicyState(kept -> kept.withScaleSteps(steps));
+    Service withSteps = service.withPolicyState(ps -> ps.withScaleSteps(steps));
     ServiceSpec spec = service.spec().withReplicas(step.to());
-    SpecWrite.of(Cause.AUTOSCALE, draft, context, noted, spec).store().orThrow();
+    SpecWrite.of(Cause.AUTOSCALE, draft, context, withSteps, spec).store().orThrow();
   }
 }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
-import dev.waggle.manager.core.deciders.restart.Concerned;
+import dev.waggle.manager.core.deciders.restart.AffectedServices;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
@@ -31,19 +31,19 @@ import java.util.Set;
  */
 public final class CronClock implements Decider {
   /** The longest wait between checks, because the wall clock may jump at any time. */
-  private static final Duration POLL = Duration.ofMinutes(1);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
   private static final Duration MAX_SKEW = Duration.ofHours(1);
-  private static final int MAX_COUNTED = 1_000;
+  private static final int MAX_MISSED_COUNT = 1_000;
 
-  private final boolean ticks;
+  private final boolean startsRuns;
   private long nextMillis = Long.MAX_VALUE;
 
   /**
-   * @param ticks whether to start runs; false in a forecast, which would otherwise never end
+   * @param startsRuns whether to start runs; false in a forecast, which would otherwise never end
    */
-  public CronClock(boolean ticks) {
-    this.ticks = ticks;
+  public CronClock(boolean startsRuns) {
+    this.startsRuns = startsRuns;
   }
 
   @Override
@@ -53,24 +53,25 @@ public final class CronClock implements Decider {
         draft.state().servicesWithPolicies().stream()
             .filter(job -> job.cron().isPresent())
             .toList();
-    Set<ServiceId> changed = jobs.isEmpty() ? Set.of() : Concerned.services(draft);
+    Set<ServiceId> changed = jobs.isEmpty() ? Set.of() : AffectedServices.of(draft);
     for (Service stored : jobs) {
       Service job =
-          changed.contains(stored.id()) ? checked(draft.state(), stored, context) : stored;
-      Service next = ticks ? ticked(draft.state(), job, context) : job;
+          changed.contains(stored.id()) ? endRunIfOver(draft.state(), stored, context) : stored;
+      Service next = startsRuns ? advanceSchedule(draft.state(), job, context) : job;
       if (!next.equals(stored)) {
         draft.byPolicy(Label.CRON, () -> draft.put(next));
       }
       next.cron()
           .flatMap(CronState::next)
-          .filter(any -> ticks)
+          .filter(any -> startsRuns)
           .ifPresent(due -> wakeAt(due, context));
     }
   }
 
   private void wakeAt(Instant due, DecisionContext context) {
-    long left = Duration.between(context.wallClock(), due).toMillis() + 1;
-    nextMillis = Math.min(nextMillis, context.clusterMillis() + Math.min(left, POLL.toMillis()));
+    long remaining = Duration.between(context.wallClock(), due).toMillis() + 1;
+    nextMillis =
+        Math.min(nextMillis, context.clusterMillis() + Math.min(remaining, MAX_WAIT.toMillis()));
   }
 
   @Override
@@ -78,68 +79,71 @@ public final class CronClock implements Decider {
     return nextMillis;
   }
 
-  private static Service checked(ClusterState state, Service job, DecisionContext context) {
+  private static Service endRunIfOver(ClusterState state, Service job, DecisionContext context) {
     CronState.Run run = job.cron().flatMap(CronState::run).orElse(null);
     JobProgress progress = JobProgress.of(state, job, context.clusterMillis());
     if (run == null || !progress.isOver()) {
       // Restore the status if replacing a secret has cleared it.
-      return job.updateStatus().isPresent() ? job : CronRuns.shown(job, context);
+      return job.updateStatus().isPresent() ? job : CronRuns.refreshStatus(job, context);
     }
-    return CronRuns.ended(
+    return CronRuns.endRun(
         job,
         progress
             .failed()
             .map(task -> UpdateFailure.ofTask(state, task))
-            .or(() -> Optional.of("no node could run it").filter(any -> progress.isShort(job)))
+            .or(
+                () ->
+                    Optional.of("no node could run it")
+                        .filter(any -> progress.lacksCompletions(job)))
             .map(why -> run.restored() ? "the swarm was restored before its end was known" : why),
         context);
   }
 
-  private static Service ticked(ClusterState state, Service job, DecisionContext context) {
+  private static Service advanceSchedule(ClusterState state, Service job, DecisionContext context) {
     CronState cron = job.cron().orElseThrow();
     Schedule schedule = CronRuns.schedule(job);
     Instant now = context.wallClock();
     if (cron.countedTo().isAfter(now.plus(MAX_SKEW))) {
-      return CronRuns.shown(
-          CronRuns.with(
-              job, CronRuns.countedTo(cron, schedule, now).withClockWasWrongAt(Optional.of(now))),
+      return CronRuns.refreshStatus(
+          CronRuns.withCron(
+              job, CronRuns.advanceTo(cron, schedule, now).withClockWasWrongAt(Optional.of(now))),
           context);
     }
     Optional<Instant> first = cron.next().or(() -> schedule.after(cron.countedTo()).findFirst());
     if (first.filter(due -> !due.isAfter(now)).isEmpty()) {
       return first.equals(cron.next())
           ? job
-          : CronRuns.shown(CronRuns.with(job, cron.withNext(first)), context);
+          : CronRuns.refreshStatus(CronRuns.withCron(job, cron.withNext(first)), context);
     }
-    return due(state, withoutStuckRun(state, job, context), context);
+    return startDueRun(state, withoutStuckRun(state, job, context), context);
   }
 
   /** Fails a global run with only pending tasks left, so one node cannot block later runs. */
   private static Service withoutStuckRun(ClusterState state, Service job, DecisionContext context) {
-    List<Task> left =
+    List<Task> remaining =
         state.tasksOf(job.id()).stream()
-            .filter(task -> DesiredState.isWanted(task) && !DesiredState.isReached(task))
+            .filter(task -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
             .toList();
     boolean stuck =
-        Place.isOnNodes(job)
+        Place.isGlobal(job)
             && job.cron().flatMap(CronState::run).isPresent()
             && job.hold().isEmpty()
-            && !left.isEmpty()
-            && left.stream().allMatch(task -> task.state().isBefore(TaskState.ASSIGNED));
+            && !remaining.isEmpty()
+            && remaining.stream().allMatch(task -> task.state().isBefore(TaskState.ASSIGNED));
     return stuck
-        ? CronRuns.ended(
+        ? CronRuns.endRun(
             job,
             Optional.of(
                 "on "
-                    + OpenMove.name(state, left.get(0).nodeId())
+                    + OpenMove.nodeName(state, remaining.get(0).nodeId())
                     + ", "
-                    + UpdateFailure.ofTask(state, left.get(0))),
+                    + UpdateFailure.ofTask(state, remaining.get(0))),
             context)
         : job;
   }
 
   /** Handles the overdue scheduled times. Only the newest runs, unless it is too late. */
-  private static Service due(ClusterState state, Service job, DecisionContext context) {
+  private static Service startDueRun(ClusterState state, Service job, DecisionContext context) {
     CronState cron = job.cron().orElseThrow();
     Schedule schedule = CronRuns.schedule(job);
     Instant now = context.wallClock();
@@ -149,9 +153,10 @@ public final class CronClock implements Decider {
             .takeWhile(instant -> !instant.isAfter(now))
             .reduce((older, newer) -> newer);
     cron =
-        CronRuns.countedTo(missed(cron, schedule, due.orElse(now), now), schedule, due.orElse(now));
+        CronRuns.advanceTo(
+            recordMissed(cron, schedule, due.orElse(now), now), schedule, due.orElse(now));
     if (due.isPresent() && (cron.run().isEmpty() || schedule.replaces())) {
-      return CronRuns.begun(state, CronRuns.with(job, cron), due.get(), false, context);
+      return CronRuns.startRun(state, CronRuns.withCron(job, cron), due.get(), false, context);
     }
     if (due.isPresent()) {
       cron =
@@ -159,15 +164,16 @@ public final class CronClock implements Decider {
               new CronState.Past(
                   due.get(), now, CronState.Result.SKIPPED, "the last run was still under way"));
     }
-    return CronRuns.shown(CronRuns.with(job, cron), context);
+    return CronRuns.refreshStatus(CronRuns.withCron(job, cron), context);
   }
 
   /** Records all scheduled times before {@code end} as missed, in a single entry. */
-  private static CronState missed(CronState cron, Schedule schedule, Instant end, Instant now) {
+  private static CronState recordMissed(
+      CronState cron, Schedule schedule, Instant end, Instant now) {
     List<Instant> missed =
-        schedule.after(cron.countedTo()).takeWhile(end::isAfter).limit(MAX_COUNTED).toList();
+        schedule.after(cron.countedTo()).takeWhile(end::isAfter).limit(MAX_MISSED_COUNT).toList();
     String count =
-        (missed.size() == MAX_COUNTED ? "at least " : "") + Words.count(missed.size(), "run");
+        (missed.size() == MAX_MISSED_COUNT ? "at least " : "") + Words.count(missed.size(), "run");
     return missed.isEmpty()
         ? cron
         : cron.plus(

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
@@ -28,14 +28,14 @@ import java.util.function.Predicate;
  * Checks whether the dependencies of services are ready.
  *
  * @param takesTasks whether a node is live; after a power cut its tasks still appear to run
- * @param known caches results by name, since many services may share a dependency
+ * @param cache caches results by name, since many services may share a dependency
  */
 public record Dependencies(
     ClusterState state,
     Predicate<NodeId> takesTasks,
     long nowMillis,
-    Map<String, Optional<Unready>> known) {
-  private static final int LONGEST = 400;
+    Map<String, Optional<Unready>> cache) {
+  private static final int MAX_TEXT_LENGTH = 400;
 
   public Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMillis) {
     this(state, takesTasks, nowMillis, new HashMap<>());
@@ -46,18 +46,18 @@ public record Dependencies(
    */
   public record Unready(String name, String why, boolean failed) {
     public String text() {
-      return Printable.cut("waits for " + name + ": " + why, LONGEST);
+      return Printable.cut("waits for " + name + ": " + why, MAX_TEXT_LENGTH);
     }
   }
 
   /** Returns the dependency that a deferred (held) spec or job run waits for; failed ones first. */
-  public Optional<Unready> ofHeld(Service service) {
+  public Optional<Unready> blockerOfHold(Service service) {
     List<String> unwritten = service.hold().map(Hold::unwritten).orElse(List.of());
     return service.policies().dependsOn().stream()
         .flatMap(
             name ->
                 (unwritten.contains(name)
-                        ? whileDeployed(name)
+                        ? duringDeploy(name)
                         : rolledBack(name, service).or(() -> of(name)))
                     .stream())
         .max(Comparator.comparing(Unready::failed));
@@ -76,19 +76,19 @@ public record Dependencies(
                         task ->
                             RestartRule.hasEndedByItself(task)
                                 && task.bookkeeping().statusAppliedAtMillis() > since
-                                && TaskDirt.isDirty(state, other, task)))
+                                && TaskStaleness.isDirty(state, other, task)))
         .map(other -> new Unready(name, "its update was rolled back", true));
   }
 
   /** Treats a dependency as pending during a deploy: its state may be from the previous one. */
-  private Optional<Unready> whileDeployed(String name) {
+  private Optional<Unready> duringDeploy(String name) {
     return of(name)
         .filter(unready -> !unready.failed())
         .or(() -> Optional.of(new Unready(name, "the deploy may still change it", false)));
   }
 
   public Optional<Unready> of(String name) {
-    return known.computeIfAbsent(name, this::check);
+    return cache.computeIfAbsent(name, this::check);
   }
 
   private Optional<Unready> check(String name) {
@@ -98,8 +98,8 @@ public record Dependencies(
     }
     Optional<String> why =
         service.spec().isJob()
-            ? ofJob(service)
-            : ofService(service, task -> !TaskDirt.isDirty(state, service, task));
+            ? whyJobUnready(service)
+            : whyUnready(service, task -> !TaskStaleness.isDirty(state, service, task));
     Optional<String> failure =
         service
             .updateStatus()
@@ -118,7 +118,7 @@ public record Dependencies(
         .map(last -> last.text(CronRuns.schedule(job)));
   }
 
-  private Optional<String> ofJob(Service job) {
+  private Optional<String> whyJobUnready(Service job) {
     if (job.isRunClosed()) {
       return Optional.empty();
     }
@@ -129,23 +129,23 @@ public record Dependencies(
     boolean complete =
         progress.isOver()
             && progress.failed().isEmpty()
-            && !progress.isShort(job)
+            && !progress.lacksCompletions(job)
             && job.hold().isEmpty();
     return Optional.of("its run is not complete").filter(any -> !complete);
   }
 
-  private Optional<String> ofService(Service service, Predicate<Task> counts) {
-    if (state.streamTasksOf(service.id()).filter(this::runs).anyMatch(counts)) {
+  private Optional<String> whyUnready(Service service, Predicate<Task> qualifies) {
+    if (state.streamTasksOf(service.id()).filter(this::isRunning).anyMatch(qualifies)) {
       return Optional.empty();
     }
     List<Task> wanted =
         state.tasksOf(service.id()).stream().filter(DesiredState::isWanted).toList();
     if (wanted.isEmpty()
         && state.tasksOf(service.id()).stream()
-            .anyMatch(task -> UpdateRetry.isDone(state, task) && counts.test(task))) {
+            .anyMatch(task -> UpdateRetry.isDone(state, task) && qualifies.test(task))) {
       return Optional.empty(); // a one-shot service that has completed
     }
-    if (wanted.stream().noneMatch(this::runs)) {
+    if (wanted.stream().noneMatch(this::isRunning)) {
       return Optional.of(
           "0 of "
               + (service.spec().isReplicated() ? service.spec().replicas() : wanted.size())
@@ -154,20 +154,20 @@ public record Dependencies(
     return Optional.of("no task of its new spec runs");
   }
 
-  private boolean runs(Task task) {
+  private boolean isRunning(Task task) {
     return DesiredState.isWanted(task)
         && task.state() == TaskState.RUNNING
         && task.nodeId().filter(takesTasks).isPresent();
   }
 
   /** Returns the unready service, never a job, that a restarted or added task briefly waits for. */
-  Optional<Unready> ofLater(Service service) {
+  Optional<Unready> blockerOfNewTask(Service service) {
     return service.policies().dependsOn().stream()
         .flatMap(name -> state.serviceNamed(name).stream())
         .filter(other -> other.spec().isGlobal() || other.spec().replicas() > 0)
         .flatMap(
             other ->
-                ofService(other, any -> true)
+                whyUnready(other, any -> true)
                     .map(why -> new Unready(other.name(), why, false))
                     .stream())
         .findFirst();

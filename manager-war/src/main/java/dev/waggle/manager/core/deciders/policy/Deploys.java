@@ -15,13 +15,13 @@ final class Deploys {
   private static final long QUIET_MILLIS = 10_000;
 
   /** Caps the wait, because a script may write to a stack continuously. */
-  private static final long LONGEST_MILLIS = 300_000;
+  private static final long MAX_WAIT_MILLIS = 300_000;
 
   private final Map<String, Long> lastWriteMillis = new HashMap<>();
-  private long knownSinceMillis;
+  private long trackedSince;
 
   void observe(Draft draft, long nowMillis) {
-    knownSinceMillis = draft.isAboutEverything() ? nowMillis : knownSinceMillis;
+    trackedSince = draft.isFullCheck() ? nowMillis : trackedSince;
     lastWriteMillis.values().removeIf(millis -> millis + QUIET_MILLIS < nowMillis);
     for (ServiceId id : draft.writtenServices()) {
       draft
@@ -34,9 +34,9 @@ final class Deploys {
   }
 
   long endMillis(Service service, Hold hold) {
-    long last = Math.max(knownSinceMillis, service.stack().map(lastWriteMillis::get).orElse(0L));
+    long last = Math.max(trackedSince, service.stack().map(lastWriteMillis::get).orElse(0L));
     return Math.min(
         Math.max(last, hold.writtenAtMillis()) + QUIET_MILLIS,
-        hold.writtenAtMillis() + LONGEST_MILLIS);
+        hold.writtenAtMillis() + MAX_WAIT_MILLIS);
   }
 }

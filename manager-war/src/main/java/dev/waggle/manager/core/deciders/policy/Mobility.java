@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.policy;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
@@ -36,9 +36,9 @@ import java.util.stream.Stream;
 /** Decides whether the rebalancer may move a service's tasks, and which nodes it must avoid. */
 public record Mobility(ClusterState state, Service service) {
   private static final long AVOID_MILLIS = Duration.ofMinutes(30).toMillis();
-  private static final long PAUSE_MILLIS = 10_000;
+  private static final long COOLDOWN_MILLIS = 10_000;
 
-  public static boolean isOn(ClusterState state) {
+  public static boolean isOnForSwarm(ClusterState state) {
     return state
         .cluster()
         .filter(cluster -> cluster.bookkeeping().settings().rebalance())
@@ -46,11 +46,11 @@ public record Mobility(ClusterState state, Service service) {
   }
 
   public boolean isEnabled() {
-    return service.policies().rebalance().orElseGet(() -> isOn(state));
+    return service.policies().rebalance().orElseGet(() -> isOnForSwarm(state));
   }
 
   /** Returns why the service's tasks never move, even with rebalancing enabled. */
-  public Optional<String> forbidden() {
+  public Optional<String> whyForbidden() {
     Policies policies = service.policies();
     if (isPinned()) {
       return Optional.of("its volumes are pinned");
@@ -61,7 +61,7 @@ public record Mobility(ClusterState state, Service service) {
     }
     // The rebalance label accepts the loss of the spec's mounts, but not of an image's VOLUME.
     if (!policies.volumeRules().perNode()
-        && wantedTasks().anyMatch(data -> data.hasVolumeBeyond(service.spec()))) {
+        && wantedTasks().anyMatch(data -> data.hasExtraVolumes(service.spec()))) {
       return Optional.of("it has data in its image's VOLUME");
     }
     return policies.rebalance().isPresent() ? Optional.empty() : risk(service);
@@ -70,7 +70,7 @@ public record Mobility(ClusterState state, Service service) {
   /** Whether the service is pinned by its own label, or mounts another service's pinned data. */
   boolean isPinned() {
     return service.policies().pinned()
-        || (VolumePins.follows(service) && wantedTasks().anyMatch(TaskData::hasPinnedData));
+        || (VolumePins.followsData(service) && wantedTasks().anyMatch(TaskData::hasPinnedData));
   }
 
   private Stream<TaskData> wantedTasks() {
@@ -90,19 +90,19 @@ public record Mobility(ClusterState state, Service service) {
     } else if (spec.endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().stream()
         .anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST)) {
       return Optional.of("it publishes a port in host mode");
-    } else if (service.policies().run().filter(RunOptions::needConsent).isPresent()) {
+    } else if (service.policies().run().filter(RunOptions::needOptIn).isPresent()) {
       return Optional.of("it has a device or privileges on its node");
     } else if (SpecTemplates.texts(container).anyMatch(text -> text.contains(".Task.Slot"))) {
       return Optional.of("it has .Task.Slot in a template");
     } else if (task.restartOrDefault().conditionOrDefault() == RestartCondition.NONE) {
       return Optional.of("its tasks are never restarted");
     }
-    boolean alone =
+    boolean isSingleton =
         spec.replicas() == 1 && spec.updateOrDefault().orderOrDefault() != UpdateOrder.START_FIRST;
-    return Optional.of("it has one replica and updates stop-first").filter(any -> alone);
+    return Optional.of("it has one replica and updates stop-first").filter(any -> isSingleton);
   }
 
-  public Optional<String> busy() {
+  public Optional<String> whyBusy() {
     if (service.bookkeeping().updateRun().isPresent() || UpdateFailure.hasPaused(service)) {
       return Optional.of("its update is under way or paused");
     }
@@ -116,18 +116,19 @@ public record Mobility(ClusterState state, Service service) {
     if (live.stream().anyMatch(state::isMovingAway)) {
       return Optional.of("a move is under way");
     }
-    if (live.stream().anyMatch(task -> TaskDirt.isDirty(state, service, task))) {
+    if (live.stream().anyMatch(task -> TaskStaleness.isDirty(state, service, task))) {
       return Optional.of("it has tasks of an older spec");
     }
-    boolean whole =
+    boolean allRunning =
         live.size() == service.spec().replicas()
             && live.stream()
                 .allMatch(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task));
-    return Optional.of("some of its tasks are missing, starting or stopping").filter(any -> !whole);
+    return Optional.of("some of its tasks are missing, starting or stopping")
+        .filter(any -> !allRunning);
   }
 
-  boolean pauses(long nowMillis) {
-    long pause = Math.max(PAUSE_MILLIS, UpdateRules.of(service).delayMillis());
+  boolean isCoolingDown(long nowMillis) {
+    long pause = Math.max(COOLDOWN_MILLIS, UpdateRules.of(service).delayMillis());
     return service.endedMoves().stream().anyMatch(move -> nowMillis - move.atMillis() < pause);
   }
 

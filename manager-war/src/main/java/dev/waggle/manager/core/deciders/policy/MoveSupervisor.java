@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.policy;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
 import dev.waggle.manager.core.state.ClusterState;
@@ -27,10 +27,10 @@ import java.util.function.Predicate;
  */
 public final class MoveSupervisor implements Decider {
   /** The time within which the new task of a rebalancing move must be running. */
-  public static final Duration START_LIMIT = Duration.ofMinutes(10);
+  public static final Duration START_TIMEOUT = Duration.ofMinutes(10);
 
   /** The longest time that a task stays on a drained node while its replacement starts. */
-  public static final Duration DRAIN_LIMIT = Duration.ofMinutes(2);
+  public static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(2);
 
   private final RestartRule rule = new RestartRule();
   private final Predicate<NodeId> takesTasks;
@@ -49,16 +49,16 @@ public final class MoveSupervisor implements Decider {
           .ifPresentOrElse(
               move -> {
                 if (move.isDrain()) {
-                  drain(draft, context, move);
+                  advanceDrain(draft, context, move);
                 } else {
-                  draft.byPolicy(Label.REBALANCE, () -> rebalance(draft, context, move));
+                  draft.byPolicy(Label.REBALANCE, () -> advanceRebalance(draft, context, move));
                 }
               },
-              () -> draft.put(OpenMove.closed(next)));
+              () -> draft.put(OpenMove.withMoveClosed(next)));
     }
     draft.dirtyNodes().stream()
         .filter(node -> isDrained(draft.state(), node))
-        .forEach(node -> leave(draft, context, node));
+        .forEach(node -> startDrainMoves(draft, context, node));
   }
 
   @Override
@@ -66,8 +66,8 @@ public final class MoveSupervisor implements Decider {
     return nextMillis;
   }
 
-  private void rebalance(Draft draft, DecisionContext context, OpenMove move) {
-    Task.Bookkeeping kept = move.next().bookkeeping();
+  private void advanceRebalance(Draft draft, DecisionContext context, OpenMove move) {
+    Task.Bookkeeping bookkeeping = move.next().bookkeeping();
     Optional<String> failure = move.failure();
     long monitor = UpdateRules.of(move.service()).monitorMillis();
     if (failure.isPresent()) {
@@ -77,25 +77,25 @@ public final class MoveSupervisor implements Decider {
     } else if (move.service().bookkeeping().updateRun().isPresent()) {
       move.cancel(draft, context, "the service was changed", false);
     } else if (isDrained(draft.state(), move.source())) {
-      if (runs(move.next()) || !startsFirst(draft.state(), move.service())) {
+      if (isRunning(move.next()) || !startsFirst(draft.state(), move.service())) {
         move.finish(draft, context);
       } else {
         move.cancel(draft, context, "its old node was drained", false);
       }
-    } else if (runs(move.next())) {
-      if (isPast(kept.statusAppliedAtMillis() + monitor, context)) {
+    } else if (isRunning(move.next())) {
+      if (isPast(bookkeeping.statusAppliedAtMillis() + monitor, context)) {
         move.finish(draft, context);
       }
-    } else if (isPast(kept.createdAtMillis() + START_LIMIT.toMillis(), context)) {
+    } else if (isPast(bookkeeping.createdAtMillis() + START_TIMEOUT.toMillis(), context)) {
       move.cancel(draft, context, "the new task did not run within 10 minutes", true);
     }
   }
 
   /** Advances a drain's move. The old task stops even if the new one fails or times out. */
-  private void drain(Draft draft, DecisionContext context, OpenMove move) {
+  private void advanceDrain(Draft draft, DecisionContext context, OpenMove move) {
     boolean outdated =
-        TaskDirt.isDirty(draft.state(), TaskFactory.inForce(move.service()), move.next());
-    if (move.hasOldEnded() || (runs(move.next()) && move.failure().isEmpty())) {
+        TaskStaleness.isDirty(draft.state(), TaskFactory.effective(move.service()), move.next());
+    if (move.hasOldEnded() || (isRunning(move.next()) && move.failure().isEmpty())) {
       move.finish(draft, context);
     } else if (outdated
         || move.isTargetGone()
@@ -103,12 +103,13 @@ public final class MoveSupervisor implements Decider {
         || new Mobility(draft.state(), move.service()).isPinned()) {
       move.cancel(draft, context, "the service or its node was changed", false);
     } else if (move.failure().isPresent()
-        || isPast(move.next().bookkeeping().createdAtMillis() + DRAIN_LIMIT.toMillis(), context)) {
+        || isPast(
+            move.next().bookkeeping().createdAtMillis() + DRAIN_TIMEOUT.toMillis(), context)) {
       move.finish(draft, context);
     }
   }
 
-  private boolean runs(Task task) {
+  private boolean isRunning(Task task) {
     return task.state() == TaskState.RUNNING && task.nodeId().filter(takesTasks).isPresent();
   }
 
@@ -122,7 +123,7 @@ public final class MoveSupervisor implements Decider {
     return NodeStanding.losesTasks(state, node) && !NodeStanding.isLost(state, node);
   }
 
-  private void leave(Draft draft, DecisionContext context, NodeId node) {
+  private void startDrainMoves(Draft draft, DecisionContext context, NodeId node) {
     ClusterState state = draft.state();
 
     for (Task old : state.tasksOn(node)) {
@@ -138,7 +139,7 @@ public final class MoveSupervisor implements Decider {
         List<Task> slot = state.tasksIn(service.id(), old.slot());
         if (slot.stream().filter(DesiredState::isWanted).count() == 1
             && rule.mayRestart(state, old, slot, context.clusterMillis())) {
-          draft.put(TaskFactory.beside(draft, context, service, old, slot, true));
+          draft.put(TaskFactory.createForMove(draft, context, service, old, slot, true));
         }
       }
     }
@@ -146,7 +147,7 @@ public final class MoveSupervisor implements Decider {
 
   private static boolean startsFirst(ClusterState state, Service service) {
     return service.spec().isReplicated()
-        && UpdateRules.of(TaskFactory.inForce(service)).isStartFirst()
+        && UpdateRules.of(TaskFactory.effective(service)).isStartFirst()
         && !new Mobility(state, service).isPinned();
   }
 }

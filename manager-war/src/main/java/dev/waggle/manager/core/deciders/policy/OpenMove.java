@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /** A move of a task to another node, while both the old and the new task are desired to run. */
 public record OpenMove(ClusterState state, Service service, Task old, Task next) {
-  private static final int KEPT = 10;
+  private static final int MAX_HISTORY = 10;
 
   /** Returns the new task's move; empty if its slot was removed or taken over by an update. */
   static Optional<OpenMove> of(ClusterState state, Task next) {
@@ -40,7 +40,7 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
     return state.movingTasks().stream().flatMap(next -> of(state, next).stream()).toList();
   }
 
-  static Task closed(Task next) {
+  static Task withMoveClosed(Task next) {
     return next.withBookkeeping(
         next.bookkeeping().withMove(next.bookkeeping().move().map(TaskMove::closed)));
   }
@@ -75,15 +75,15 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
   /** Completes the move: shuts the old task down and keeps the new one. */
   void finish(Draft draft, DecisionContext context) {
     draft.put(Stamps.desired(old, TaskState.SHUTDOWN, context));
-    draft.put(closed(next));
-    note(draft, context, "moved " + route(), false);
+    draft.put(withMoveClosed(next));
+    addToHistory(draft, context, "moved " + route(), false);
   }
 
   /** Cancels the move. The new task is removed, so it does not count as a restart attempt. */
-  void cancel(Draft draft, DecisionContext context, String why, boolean targetIsToBlame) {
-    draft.put(Stamps.desired(closed(next), TaskState.REMOVE, context));
+  void cancel(Draft draft, DecisionContext context, String why, boolean targetFailed) {
+    draft.put(Stamps.desired(withMoveClosed(next), TaskState.REMOVE, context));
     draft.markDirty(old);
-    note(draft, context, "called off the move of " + route() + ": " + why, targetIsToBlame);
+    addToHistory(draft, context, "called off the move of " + route() + ": " + why, targetFailed);
   }
 
   /** Returns a text such as {@code web.3 from host1 to host2}. */
@@ -93,14 +93,15 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
 
   static String route(ClusterState state, Service service, Task old, Optional<NodeId> target) {
     return "%s.%d from %s to %s"
-        .formatted(service.name(), old.slot(), name(state, old.nodeId()), name(state, target));
+        .formatted(
+            service.name(), old.slot(), nodeName(state, old.nodeId()), nodeName(state, target));
   }
 
-  public static String name(ClusterState state, Optional<NodeId> node) {
+  public static String nodeName(ClusterState state, Optional<NodeId> node) {
     return node.flatMap(state.nodes()::get).map(Node::displayName).orElse("another node");
   }
 
-  private void note(Draft draft, DecisionContext context, String text, boolean failed) {
+  private void addToHistory(Draft draft, DecisionContext context, String text, boolean failed) {
     if (isDrain()) {
       return;
     }
@@ -108,8 +109,8 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
     List<EndedMove> moves = new ArrayList<>(service.endedMoves());
     moves.add(new EndedMove(text, next.nodeId().filter(any -> failed), context.wallClock(), now));
     moves
-        .subList(0, Math.max(0, moves.size() - KEPT))
+        .subList(0, Math.max(0, moves.size() - MAX_HISTORY))
         .removeIf(move -> !Mobility.blocksItsTarget(move, now));
-    draft.put(service.withPolicyState(kept -> kept.withMoves(moves)));
+    draft.put(service.withPolicyState(policy -> policy.withMoves(moves)));
   }
 }

@@ -39,7 +39,7 @@ public final class Rebalancer implements Decider {
   static final int MAX_PAIRS = 50_000;
 
   private final Predicate<NodeId> takesTasks;
-  private final Map<NodeId, Long> steadySince = new HashMap<>();
+  private final Map<NodeId, Long> availableSince = new HashMap<>();
   private final Set<ServiceId> unchecked = new LinkedHashSet<>();
   private long checkedIndex = -1;
   private long dueMillis;
@@ -54,13 +54,13 @@ public final class Rebalancer implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     long now = context.clusterMillis();
-    boolean wanted = Mobility.isOn(state) || enabledServices(state).findAny().isPresent();
-    if (!wanted || draft.isAboutEverything()) {
-      steadySince.clear();
+    boolean enabled = Mobility.isOnForSwarm(state) || enabledServices(state).findAny().isPresent();
+    if (!enabled || draft.isFullCheck()) {
+      availableSince.clear();
       unchecked.clear();
       changed = false;
     }
-    if (wanted) {
+    if (enabled) {
       activeUntilMillis = state.movingTasks().isEmpty() ? activeUntilMillis : now + STEADY_MILLIS;
       changed |= observe(state, now) || state.appliedIndex() != checkedIndex;
       if (nextMillis() <= now) {
@@ -75,7 +75,7 @@ public final class Rebalancer implements Decider {
   }
 
   private static Stream<Service> enabledServices(ClusterState state) {
-    return (Mobility.isOn(state) ? state.services() : state.servicesWithPolicies())
+    return (Mobility.isOnForSwarm(state) ? state.services() : state.servicesWithPolicies())
         .stream()
             .filter(
                 service ->
@@ -84,7 +84,7 @@ public final class Rebalancer implements Decider {
 
   /** Tracks since when each node is available. Returns whether a node became available. */
   private boolean observe(ClusterState state, long nowMillis) {
-    Set<NodeId> open =
+    Set<NodeId> available =
         state.nodes().stream()
             .filter(
                 node ->
@@ -93,9 +93,9 @@ public final class Rebalancer implements Decider {
             .map(Node::id)
             .filter(takesTasks)
             .collect(Collectors.toSet());
-    steadySince.keySet().retainAll(open);
-    boolean grown = open.size() > steadySince.size();
-    open.forEach(node -> steadySince.putIfAbsent(node, nowMillis));
+    availableSince.keySet().retainAll(available);
+    boolean grown = available.size() > availableSince.size();
+    available.forEach(node -> availableSince.putIfAbsent(node, nowMillis));
     return grown;
   }
 
@@ -116,7 +116,7 @@ public final class Rebalancer implements Decider {
               .services()
               .get(id)
               .map(service -> new Mobility(state, service))
-              .filter(its -> its.isEnabled() && its.forbidden().or(its::busy).isEmpty())
+              .filter(m -> m.isEnabled() && m.whyForbidden().or(m::whyBusy).isEmpty())
               .orElse(null);
       if (mobility != null
           && balance
@@ -124,49 +124,50 @@ public final class Rebalancer implements Decider {
               .isPresent()) {
         unchecked.add(id); // a move may become possible just by waiting
         balance =
-            move(draft, context, mobility, balance)
+            tryMove(draft, context, mobility, balance)
                 ? new Balance(draft.state(), takesTasks)
                 : balance;
       }
     }
     // A check reads all tasks. Check a large, balanced swarm less often, or one crash loop would
     // trigger a check in every period.
-    boolean even = unchecked.isEmpty() && context.clusterMillis() >= activeUntilMillis;
+    boolean balanced = unchecked.isEmpty() && context.clusterMillis() >= activeUntilMillis;
     dueMillis =
         context.clusterMillis()
-            + Math.max(PERIOD_MILLIS, even ? Math.min(state.tasks().size(), STEADY_MILLIS) : 0);
+            + Math.max(PERIOD_MILLIS, balanced ? Math.min(state.tasks().size(), STEADY_MILLIS) : 0);
   }
 
-  private boolean move(Draft draft, DecisionContext context, Mobility mobility, Balance balance) {
+  private boolean tryMove(
+      Draft draft, DecisionContext context, Mobility mobility, Balance balance) {
     long now = context.clusterMillis();
     List<Task> moving = draft.state().movingTasks();
-    if (moving.size() >= MAX_MOVES || mobility.pauses(now)) {
+    if (moving.size() >= MAX_MOVES || mobility.isCoolingDown(now)) {
       return false;
     }
     Service service = mobility.service();
     Set<NodeId> avoided = mobility.avoidedNodes(now);
     Set<NodeId> occupied =
         moving.stream().flatMap(task -> task.nodeId().stream()).collect(Collectors.toSet());
-    Balance.Better better =
+    Balance.Move bestMove =
         balance
             .of(
                 TaskFactory.retainedSpec(service),
                 task -> now - task.bookkeeping().statusAppliedAtMillis() >= STEADY_MILLIS,
                 node -> !avoided.contains(node),
                 node ->
-                    now - steadySince.getOrDefault(node, now) < STEADY_MILLIS
+                    now - availableSince.getOrDefault(node, now) < STEADY_MILLIS
                         || occupied.contains(node))
             .orElse(null);
-    if (better == null) {
+    if (bestMove == null) {
       return false;
     }
-    List<Task> slot = draft.state().tasksIn(service.id(), better.task().slot());
+    List<Task> slot = draft.state().tasksIn(service.id(), bestMove.task().slot());
     draft.byPolicy(
         Label.REBALANCE,
         () ->
             draft.put(
-                TaskFactory.beside(draft, context, service, better.task(), slot, false)
-                    .withNodeId(better.target().id())));
+                TaskFactory.createForMove(draft, context, service, bestMove.task(), slot, false)
+                    .withNodeId(bestMove.target().id())));
     return true;
   }
 }

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * that outages do not cascade.
  */
 public final class StartGate implements Decider {
-  private static final long LATER_MILLIS = 60_000;
+  private static final long NEW_TASK_WAIT_MILLIS = 60_000;
 
   private final Predicate<NodeId> takesTasks;
   private final Set<ServiceId> waiting = new TreeSet<>();
@@ -42,13 +42,13 @@ public final class StartGate implements Decider {
     if (state.servicesWithPolicies().isEmpty() || !state.hasUnassignedTasks()) {
       return;
     }
-    Set<ServiceId> due = draft.dirtyServices();
-    due.addAll(waiting);
+    Set<ServiceId> toCheck = draft.dirtyServices();
+    toCheck.addAll(waiting);
     waiting.clear();
     Dependencies dependencies = new Dependencies(state, takesTasks, context.clusterMillis());
-    due.stream()
+    toCheck.stream()
         .flatMap(id -> state.servicesWithPolicies().get(id).stream())
-        .forEach(service -> gate(draft, context, service, dependencies));
+        .forEach(service -> holdOrRelease(draft, context, service, dependencies));
   }
 
   @Override
@@ -56,24 +56,26 @@ public final class StartGate implements Decider {
     return nextMillis;
   }
 
-  private void gate(
+  private void holdOrRelease(
       Draft draft, DecisionContext context, Service service, Dependencies dependencies) {
     boolean held = service.hold().isPresent() && !service.previousSpecServes();
     Optional<String> why =
         held
             ? Optional.of(
                 dependencies
-                    .ofHeld(service)
+                    .blockerOfHold(service)
                     .map(Dependencies.Unready::text)
                     .orElse("waits for its dependencies"))
-            : dependencies.ofLater(TaskFactory.inForce(service)).map(Dependencies.Unready::text);
+            : dependencies
+                .blockerOfNewTask(TaskFactory.effective(service))
+                .map(Dependencies.Unready::text);
     for (Task task : draft.state().unassignedTasksOf(service.id())) {
-      if (!DesiredState.isWanted(task) || Allocator.holdsBack(task)) {
+      if (!DesiredState.isWanted(task) || Allocator.awaitsAllocation(task)) {
         continue;
       }
-      long limit = held ? Long.MAX_VALUE : limit(task);
-      if (why.isPresent() && context.clusterMillis() < limit) {
-        nextMillis = Math.min(nextMillis, limit);
+      long deadline = held ? Long.MAX_VALUE : deadline(task);
+      if (why.isPresent() && context.clusterMillis() < deadline) {
+        nextMillis = Math.min(nextMillis, deadline);
         waiting.add(service.id());
         setStatus(
             draft, context, task, task.status().withMessage(Scheduler.HELD).withErr(why.get()));
@@ -85,11 +87,11 @@ public final class StartGate implements Decider {
   }
 
   /** Returns when the task stops waiting. Tasks of an update or a move never wait. */
-  private static long limit(Task task) {
-    Task.Bookkeeping kept = task.bookkeeping();
-    return kept.trial().isPresent() || kept.move().isPresent()
+  private static long deadline(Task task) {
+    Task.Bookkeeping bookkeeping = task.bookkeeping();
+    return bookkeeping.trial().isPresent() || bookkeeping.move().isPresent()
         ? 0
-        : kept.createdAtMillis() + LATER_MILLIS;
+        : bookkeeping.createdAtMillis() + NEW_TASK_WAIT_MILLIS;
   }
 
   private static void setStatus(

@@ -53,9 +53,9 @@ public final class StartOrder implements Decider {
                   .hold()
                   .map(
                       hold ->
-                          Holds.with(
+                          Holds.withHold(
                               service,
-                              hold.withUnwritten(unwritten(draft, context, service, hold))))
+                              hold.withUnwritten(notYetDeployed(draft, context, service, hold))))
                   .ifPresent(held -> advance(draft, context, held, dependencies));
             }
           });
@@ -81,7 +81,7 @@ public final class StartOrder implements Decider {
                             .flatMap(name -> state.serviceNamed(name).stream())))
             .filter(job -> job.spec().isJob() && job.cron().isEmpty() && job.hold().isEmpty())
             .distinct()
-            .filter(job -> !job.isRunClosed() && isOrdered(state, job))
+            .filter(job -> !job.isRunClosed() && hasDependencyLink(state, job))
             .toList();
     for (Service job : jobs) {
       draft.put(
@@ -98,16 +98,17 @@ public final class StartOrder implements Decider {
     }
   }
 
-  private static boolean isOrdered(ClusterState state, Service job) {
+  private static boolean hasDependencyLink(ClusterState state, Service job) {
     return !job.policies().dependsOn().isEmpty()
         || state.servicesWithPolicies().stream()
             .flatMap(other -> other.policies().dependsOn().stream())
             .anyMatch(job.name()::equalsIgnoreCase);
   }
 
-  private List<String> unwritten(Draft draft, DecisionContext context, Service service, Hold hold) {
+  private List<String> notYetDeployed(
+      Draft draft, DecisionContext context, Service service, Hold hold) {
     long end = deploys.endMillis(service, hold);
-    List<String> left =
+    List<String> remaining =
         hold.unwritten().stream()
             .filter(name -> context.clusterMillis() < end)
             .filter(
@@ -119,21 +120,21 @@ public final class StartOrder implements Decider {
                         .filter(draft.writtenServices()::contains)
                         .isEmpty())
             .toList();
-    nextMillis = left.isEmpty() ? nextMillis : Math.min(nextMillis, end);
-    return left;
+    nextMillis = remaining.isEmpty() ? nextMillis : Math.min(nextMillis, end);
+    return remaining;
   }
 
   private static void advance(
       Draft draft, DecisionContext context, Service service, Dependencies dependencies) {
     Holds.dropOutdated(draft, context, service);
-    Optional<Dependencies.Unready> unready = dependencies.ofHeld(service);
+    Optional<Dependencies.Unready> unready = dependencies.blockerOfHold(service);
     if (service.cron().isPresent() && !CronRuns.isAwaited(service)) {
       draft.put(
           unready.isEmpty()
-              ? Holds.released(service)
+              ? Holds.release(service)
               : service); // a cron job's status keeps showing its schedule
     } else if (unready.isEmpty()) {
-      draft.put(Holds.released(service).withoutUpdateStatus());
+      draft.put(Holds.release(service).withoutUpdateStatus());
     } else if (unready.get().failed()) {
       fail(draft, context, service, unready.get().text());
     } else if (service.bookkeeping().updateRun().isPresent()) {

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.data.UnusedPins;
-import dev.waggle.manager.core.deciders.restart.Concerned;
+import dev.waggle.manager.core.deciders.restart.AffectedServices;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -33,11 +33,11 @@ public final class VolumePinner implements Decider {
     if (!Features.isEnabled(state, Feature.POLICIES)) {
       return;
     }
-    reopen(draft, context);
+    resetUnusedPins(draft, context);
     boolean nodesChanged = !draft.changedNodes().isEmpty();
     List<TaskData> started =
-        Concerned.services(draft).stream()
-            .filter(id -> state.services().get(id).map(VolumePins::follows).orElse(true))
+        AffectedServices.of(draft).stream()
+            .filter(id -> state.services().get(id).map(VolumePins::followsData).orElse(true))
             .flatMap(
                 id -> (nodesChanged ? state.tasksOf(id) : DirtyPlaces.tasks(draft, id)).stream())
             .filter(task -> mayHaveStarted(draft, task) || ranBeforeLabel(draft, task))
@@ -50,7 +50,7 @@ public final class VolumePinner implements Decider {
       started.forEach(task -> pin(draft, context, pins, task));
     }
     if (!draft.changedNodes().isEmpty() && !state.delayedTasks().isEmpty()) {
-      recall(draft, context);
+      removeMisplaced(draft, context);
     }
   }
 
@@ -58,7 +58,7 @@ public final class VolumePinner implements Decider {
    * Lets a new service recreate the data of an unused pin. Users remove a service and its volume to
    * start afresh, and may redeploy before the next check removes the pin.
    */
-  private static void reopen(Draft draft, DecisionContext context) {
+  private static void resetUnusedPins(Draft draft, DecisionContext context) {
     Set<String> keys =
         draft.writtenServices().stream()
             .filter(id -> !draft.base().services().contains(id) && !draft.dataHint(id).searched())
@@ -77,22 +77,22 @@ public final class VolumePinner implements Decider {
                             draft,
                             context.wallClock(),
                             node.id(),
-                            now ->
-                                NodePins.has(now, data.key())
-                                    ? NodePins.withUnwritten(now, data)
-                                    : now));
+                            latest ->
+                                NodePins.has(latest, data.key())
+                                    ? NodePins.withUnwritten(latest, data)
+                                    : latest));
       }
     }
   }
 
   /** Removes prepared replacements whose data was pinned to another node after scheduling. */
-  private static void recall(Draft draft, DecisionContext context) {
+  private static void removeMisplaced(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
     for (Task task : state.delayedTasks()) {
       if (task.desiredState() == TaskState.READY
           && VolumePins.boundTo(state, task)
-              .flatMap(node -> pins.refusal(pins.ties(task), node))
+              .flatMap(node -> pins.refusal(pins.tiedData(task), node))
               .isPresent()) {
         draft.put(Stamps.desired(task, TaskState.REMOVE, context));
       }
@@ -121,29 +121,32 @@ public final class VolumePinner implements Decider {
         .isPresent();
   }
 
-  private static void pin(Draft draft, DecisionContext context, VolumePins pins, TaskData own) {
-    Task task = own.task();
+  private static void pin(
+      Draft draft, DecisionContext context, VolumePins pins, TaskData taskData) {
+    Task task = taskData.task();
     Node node = task.nodeId().flatMap(draft.state().nodes()::get).orElse(null);
     if (node == null) {
       return;
     }
-    List<LocalData> claimed = own.claimed();
-    for (LocalData data : own.mounted()) {
+    List<LocalData> claimed = taskData.claimed();
+    for (LocalData data : taskData.mounted()) {
       // An unpinned service's task pins only data that it creates and a pinned service mounts.
-      boolean counts =
+      boolean shouldPin =
           claimed.contains(data)
               || NodePins.has(node, data.key())
               || (task.dataHint().isNew() && pins.isPinned(data));
-      if (counts && pins.refusal(List.of(data), node).isEmpty()) {
-        pins.take(List.of(data), node);
+      if (shouldPin && pins.refusal(List.of(data), node).isEmpty()) {
+        pins.assign(List.of(data), node);
         NodePins.change(
             draft,
             context.wallClock(),
             node.id(),
-            now ->
-                own.hasRun()
-                    ? NodePins.withWritten(now, data)
-                    : NodePins.has(now, data.key()) ? now : NodePins.withUnwritten(now, data));
+            latest ->
+                taskData.hasRun()
+                    ? NodePins.withWritten(latest, data)
+                    : NodePins.has(latest, data.key())
+                        ? latest
+                        : NodePins.withUnwritten(latest, data));
       }
     }
   }

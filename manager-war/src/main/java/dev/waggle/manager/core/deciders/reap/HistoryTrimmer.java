@@ -32,25 +32,25 @@ public final class HistoryTrimmer implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    if (!isCrowded(draft.state())) {
+    if (!isOverThreshold(draft.state())) {
       return;
     }
     ClusterState state = draft.state();
-    boolean everywhere = needsFullScan(draft);
+    boolean fullScan = needsFullScan(draft);
     Collection<ServiceId> services =
-        everywhere ? state.services().keys().toList() : draft.dirtyServices();
+        fullScan ? state.services().keys().toList() : draft.dirtyServices();
     services.stream()
         .flatMap(id -> state.services().get(id).stream())
         .map(
             service ->
-                everywhere
+                fullScan
                     ? Place.group(state, service.id())
                     : DirtyPlaces.withHistory(draft, service))
         .flatMap(places -> places.values().stream())
         .filter(slot -> slot.size() > 1)
-        .flatMap(slot -> dispensable(state, slot, context.clusterMillis()))
+        .flatMap(slot -> deletable(state, slot, context.clusterMillis()))
         .limit(BATCH)
-        .takeWhile(task -> isCrowded(draft.state()))
+        .takeWhile(task -> isOverThreshold(draft.state()))
         .forEachOrdered(draft::remove);
   }
 
@@ -58,17 +58,17 @@ public final class HistoryTrimmer implements Decider {
    * Returns the slot's deletable tasks. Keeps the last that ran with local data: it records where
    * the data is, and deleting it would delete its anonymous volumes.
    */
-  private static Stream<Task> dispensable(ClusterState state, List<Task> slot, long nowMillis) {
+  private static Stream<Task> deletable(ClusterState state, List<Task> slot, long nowMillis) {
     List<Task> surplus = TaskReaper.surplus(state, slot, 1, nowMillis);
-    Optional<Task> kept =
+    Optional<Task> lastWithData =
         surplus.stream()
             .filter(task -> new TaskData(state, task).hasRunWithData())
             .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
-    return surplus.stream().filter(task -> !kept.equals(Optional.of(task)));
+    return surplus.stream().filter(task -> !lastWithData.equals(Optional.of(task)));
   }
 
-  private boolean isCrowded(ClusterState state) {
-    return state.objectsHeld() + state.attachmentsHeld() > threshold;
+  private boolean isOverThreshold(ClusterState state) {
+    return state.objectCount() + state.attachmentCount() > threshold;
   }
 
   /**
@@ -76,7 +76,7 @@ public final class HistoryTrimmer implements Decider {
    * enough, unless the swarm has grown or the last batch was full.
    */
   private static boolean needsFullScan(Draft draft) {
-    return draft.state().objectsWanted() > draft.base().objectsWanted()
+    return draft.state().desiredObjects() > draft.base().desiredObjects()
         || draft.state().nodes().size() > draft.base().nodes().size()
         || draft.events().stream().filter(event -> event.after().isEmpty()).count() >= BATCH;
   }

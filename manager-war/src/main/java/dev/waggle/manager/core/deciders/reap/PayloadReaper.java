@@ -39,20 +39,22 @@ public final class PayloadReaper implements Decider {
     }
     // Task specs are not indexed by payload. Scan all of them only for an object that may have lost
     // its last user in this round, and that no task of the changed services uses.
-    Set<String> touched = new TreeSet<>();
+    Set<String> candidateIds = new TreeSet<>();
     specsOfDirty(draft, draft.base())
-        .forEach(spec -> touched.addAll(PayloadIds.of(spec.taskTemplate())));
-    unused.values().removeIf(old -> !touched.contains(old.key()) && !isNewlyUnused(draft, old));
+        .forEach(spec -> candidateIds.addAll(PayloadIds.of(spec.taskTemplate())));
+    unused
+        .values()
+        .removeIf(old -> !candidateIds.contains(old.key()) && !isNewlyUnused(draft, old));
     Iterator<RetainedSpec> specs =
         Stream.concat(specsOfDirty(draft, state), state.retainedSpecs().stream()).iterator();
     while (!unused.isEmpty() && specs.hasNext()) {
-      keepFor(state, specs.next(), unused.keySet());
+      retainUsed(state, specs.next(), unused.keySet());
     }
     unused.values().forEach(draft::remove);
   }
 
   private static boolean isNewlyUnused(Draft draft, StoredObject old) {
-    return draft.isAboutEverything() || draft.changes(old) || isInSpec(draft.base(), old);
+    return draft.isFullCheck() || draft.hasChanged(old) || isInSpec(draft.base(), old);
   }
 
   private static boolean isInSpec(ClusterState state, StoredObject old) {
@@ -75,10 +77,10 @@ public final class PayloadReaper implements Decider {
         .map(Map.Entry::getValue);
   }
 
-  private static void keepFor(ClusterState state, RetainedSpec spec, Set<String> unused) {
-    Set<String> named = PayloadIds.of(spec.taskTemplate());
-    if (!Collections.disjoint(unused, named) && hasLiveTask(state, spec)) {
-      unused.removeAll(named);
+  private static void retainUsed(ClusterState state, RetainedSpec spec, Set<String> unused) {
+    Set<String> usedIds = PayloadIds.of(spec.taskTemplate());
+    if (!Collections.disjoint(unused, usedIds) && hasLiveTask(state, spec)) {
+      unused.removeAll(usedIds);
     }
   }
 

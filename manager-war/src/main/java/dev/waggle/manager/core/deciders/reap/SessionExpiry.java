@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 
 /** Removes expired login links and console sessions. */
 public final class SessionExpiry implements Decider {
-  public static LongStream instants(ConsoleSession session) {
+  public static LongStream deadlines(ConsoleSession session) {
     return LongStream.of(session.expiresMillis());
   }
 

@@ -39,7 +39,7 @@ public final class TaskReaper implements Decider {
     draft.changedNodes().stream()
         .filter(node -> NodeStanding.isLost(draft.state(), node))
         .flatMap(node -> draft.state().tasksOn(node).stream())
-        .filter(RestartRule::isEndAwaited)
+        .filter(RestartRule::isStopUnconfirmed)
         .forEach(draft::markDirty);
     long now = context.clusterMillis();
     for (ServiceId service : draft.dirtyServices()) {
@@ -94,7 +94,7 @@ public final class TaskReaper implements Decider {
     return slot.stream()
         .filter(task -> !task.equals(newest))
         .filter(task -> !isCountedBy(run, task))
-        .filter(task -> !settles(task, newest))
+        .filter(task -> !completesRun(task, newest))
         .filter(
             task -> hasEnded(state, task, now) || (neverRan(task) && !DesiredState.isWanted(task)))
         .sorted(OLDEST_FIRST)
@@ -103,8 +103,8 @@ public final class TaskReaper implements Decider {
   }
 
   /** Whether the task completed the slot's latest run, regardless of later attempts. */
-  private static boolean settles(Task task, Task newest) {
-    return DesiredState.isReached(task) && task.jobIteration().equals(newest.jobIteration());
+  private static boolean completesRun(Task task, Task newest) {
+    return DesiredState.isJobDone(task) && task.jobIteration().equals(newest.jobIteration());
   }
 
   /** Whether the update in progress created the task, and needs it to count failed slots. */
@@ -121,10 +121,10 @@ public final class TaskReaper implements Decider {
     long attempts = RestartRule.maxAttempts(state, newest);
 
     boolean keepsRuns =
-        RestartRule.isScheduled(state, newest) && (history < 0 || history > attempts);
+        RestartRule.isCronTask(state, newest) && (history < 0 || history > attempts);
     long limit = attempts == 0 || keepsRuns ? history : attempts + 1;
-    long counted = Math.max(Rollout.ATTEMPTS, attempts + 1) + 1;
-    return limit >= 0 && limit < counted && isInRollout(state, newest) ? counted : limit;
+    long rolloutLimit = Math.max(Rollout.ATTEMPTS, attempts + 1) + 1;
+    return limit >= 0 && limit < rolloutLimit && isInRollout(state, newest) ? rolloutLimit : limit;
   }
 
   private static List<RetainedSpec> unusedSpecs(ClusterState state, ServiceId id) {

@@ -27,27 +27,28 @@ import java.util.stream.LongStream;
  */
 public final class CrashLoop implements Decider {
   /** With a longer restart delay, a task that exits with 0 is periodic work and no crash loop. */
-  public static final Duration PERIODIC = Duration.ofSeconds(30);
+  public static final Duration PERIODIC_DELAY = Duration.ofSeconds(30);
 
   /** The error shown for a task that exited successfully but should have kept running. */
   public static final String EXITED = "it exited with 0";
 
-  private static final int LONGEST_ERROR = 300;
+  private static final int MAX_ERROR_LENGTH = 300;
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    List<Task> looping = draft.concernsDeciders() ? draft.state().loopingTasks() : List.of();
+    List<Task> looping = draft.hasDirtyObjects() ? draft.state().loopingTasks() : List.of();
     // An older leader would never end a loop, so end loops at once while manager versions are
     // mixed. That check reads all nodes, so it runs only after a relevant change.
-    boolean mixed =
+    boolean mixedVersions =
         !looping.isEmpty()
             && (!draft.changedNodes().isEmpty()
                 || looping.stream()
                     .anyMatch(
-                        task -> task.state().isBefore(TaskState.ASSIGNED) && draft.changes(task)))
+                        task ->
+                            task.state().isBefore(TaskState.ASSIGNED) && draft.hasChanged(task)))
             && !Features.isAvailable(draft.state(), Feature.POLICIES);
     for (Task task : looping) {
-      if (mixed || steadyAtMillis(task) <= context.clusterMillis()) {
+      if (mixedVersions || recoversAtMillis(task) <= context.clusterMillis()) {
         Failures loop = task.bookkeeping().failures().orElseThrow();
         Failures ended =
             task.state() == TaskState.RUNNING
@@ -63,19 +64,19 @@ public final class CrashLoop implements Decider {
     // Check the time too: a downgraded leader would not write the recovery.
     return task.bookkeeping()
         .failures()
-        .filter(Failures::isLoop)
-        .filter(any -> DesiredState.isWanted(task) && !DesiredState.isReached(task))
-        .filter(any -> steadyAtMillis(task) > state.clusterMillis());
+        .filter(Failures::isCrashLoop)
+        .filter(any -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
+        .filter(any -> recoversAtMillis(task) > state.clusterMillis());
   }
 
   /** When, in cluster time, the task will have recovered if it runs on. */
-  public static LongStream instants(Task task) {
-    long at = steadyAtMillis(task);
+  public static LongStream deadlines(Task task) {
+    long at = recoversAtMillis(task);
     return at == Long.MAX_VALUE ? LongStream.empty() : LongStream.of(at);
   }
 
-  private static long steadyAtMillis(Task task) {
-    Optional<Failures> loop = task.bookkeeping().failures().filter(Failures::isLoop);
+  private static long recoversAtMillis(Task task) {
+    Optional<Failures> loop = task.bookkeeping().failures().filter(Failures::isCrashLoop);
     return loop.isPresent() && task.state() == TaskState.RUNNING && DesiredState.isWanted(task)
         ? task.bookkeeping().runningSinceMillis() + loop.get().steadyMillis()
         : Long.MAX_VALUE;
@@ -84,36 +85,38 @@ public final class CrashLoop implements Decider {
   /**
    * Returns the failure record that {@code old} passes to a replacement with the same spec.
    *
-   * @param shown its redacted error; redacting is impossible after truncation or without the spec
+   * @param redactedError its redacted error; redacting is impossible after truncation or without
+   *     the spec
    */
-  public static Optional<Failures> after(
-      ClusterState state, Task old, Supplier<String> shown, Instant now) {
+  public static Optional<Failures> failuresAfter(
+      ClusterState state, Task old, Supplier<String> redactedError, Instant now) {
     Optional<Failures> before = old.bookkeeping().failures();
-    String error = CheckOutput.without(old.status().err().orElse(""));
+    String error = CheckOutput.strip(old.status().err().orElse(""));
     if (!RestartRule.hasEndedByItself(old) || error.endsWith(ExitMessages.SHUT_DOWN)) {
-      return before.filter(Failures::isLoop); // stopped from outside: neither failure nor recovery
+      return before.filter(
+          Failures::isCrashLoop); // stopped from outside: neither failure nor recovery
     }
     Duration delay = RestartRule.delayOf(state, old);
-    long lasted =
+    long ranMillis =
         old.bookkeeping().statusAppliedAtMillis() - old.bookkeeping().runningSinceMillis();
     boolean completed = old.state() == TaskState.COMPLETE;
     if (completed
-        && (delay.compareTo(PERIODIC) >= 0 || lasted >= Failures.SHORTEST_STEADY_MILLIS)) {
+        && (delay.compareTo(PERIODIC_DELAY) >= 0 || ranMillis >= Failures.MIN_STEADY_MILLIS)) {
       return Optional.empty();
     }
-    String why = completed ? EXITED : Printable.cut(shown.get(), LONGEST_ERROR);
+    String why = completed ? EXITED : Printable.cut(redactedError.get(), MAX_ERROR_LENGTH);
     // Recovery takes twice the last run time, or a task that leaks memory would look healthy.
-    long steady = Math.min(2 * lasted, Failures.LONGEST_STEADY_MILLIS);
+    long steady = Math.min(2 * ranMillis, Failures.MAX_STEADY_MILLIS);
     return Optional.of(
         before
-            .filter(row -> row.isLoop() || lasted < Failures.LONGEST_STEADY_MILLIS)
+            .filter(streak -> streak.isCrashLoop() || ranMillis < Failures.MAX_STEADY_MILLIS)
             .map(
-                row ->
+                streak ->
                     new Failures(
-                        row.count() + 1,
-                        row.since(),
+                        streak.count() + 1,
+                        streak.since(),
                         why,
-                        Math.max(row.steadyMillis(), steady),
+                        Math.max(streak.steadyMillis(), steady),
                         false))
             .orElseGet(() -> Failures.first(now, why)));
   }

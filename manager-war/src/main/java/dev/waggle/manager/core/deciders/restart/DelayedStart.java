@@ -27,14 +27,14 @@ public final class DelayedStart implements Decider {
     ClusterState state = draft.state();
     List<Task> due =
         state.delayedTasks().stream().filter(task -> isDue(task, context.clusterMillis())).toList();
-    Set<ServiceId> concerned = due.isEmpty() ? Set.of() : Concerned.services(draft);
+    Set<ServiceId> affected = due.isEmpty() ? Set.of() : AffectedServices.of(draft);
     for (Task task : due) {
       task.serviceId()
-          .filter(concerned::contains)
+          .filter(affected::contains)
           .flatMap(state.services()::get)
           .ifPresent(
               service ->
-                  letStart(
+                  startIfSlotFree(
                       draft, context, task, Place.of(service, task).tasks(state, service.id())));
     }
   }
@@ -47,29 +47,30 @@ public final class DelayedStart implements Decider {
         && startAt.getAsLong() <= nowMillis;
   }
 
-  private static void letStart(Draft draft, DecisionContext context, Task task, List<Task> slot) {
+  private static void startIfSlotFree(
+      Draft draft, DecisionContext context, Task task, List<Task> slot) {
     long now = context.clusterMillis();
     List<Task> running = Predecessors.stillRunning(draft.state(), slot);
     // No timeout applies here, because a second writer would corrupt pinned data.
     if (slot.stream().anyMatch(old -> Predecessors.mayStillWrite(draft.state(), old, task))) {
       return;
     }
-    boolean isWaitedFor = !running.isEmpty() && now < awaitUntil(task);
+    boolean mustWait = !running.isEmpty() && now < awaitUntil(task);
     List<Task> unreported = UnreportedEnds.in(draft.state(), slot, now);
-    if (!unreported.isEmpty() && !isWaitedFor) {
+    if (!unreported.isEmpty() && !mustWait) {
       long last = UnreportedEnds.lastMillis(draft.state(), unreported);
       draft.put(StartCondition.awaitingUntil(task, last));
     }
-    if (!unreported.isEmpty() || isWaitedFor) {
+    if (!unreported.isEmpty() || mustWait) {
       return;
     }
-    running.forEach(old -> draft.put(overdue(old, task, context)));
+    running.forEach(old -> draft.put(markOverdue(old, task, context)));
     Task released = Stamps.desired(task, DesiredState.of(task), context);
     draft.put(StartCondition.removedFrom(released));
   }
 
   /** Sets an error on the old task that explains why two tasks of the slot may be running. */
-  private static Task overdue(Task old, Task successor, DecisionContext context) {
+  private static Task markOverdue(Task old, Task successor, DecisionContext context) {
     String why = "did not report in time that it stopped: task " + successor.id() + " replaces it";
     TaskStatus status = old.status().withErr(why);
     // Keep an evicted task's status time: a newer one means "stopped", and frees its addresses.
@@ -83,7 +84,7 @@ public final class DelayedStart implements Decider {
   }
 
   /** Returns the task's deadlines in cluster time, at which it must be checked again. */
-  public static LongStream instants(Task task) {
+  public static LongStream deadlines(Task task) {
     Task.Bookkeeping b = task.bookkeeping();
     return task.desiredState() == TaskState.READY
         ? LongStream.concat(b.startAtMillis().stream(), b.awaitUntilMillis().stream())

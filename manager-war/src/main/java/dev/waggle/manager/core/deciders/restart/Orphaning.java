@@ -24,11 +24,11 @@ public final class Orphaning implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     for (NodeId id : draft.changedNodes()) {
-      boolean isGivenUp =
+      boolean timedOut =
           state.nodes().get(id).stream()
-              .flatMapToLong(Orphaning::instants)
+              .flatMapToLong(Orphaning::deadlines)
               .anyMatch(millis -> millis <= context.clusterMillis());
-      if (isGivenUp) {
+      if (timedOut) {
         state.tasksOn(id).stream()
             .filter(Orphaning::mayRun)
             .forEach(task -> draft.put(orphaned(task, context)));
@@ -39,10 +39,10 @@ public final class Orphaning implements Decider {
   /** Whether the task's container may run. On a Down node, true until reported or orphaned. */
   public static boolean mayHaveContainer(ClusterState state, Task task, long nowMillis) {
     return mayRun(task)
-        || (RestartRule.isEndAwaited(task)
+        || (RestartRule.isStopUnconfirmed(task)
             && task.nodeId()
                 .flatMap(state.nodes()::get)
-                .filter(node -> instants(node).allMatch(at -> at > nowMillis))
+                .filter(node -> deadlines(node).allMatch(at -> at > nowMillis))
                 .isPresent());
   }
 
@@ -58,7 +58,7 @@ public final class Orphaning implements Decider {
   }
 
   /** When, in cluster time, the tasks of the node are orphaned; empty if it is not Down. */
-  public static LongStream instants(Node node) {
+  public static LongStream deadlines(Node node) {
     return node.status().state() == NodeState.DOWN
         ? node.bookkeeping().downSinceMillis().stream().map(since -> since + TIMEOUT.toMillis())
         : LongStream.empty();

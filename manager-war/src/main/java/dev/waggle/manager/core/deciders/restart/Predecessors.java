@@ -33,7 +33,7 @@ final class Predecessors {
 
   /** Whether the task was evicted, and so is REJECTED, while its container still runs. */
   private static boolean isEvictedContainer(Task task) {
-    return RestartRule.isEndAwaited(task)
+    return RestartRule.isStopUnconfirmed(task)
         && task.status().containerStatus().filter(container -> container.pid() > 0).isPresent();
   }
 

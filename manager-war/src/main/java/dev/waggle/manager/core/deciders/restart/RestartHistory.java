@@ -19,10 +19,10 @@ record RestartHistory(List<Task> restarts) {
     List<Task> newestFirst =
         slot.stream()
             .filter(t -> t.desiredState() != TaskState.REMOVE)
-            .filter(t -> madeAt(t) <= madeAt(ended))
-            .sorted(Comparator.comparingLong(RestartHistory::madeAt).reversed())
+            .filter(t -> createdAt(t) <= createdAt(ended))
+            .sorted(Comparator.comparingLong(RestartHistory::createdAt).reversed())
             .toList();
-    List<Task> sameSpec = newestFirst.stream().takeWhile(t -> isAlike(t, ended)).toList();
+    List<Task> sameSpec = newestFirst.stream().takeWhile(t -> hasSameSpecAndRun(t, ended)).toList();
     return new RestartHistory(
         sameSpec.stream()
             .limit(Math.max(0, sameSpec.size() - 1))
@@ -31,17 +31,17 @@ record RestartHistory(List<Task> restarts) {
             .toList());
   }
 
-  private static boolean isAlike(Task task, Task ended) {
+  private static boolean hasSameSpecAndRun(Task task, Task ended) {
     return task.bookkeeping().specVersion() == ended.bookkeeping().specVersion()
         && task.jobIteration().equals(ended.jobIteration());
   }
 
-  private static long madeAt(Task task) {
+  private static long createdAt(Task task) {
     return task.bookkeeping().createdAtMillis();
   }
 
   /** Restarts within {@code window} before the instant; all of them if the window is zero. */
-  long within(Duration window, long instantMillis) {
+  long countWithin(Duration window, long instantMillis) {
     if (window.isZero()) {
       return restarts.size();
     }

@@ -48,7 +48,7 @@ public final class RestartRule {
         switch (policy.conditionOrDefault()) {
           case NONE -> false;
           case ON_FAILURE -> task.state() != TaskState.COMPLETE;
-          case ANY -> !DesiredState.isReached(task);
+          case ANY -> !DesiredState.isJobDone(task);
         };
     return allowed
         && (costsNoAttempt(state, task)
@@ -59,20 +59,20 @@ public final class RestartRule {
   public static boolean costsNoAttempt(ClusterState state, Task task) {
     return DesiredState.isWanted(task)
         && !task.state().isTerminal()
-        && NodeStanding.isHandedOver(state, task);
+        && NodeStanding.movesForShutdown(state, task);
   }
 
   /** How often the task's slot is tried again; 0 for no limit. */
   public static long maxAttempts(ClusterState state, Task task) {
-    return maxAttempts(specOf(state, task).restartOrDefault(), isScheduled(state, task));
+    return maxAttempts(specOf(state, task).restartOrDefault(), isCronTask(state, task));
   }
 
-  public static long maxAttempts(RestartPolicy policy, boolean scheduled) {
-    long asked = policy.maxAttemptsOrZero();
-    return asked == 0 && scheduled ? CRON_ATTEMPTS : asked;
+  public static long maxAttempts(RestartPolicy policy, boolean isCron) {
+    long configured = policy.maxAttemptsOrZero();
+    return configured == 0 && isCron ? CRON_ATTEMPTS : configured;
   }
 
-  public static boolean isScheduled(ClusterState state, Task task) {
+  public static boolean isCronTask(ClusterState state, Task task) {
     return task.serviceId()
         .flatMap(state.servicesWithPolicies()::get)
         .flatMap(Service::cron)
@@ -84,7 +84,7 @@ public final class RestartRule {
 
     Duration window = policy.maxAttemptsOrZero() == 0 ? Duration.ZERO : policy.windowOrZero();
     return attempts == 0
-        || RestartHistory.of(task, slot).within(window, endOf(task, nowMillis)) < attempts;
+        || RestartHistory.of(task, slot).countWithin(window, endOf(task, nowMillis)) < attempts;
   }
 
   /** Returns when the task ended or, if it has not, when its shutdown was requested. */
@@ -110,17 +110,17 @@ public final class RestartRule {
    * @param slot the tasks of the slot, {@code old} among them and already desired to stop
    */
   public StartCondition successorOf(ClusterState state, Task old, List<Task> slot, long nowMillis) {
-    long unfinished = old.bookkeeping().startAtMillis().orElse(nowMillis);
-    long startAt = Math.max(nowMillis + delayMillis(state, old), unfinished);
-    return awaiting(state, slot, startAt, nowMillis);
+    long oldStartAt = old.bookkeeping().startAtMillis().orElse(nowMillis);
+    long startAt = Math.max(nowMillis + delayMillis(state, old), oldStartAt);
+    return startCondition(state, slot, startAt, nowMillis);
   }
 
   /** Returns the start condition for a new task in the slot, without a restart delay. */
   public StartCondition newTaskIn(ClusterState state, List<Task> slot, long nowMillis) {
-    return awaiting(state, slot, nowMillis, nowMillis);
+    return startCondition(state, slot, nowMillis, nowMillis);
   }
 
-  private static StartCondition awaiting(
+  private static StartCondition startCondition(
       ClusterState state, List<Task> slot, long startAtMillis, long nowMillis) {
     List<Task> running = Predecessors.stillRunning(state, slot);
     Duration grace =
@@ -173,7 +173,7 @@ public final class RestartRule {
     return task.state() == TaskState.REJECTED
         && task.status()
             .message()
-            .filter(said -> said.equals(EVICTED) || said.equals(EVICTED_FROM_VOLUME))
+            .filter(text -> text.equals(EVICTED) || text.equals(EVICTED_FROM_VOLUME))
             .isPresent();
   }
 
@@ -181,7 +181,7 @@ public final class RestartRule {
    * Whether the task was evicted and its node has not yet confirmed the stop. The confirmation
    * leaves the state REJECTED; it only makes the status newer than the shutdown request.
    */
-  public static boolean isEndAwaited(Task task) {
+  public static boolean isStopUnconfirmed(Task task) {
     Task.Bookkeeping b = task.bookkeeping();
     return wasEvicted(task)
         && b.statusAppliedAtMillis() <= b.desiredShutdownAtMillis().orElse(Long.MAX_VALUE);
@@ -190,15 +190,15 @@ public final class RestartRule {
   /** Whether the task's container may run, on a node that can report its end. */
   public static boolean mayStillRun(ClusterState state, Task task) {
     return !task.state().isBefore(TaskState.ASSIGNED)
-        && (!task.state().isTerminal() || isEndAwaited(task))
+        && (!task.state().isTerminal() || isStopUnconfirmed(task))
         && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
   }
 
   /** Records that the node has confirmed the end of the evicted task. */
-  public static Task ended(Task evicted, long nowMillis) {
+  public static Task confirmStop(Task evicted, long nowMillis) {
     Task.Bookkeeping b = evicted.bookkeeping();
-    long told = b.desiredShutdownAtMillis().orElse(nowMillis);
-    return evicted.withBookkeeping(b.withStatusAppliedAtMillis(Math.max(nowMillis, told + 1)));
+    long stopAt = b.desiredShutdownAtMillis().orElse(nowMillis);
+    return evicted.withBookkeeping(b.withStatusAppliedAtMillis(Math.max(nowMillis, stopAt + 1)));
   }
 
   private static TaskSpec specOf(ClusterState state, Task task) {

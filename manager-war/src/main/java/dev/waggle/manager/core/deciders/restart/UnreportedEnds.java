@@ -35,7 +35,7 @@ final class UnreportedEnds {
   }
 
   private static long endMillis(ClusterState state, Task task) {
-    return toldToStopMillis(task) + stopGrace(state, task).toMillis();
+    return stopRequestedMillis(task) + stopGrace(state, task).toMillis();
   }
 
   private static boolean isUnreported(ClusterState state, Task task) {
@@ -43,14 +43,14 @@ final class UnreportedEnds {
         task.state() == TaskState.ORPHANED
             && !task.status().message().equals(Optional.of(RestartRule.LOST))
             && task.nodeId().filter(node -> !state.nodes().contains(node)).isPresent();
-    boolean isOfLeaver =
+    boolean nodeHasLeft =
         !task.state().isBefore(TaskState.STARTING)
             && !task.state().isTerminal()
             && task.nodeId().filter(node -> NodeStanding.hasLeft(state, node)).isPresent();
-    return isOfRemovedNode || isOfLeaver || RestartRule.isEndAwaited(task);
+    return isOfRemovedNode || nodeHasLeft || RestartRule.isStopUnconfirmed(task);
   }
 
-  private static long toldToStopMillis(Task task) {
+  private static long stopRequestedMillis(Task task) {
     Task.Bookkeeping b = task.bookkeeping();
     return b.desiredShutdownAtMillis().orElse(b.statusAppliedAtMillis());
   }

@@ -30,12 +30,12 @@ public final class Balance {
   private final Map<NodeId, Long> loads = new HashMap<>();
 
   /** A task, and a better node for it. */
-  public record Better(Task task, Node target) {}
+  public record Move(Task task, Node target) {}
 
   /**
    * @param path the node's branch on each spread level, each as a full path; the node is last
    */
-  private record Spot(NodeView view, List<List<String>> path, List<Task> tasks) {}
+  private record NodeEntry(NodeView view, List<List<String>> path, List<Task> tasks) {}
 
   public Balance(ClusterState state, Predicate<NodeId> takesTasks) {
     this.state = state;
@@ -46,90 +46,91 @@ public final class Balance {
   }
 
   /** Returns the best move among the movable tasks and the allowed target nodes. */
-  public Optional<Better> of(
-      RetainedSpec spec, Predicate<Task> mayMove, Predicate<NodeId> mayTake) {
+  public Optional<Move> of(RetainedSpec spec, Predicate<Task> mayMove, Predicate<NodeId> mayTake) {
     return of(spec, mayMove, mayTake, any -> false);
   }
 
   /**
-   * Returns the best move while the nodes in {@code notYet} must wait. Another node is used instead
-   * only if it spreads the service equally well; otherwise the task would move twice.
+   * Returns the best move while the nodes in {@code isDeferred} must wait. Another node is used
+   * instead only if it spreads the service equally well; otherwise the task would move twice.
    */
-  public Optional<Better> of(
+  public Optional<Move> of(
       RetainedSpec spec,
       Predicate<Task> mayMove,
       Predicate<NodeId> mayTake,
-      Predicate<NodeId> notYet) {
+      Predicate<NodeId> isDeferred) {
     Demand demand = Demand.of(state, spec);
-    List<Spot> spots = spots(demand);
+    List<NodeEntry> entries = entries(demand);
     Map<List<String>, Integer> counts = new HashMap<>();
-    spots.forEach(
-        spot -> spot.path.forEach(branch -> counts.merge(branch, spot.tasks.size(), Integer::sum)));
-    Comparator<Spot> bySpread = (one, other) -> compare(counts, one, other, 0);
-    Comparator<Spot> emptiest = bySpread.thenComparingLong(this::load);
-    Predicate<Spot> mustWait = spot -> notYet.test(spot.view.node().id());
-    List<Spot> sources =
+    entries.forEach(
+        entry ->
+            entry.path.forEach(branch -> counts.merge(branch, entry.tasks.size(), Integer::sum)));
+    Comparator<NodeEntry> bySpread = (one, other) -> compare(counts, one, other, 0);
+    Comparator<NodeEntry> emptiest = bySpread.thenComparingLong(this::load);
+    Predicate<NodeEntry> mustWait = entry -> isDeferred.test(entry.view.node().id());
+    List<NodeEntry> sources =
         firstOfEachBranch(
-            spots,
+            entries,
             emptiest.reversed(),
-            spot ->
-                ReadyFilter.takesTasks(spot.view.node(), spot.view.hasSession())
-                    && spot.tasks.stream().anyMatch(mayMove));
-    List<Spot> targets =
+            entry ->
+                ReadyFilter.takesTasks(entry.view.node(), entry.view.hasSession())
+                    && entry.tasks.stream().anyMatch(mayMove));
+    List<NodeEntry> targets =
         firstOfEachBranch(
-            spots,
+            entries,
             bySpread.thenComparing(mustWait::test).thenComparingLong(this::load),
-            spot ->
-                mayTake.test(spot.view.node().id())
-                    && Pipeline.refusal(spot.view, demand).isEmpty());
-    for (Spot source : sources) {
-      for (Spot target : targets) {
+            entry ->
+                mayTake.test(entry.view.node().id())
+                    && Pipeline.refusal(entry.view, demand).isEmpty());
+    for (NodeEntry source : sources) {
+      for (NodeEntry target : targets) {
         int order = compare(counts, target, source, 1);
         if (order < 0 || (order == 0 && 5 * load(target) < 4 * (load(source) - 1))) {
           return source.tasks.stream()
               .filter(mayMove)
               .max(Comparator.comparingLong(Task::slot))
               .filter(any -> !mustWait.test(target))
-              .map(task -> new Better(task, target.view.node()));
+              .map(task -> new Move(task, target.view.node()));
         }
       }
     }
     return Optional.empty();
   }
 
-  private List<Spot> spots(Demand demand) {
+  private List<NodeEntry> entries(Demand demand) {
     Map<Optional<NodeId>, List<Task>> tasks =
         state.tasksOf(demand.service()).stream()
-            .filter(this::stays)
+            .filter(this::countsOnNode)
             .collect(Collectors.groupingBy(Task::nodeId));
     List<Function<Node, String>> levels =
         SpreadRanker.levels(demand.placement().preferencesOrEmpty());
-    List<Spot> spots = new ArrayList<>();
+    List<NodeEntry> entries = new ArrayList<>();
     for (NodeView view : views) {
       List<String> values =
           Stream.concat(
                   levels.stream().map(level -> level.apply(view.node())),
                   Stream.of(view.node().key()))
               .toList();
-      spots.add(
-          new Spot(
+      entries.add(
+          new NodeEntry(
               view,
               IntStream.rangeClosed(1, values.size())
                   .mapToObj(end -> values.subList(0, end))
                   .toList(),
               tasks.getOrDefault(Optional.of(view.node().id()), List.of())));
     }
-    return spots;
+    return entries;
   }
 
-  /** Compares task counts level by level, as if {@code other} had {@code less} fewer tasks. */
-  private static int compare(Map<List<String>, Integer> counts, Spot one, Spot other, int less) {
+  /** Compares task counts level by level, as if {@code other} had {@code offset} fewer tasks. */
+  private static int compare(
+      Map<List<String>, Integer> counts, NodeEntry one, NodeEntry other, int offset) {
     for (int level = 0; level < one.path.size(); level++) {
-      List<String> its = one.path.get(level);
+      List<String> ours = one.path.get(level);
       List<String> others = other.path.get(level);
       int order =
-          Integer.compare(counts.getOrDefault(its, 0), counts.getOrDefault(others, 0) - less);
-      if (order != 0 && !its.equals(others)) {
+          Integer.compare(counts.getOrDefault(ours, 0), counts.getOrDefault(others, 0) - offset);
+      if (order != 0 && !ours.equals(others)) {
         return order;
       }
     }
@@ -137,30 +138,31 @@ public final class Balance {
   }
 
   /** Returns the best node of each leaf branch. If no move helps there, none in the branch does. */
-  private static List<Spot> firstOfEachBranch(
-      List<Spot> spots, Comparator<Spot> order, Predicate<Spot> counts) {
-    Map<List<List<String>>, Spot> first = new LinkedHashMap<>();
-    for (Spot spot : spots) {
-      List<List<String>> branch = spot.path.subList(0, spot.path.size() - 1);
-      Spot known = first.get(branch);
-      if ((known == null || order.compare(spot, known) < 0) && counts.test(spot)) {
-        first.put(branch, spot);
+  private static List<NodeEntry> firstOfEachBranch(
+      List<NodeEntry> entries, Comparator<NodeEntry> order, Predicate<NodeEntry> counts) {
+    Map<List<List<String>>, NodeEntry> first = new LinkedHashMap<>();
+    for (NodeEntry entry : entries) {
+      List<List<String>> branch = entry.path.subList(0, entry.path.size() - 1);
+      NodeEntry best = first.get(branch);
+      if ((best == null || order.compare(entry, best) < 0) && counts.test(entry)) {
+        first.put(branch, entry);
       }
     }
     return first.values().stream().sorted(order).toList();
   }
 
-  private long load(Spot spot) {
+  private long load(NodeEntry entry) {
     return loads.computeIfAbsent(
-        spot.view.node().id(),
+        entry.view.node().id(),
         node ->
             state.tasksOn(node).stream()
-                .filter(task -> task.slot() > 0 && task.jobIteration().isEmpty() && stays(task))
+                .filter(
+                    task -> task.slot() > 0 && task.jobIteration().isEmpty() && countsOnNode(task))
                 .count());
   }
 
   /** Whether the task adds to its node's load. One that is moving away no longer does. */
-  private boolean stays(Task task) {
+  private boolean countsOnNode(Task task) {
     return NodeView.isActive(task) && !state.isMovingAway(task);
   }
 }

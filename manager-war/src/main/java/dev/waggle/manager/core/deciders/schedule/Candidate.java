@@ -31,7 +31,7 @@ final class Candidate {
   // Unrolled for speed: each service in a round compares all nodes, and a comparator chain almost
   // halves the throughput for small services.
   private static int compare(Candidate one, Candidate other) {
-    int order = Integer.compare(one.weighingFailures(), other.weighingFailures());
+    int order = Integer.compare(one.failurePenalty(), other.failurePenalty());
     if (order == 0) {
       order = Integer.compare(one.tasksOfService, other.tasksOfService);
     }
@@ -44,7 +44,7 @@ final class Candidate {
     return order == 0 ? Integer.compare(one.position, other.position) : order;
   }
 
-  private int weighingFailures() {
+  private int failurePenalty() {
     return failures >= TOO_MANY_FAILURES ? failures : 0;
   }
 

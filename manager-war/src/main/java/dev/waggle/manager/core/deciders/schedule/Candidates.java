@@ -25,7 +25,7 @@ final class Candidates {
       FailureMemory memory,
       long nowMillis) {
     ServiceTasks tasks = state.slotsOf(demand.service());
-    memory.readOnce(state, demand.service(), nowMillis);
+    memory.loadOnce(state, demand.service(), nowMillis);
     Map<NodeId, Integer> failures = memory.of(demand, nowMillis);
     List<Candidate> candidates = new ArrayList<>(views.size());
     for (NodeView view : views) {

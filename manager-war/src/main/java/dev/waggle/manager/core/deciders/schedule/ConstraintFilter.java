@@ -26,14 +26,14 @@ final class ConstraintFilter implements PlacementFilter {
   }
 
   private static String actual(NodeView view, Constraint constraint) {
-    return ConstraintMatcher.actual(view.node(), constraint)
+    return ConstraintMatcher.attribute(view.node(), constraint)
         .map(text -> "the node has \"" + text + "\"")
         .orElse("no node can have this key");
   }
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(
+    return PlacementFilter.plural(
         nodes,
         "scheduling constraints not satisfied on 1 node",
         "scheduling constraints not satisfied on %d nodes");

@@ -26,7 +26,7 @@ final class FailureMemory {
   private static final int MAX = 32;
 
   private final Map<Spec, Map<NodeId, Failures>> failures = new HashMap<>();
-  private final Set<ServiceId> read = new HashSet<>();
+  private final Set<ServiceId> loadedServices = new HashSet<>();
   private long sweptAtMillis;
 
   private record Spec(ServiceId service, long version) {}
@@ -48,28 +48,28 @@ final class FailureMemory {
 
   /** Records the failures since the last round, and drops expired ones. */
   void observe(Draft draft, long nowMillis) {
-    if (draft.isAboutEverything()) {
-      read.clear();
+    if (draft.isFullCheck()) {
+      loadedServices.clear();
     }
     if (nowMillis - sweptAtMillis > WINDOW) {
       sweptAtMillis = nowMillis;
       failures.values().forEach(nodes -> forgetOld(nodes, nowMillis));
       failures.values().removeIf(Map::isEmpty);
-      read.removeIf(service -> !draft.state().services().contains(service));
+      loadedServices.removeIf(service -> !draft.state().services().contains(service));
     }
     draft.changedTasks().stream()
         .flatMap(id -> draft.state().tasks().get(id).stream())
-        .forEach(task -> note(task, nowMillis));
+        .forEach(task -> recordIfFailed(task, nowMillis));
   }
 
   /** Loads the service's failures from the state, once. {@link #observe} adds later ones. */
-  void readOnce(ClusterState state, ServiceId service, long nowMillis) {
-    if (read.add(service)) {
-      state.tasksOf(service).forEach(task -> note(task, nowMillis));
+  void loadOnce(ClusterState state, ServiceId service, long nowMillis) {
+    if (loadedServices.add(service)) {
+      state.tasksOf(service).forEach(task -> recordIfFailed(task, nowMillis));
     }
   }
 
-  private void note(Task task, long nowMillis) {
+  private void recordIfFailed(Task task, long nowMillis) {
     long failedAt = task.bookkeeping().statusAppliedAtMillis();
     boolean isFailure =
         (task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED)

@@ -20,7 +20,7 @@ public final class FreeResources {
   private long nanoCpus;
   private long memoryBytes;
   private final SortedMap<String, SortedSet<String>> named = new TreeMap<>();
-  private final SortedMap<String, Long> counted = new TreeMap<>();
+  private final SortedMap<String, Long> discrete = new TreeMap<>();
 
   private FreeResources(long nanoCpus, long memoryBytes) {
     this.nanoCpus = nanoCpus;
@@ -29,15 +29,15 @@ public final class FreeResources {
 
   public static FreeResources of(Resources total) {
     FreeResources free = new FreeResources(total.nanoCpusOrZero(), total.memoryBytesOrZero());
-    total.genericOrEmpty().forEach(free::giveBack);
+    total.genericOrEmpty().forEach(free::add);
     return free;
   }
 
-  private void giveBack(GenericResource resource) {
+  private void add(GenericResource resource) {
     if (resource instanceof NamedResourceSpec r) {
       named.computeIfAbsent(r.resourceKind(), k -> new TreeSet<>()).add(r.value().orElse(""));
     } else if (resource instanceof DiscreteResourceSpec r) {
-      counted.merge(r.resourceKind(), r.value().orElse(0L), Long::sum);
+      discrete.merge(r.resourceKind(), r.value().orElse(0L), Long::sum);
     }
   }
 
@@ -57,30 +57,31 @@ public final class FreeResources {
   public boolean has(Resources wanted) {
     return hasCpuAndMemory(wanted)
         && wanted.genericOrEmpty().stream()
-            .allMatch(resource -> amount(resource) <= left(resource.resourceKind()));
+            .allMatch(resource -> amount(resource) <= available(resource.resourceKind()));
   }
 
   /** Describes each insufficient resource, with the requested and the free amount. */
   String shortage(Resources wanted) {
     List<String> lacking = new ArrayList<>();
-    note(lacking, "NanoCPUs", wanted.nanoCpusOrZero(), nanoCpus);
-    note(lacking, "MemoryBytes", wanted.memoryBytesOrZero(), memoryBytes);
+    addShortage(lacking, "NanoCPUs", wanted.nanoCpusOrZero(), nanoCpus);
+    addShortage(lacking, "MemoryBytes", wanted.memoryBytesOrZero(), memoryBytes);
     for (GenericResource resource : wanted.genericOrEmpty()) {
       String kind = resource.resourceKind();
-      note(lacking, kind, amount(resource), left(kind));
+      addShortage(lacking, kind, amount(resource), available(kind));
     }
     return String.join(", ", lacking);
   }
 
-  private static void note(List<String> shortages, String what, long wanted, long left) {
-    if (wanted > left) {
-      shortages.add(what + ": " + wanted + " reserved, " + left + " free");
+  private static void addShortage(
+      List<String> shortages, String resourceName, long wanted, long available) {
+    if (wanted > available) {
+      shortages.add(resourceName + ": " + wanted + " reserved, " + available + " free");
     }
   }
 
-  private long left(String kind) {
+  private long available(String kind) {
     SortedSet<String> names = named.get(kind);
-    return names == null || names.isEmpty() ? counted.getOrDefault(kind, 0L) : names.size();
+    return names == null || names.isEmpty() ? discrete.getOrDefault(kind, 0L) : names.size();
   }
 
   /** Returns the reserved count. A reservation by name can never be satisfied. */
@@ -99,7 +100,7 @@ public final class FreeResources {
           .filter(names -> names.contains(r.value().orElse("")))
           .isPresent();
     }
-    return amount(assigned) <= counted.getOrDefault(assigned.resourceKind(), 0L);
+    return amount(assigned) <= discrete.getOrDefault(assigned.resourceKind(), 0L);
   }
 
   /** The generic resources that a task with these reservations would be given: lowest names. */
@@ -120,14 +121,14 @@ public final class FreeResources {
   }
 
   /** Subtracts a task's reservation and its assigned generic resources. */
-  public void take(Resources reserved, List<GenericResource> assigned) {
+  public void reserve(Resources reserved, List<GenericResource> assigned) {
     nanoCpus -= reserved.nanoCpusOrZero();
     memoryBytes -= reserved.memoryBytesOrZero();
     for (GenericResource resource : assigned) {
       if (resource instanceof NamedResourceSpec r) {
         named.getOrDefault(r.resourceKind(), new TreeSet<>()).remove(r.value().orElse(""));
       } else if (resource instanceof DiscreteResourceSpec r) {
-        counted.merge(r.resourceKind(), -r.value().orElse(0L), Long::sum);
+        discrete.merge(r.resourceKind(), -r.value().orElse(0L), Long::sum);
       }
     }
   }

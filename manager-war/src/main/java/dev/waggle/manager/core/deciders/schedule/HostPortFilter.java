@@ -6,11 +6,11 @@ import java.util.stream.Collectors;
 final class HostPortFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView node, Demand demand) {
-    return demand.hostPorts().stream().noneMatch(node::holds);
+    return demand.hostPorts().stream().noneMatch(node::usesPort);
   }
 
   @Override
-  public boolean countsTasks() {
+  public boolean dependsOnTasks() {
     return true;
   }
 
@@ -22,7 +22,7 @@ final class HostPortFilter implements PlacementFilter {
   @Override
   public String detail(NodeView node, Demand demand) {
     return demand.hostPorts().stream()
-        .filter(node::holds)
+        .filter(node::usesPort)
         .map(port -> port.number() + "/" + port.protocol().apiName() + " is taken")
         .sorted()
         .collect(Collectors.joining(", "));
@@ -30,7 +30,7 @@ final class HostPortFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(
+    return PlacementFilter.plural(
         nodes,
         "host-mode port already in use on 1 node",
         "host-mode port already in use on %d nodes");

@@ -34,14 +34,14 @@ record LastNode(ClusterState state, Task task) {
             .failures()
             .filter(failures -> failures.count() >= MAX_FAILED_STARTS)
             .isPresent()
-        && earlier()
+        && earlierTasks()
             .max(Comparator.comparingLong(old -> old.bookkeeping().createdAtMillis()))
-            .filter(old -> hasPeers() || !new TaskData(state, old).hasRun())
+            .filter(old -> hasOtherReplicas() || !new TaskData(state, old).hasRun())
             .isPresent();
   }
 
   /** A service's only replica stays with its data, even if it keeps crashing there. */
-  boolean hasPeers() {
+  boolean hasOtherReplicas() {
     return new TaskData(state, task)
         .service()
         .filter(service -> !VolumePins.isSingle(service.spec()))
@@ -49,12 +49,12 @@ record LastNode(ClusterState state, Task task) {
   }
 
   private Stream<Task> liveOn(NodeId node) {
-    return earlier()
+    return earlierTasks()
         .filter(
             old -> old.nodeId().equals(Optional.of(node)) && RestartRule.mayStillRun(state, old));
   }
 
-  private Stream<Task> earlier() {
+  private Stream<Task> earlierTasks() {
     return task.serviceId().stream()
         .flatMap(service -> state.tasksIn(service, task.slot()).stream())
         .filter(old -> !old.id().equals(task.id()));

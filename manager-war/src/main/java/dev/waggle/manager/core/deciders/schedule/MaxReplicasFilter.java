@@ -9,7 +9,7 @@ final class MaxReplicasFilter implements PlacementFilter {
   }
 
   @Override
-  public boolean countsTasks() {
+  public boolean dependsOnTasks() {
     return true;
   }
 

@@ -44,8 +44,8 @@ final class NetworkFilter implements PlacementFilter {
     }
     return node.bookkeeping()
         .network()
-        .filter(part -> isIngress && view.holdings().ingressShare(part).isEmpty())
-        .map(part -> subject + " has no address for this node: " + IngressExtensions.ADVICE);
+        .filter(nodeNet -> isIngress && view.holdings().ingressShare(nodeNet).isEmpty())
+        .map(nodeNet -> subject + " has no address for this node: " + IngressExtensions.ADVICE);
   }
 
   @Override
@@ -55,7 +55,7 @@ final class NetworkFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(
+    return PlacementFilter.plural(
         nodes, "network not available on 1 node", "network not available on %d nodes");
   }
 }

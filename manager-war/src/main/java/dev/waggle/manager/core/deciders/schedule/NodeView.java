@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 final class NodeView {
   private final ClusterState state;
-  private final Supplier<ClusterState> newest;
+  private final Supplier<ClusterState> draftState;
   private final Node node;
   private final boolean hasSession;
   private final Map<ServiceId, Integer> placed = new HashMap<>();
@@ -39,10 +39,10 @@ final class NodeView {
   }
 
   /**
-   * @param newest supplies the current draft state, with this round's cluster volume claims
+   * @param draftState supplies the current draft state, with this round's cluster volume claims
    */
-  NodeView(ClusterState state, Supplier<ClusterState> newest, Node node, boolean hasSession) {
-    this.newest = newest;
+  NodeView(ClusterState state, Supplier<ClusterState> draftState, Node node, boolean hasSession) {
+    this.draftState = draftState;
     this.state = state;
     this.node = node;
     this.hasSession = hasSession;
@@ -59,7 +59,7 @@ final class NodeView {
   }
 
   VolumeChoice volumes(Demand demand) {
-    return new VolumeChoice(newest.get(), node, demand.clusterVolumes());
+    return new VolumeChoice(draftState.get(), node, demand.clusterVolumes());
   }
 
   Holdings holdings() {
@@ -82,7 +82,7 @@ final class NodeView {
     return load().free;
   }
 
-  boolean holds(TakenPort port) {
+  boolean usesPort(TakenPort port) {
     return load().ports.contains(port);
   }
 
@@ -93,9 +93,9 @@ final class NodeView {
     if (!demand.reserves() && demand.hostPorts().isEmpty()) {
       return List.of();
     }
-    List<GenericResource> given = free().choose(demand.reservations());
-    load().hold(demand.reservations(), given, demand.hostPorts());
-    return given;
+    List<GenericResource> assigned = free().choose(demand.reservations());
+    load().reserve(demand.reservations(), assigned, demand.hostPorts());
+    return assigned;
   }
 
   static boolean isActive(Task task) {
@@ -103,19 +103,19 @@ final class NodeView {
   }
 
   private Load load() {
-    Load read = load.orElseGet(this::read);
-    load = Optional.of(read);
-    return read;
+    Load result = load.orElseGet(this::readLoad);
+    load = Optional.of(result);
+    return result;
   }
 
-  private Load read() {
-    Load read = new Load(FreeResources.of(node.description().resources()));
+  private Load readLoad() {
+    Load result = new Load(FreeResources.of(node.description().resources()));
     for (Task task : state.tasksOn(node.id())) {
       if (!task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal()) {
-        read.add(task, state.specOf(task));
+        result.add(task, state.specOf(task));
       }
     }
-    return read;
+    return result;
   }
 
   /** The resources and ports that the node's tasks hold. */
@@ -129,7 +129,7 @@ final class NodeView {
     }
 
     private void add(Task task, Optional<RetainedSpec> spec) {
-      hold(
+      reserve(
           spec.map(s -> s.taskTemplate().reservations()).orElse(Resources.NONE),
           task.genericResources().orElse(List.of()),
           TakenPort.of(spec.flatMap(RetainedSpec::endpoint).orElse(EndpointSpec.EMPTY)));
@@ -138,8 +138,8 @@ final class NodeView {
       }
     }
 
-    private void hold(Resources reserved, List<GenericResource> given, Set<TakenPort> taken) {
-      free.take(reserved, given);
+    private void reserve(Resources reserved, List<GenericResource> assigned, Set<TakenPort> taken) {
+      free.reserve(reserved, assigned);
       ports.addAll(taken);
     }
   }

@@ -17,8 +17,8 @@ final class Outcomes {
     this.draft = draft;
   }
 
-  void add(WaitingTask waiting, Task now) {
-    decided.add(new Decided(waiting.position(), now));
+  void add(WaitingTask waiting, Task updated) {
+    decided.add(new Decided(waiting.position(), updated));
   }
 
   /** Writes the tasks in id order, so that consecutive tree updates hit the CPU cache. */
@@ -32,8 +32,8 @@ final class Outcomes {
     }
     Arrays.sort(order); // sorting primitives is many times faster than sorting objects
     List<Task> tasks = new ArrayList<>(order.length);
-    for (long place : order) {
-      tasks.add(decided.get((int) place).task());
+    for (long packed : order) {
+      tasks.add(decided.get((int) packed).task());
     }
     draft.putTasks(tasks);
     decided.clear();

@@ -36,8 +36,8 @@ final class PinnedPlacement {
     this.views = views;
   }
 
-  boolean isTied(Task task) {
-    return !pins.ties(task).isEmpty();
+  boolean hasPinnedData(Task task) {
+    return !pins.tiedData(task).isEmpty();
   }
 
   /**
@@ -50,54 +50,54 @@ final class PinnedPlacement {
       RefusalMemory.Group group,
       Supplier<SpreadRanker.Branch> ranked,
       Consumer<NodeView> assign) {
-    Optional<String> unknown = DataSearch.whyWaits(state, pins, task);
-    if (unknown.isPresent()) {
-      return unknown;
+    Optional<String> waitReason = DataSearch.whyWaits(state, pins, task);
+    if (waitReason.isPresent()) {
+      return waitReason;
     }
-    List<LocalData> own = pins.ties(task);
+    List<LocalData> taskData = pins.tiedData(task);
     List<String> obstacles = new ArrayList<>();
-    Predicate<NodeView> take =
+    Predicate<NodeView> tryAssign =
         view -> {
-          Optional<String> elsewhere = pins.refusal(own, view.node());
-          if (elsewhere.isEmpty() && group.check(view).isPresent()) {
+          Optional<String> pinRefusal = pins.refusal(taskData, view.node());
+          if (pinRefusal.isEmpty() && group.check(view).isPresent()) {
             return false;
           }
-          Optional<String> obstacle = elsewhere.or(() -> stillUsed(task, own, view.node()));
+          Optional<String> obstacle = pinRefusal.or(() -> stillUsed(task, taskData, view.node()));
           if (obstacle.isPresent()) {
             obstacles.add(obstacle.get());
             return false;
           }
-          pins.take(own, view.node());
+          pins.assign(taskData, view.node());
           assign.accept(view);
           return true;
         };
-    DataGroup together = DataSearch.groupOf(state, pins, task);
-    VolumePins known =
-        together.data().stream().anyMatch(data -> pins.holder(data).isPresent()) ? pins : inUse();
-    for (LocalData data : together.data()) {
-      NodeView holder = known.holder(data).map(views).orElse(null);
+    DataGroup dataGroup = DataSearch.groupOf(state, pins, task);
+    VolumePins locations =
+        dataGroup.data().stream().anyMatch(data -> pins.holder(data).isPresent()) ? pins : inUse();
+    for (LocalData data : dataGroup.data()) {
+      NodeView holder = locations.holder(data).map(views).orElse(null);
       if (holder != null) {
-        return take.test(holder)
+        return tryAssign.test(holder)
             ? Optional.empty()
             : Optional.of(
-                VolumePins.has(holder.node(), data)
+                VolumePins.describe(holder.node(), data)
                     + (obstacles.isEmpty() ? whyNot(holder, group) : ", but " + obstacles.get(0)));
       }
     }
-    Predicate<NodeView> suitsAll = suitsAll(together, group, obstacles);
-    return ranked.get().place(candidate -> suitsAll.and(take).test(candidate.view()))
+    Predicate<NodeView> suitsAll = suitsAll(dataGroup, group, obstacles);
+    return ranked.get().place(candidate -> suitsAll.and(tryAssign).test(candidate.view()))
         ? Optional.empty()
         : Optional.of(obstacles.stream().findFirst().orElseGet(group::publishExplanation));
   }
 
   /** Prefers nodes that suit all services sharing the data, since the first task pins it. */
   private Predicate<NodeView> suitsAll(
-      DataGroup together, RefusalMemory.Group group, List<String> obstacles) {
-    if (together.services().size() <= 1) {
+      DataGroup dataGroup, RefusalMemory.Group group, List<String> obstacles) {
+    if (dataGroup.services().size() <= 1) {
       return any -> true;
     }
     List<Demand> demands =
-        together.services().stream()
+        dataGroup.services().stream()
             .flatMap(
                 service ->
                     state
@@ -105,13 +105,13 @@ final class PinnedPlacement {
                         .filter(spec -> spec.specVersion() == service.bookkeeping().specVersion()))
             .map(spec -> Demand.of(state, spec))
             .toList();
-    Predicate<Node> allowed = together.allowed();
-    Predicate<NodeView> takesEach =
+    Predicate<Node> allowed = dataGroup.allowed();
+    Predicate<NodeView> fitsAll =
         view ->
             allowed.test(view.node())
                 && demands.stream().allMatch(demand -> Pipeline.refusal(view, demand).isEmpty());
-    if (state.nodes().stream().map(views).anyMatch(takesEach)) {
-      return takesEach;
+    if (state.nodes().stream().map(views).anyMatch(fitsAll)) {
+      return fitsAll;
     }
 
     return view -> {
@@ -119,7 +119,7 @@ final class PinnedPlacement {
       if (excluded) {
         obstacles.add(
             "no suitable node meets the constraints of %s, which share their data"
-                .formatted(Words.names(together.services().stream().map(Service::name).toList())));
+                .formatted(Words.names(dataGroup.services().stream().map(Service::name).toList())));
       }
       return !excluded;
     };
@@ -161,7 +161,7 @@ final class PinnedPlacement {
     }
     if (old.slot() != task.slot()) {
       return !DesiredState.isWanted(old)
-          && earlier.service().filter(own -> VolumePins.isSingle(own.spec())).isPresent();
+          && earlier.service().filter(taskData -> VolumePins.isSingle(taskData.spec())).isPresent();
     }
     // A task with desired state READY may be assigned: DelayedStart makes it wait for the old.
     return DesiredState.isWanted(old)

@@ -12,7 +12,7 @@ final class Pipeline {
           new PluginFilter(),
           new ConstraintFilter(),
           new PlatformFilter(),
-          RunFilter.ABILITY,
+          RunFilter.SUPPORTED,
           RunFilter.CONSENT,
           new SecretDriverFilter(),
           new KeptVolumesFilter(),

@@ -15,7 +15,7 @@ interface PlacementFilter {
    * Whether the answer depends on the tasks on the node, too. Where this is false a refusal is kept
    * although tasks of the node have ended.
    */
-  default boolean countsTasks() {
+  default boolean dependsOnTasks() {
     return false;
   }
 
@@ -37,7 +37,7 @@ interface PlacementFilter {
   String explain(long nodes);
 
   /** Returns {@code one} for one node, else {@code many} with the count in place of "%d". */
-  static String counted(long nodes, String one, String many) {
+  static String plural(long nodes, String one, String many) {
     return nodes == 1 ? one : many.replace("%d", Long.toString(nodes));
   }
 }

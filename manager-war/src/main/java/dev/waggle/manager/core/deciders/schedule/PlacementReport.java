@@ -34,8 +34,8 @@ public record PlacementReport(
     nodes = List.copyOf(nodes);
   }
 
-  public PlacementReport withErr(Optional<String> shown) {
-    return new PlacementReport(task, service, state, desiredState, shown, nodes);
+  public PlacementReport withErr(Optional<String> error) {
+    return new PlacementReport(task, service, state, desiredState, error, nodes);
   }
 
   /**
@@ -78,17 +78,17 @@ public record PlacementReport(
         task.state().apiName(),
         task.desiredState().apiName(),
         task.status().err(),
-        spec.map(known -> answers(state, task, known, takesTasks)).orElse(List.of()));
+        spec.map(found -> answers(state, task, found, takesTasks)).orElse(List.of()));
   }
 
   private static List<NodeAnswer> answers(
       ClusterState state, Task task, RetainedSpec spec, Predicate<NodeId> takesTasks) {
     Demand demand = Demand.of(state, spec);
     VolumePins pins = VolumePins.of(state);
-    List<LocalData> ties = pins.ties(task);
-    Optional<String> unknown = DataSearch.whyWaits(state, pins, task);
+    List<LocalData> pinnedData = pins.tiedData(task);
+    Optional<String> waitReason = DataSearch.whyWaits(state, pins, task);
     Collection<NodeView> views =
-        asked(state, task).stream()
+        nodesToCheck(state, task).stream()
             .map(node -> new NodeView(state, node, takesTasks.test(node.id())))
             .toList();
     return Candidates.of(state, demand, views, new FailureMemory(), state.clusterMillis()).stream()
@@ -98,12 +98,12 @@ public record PlacementReport(
                 answer(
                     candidate,
                     demand,
-                    pins.refusal(ties, candidate.view().node()).or(() -> unknown)))
+                    pins.refusal(pinnedData, candidate.view().node()).or(() -> waitReason)))
         .sorted((a, b) -> Boolean.compare(b.accepts, a.accepts))
         .toList();
   }
 
-  private static Collection<Node> asked(ClusterState state, Task task) {
+  private static Collection<Node> nodesToCheck(ClusterState state, Task task) {
     boolean isBound = task.state().isBefore(TaskState.ASSIGNED) && task.nodeId().isPresent();
     return isBound
         ? task.nodeId().flatMap(state.nodes()::get).stream().toList()

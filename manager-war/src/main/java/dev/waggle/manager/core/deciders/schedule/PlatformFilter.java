@@ -66,7 +66,7 @@ public final class PlatformFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(
+    return PlacementFilter.plural(
         nodes, "unsupported platform on 1 node", "unsupported platform on %d nodes");
   }
 }

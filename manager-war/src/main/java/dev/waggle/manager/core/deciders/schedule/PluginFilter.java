@@ -35,10 +35,10 @@ final class PluginFilter implements PlacementFilter {
   }
 
   private static boolean has(List<PluginDescription> plugins, PluginNeed need) {
-    boolean moot =
+    boolean listsNoLogPlugin =
         need.type().equals(PluginNeed.LOG)
             && plugins.stream().noneMatch(plugin -> plugin.type().equals(PluginNeed.LOG));
-    return moot || plugins.stream().anyMatch(need::isMetBy);
+    return listsNoLogPlugin || plugins.stream().anyMatch(need::isMetBy);
   }
 
   @Override
@@ -63,6 +63,6 @@ final class PluginFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(nodes, "missing plugin on 1 node", "missing plugin on %d nodes");
+    return PlacementFilter.plural(nodes, "missing plugin on 1 node", "missing plugin on %d nodes");
   }
 }

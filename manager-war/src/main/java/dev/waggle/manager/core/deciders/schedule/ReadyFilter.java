@@ -36,7 +36,7 @@ final class ReadyFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(
+    return PlacementFilter.plural(
         nodes, "1 node not available for new tasks", "%d nodes not available for new tasks");
   }
 }

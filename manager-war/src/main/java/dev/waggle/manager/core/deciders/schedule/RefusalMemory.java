@@ -32,23 +32,23 @@ final class RefusalMemory {
   /** After this many rounds all tasks are checked, to evict groups with no pending tasks. */
   private static final int MAX_ROUNDS = 1_000;
 
-  private final Map<NodeId, Seen> seen = new HashMap<>();
+  private final Map<NodeId, NodeInputs> lastInputs = new HashMap<>();
   private final Map<String, Group> groups = new HashMap<>();
   private final int max;
   private Table<NetworkId, Network> networks = Table.empty();
   private Table<VolumeId, Volume> volumes = Table.empty();
   private Table<NodeId, Node> nodes = Table.empty();
   private boolean complete;
-  private int roundsSinceAll;
+  private int partialRounds;
 
   /** The inputs on which a node's result depends. */
-  private record Seen(NodeContent content, boolean hasSession) {
-    boolean isSameAs(Seen other) {
+  private record NodeInputs(NodeContent content, boolean hasSession) {
+    boolean isSameAs(NodeInputs other) {
       return isSameNode(other) && content.isSameAs(other.content);
     }
 
     /** Compares the node and its session, ignoring its tasks. */
-    boolean isSameNode(Seen other) {
+    boolean isSameNode(NodeInputs other) {
       return hasSession == other.hasSession && content.node() == other.content.node();
     }
   }
@@ -92,18 +92,18 @@ final class RefusalMemory {
     /** Returns the filter that refuses the node. Runs the filters only on a cache miss. */
     Optional<PlacementFilter> check(NodeView view) {
       NodeId node = view.node().id();
-      Optional<PlacementFilter> known = Optional.ofNullable(refusals.get(node));
-      if (known.isPresent()) {
-        return known;
+      Optional<PlacementFilter> cached = Optional.ofNullable(refusals.get(node));
+      if (cached.isPresent()) {
+        return cached;
       }
       Optional<PlacementFilter> refusal = Pipeline.refusal(view, demand);
       refusal.ifPresent(filter -> refusals.put(node, filter));
       Optional<String> hint =
           refusal
               .flatMap(filter -> filter.hint(view, demand))
-              .map(said -> said + " (" + view.node().hostname() + "): ");
+              .map(reason -> reason + " (" + view.node().hostname() + "): ");
       boolean sameHint = hint.equals(Optional.ofNullable(hints.remove(node)));
-      hint.ifPresent(said -> hints.put(node, said));
+      hint.ifPresent(reason -> hints.put(node, reason));
       if (!refusal.equals(Optional.ofNullable(invalidated.remove(node))) || !sameHint) {
         text = Optional.empty();
       }
@@ -119,9 +119,9 @@ final class RefusalMemory {
       return refusals.containsKey(node);
     }
 
-    private void forget(NodeId node, boolean onlyTasksChanged) {
+    private void invalidate(NodeId node, boolean onlyTasksChanged) {
       Optional.ofNullable(refusals.get(node))
-          .filter(filter -> !onlyTasksChanged || filter.countsTasks())
+          .filter(filter -> !onlyTasksChanged || filter.dependsOnTasks())
           .ifPresent(
               filter -> {
                 refusals.remove(node);
@@ -180,26 +180,26 @@ final class RefusalMemory {
     }
     volumes = state.volumes();
     nodes = state.nodes();
-    Map<NodeId, Seen> now = new HashMap<>();
+    Map<NodeId, NodeInputs> inputs = new HashMap<>();
     List<NodeId> changed = new ArrayList<>();
     for (Node node : state.nodes()) {
       Optional<NodeContent> content = state.contentOf(node.id());
-      content.ifPresent(c -> now.put(node.id(), new Seen(c, hasSession.test(node.id()))));
-      if (!seen.containsKey(node.id())) {
+      content.ifPresent(c -> inputs.put(node.id(), new NodeInputs(c, hasSession.test(node.id()))));
+      if (!lastInputs.containsKey(node.id())) {
         changed.add(node.id());
       }
     }
-    seen.forEach(
-        (node, then) -> {
-          Optional<Seen> found = Optional.ofNullable(now.get(node));
-          if (found.filter(then::isSameAs).isEmpty()) {
-            boolean onlyTasksChanged = found.filter(then::isSameNode).isPresent();
-            groups.values().forEach(group -> group.forget(node, onlyTasksChanged));
+    lastInputs.forEach(
+        (node, old) -> {
+          Optional<NodeInputs> found = Optional.ofNullable(inputs.get(node));
+          if (found.filter(old::isSameAs).isEmpty()) {
+            boolean onlyTasksChanged = found.filter(old::isSameNode).isPresent();
+            groups.values().forEach(group -> group.invalidate(node, onlyTasksChanged));
             changed.add(node);
           }
         });
-    seen.clear();
-    seen.putAll(now);
+    lastInputs.clear();
+    lastInputs.putAll(inputs);
     return changed;
   }
 
@@ -207,8 +207,8 @@ final class RefusalMemory {
   Group of(String spec, Demand demand) {
     return groups.compute(
         spec,
-        (key, known) ->
-            known == null || !known.demand.equals(demand) ? new Group(key, demand) : known);
+        (key, cached) ->
+            cached == null || !cached.demand.equals(demand) ? new Group(key, demand) : cached);
   }
 
   /** Whether every pending task was refused by all its possible nodes, and shows the reason. */
@@ -221,7 +221,7 @@ final class RefusalMemory {
   }
 
   void clear() {
-    seen.clear();
+    lastInputs.clear();
     groups.clear();
     complete = false;
   }
@@ -229,25 +229,25 @@ final class RefusalMemory {
   /**
    * Ends a round, and evicts the checked specs that have no pending tasks left.
    *
-   * @param checkedAt the specs that were checked; empty if all were
+   * @param checkedSpecs the specs that were checked; empty if all were
    * @param isComplete whether the round has left no task to be checked again
    */
-  void end(Optional<Set<String>> checkedAt, Collection<String> waiting, boolean isComplete) {
-    checkedAt.orElseGet(() -> Set.copyOf(groups.keySet())).stream()
+  void end(Optional<Set<String>> checkedSpecs, Collection<String> waiting, boolean isComplete) {
+    checkedSpecs.orElseGet(() -> Set.copyOf(groups.keySet())).stream()
         .filter(spec -> !waiting.contains(spec))
         .forEach(groups::remove);
-    roundsSinceAll = checkedAt.isEmpty() ? 0 : roundsSinceAll + 1;
-    complete = isComplete && roundsSinceAll < MAX_ROUNDS;
-    if ((long) groups.size() * seen.size() > max) {
+    partialRounds = checkedSpecs.isEmpty() ? 0 : partialRounds + 1;
+    complete = isComplete && partialRounds < MAX_ROUNDS;
+    if ((long) groups.size() * lastInputs.size() > max) {
       evictOverLimit();
     }
   }
 
   private void evictOverLimit() {
-    int kept = 0;
+    int total = 0;
     for (String spec : List.copyOf(groups.keySet())) {
-      kept += Optional.ofNullable(groups.get(spec)).map(g -> g.refusals.size()).orElse(0);
-      if (kept > max) {
+      total += Optional.ofNullable(groups.get(spec)).map(g -> g.refusals.size()).orElse(0);
+      if (total > max) {
         groups.remove(spec);
         complete = false;
       }

@@ -8,7 +8,7 @@ final class ResourceFilter implements PlacementFilter {
   }
 
   @Override
-  public boolean countsTasks() {
+  public boolean dependsOnTasks() {
     return true;
   }
 
@@ -24,7 +24,7 @@ final class ResourceFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(
+    return PlacementFilter.plural(
         nodes, "insufficient resources on 1 node", "insufficient resources on %d nodes");
   }
 }

@@ -15,42 +15,44 @@ import java.util.function.BiFunction;
 /**
  * The node supports and allows the options of {@link Label#RUN}.
  *
- * @param counted the reason text, to which the number of nodes is appended
- * @param lack returns what the node lacks for the options
+ * @param reason the reason text, to which the number of nodes is appended
+ * @param check returns what the node lacks for the options
  */
 public record RunFilter(
-    String name, String counted, BiFunction<Node, RunOptions, Optional<String>> lack)
+    String name, String reason, BiFunction<Node, RunOptions, Optional<String>> check)
     implements PlacementFilter {
-  static final RunFilter ABILITY =
-      new RunFilter("run options", Label.RUN.key() + " not supported", RunFilter::ability);
+  static final RunFilter SUPPORTED =
+      new RunFilter("run options", Label.RUN.key() + " not supported", RunFilter::whyUnsupported);
   static final RunFilter CONSENT =
-      new RunFilter("consent", "no label " + RunOptions.CONSENT, RunFilter::consent);
+      new RunFilter("consent", "no label " + RunOptions.OPT_IN_LABEL, RunFilter::whyForbidden);
 
   /** Why no task with these policies may be on the node. */
   public static Optional<String> refusal(Node node, Policies policies) {
-    return policies.run().flatMap(run -> ability(node, run).or(() -> consent(node, run)));
+    return policies
+        .run()
+        .flatMap(run -> whyUnsupported(node, run).or(() -> whyForbidden(node, run)));
   }
 
   /** Returns why the node cannot apply the options. An older agent would ignore them. */
-  private static Optional<String> ability(Node node, RunOptions run) {
+  private static Optional<String> whyUnsupported(Node node, RunOptions run) {
     if (!node.supports(Feature.POLICIES)) {
       return Optional.of("needs a newer Waggle on the node");
     } else if (node.description().engine().runsProcesses()) {
       return Optional.of("needs a Docker Engine on the node");
     }
-    List<GenericResource> has = node.description().resources().genericOrEmpty();
+    List<GenericResource> resources = node.description().resources().genericOrEmpty();
     return run.resourceKinds().stream()
         // The resource filter checks whether the node has this kind at all.
-        .filter(kind -> has.stream().anyMatch(one -> one.resourceKind().equals(kind)))
-        .filter(kind -> RunDevice.names(kind, has).isEmpty())
+        .filter(kind -> resources.stream().anyMatch(one -> one.resourceKind().equals(kind)))
+        .filter(kind -> RunDevice.names(kind, resources).isEmpty())
         .findFirst()
         .map(kind -> "needs the generic resource " + kind + " with names, not as a number");
   }
 
-  private static Optional<String> consent(Node node, RunOptions run) {
+  private static Optional<String> whyForbidden(Node node, RunOptions run) {
     return run.areAllowedBy(node.spec())
         ? Optional.empty()
-        : Optional.of("needs node label " + RunOptions.CONSENT);
+        : Optional.of("needs node label " + RunOptions.OPT_IN_LABEL);
   }
 
   @Override
@@ -60,7 +62,7 @@ public record RunFilter(
 
   @Override
   public Optional<String> hint(NodeView view, Demand demand) {
-    return demand.run().flatMap(run -> lack.apply(view.node(), run));
+    return demand.run().flatMap(run -> check.apply(view.node(), run));
   }
 
   @Override
@@ -70,6 +72,6 @@ public record RunFilter(
 
   @Override
   public String explain(long nodes) {
-    return counted + " on " + Words.count(nodes, "node");
+    return reason + " on " + Words.count(nodes, "node");
   }
 }

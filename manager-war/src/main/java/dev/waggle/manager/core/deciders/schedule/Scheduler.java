@@ -29,13 +29,13 @@ public final class Scheduler implements Decider {
   public static final String HELD = "pending start order";
 
   /** How long to wait for further nodes after one has returned. */
-  static final Duration NEXT_NODE = Duration.ofSeconds(5);
+  static final Duration NODE_WAIT = Duration.ofSeconds(5);
 
   private final Predicate<NodeId> hasSession;
   private final Predicate<ClusterState> isSettled;
   private final RefusalMemory memory = new RefusalMemory();
   private final FailureMemory failures;
-  private final Arrivals arrivals;
+  private final ReturningNodes arrivals;
 
   /**
    * Creates a scheduler.
@@ -45,14 +45,14 @@ public final class Scheduler implements Decider {
    *     connect would get all pending tasks
    */
   public Scheduler(Predicate<NodeId> hasSession, Predicate<ClusterState> isSettled) {
-    this(hasSession, isSettled, new FailureMemory(), new Arrivals(NEXT_NODE));
+    this(hasSession, isSettled, new FailureMemory(), new ReturningNodes(NODE_WAIT));
   }
 
   Scheduler(
       Predicate<NodeId> hasSession,
       Predicate<ClusterState> isSettled,
       FailureMemory failures,
-      Arrivals arrivals) {
+      ReturningNodes arrivals) {
     this.hasSession = hasSession;
     this.isSettled = isSettled;
     this.failures = failures;
@@ -71,16 +71,16 @@ public final class Scheduler implements Decider {
     }
     SchedulingRound round =
         new SchedulingRound(draft, context, hasSession, memory, failures, arrivals);
-    boolean all = round.needsFullCheck();
+    boolean fullCheck = round.needsFullCheck();
     List<WaitingTask> unassigned =
-        WaitingTask.longestFirst(all ? state.unassignedTasks() : round.due());
+        WaitingTask.inSchedulingOrder(fullCheck ? state.unassignedTasks() : round.tasksToCheck());
     Map<WaitingTask.Origin, List<WaitingTask>> groups = new LinkedHashMap<>();
     for (WaitingTask waiting : unassigned) {
-      switch (waiting.turn()) {
-        case END -> end(draft, context, waiting.task());
+      switch (waiting.action()) {
+        case SHUT_DOWN -> markShutDown(draft, context, waiting.task());
         case CONFIRM -> round.confirm(waiting);
         case PLACE ->
-            groups.computeIfAbsent(waiting.origin(), origin -> new ArrayList<>()).add(waiting);
+            groups.computeIfAbsent(waiting.groupKey(), origin -> new ArrayList<>()).add(waiting);
         case NOTHING -> {}
       }
     }
@@ -89,7 +89,7 @@ public final class Scheduler implements Decider {
           .sorted(Comparator.comparing(group -> group.get(0), WaitingTask.FIRST_OF_GROUP))
           .forEach(round::place);
     }
-    round.end(all, settled);
+    round.end(fullCheck, settled);
   }
 
   @Override
@@ -103,7 +103,7 @@ public final class Scheduler implements Decider {
   }
 
   /** Marks an unassigned task as shut down. No agent knows it, so none would report its end. */
-  private static void end(Draft draft, DecisionContext context, Task task) {
+  private static void markShutDown(Draft draft, DecisionContext context, Task task) {
     draft.put(
         Stamps.observed(
             task,

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 
 /** One round of the scheduler. Each placement sees the earlier placements of the round. */
 final class SchedulingRound {
-  private static final int FEW = 64;
+  private static final int MAX_UNRANKED_CHECKS = 64;
   private static final String ASSIGNED = "scheduler assigned task to node";
   private static final String CONFIRMED = "scheduler confirmed task can run on preassigned node";
   private static final String UNKNOWN_SPEC =
@@ -45,16 +45,16 @@ final class SchedulingRound {
   private final Predicate<NodeId> hasSession;
   private final RefusalMemory memory;
   private final FailureMemory failures;
-  private final Arrivals arrivals;
+  private final ReturningNodes arrivals;
   private final List<NodeId> changedNodes;
   private final Map<String, Group> groups = new HashMap<>();
   private final Set<String> waitingSpecs = new HashSet<>();
   private final Map<NodeId, NodeView> views = new HashMap<>();
-  private Optional<List<NodeView>> everyView = Optional.empty();
+  private Optional<List<NodeView>> allViews = Optional.empty();
   private final Outcomes outcomes;
-  private final Set<ServiceId> servicesOfDecided = new HashSet<>();
+  private final Set<ServiceId> unflushedServices = new HashSet<>();
   private Optional<PinnedPlacement> pinned = Optional.empty();
-  private Optional<Set<String>> keepers = Optional.empty();
+  private Optional<Set<String>> pinOwners = Optional.empty();
   private boolean hasUnknownSpecs;
 
   SchedulingRound(
@@ -63,7 +63,7 @@ final class SchedulingRound {
       Predicate<NodeId> hasSession,
       RefusalMemory memory,
       FailureMemory failures,
-      Arrivals arrivals) {
+      ReturningNodes arrivals) {
     this.draft = draft;
     this.context = context;
     this.before = draft.state();
@@ -72,7 +72,7 @@ final class SchedulingRound {
     this.failures = failures;
     this.arrivals = arrivals;
     this.outcomes = new Outcomes(draft);
-    if (draft.isAboutEverything()) {
+    if (draft.isFullCheck()) {
       memory.clear(); // refusals may be based on placements that were never committed
     }
     this.changedNodes = memory.begin(before, hasSession);
@@ -80,22 +80,22 @@ final class SchedulingRound {
 
   /** Whether all pending tasks must be checked, because the cached refusals may be incomplete. */
   boolean needsFullCheck() {
-    return !memory.isComplete() || draft.isAboutEverything();
+    return !memory.isComplete() || draft.isFullCheck();
   }
 
   /**
    * Returns the pending tasks that changed, or for which a changed node has a new result. All
    * others are still refused by every node, since no resources are freed within a round.
    */
-  List<Task> due() {
-    Table<TaskId, Task> due = Table.empty();
-    for (Task task : dueTasks()) {
-      due = task.state().isBefore(TaskState.ASSIGNED) ? due.with(task.id(), task) : due;
+  List<Task> tasksToCheck() {
+    Table<TaskId, Task> byId = Table.empty();
+    for (Task task : affectedTasks()) {
+      byId = task.state().isBefore(TaskState.ASSIGNED) ? byId.with(task.id(), task) : byId;
     }
-    return List.copyOf(due.values());
+    return List.copyOf(byId.values());
   }
 
-  private List<Task> dueTasks() {
+  private List<Task> affectedTasks() {
     List<Task> tasks = new ArrayList<>();
     draft.changedTasks().forEach(id -> before.tasks().get(id).ifPresent(tasks::add));
     // Always recheck tasks with local data, because a change of any node can affect them.
@@ -105,13 +105,13 @@ final class SchedulingRound {
     if (!changedNodes.isEmpty()) {
       changedNodes.forEach(node -> tasks.addAll(before.tasksOn(node)));
       memory.groups().stream()
-          .filter(this::hasNewAnswer)
+          .filter(this::hasNewResult)
           .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.demand().service())));
     }
     return tasks;
   }
 
-  private boolean hasNewAnswer(Group group) {
+  private boolean hasNewResult(Group group) {
     if (!group.isForAnyNode()) {
       return false;
     }
@@ -126,24 +126,24 @@ final class SchedulingRound {
    * Ends the round and writes its results.
    *
    * @param all whether all pending tasks were checked
-   * @param hasPlaced whether the round was allowed to place tasks
+   * @param couldPlace whether the round was allowed to place tasks
    */
-  void end(boolean all, boolean hasPlaced) {
-    write();
+  void end(boolean all, boolean couldPlace) {
+    flush();
     memory.end(
         all ? Optional.empty() : Optional.of(groups.keySet()),
         waitingSpecs,
-        hasPlaced && !arrivals.holdsBack() && !hasUnknownSpecs);
+        couldPlace && !arrivals.holdsBack() && !hasUnknownSpecs);
   }
 
-  private void write() {
+  private void flush() {
     outcomes.write();
-    servicesOfDecided.clear();
+    unflushedServices.clear();
   }
 
   private Optional<NodeView> view(NodeId id) {
-    Optional<NodeView> known = Optional.ofNullable(views.get(id));
-    return known.isPresent() ? known : before.nodes().get(id).map(this::view);
+    Optional<NodeView> cached = Optional.ofNullable(views.get(id));
+    return cached.isPresent() ? cached : before.nodes().get(id).map(this::view);
   }
 
   private NodeView view(Node node) {
@@ -152,10 +152,9 @@ final class SchedulingRound {
   }
 
   /** All nodes, in the order of their ids: each group is ranked over the very same list. */
-  private List<NodeView> everyView() {
-    List<NodeView> all =
-        everyView.orElseGet(() -> before.nodes().stream().map(this::view).toList());
-    everyView = Optional.of(all);
+  private List<NodeView> allViews() {
+    List<NodeView> all = allViews.orElseGet(() -> before.nodes().stream().map(this::view).toList());
+    allViews = Optional.of(all);
     return all;
   }
 
@@ -169,7 +168,7 @@ final class SchedulingRound {
       return;
     }
     Group group = found.get();
-    servicesOfDecided.add(group.demand().service());
+    unflushedServices.add(group.demand().service());
     group
         .check(view.get())
         .ifPresentOrElse(
@@ -196,14 +195,14 @@ final class SchedulingRound {
       return;
     }
     Group group = found.get();
-    List<WaitingTask> free = new ArrayList<>();
+    List<WaitingTask> unpinned = new ArrayList<>();
     List<WaitingTask> tied = new ArrayList<>();
     boolean mayBeTied = mayBeTied(tasks.get(0).task());
     for (WaitingTask task : tasks) {
-      if (mayBeTied && pinned().isTied(task.task())) {
+      if (mayBeTied && pinned().hasPinnedData(task.task())) {
         tied.add(task);
       } else if (!placeOnLastNode(task, group)) {
-        free.add(task);
+        unpinned.add(task);
       }
     }
 
@@ -211,8 +210,8 @@ final class SchedulingRound {
       group.markTiedToData();
       placePinned(tied, group);
     }
-    if (!free.isEmpty()) {
-      spread(free, group);
+    if (!unpinned.isEmpty()) {
+      spread(unpinned, group);
     }
   }
 
@@ -223,23 +222,23 @@ final class SchedulingRound {
         && data.service()
             .filter(
                 service ->
-                    (VolumePins.follows(service) && !data.mounted().isEmpty())
+                    (VolumePins.followsData(service) && !data.mounted().isEmpty())
                         || !task.dataHint().kept().isEmpty()
-                        || keepers().contains(service.name()))
+                        || pinOwners().contains(service.name()))
             .isPresent();
   }
 
   /** The names of the services whose anonymous volumes have pins. */
-  private Set<String> keepers() {
-    keepers =
-        keepers.or(
+  private Set<String> pinOwners() {
+    pinOwners =
+        pinOwners.or(
             () ->
                 Optional.of(
                     before.nodes().stream()
                         .flatMap(node -> Labels.pins(node.spec()).stream())
                         .flatMap(key -> AnonymousVolumes.serviceOf(key).stream())
                         .collect(Collectors.toSet())));
-    return keepers.orElseThrow();
+    return pinOwners.orElseThrow();
   }
 
   private PinnedPlacement pinned() {
@@ -257,13 +256,13 @@ final class SchedulingRound {
     Optional<PlacementFilter> refusal = group.check(view);
     if (refusal.isEmpty()) {
       assign(task, view, group.demand(), ASSIGNED);
-    } else if (refusal.get().countsTasks() && last.awaitsRoomOn(view.node().id())) {
+    } else if (refusal.get().dependsOnTasks() && last.awaitsRoomOn(view.node().id())) {
       group.markTiedToData();
       refuse(
           task,
           group,
           "waits for the earlier task on " + view.node().displayName() + ", where its data is");
-    } else if (refusal.get() instanceof NetworkFilter && !last.hasPeers()) {
+    } else if (refusal.get() instanceof NetworkFilter && !last.hasOtherReplicas()) {
       group.markTiedToData();
       refuse(
           task,
@@ -275,36 +274,37 @@ final class SchedulingRound {
     } else {
       return false;
     }
-    servicesOfDecided.add(group.demand().service());
+    unflushedServices.add(group.demand().service());
     return true;
   }
 
   private void spread(List<WaitingTask> tasks, Group group) {
-    int placed = isRefusedByAll(group) ? 0 : placed(tasks, group);
-    servicesOfDecided.add(group.demand().service());
-    List<WaitingTask> left = tasks.subList(placed, tasks.size());
-    if (!left.isEmpty()) {
+    int placed = isRefusedByAll(group) ? 0 : assignInOrder(tasks, group);
+    unflushedServices.add(group.demand().service());
+    List<WaitingTask> unplaced = tasks.subList(placed, tasks.size());
+    if (!unplaced.isEmpty()) {
       waitingSpecs.add(group.spec());
     }
     boolean isHeldBack =
-        tasks.get(0).origin().claim() == WaitingTask.Claim.WAITED
+        tasks.get(0).groupKey().priority() == WaitingTask.Priority.REFUSED_BEFORE
             && arrivals.holdsBack(group.demand().service());
     if (!isHeldBack) {
-      left.forEach(task -> refuse(task, group, group.publishExplanation()));
+      unplaced.forEach(task -> refuse(task, group, group.publishExplanation()));
     }
   }
 
   private void placePinned(List<WaitingTask> tasks, Group group) {
     // Rank lazily: most pinned tasks have only one possible node.
-    Map<Demand, SpreadRanker.Branch> once = new HashMap<>();
-    Supplier<SpreadRanker.Branch> ranked = () -> once.computeIfAbsent(group.demand(), this::ranked);
+    Map<Demand, SpreadRanker.Branch> rankCache = new HashMap<>();
+    Supplier<SpreadRanker.Branch> ranked =
+        () -> rankCache.computeIfAbsent(group.demand(), this::ranked);
     for (WaitingTask task : tasks) {
       Optional<String> why =
           pinned()
               .place(
                   task.task(), group, ranked, view -> assign(task, view, group.demand(), ASSIGNED));
       why.ifPresent(text -> refuse(task, group, text));
-      servicesOfDecided.add(group.demand().service());
+      unflushedServices.add(group.demand().service());
     }
   }
 
@@ -314,20 +314,25 @@ final class SchedulingRound {
 
   /** Whether all nodes refuse the group. Returns false if too many nodes have no cached result. */
   private boolean isRefusedByAll(Group group) {
-    List<NodeId> unknown =
-        before.nodes().keys().filter(node -> !group.isRefusedBy(node)).limit(FEW + 1).toList();
-    return unknown.size() <= FEW
-        && unknown.stream()
+    List<NodeId> unchecked =
+        before
+            .nodes()
+            .keys()
+            .filter(node -> !group.isRefusedBy(node))
+            .limit(MAX_UNRANKED_CHECKS + 1)
+            .toList();
+    return unchecked.size() <= MAX_UNRANKED_CHECKS
+        && unchecked.stream()
             .flatMap(node -> view(node).stream())
             .allMatch(view -> group.check(view).isPresent());
   }
 
   /** Assigns the tasks in order until one fits no node. Returns how many were assigned. */
-  private int placed(List<WaitingTask> tasks, Group group) {
+  private int assignInOrder(List<WaitingTask> tasks, Group group) {
     SpreadRanker.Branch ranked = ranked(group.demand());
     int placed = 0;
     for (WaitingTask task : tasks) {
-      if (!ranked.place(candidate -> take(candidate, task, group))) {
+      if (!ranked.place(candidate -> tryAssign(candidate, task, group))) {
         return placed;
       }
       placed++;
@@ -335,7 +340,7 @@ final class SchedulingRound {
     return placed;
   }
 
-  private boolean take(Candidate candidate, WaitingTask task, Group group) {
+  private boolean tryAssign(Candidate candidate, WaitingTask task, Group group) {
     if (group.check(candidate.view()).isPresent() || isHeldBack(candidate, task, group.demand())) {
       return false;
     }
@@ -344,20 +349,20 @@ final class SchedulingRound {
   }
 
   private boolean isHeldBack(Candidate candidate, WaitingTask task, Demand demand) {
-    return task.origin().claim() == WaitingTask.Claim.WAITED
+    return task.groupKey().priority() == WaitingTask.Priority.REFUSED_BEFORE
         && !arrivals.mayTake(candidate.view().node().id(), demand.service());
   }
 
   private List<Candidate> candidates(Demand demand) {
-    if (servicesOfDecided.contains(demand.service())) {
-      write();
+    if (unflushedServices.contains(demand.service())) {
+      flush();
     }
-    return Candidates.of(draft.state(), demand, everyView(), failures, context.clusterMillis());
+    return Candidates.of(draft.state(), demand, allViews(), failures, context.clusterMillis());
   }
 
   private void assign(WaitingTask waiting, NodeView view, Demand demand, String message) {
-    List<GenericResource> given = view.place(demand);
-    arrivals.took(view.node().id(), demand.service());
+    List<GenericResource> resources = view.place(demand);
+    arrivals.recordAssignment(view.node().id(), demand.service());
     Task bound =
         Stamps.observed(
             waiting.task().withNodeId(view.node().id()),
@@ -366,7 +371,7 @@ final class SchedulingRound {
     if (!demand.clusterVolumes().isEmpty()) {
       bound = view.volumes(demand).claim(draft, bound, context);
     }
-    outcomes.add(waiting, given.isEmpty() ? bound : bound.withGenericResources(given));
+    outcomes.add(waiting, resources.isEmpty() ? bound : bound.withGenericResources(resources));
   }
 
   private void refuse(WaitingTask task, Group group, String why) {

@@ -23,7 +23,7 @@ final class SubnetFilter implements PlacementFilter {
   public String detail(NodeView view, Demand demand) {
     return demand.overlays().stream()
         .filter(overlay -> view.reported().filter(host -> host.uses(overlay.subnet())).isPresent())
-        .map(Overlay::clash)
+        .map(Overlay::overlapMessage)
         .collect(Collectors.joining(", "));
   }
 
@@ -34,6 +34,6 @@ final class SubnetFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(nodes, "subnet in use on 1 node", "subnet in use on %d nodes");
+    return PlacementFilter.plural(nodes, "subnet in use on 1 node", "subnet in use on %d nodes");
   }
 }

@@ -31,7 +31,7 @@ final class TunnelFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(
+    return PlacementFilter.plural(
         nodes,
         "no WireGuard for an encrypted network on 1 node",
         "no WireGuard for an encrypted network on %d nodes");

@@ -26,7 +26,7 @@ final class VolumesFilter implements PlacementFilter {
 
   @Override
   public String explain(long nodes) {
-    return PlacementFilter.counted(
+    return PlacementFilter.plural(
         nodes,
         "cannot fulfill requested CSI volume mounts on 1 node",
         "cannot fulfill requested CSI volume mounts on %d nodes");

@@ -14,10 +14,10 @@ import java.util.Optional;
  * cache miss, so each is read only once.
  *
  * @param position its index among the unassigned tasks, in id order
- * @param origin the key by which tasks are grouped
+ * @param groupKey the key by which tasks are grouped
  */
 record WaitingTask(
-    Task task, int position, long createdAtMillis, long slot, Turn turn, Origin origin) {
+    Task task, int position, long createdAtMillis, long slot, Action action, Origin groupKey) {
 
   /**
    * The order of groups, by their first tasks. Ties are broken by service, not by the task's random
@@ -27,21 +27,21 @@ record WaitingTask(
       Comparator.comparing((WaitingTask first) -> !first.replacesStoppedTask())
           .thenComparingLong(WaitingTask::createdAtMillis)
           .thenComparingLong(WaitingTask::slot)
-          .thenComparing(first -> first.origin.service.map(ServiceId::value).orElse(""));
+          .thenComparing(first -> first.groupKey.service.map(ServiceId::value).orElse(""));
 
-  enum Turn {
+  enum Action {
     /** Mark the task as shut down: it should stop, and no agent can report its end. */
-    END,
+    SHUT_DOWN,
     /** Check the task's preassigned node. */
     CONFIRM,
     PLACE,
     NOTHING;
 
-    private static Turn of(Task task) {
+    private static Action of(Task task) {
       if (task.desiredState() == TaskState.SHUTDOWN) {
-        return END;
+        return SHUT_DOWN;
       } else if (task.desiredState().isAfter(TaskState.COMPLETE)
-          || Allocator.holdsBack(task)
+          || Allocator.awaitsAllocation(task)
           || Scheduler.isHeld(task)) {
         return NOTHING;
       }
@@ -50,41 +50,43 @@ record WaitingTask(
   }
 
   /** A group key: identifies a spec without looking it up, and the tasks' priority. */
-  record Origin(Optional<ServiceId> service, long specVersion, Claim claim) {
+  record Origin(Optional<ServiceId> service, long specVersion, Priority priority) {
     private static Origin of(Task task) {
-      return new Origin(task.serviceId(), task.bookkeeping().specVersion(), Claim.of(task));
+      return new Origin(task.serviceId(), task.bookkeeping().specVersion(), Priority.of(task));
     }
   }
 
   /** A task's priority for freed resources, highest first. */
-  enum Claim {
+  enum Priority {
     /** An update stopped another task for this one, which gets the freed resources first. */
     REPLACEMENT,
-    /** The task was refused before. Ranks like a new one, but {@link Arrivals} may delay it. */
-    WAITED,
+    /**
+     * The task was refused before. Ranks like a new one, but {@link ReturningNodes} may delay it.
+     */
+    REFUSED_BEFORE,
     NEW;
 
-    private static Claim of(Task task) {
-      Task.Bookkeeping kept = task.bookkeeping();
-      if (kept.awaits().isPresent() && kept.trial().isPresent()) {
+    private static Priority of(Task task) {
+      Task.Bookkeeping bookkeeping = task.bookkeeping();
+      if (bookkeeping.awaits().isPresent() && bookkeeping.trial().isPresent()) {
         return REPLACEMENT;
       }
-      return task.status().err().isPresent() ? WAITED : NEW;
+      return task.status().err().isPresent() ? REFUSED_BEFORE : NEW;
     }
   }
 
   /** Sorts the tasks, given in id order, into scheduling order. */
-  static List<WaitingTask> longestFirst(List<Task> byId) {
+  static List<WaitingTask> inSchedulingOrder(List<Task> byId) {
     List<WaitingTask> waiting = new ArrayList<>(byId.size());
     for (Task task : byId) {
-      Task.Bookkeeping kept = task.bookkeeping();
+      Task.Bookkeeping bookkeeping = task.bookkeeping();
       waiting.add(
           new WaitingTask(
               task,
               waiting.size(),
-              kept.createdAtMillis(),
+              bookkeeping.createdAtMillis(),
               task.slot(),
-              Turn.of(task),
+              Action.of(task),
               Origin.of(task)));
     }
     waiting.sort(WaitingTask::compare);
@@ -92,7 +94,7 @@ record WaitingTask(
   }
 
   private boolean replacesStoppedTask() {
-    return origin.claim == Claim.REPLACEMENT;
+    return groupKey.priority == Priority.REPLACEMENT;
   }
 
   private static int compare(WaitingTask one, WaitingTask other) {

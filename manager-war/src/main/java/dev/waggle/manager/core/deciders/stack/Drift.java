@@ -44,7 +44,7 @@ public final class Drift {
   }
 
   /** Returns the drift, except services that rolled back automatically in a failed revision. */
-  public static List<Change> byOthers(Stack stack, StackRevision revision) {
+  public static List<Change> manualDrift(Stack stack, StackRevision revision) {
     return of(stack, revision).stream()
         .filter(
             change ->
@@ -76,7 +76,7 @@ public final class Drift {
         .map(
             names ->
                 "%s now differs from revision %s of its stack in %s: the next \"waggle stack deploy\" sets what the file says"
-                    .formatted(service.name(), stack.number(), Words.names(names)))
+                    .formatted(service.name(), stack.newestNumber(), Words.names(names)))
         .toList();
   }
 }

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.deciders.stack;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.policy.UnschedulableSlots;
 import dev.waggle.manager.core.deciders.reap.TaskReaper;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
@@ -51,9 +51,9 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
       Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
           .thenComparing(Task::id);
 
-  public Part part() {
+  public Part progress() {
     if (service.cron().isPresent() || service.isRunClosed()) {
-      return part(
+      return progress(
           Rollout.CONVERGED,
           0,
           0,
@@ -61,28 +61,28 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     }
     Collection<List<Task>> slots = slots();
     long wanted =
-        Place.isOnNodes(service)
-            ? JobProgress.openNodes(state, service).size()
+        Place.isGlobal(service)
+            ? JobProgress.eligibleNodes(state, service).size()
             : service.spec().modeOrDefault().wantedTasks();
     long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
     // Paused alone is no failure: the status stays even if the task came up on a retry.
     if (UpdateFailure.hasPaused(service) && (ready < wanted || !isStable())) {
-      return part(Rollout.FAILED, ready, wanted, updateMessage());
+      return progress(Rollout.FAILED, ready, wanted, updateMessage());
     }
     if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {
-      return part(
-          Rollout.PROGRESSING, ready, wanted, waiting(slots).orElseGet(this::updateMessage));
+      return progress(
+          Rollout.PROGRESSING, ready, wanted, waitReason(slots).orElseGet(this::updateMessage));
     }
-    if (wanted == 0 && Place.isOnNodes(service)) {
+    if (wanted == 0 && Place.isGlobal(service)) {
       return withoutNodes();
     }
-    Optional<Part> looping =
-        service.spec().isJob() ? Optional.empty() : looping(slots, ready, wanted);
-    if (looping.isPresent()) {
-      return looping.get();
+    Optional<Part> crashLoop =
+        service.spec().isJob() ? Optional.empty() : crashLoop(slots, ready, wanted);
+    if (crashLoop.isPresent()) {
+      return crashLoop.get();
     }
     if (ready + UnschedulableSlots.of(state, service).size() >= wanted) {
-      return part(Rollout.CONVERGED, ready, wanted, "");
+      return progress(Rollout.CONVERGED, ready, wanted, "");
     }
     return slots.stream()
         .filter(slot -> !isReady(slot))
@@ -90,7 +90,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
         .findFirst()
         .map(
             task ->
-                part(
+                progress(
                     Rollout.FAILED,
                     ready,
                     wanted,
@@ -98,11 +98,12 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                         + (hasFailed(task)
                             ? ""
                             : " was stopped, and its restart policy allows no other")))
-        .orElseGet(() -> part(Rollout.PROGRESSING, ready, wanted, waiting(slots).orElse("")));
+        .orElseGet(
+            () -> progress(Rollout.PROGRESSING, ready, wanted, waitReason(slots).orElse("")));
   }
 
   /** Reports a crash loop. A looping service has not converged, even while its tasks run. */
-  private Optional<Part> looping(Collection<List<Task>> slots, long ready, long wanted) {
+  private Optional<Part> crashLoop(Collection<List<Task>> slots, long ready, long wanted) {
     List<Task> tasks =
         slots.stream()
             .flatMap(List::stream)
@@ -118,15 +119,16 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     String text = failing.text(wanted, Texts.inheritedError(newest));
     boolean inRollout = TaskReaper.isInRollout(state, newest);
     if (slots.stream().anyMatch(slot -> hasFailedTooOften(slot, inRollout))) {
-      return Optional.of(part(Rollout.FAILED, ready, wanted, text));
+      return Optional.of(progress(Rollout.FAILED, ready, wanted, text));
     }
     boolean allRun = ready + UnschedulableSlots.of(state, service).size() >= wanted;
     if (allRun && !inRollout) {
-      return Optional.of(part(Rollout.PROGRESSING, ready, wanted, text + Part.RUNS_AGAIN));
+      return Optional.of(progress(Rollout.PROGRESSING, ready, wanted, text + Part.RUNS_AGAIN));
     }
     // A rollout does not wait for the end of a crash loop that began before it.
-    boolean passes = allRun && newest.bookkeeping().createdAtMillis() < sinceMillis;
-    return Optional.of(part(passes ? Rollout.CONVERGED : Rollout.PROGRESSING, ready, wanted, text));
+    boolean isOldLoop = allRun && newest.bookkeeping().createdAtMillis() < sinceMillis;
+    return Optional.of(
+        progress(isOldLoop ? Rollout.CONVERGED : Rollout.PROGRESSING, ready, wanted, text));
   }
 
   /** A rollout counts only failures since it began. Outside one, a running slot never fails. */
@@ -164,20 +166,20 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             .map(Node::displayName)
             .toList();
     if (!down.isEmpty()) {
-      return part(
+      return progress(
           Rollout.PROGRESSING, 0, 0, "only nodes that are Down suit it: " + Words.names(down));
     }
-    boolean emptied =
+    boolean stoppedByDeploy =
         state.tasksOf(service.id()).stream()
             .anyMatch(
                 task ->
                     task.bookkeeping()
                         .desiredShutdownAtMillis()
                         .equals(OptionalLong.of(sinceMillis)));
-    return part(emptied ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
+    return progress(stoppedByDeploy ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
   }
 
-  Part part(Rollout rollout, long ready, long wanted, String text) {
+  Part progress(Rollout rollout, long ready, long wanted, String text) {
     return new Part(
         service.key(),
         service.name(),
@@ -210,8 +212,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             task -> {
               long millis = task.bookkeeping().statusAppliedAtMillis();
               long watch = millis >= sinceMillis ? monitor : Math.min(monitor, OLD_TASK_MILLIS);
-              long min =
-                  CrashLoop.of(state, task).isPresent() ? Failures.SHORTEST_STEADY_MILLIS : 0;
+              long min = CrashLoop.of(state, task).isPresent() ? Failures.MIN_STEADY_MILLIS : 0;
               return millis + Math.max(watch, min);
             })
         .max()
@@ -220,8 +221,8 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
 
   /** Returns each slot's tasks with the current spec, oldest first. */
   private Collection<List<Task>> slots() {
-    Set<NodeId> open =
-        Place.isOnNodes(service) ? Set.copyOf(JobProgress.openNodes(state, service)) : Set.of();
+    Set<NodeId> eligible =
+        Place.isGlobal(service) ? Set.copyOf(JobProgress.eligibleNodes(state, service)) : Set.of();
     return Place.group(
             service,
             state.tasksOf(service.id()).stream()
@@ -229,11 +230,12 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                     task ->
                         task.desiredState() != TaskState.REMOVE
                             && DesiredState.isOfThisRun(service, task))
-                .filter(task -> service.spec().isJob() || !TaskDirt.isDirty(state, service, task))
+                .filter(
+                    task -> service.spec().isJob() || !TaskStaleness.isDirty(state, service, task))
                 .filter(
                     task ->
-                        !Place.isOnNodes(service)
-                            || task.nodeId().filter(open::contains).isPresent())
+                        !Place.isGlobal(service)
+                            || task.nodeId().filter(eligible::contains).isPresent())
                 .sorted(BY_AGE)
                 .toList())
         .values();
@@ -241,7 +243,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
 
   private boolean isReady(List<Task> slot) {
     if (service.spec().isJob()) {
-      return slot.stream().anyMatch(DesiredState::isReached);
+      return slot.stream().anyMatch(DesiredState::isJobDone);
     }
     return slot.stream()
             .anyMatch(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
@@ -263,12 +265,12 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                     .taskTemplateOrEmpty()
                     .restartOrDefault()
                     .delayOrDefault()
-                    .compareTo(CrashLoop.PERIODIC)
+                    .compareTo(CrashLoop.PERIODIC_DELAY)
                 >= 0);
   }
 
   private boolean hasFailed(Task task) {
-    return RestartRule.hasEndedByItself(task) && !DesiredState.isReached(task) && !isDone(task);
+    return RestartRule.hasEndedByItself(task) && !DesiredState.isJobDone(task) && !isDone(task);
   }
 
   /**
@@ -304,10 +306,11 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
   }
 
   /** Why the first task has no node or no data, or the failure that is being retried. */
-  private Optional<String> waiting(Collection<List<Task>> slots) {
+  private Optional<String> waitReason(Collection<List<Task>> slots) {
     List<Task> tasks = slots.stream().filter(slot -> !isReady(slot)).flatMap(List::stream).toList();
     return tasks.stream()
-        .filter(task -> task.state().isBefore(TaskState.ASSIGNED) || DataAdvice.isHeldByNode(task))
+        .filter(
+            task -> task.state().isBefore(TaskState.ASSIGNED) || DataAdvice.isBlockedByNode(task))
         .filter(DesiredState::isWanted)
         .flatMap(
             task ->
@@ -318,7 +321,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                         err ->
                             state
                                 .specOf(task)
-                                .map(spec -> TaskErrors.hidden(task, err, spec))
+                                .map(spec -> TaskErrors.redact(task, err, spec))
                                 .orElse(err))
                     .stream())
         .findFirst()

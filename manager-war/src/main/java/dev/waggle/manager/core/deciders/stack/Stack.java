@@ -60,10 +60,10 @@ public record Stack(ClusterState state, String name) {
         .toList();
   }
 
-  public Optional<Service> service(String called) {
+  public Optional<Service> service(String objectName) {
     return state
-        .serviceNamed(called)
-        .filter(found -> found.name().equals(called) && owns(found.spec().labelsOrEmpty()));
+        .serviceNamed(objectName)
+        .filter(found -> found.name().equals(objectName) && owns(found.spec().labelsOrEmpty()));
   }
 
   public boolean owns(Map<String, String> labels) {
@@ -79,7 +79,7 @@ public record Stack(ClusterState state, String name) {
     return revisions().stream().findFirst();
   }
 
-  public long number() {
+  public long newestNumber() {
     return newest().map(StackRevision::number).orElse(0L);
   }
 
@@ -151,16 +151,16 @@ public record Stack(ClusterState state, String name) {
   public int rules(Dialect dialect) {
 
     // The only manager runs this code, though it may not have reported its version yet.
-    boolean possible =
+    boolean managersSupport =
         Features.isAvailable(state, Feature.LOCAL_DATA)
             || state.nodes().stream().filter(Node::mayLead).count() == 1;
     // An older worker would get no task, and new data would wait for its answer.
-    boolean upgraded =
+    boolean nodesSupport =
         state.nodes().stream()
             .allMatch(
                 node ->
                     node.supports(Feature.LOCAL_DATA) || node.status().state() != NodeState.READY);
-    return isNew() && possible && upgraded && dialect == Dialect.COMPOSE
+    return isNew() && managersSupport && nodesSupport && dialect == Dialect.COMPOSE
         ? StackMemory.DATA_STAYS
         : memory().rules();
   }
@@ -174,7 +174,7 @@ public record Stack(ClusterState state, String name) {
   public StackContent content() {
     List<StackContent.Owned> payloads =
         Stream.concat(owned(state.secrets()), owned(state.configs())).toList();
-    Set<String> own =
+    Set<String> ownedKeys =
         payloads.stream()
             .map(payload -> payload.secret() + payload.name())
             .collect(Collectors.toSet());
@@ -184,8 +184,8 @@ public record Stack(ClusterState state, String name) {
                 service ->
                     PayloadReferences.withIdsOf(
                         declared(service),
-                        called -> own.contains(true + called),
-                        called -> own.contains(false + called)))
+                        objectName -> ownedKeys.contains(true + objectName),
+                        objectName -> ownedKeys.contains(false + objectName)))
             .toList(),
         networks(),
         payloads);
@@ -216,7 +216,7 @@ public record Stack(ClusterState state, String name) {
     return service
         .policies()
         .autoscale()
-        .map(policy -> policy.written(spec, policy.min()))
+        .map(policy -> policy.specToStore(spec, policy.min()))
         .orElse(spec);
   }
 

@@ -39,36 +39,41 @@ public final class StackFields {
           "ContainerLabels", spec -> container(spec).labels().orElse(Map.of()),
           "Env",
               spec ->
-                  keyed(
+                  groupByKey(
                       container(spec).env(),
                       text -> text.contains("=") ? text.substring(0, text.indexOf('=')) : "*"),
-          "Mounts", spec -> keyed(container(spec).mounts(), mount -> mount.target().orElse("")),
-          "Secrets", spec -> keyed(container(spec).secrets(), used -> used.secretName().orElse("")),
-          "Configs", spec -> keyed(container(spec).configs(), used -> used.configName().orElse("")),
+          "Mounts",
+              spec -> groupByKey(container(spec).mounts(), mount -> mount.target().orElse("")),
+          "Secrets",
+              spec -> groupByKey(container(spec).secrets(), used -> used.secretName().orElse("")),
+          "Configs",
+              spec -> groupByKey(container(spec).configs(), used -> used.configName().orElse("")),
           "Networks",
               spec ->
-                  keyed(spec.taskTemplateOrEmpty().networks(), used -> used.target().orElse("")),
+                  groupByKey(
+                      spec.taskTemplateOrEmpty().networks(), used -> used.target().orElse("")),
           "Ports",
-              spec -> keyed(spec.endpointSpec().flatMap(EndpointSpec::ports), StackFields::port));
+              spec ->
+                  groupByKey(spec.endpointSpec().flatMap(EndpointSpec::ports), StackFields::port));
 
   private StackFields() {}
 
   /** Compares without naming entries, because viewers must not see the names of variables. */
   static List<Field> coarse(ServiceSpec before, ServiceSpec after) {
-    return differing(comparable(before), comparable(after));
+    return differing(normalize(before), normalize(after));
   }
 
-  private static List<Field> differing(ServiceSpec was, ServiceSpec is) {
-    return SpecDifference.of(was, is, StackFields::capital).stream()
+  private static List<Field> differing(ServiceSpec old, ServiceSpec next) {
+    return SpecDifference.of(old, next, StackFields::capitalize).stream()
         .map(StackFields::field)
         .toList();
   }
 
   public static List<Field> of(ServiceSpec before, ServiceSpec after) {
-    ServiceSpec was = comparable(before);
-    ServiceSpec is = comparable(after);
+    ServiceSpec old = normalize(before);
+    ServiceSpec next = normalize(after);
     List<Field> all =
-        differing(was, is).stream().flatMap(field -> entries(field, was, is)).toList();
+        differing(old, next).stream().flatMap(field -> entries(field, old, next)).toList();
     return all.size() <= MAX
         ? all
         : Stream.concat(
@@ -103,7 +108,7 @@ public final class StackFields {
   }
 
   /** Normalizes a spec. Drops ForceUpdate, and the platforms and label derived from the image. */
-  private static ServiceSpec comparable(ServiceSpec spec) {
+  private static ServiceSpec normalize(ServiceSpec spec) {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     labels.remove(Labels.STACK_IMAGE);
     TaskSpec task = spec.taskTemplateOrEmpty();
@@ -126,7 +131,7 @@ public final class StackFields {
             .replace("MemoryBytes", "Memory")
             .replace("DnsConfig", "DNSConfig")
             .replaceAll("^TaskTemplate\\.|ContainerSpec\\.|EndpointSpec\\.(?=Ports)", "");
-    UnaryOperator<String> shown =
+    UnaryOperator<String> format =
         text ->
             name.endsWith(".Memory")
                 ? Words.bytes(Long.parseLong(text))
@@ -134,34 +139,35 @@ public final class StackFields {
     return new Field(
         name,
         action(found.from().isPresent(), found.to().isPresent()),
-        found.from().map(shown),
-        found.to().map(shown));
+        found.from().map(format),
+        found.to().map(format));
   }
 
-  private static Stream<Field> entries(Field whole, ServiceSpec before, ServiceSpec after) {
+  private static Stream<Field> entries(Field parent, ServiceSpec before, ServiceSpec after) {
     Function<ServiceSpec, Map<String, ?>> entries =
-        ENTRIES.getOrDefault(whole.name(), any -> Map.of());
-    Map<String, ?> was = entries.apply(before);
-    Map<String, ?> is = entries.apply(after);
+        ENTRIES.getOrDefault(parent.name(), any -> Map.of());
+    Map<String, ?> old = entries.apply(before);
+    Map<String, ?> next = entries.apply(after);
     List<Field> changed =
-        Stream.concat(was.keySet().stream(), is.keySet().stream())
+        Stream.concat(old.keySet().stream(), next.keySet().stream())
             .distinct()
             .sorted()
-            .filter(key -> !Objects.equals(was.get(key), is.get(key)))
+            .filter(key -> !Objects.equals(old.get(key), next.get(key)))
             .map(
                 key ->
                     new Field(
-                        whole.name() + "." + shown(whole, key),
-                        action(was.containsKey(key), is.containsKey(key)),
-                        source(was.get(key), is.get(key)),
-                        source(is.get(key), was.get(key))))
+                        parent.name() + "." + displayKey(parent, key),
+                        action(old.containsKey(key), next.containsKey(key)),
+                        source(old.get(key), next.get(key)),
+                        source(next.get(key), old.get(key))))
             .toList();
-    return changed.isEmpty() ? Stream.of(whole) : changed.stream();
+    return changed.isEmpty() ? Stream.of(parent) : changed.stream();
   }
 
   /** A mount with another source has other data, so the plan shows both. */
   private static Optional<String> source(@Nullable Object entry, @Nullable Object other) {
-    return source(entry).filter(own -> source(other).filter(its -> !its.equals(own)).isPresent());
+    return source(entry)
+        .filter(own -> source(other).filter(theirs -> !theirs.equals(own)).isPresent());
   }
 
   private static Optional<String> source(@Nullable Object entry) {
@@ -170,18 +176,19 @@ public final class StackFields {
         : Optional.empty();
   }
 
-  private static String shown(Field whole, String key) {
-    return Printable.cut(whole.name().matches("Env|.*Labels") ? Texts.key(key) : key, 100);
+  private static String displayKey(Field parent, String key) {
+    return Printable.cut(parent.name().matches("Env|.*Labels") ? Texts.key(key) : key, 100);
   }
 
-  private static Action action(boolean was, boolean is) {
-    if (was == is) {
+  private static Action action(boolean old, boolean next) {
+    if (old == next) {
       return Action.UPDATE;
     }
-    return is ? Action.CREATE : Action.REMOVE;
+    return next ? Action.CREATE : Action.REMOVE;
   }
 
-  private static <T> Map<String, List<T>> keyed(Optional<List<T>> list, Function<T, String> key) {
+  private static <T> Map<String, List<T>> groupByKey(
+      Optional<List<T>> list, Function<T, String> key) {
     return list.orElse(List.of()).stream().collect(Collectors.groupingBy(key));
   }
 
@@ -196,7 +203,7 @@ public final class StackFields {
     return spec.taskTemplateOrEmpty().containerOrEmpty();
   }
 
-  private static String capital(String name) {
+  private static String capitalize(String name) {
     return Character.toUpperCase(name.charAt(0)) + name.substring(1);
   }
 }

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  */
 public final class StackKeeper implements Decider {
   /** Minimum delay before a check. A check reads all of the stack's tasks, so it is batched. */
-  private static final long PAUSE_MILLIS = 500;
+  private static final long MIN_DELAY_MILLIS = 500;
 
   private static final long TASKS_PER_MILLI = 10;
 
@@ -35,7 +35,7 @@ public final class StackKeeper implements Decider {
       return;
     }
     long now = context.clusterMillis();
-    for (String name : touched(draft)) {
+    for (String name : changedStacks(draft)) {
       List<StackRevision> revisions = draft.state().revisionsOf(name);
       if (!draft.state().hasStack(name) && !revisions.isEmpty()) {
         RemovedStacks.add(draft, new Stack(draft.state(), name));
@@ -45,7 +45,7 @@ public final class StackKeeper implements Decider {
             draft.state().servicesOfStack(name).stream()
                 .mapToLong(service -> draft.state().taskCountOf(service.id()))
                 .sum();
-        dueMillis.merge(name, now + Math.max(PAUSE_MILLIS, tasks / TASKS_PER_MILLI), Math::min);
+        dueMillis.merge(name, now + Math.max(MIN_DELAY_MILLIS, tasks / TASKS_PER_MILLI), Math::min);
       }
     }
     List<String> due =
@@ -65,9 +65,9 @@ public final class StackKeeper implements Decider {
     return dueMillis.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
   }
 
-  private static Set<String> touched(Draft draft) {
+  private static Set<String> changedStacks(Draft draft) {
     Set<String> names = new TreeSet<>();
-    if (draft.isAboutEverything() || !draft.changedNodes().isEmpty()) {
+    if (draft.isFullCheck() || !draft.changedNodes().isEmpty()) {
       draft.state().stackRevisions().forEach(revision -> names.add(revision.stack()));
     }
     Set<ServiceId> services = draft.dirtyServices();
@@ -81,17 +81,17 @@ public final class StackKeeper implements Decider {
 
   private void check(Draft draft, Stack stack, StackRevision newest, long nowMillis) {
     List<ServiceRollout> services =
-        StackReport.awaited(newest)
+        StackReport.awaitedServices(newest)
             .flatMap(name -> stack.service(name).stream())
             .map(service -> new ServiceRollout(stack.state(), service, newest.createdMillis()))
             .toList();
-    if (services.stream().allMatch(one -> one.part().state() == Rollout.CONVERGED)
+    if (services.stream().allMatch(one -> one.progress().state() == Rollout.CONVERGED)
         && StackReport.status(stack).state() != Rollout.FAILED) {
-      long steady = services.stream().mapToLong(ServiceRollout::steadyAtMillis).max().orElse(0);
-      if (steady <= nowMillis) {
+      long steadyAt = services.stream().mapToLong(ServiceRollout::steadyAtMillis).max().orElse(0);
+      if (steadyAt <= nowMillis) {
         draft.put(newest.withState(Rollout.CONVERGED));
       } else {
-        dueMillis.put(stack.name(), steady);
+        dueMillis.put(stack.name(), steadyAt);
       }
     }
   }

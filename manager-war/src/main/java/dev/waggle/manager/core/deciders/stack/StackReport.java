@@ -25,16 +25,19 @@ public final class StackReport {
   public static StackStatus status(Stack stack) {
     List<Change> drift = stack.newest().map(newest -> Drift.of(stack, newest)).orElse(List.of());
     List<Part> parts =
-        stack.newest().map(newest -> parts(stack, newest, drift)).orElseGet(() -> running(stack));
+        stack
+            .newest()
+            .map(newest -> parts(stack, newest, drift))
+            .orElseGet(() -> currentProgress(stack));
     Rollout state = worst(parts);
-    boolean watched =
+    boolean isUnconfirmed =
         state == Rollout.CONVERGED
             && stack.newest().filter(newest -> !newest.hasConverged()).isPresent();
     return new StackStatus(
         stack.name(),
-        stack.number(),
+        stack.newestNumber(),
         stack.dialect(),
-        watched ? Rollout.PROGRESSING : state,
+        isUnconfirmed ? Rollout.PROGRESSING : state,
         parts,
         drift);
   }
@@ -46,15 +49,15 @@ public final class StackReport {
         .map(row -> row.withBy(Texts.withHostname(stack.state(), row.by())))
         .map(
             row ->
-                row.number() == stack.number() && row.state() != Rollout.CONVERGED
+                row.number() == stack.newestNumber() && row.state() != Rollout.CONVERGED
                     ? row.withState(status(stack).state())
                     : row)
         .toList();
   }
 
   /** Returns each service's progress towards its own spec, regardless of revisions. */
-  public static List<Part> running(Stack stack) {
-    return stack.services().stream().map(service -> rollout(stack, service).part()).toList();
+  public static List<Part> currentProgress(Stack stack) {
+    return stack.services().stream().map(service -> rollout(stack, service).progress()).toList();
   }
 
   public static ServiceRollout rollout(Stack stack, Service service) {
@@ -66,44 +69,48 @@ public final class StackReport {
     return parts.stream().map(Part::state).max(Comparator.naturalOrder()).orElse(Rollout.CONVERGED);
   }
 
-  static Stream<String> awaited(StackRevision revision) {
+  static Stream<String> awaitedServices(StackRevision revision) {
     return revision.content().services().stream()
         .map(ServiceSpec::nameOrEmpty)
         .filter(name -> !revision.leftOver().contains(name));
   }
 
   private static List<Part> parts(Stack stack, StackRevision revision, List<Change> drift) {
-    Set<String> departed =
+    Set<String> drifted =
         drift.stream()
             .filter(change -> !revision.hasConverged() && Drift.isBeyondScaling(change))
             .map(Change::name)
             .collect(Collectors.toSet());
-    return awaited(revision)
+    return awaitedServices(revision)
         .flatMap(
             name ->
-                departed.contains(name)
-                    ? Stream.of(departed(stack, name))
-                    : stack.service(name).map(service -> rollout(stack, service).part()).stream())
+                drifted.contains(name)
+                    ? Stream.of(drifted(stack, name))
+                    : stack
+                        .service(name)
+                        .map(service -> rollout(stack, service).progress())
+                        .stream())
         .toList();
   }
 
   /** Fails a service that drifted during the rollout: the revision can no longer converge. */
-  private static Part departed(Stack stack, String name) {
+  private static Part drifted(Stack stack, String name) {
     Service service = stack.service(name).orElse(null);
     if (service == null) {
       return new Part(
           "", name, Rollout.FAILED, 0, 0, "it was removed" + Part.OVERTAKEN, Optional.empty());
     }
     ServiceRollout rollout = rollout(stack, service);
-    Part own = rollout.part();
+    Part current = rollout.progress();
     return UpdateFailure.wasRolledBack(service) || UpdateFailure.hasPaused(service)
-        ? rollout.part(Rollout.FAILED, own.ready(), own.wanted(), rollout.updateMessage())
+        ? rollout.progress(
+            Rollout.FAILED, current.ready(), current.wanted(), rollout.updateMessage())
         : new Part(
-            own.id(),
+            current.id(),
             name,
             Rollout.FAILED,
-            own.ready(),
-            own.wanted(),
+            current.ready(),
+            current.wanted(),
             "another client changed it" + Part.OVERTAKEN,
             Optional.empty());
   }

@@ -56,27 +56,29 @@ public final class SpecDifference {
     if (before.equals(after)) {
       return;
     }
-    Object some = before.isPresent() ? before.get() : after.orElseThrow();
-    boolean sameType = after.stream().allMatch(other -> other.getClass() == some.getClass());
-    if (some instanceof Extra) {
+    Object sample = before.isPresent() ? before.get() : after.orElseThrow();
+    boolean sameType = after.stream().allMatch(other -> other.getClass() == sample.getClass());
+    if (sample instanceof Extra) {
       if (!before
           .map(Object.class::cast)
           .orElse(Extra.NONE)
           .equals(after.map(Object.class::cast).orElse(Extra.NONE))) {
-        fields.add(new Field(below(path, "*"), Optional.empty(), Optional.empty()));
+        fields.add(new Field(childPath(path, "*"), Optional.empty(), Optional.empty()));
       }
-    } else if (some instanceof Record && sameType) {
-      String here =
-          some instanceof ServiceMode ? below(path, some.getClass().getSimpleName()) : path;
-      for (RecordComponent part : some.getClass().getRecordComponents()) {
+    } else if (sample instanceof Record && sameType) {
+      String prefix =
+          sample instanceof ServiceMode ? childPath(path, sample.getClass().getSimpleName()) : path;
+      for (RecordComponent component : sample.getClass().getRecordComponents()) {
         compare(
-            part.getType() == Extra.class ? here : below(here, apiName.apply(part.getName())),
-            before.flatMap(whole -> read(part, whole)),
-            after.flatMap(whole -> read(part, whole)));
+            component.getType() == Extra.class
+                ? prefix
+                : childPath(prefix, apiName.apply(component.getName())),
+            before.flatMap(owner -> read(component, owner)),
+            after.flatMap(owner -> read(component, owner)));
       }
     } else {
       String name = WELL_KNOWN.getOrDefault(path, path);
-      boolean isNumber = some instanceof Number || some instanceof Duration;
+      boolean isNumber = sample instanceof Number || sample instanceof Duration;
       boolean isShown = !name.equals(RESTART) && (isNumber || WELL_KNOWN.containsKey(path));
       fields.add(
           new Field(
@@ -86,16 +88,16 @@ public final class SpecDifference {
     }
   }
 
-  private static String below(String path, String name) {
+  private static String childPath(String path, String name) {
     return path.isEmpty() ? name : path + "." + name;
   }
 
-  private static Optional<?> read(RecordComponent part, Object whole) {
+  private static Optional<?> read(RecordComponent component, Object owner) {
     try {
-      Object value = part.getAccessor().invoke(whole);
+      Object value = component.getAccessor().invoke(owner);
       return value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("a spec with a part that is not public: " + part, e);
+      throw new IllegalStateException("a spec with a part that is not public: " + component, e);
     }
   }
 

@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 /** Redacts task errors. Engines and templates quote rejected values, which may be passwords. */
 public final class TaskErrors {
   private static final String STACK = "com.docker.stack.namespace";
-  private static final String MORE = "…";
+  private static final String ELLIPSIS = "…";
 
   /** Shorter values, such as {@code true} or a port, are in errors by chance. */
-  private static final int SHORTEST_HIDDEN = 6;
+  private static final int MIN_SECRET_LENGTH = 6;
 
   /** Matches the start of a template expansion error. */
   private static final Pattern TEMPLATE =
@@ -40,7 +40,7 @@ public final class TaskErrors {
       Map.of("env", "an environment variable", "mounts", "a mount", "hostname", "the host name");
 
   private static final Pattern SPACES = Pattern.compile(" +");
-  private static final Pattern ACTION = Pattern.compile("(?s)\\{\\{.*?(?:}}|$)");
+  private static final Pattern TEMPLATE_ACTION = Pattern.compile("(?s)\\{\\{.*?(?:}}|$)");
 
   /** Matches a Go-quoted string, even if truncation removed its closing quote. */
   private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.?)*+(?:\"|$)");
@@ -51,14 +51,14 @@ public final class TaskErrors {
   private static final Pattern ANY_VALUE = Pattern.compile("(?<=\\S)" + Credentials.VALUE);
 
   /** A prefix of this length identifies a value, even in a truncated error. */
-  private static final int BEGINNING = 16;
+  private static final int PREFIX_LENGTH = 16;
 
   private TaskErrors() {}
 
   /** Redacts a history message by object type. A service's may end with a task's error. */
-  public static String unquoted(String type, String message) {
+  public static String redactAll(String type, String message) {
     return switch (type) {
-      case "task" -> unquoted(message);
+      case "task" -> redactAll(message);
       case "service" -> withoutTemplates(message);
       default -> message;
     };
@@ -69,15 +69,15 @@ public final class TaskErrors {
    * and mount options. It needs no spec, so it also cleans what earlier versions have recorded. A
    * second call changes nothing.
    */
-  public static String unquoted(String stored) {
+  public static String redactAll(String stored) {
     String message = withoutTemplates(stored);
     if (isPlain(message)) {
       return message;
     }
     String text =
-        STAT.matcher(Credentials.withoutUnnamed(message)).replaceFirst("$1" + MORE + "$2");
-    text = QUOTED.matcher(text).replaceAll('"' + MORE + '"');
-    return ANY_VALUE.matcher(text).replaceAll("=" + MORE);
+        STAT.matcher(Credentials.redactMountAndUrl(message)).replaceFirst("$1" + ELLIPSIS + "$2");
+    text = QUOTED.matcher(text).replaceAll('"' + ELLIPSIS + '"');
+    return ANY_VALUE.matcher(text).replaceAll("=" + ELLIPSIS);
   }
 
   /**
@@ -109,42 +109,43 @@ public final class TaskErrors {
   }
 
   /** Returns the task's error, redacted for viewers, for storage beyond the task's lifetime. */
-  public static String toKeep(ClusterState state, Task failed) {
-    String err = CheckOutput.without(failed.status().err().orElse(""));
-    return unquoted(state.specWithDefaultsOf(failed).map(spec -> hidden(err, spec)).orElse(err));
+  public static String forStorage(ClusterState state, Task failed) {
+    String err = CheckOutput.strip(failed.status().err().orElse(""));
+    return redactAll(state.specWithDefaultsOf(failed).map(spec -> redact(err, spec)).orElse(err));
   }
 
   /** Redacts the error, unless Waggle itself wrote it about a dependency or pinned data. */
-  public static String hidden(Task task, String error, RetainedSpec spec) {
+  public static String redact(Task task, String error, RetainedSpec spec) {
     // These texts name only services, nodes and data, and their commands must stay whole.
-    boolean isOwn =
+    boolean isFromWaggle =
         Scheduler.isHeld(task)
-            || DataAdvice.isHeldByNode(task)
+            || DataAdvice.isBlockedByNode(task)
             || task.dataHint().obstacle().equals(Optional.of(error));
-    return isOwn ? error : hidden(error, spec);
+    return isFromWaggle ? error : redact(error, spec);
   }
 
   /** The error without the spec's variables, arguments, driver options and label values. */
-  public static String hidden(String error, RetainedSpec spec) {
+  public static String redact(String error, RetainedSpec spec) {
     List<String> values = values(spec);
     String text = Printable.line(withoutTemplates(withSafeOutput(error, spec, values)));
     for (String value : values) {
-      text = without(text, value);
+      text = redactValue(text, value);
     }
     if (isPlain(text)) {
       return text;
     }
-    text = Credentials.without(text);
+    text = Credentials.redact(text);
     return QUOTED
         .matcher(text)
-        .replaceAll(quoted -> mayBeOfAValue(quoted.group(), values) ? '"' + MORE + '"' : "$0");
+        .replaceAll(quoted -> mayBeOfAValue(quoted.group(), values) ? '"' + ELLIPSIS + '"' : "$0");
   }
 
   /** Whether the quoted text may be an escaped or partial value, which a search would miss. */
   private static boolean mayBeOfAValue(String quoted, List<String> values) {
     String inner = quoted.replace("\"", "");
     return inner.contains("\\")
-        || (inner.length() >= SHORTEST_HIDDEN && values.stream().anyMatch(v -> v.contains(inner)));
+        || (inner.length() >= MIN_SECRET_LENGTH
+            && values.stream().anyMatch(v -> v.contains(inner)));
   }
 
   /**
@@ -156,37 +157,37 @@ public final class TaskErrors {
     ContainerSpec container = spec.taskTemplate().containerOrEmpty();
     if (!output.isEmpty()
         && !(container.secretsOrEmpty().isEmpty() && container.configsOrEmpty().isEmpty())) {
-      return CheckOutput.without(error) + "; docker service ps --no-trunc shows its output";
+      return CheckOutput.strip(error) + "; docker service ps --no-trunc shows its output";
     }
-    if (!output.startsWith(MORE)) {
+    if (!output.startsWith(ELLIPSIS)) {
       return error;
     }
-    String rest = output.substring(MORE.length());
-    for (int length = rest.length(); length >= SHORTEST_HIDDEN; length--) {
+    String rest = output.substring(ELLIPSIS.length());
+    for (int length = rest.length(); length >= MIN_SECRET_LENGTH; length--) {
       String end = rest.substring(0, length);
       if (values.stream().anyMatch(value -> value.endsWith(end))) {
-        return CheckOutput.appended(CheckOutput.without(error), MORE + rest.substring(length));
+        return CheckOutput.append(CheckOutput.strip(error), ELLIPSIS + rest.substring(length));
       }
     }
     return error;
   }
 
-  private static String without(String text, String value) {
-    String beginning = value.substring(0, Math.min(BEGINNING, value.length()));
-    StringBuilder left = new StringBuilder();
+  private static String redactValue(String text, String value) {
+    String prefix = value.substring(0, Math.min(PREFIX_LENGTH, value.length()));
+    StringBuilder result = new StringBuilder();
     int from = 0;
-    for (int at = text.indexOf(beginning); at >= 0; at = text.indexOf(beginning, from)) {
-      int same = beginning.length();
-      while (same < value.length()
-          && at + same < text.length()
-          && text.charAt(at + same) == value.charAt(same)) {
-        same++;
+    for (int at = text.indexOf(prefix); at >= 0; at = text.indexOf(prefix, from)) {
+      int matched = prefix.length();
+      while (matched < value.length()
+          && at + matched < text.length()
+          && text.charAt(at + matched) == value.charAt(matched)) {
+        matched++;
       }
-      boolean quoted = same == value.length() || text.substring(at + same).equals(MORE);
-      left.append(text, from, quoted ? at : at + 1).append(quoted ? MORE : "");
-      from = quoted ? at + same : at + 1;
+      boolean quoted = matched == value.length() || text.substring(at + matched).equals(ELLIPSIS);
+      result.append(text, from, quoted ? at : at + 1).append(quoted ? ELLIPSIS : "");
+      from = quoted ? at + matched : at + 1;
     }
-    return left.append(text, from, text.length()).toString();
+    return result.append(text, from, text.length()).toString();
   }
 
   /** Returns the spec's values that must be hidden, longest first. */
@@ -200,20 +201,22 @@ public final class TaskErrors {
             .flatMap(list -> list.orElse(List.of()).stream())
             .toList();
     return Stream.of(
-            container.env().orElse(List.of()).stream().flatMap(TaskErrors::assigned),
+            container.env().orElse(List.of()).stream().flatMap(TaskErrors::valueAfterEquals),
             words.stream(),
-            words.stream().flatMap(TaskErrors::assigned),
+            words.stream().flatMap(TaskErrors::valueAfterEquals),
             driverOptions(spec.taskTemplate()),
             container.labels().orElse(Map.of()).values().stream(),
             spec.serviceLabels().values().stream())
         .flatMap(Function.identity())
         // Also hide the text between template actions, since the engine quotes expanded values.
-        .flatMap(value -> Stream.concat(Stream.of(value), ACTION.splitAsStream(value)).distinct())
+        .flatMap(
+            value ->
+                Stream.concat(Stream.of(value), TEMPLATE_ACTION.splitAsStream(value)).distinct())
         .map(Printable::line)
         // Runs of spaces are collapsed in a health check's output.
         .flatMap(
             value -> Stream.of(value, SPACES.matcher(value).replaceAll(" ").strip()).distinct())
-        .filter(value -> value.length() >= SHORTEST_HIDDEN)
+        .filter(value -> value.length() >= MIN_SECRET_LENGTH)
         .filter(value -> !container.imageOrEmpty().contains(value))
         .filter(value -> !value.equals(spec.serviceLabels().get(STACK)))
         .sorted(Comparator.comparingInt(String::length).reversed())
@@ -231,10 +234,10 @@ public final class TaskErrors {
             option ->
                 Stream.concat(
                     Stream.of(option),
-                    Stream.of(option.split(",", -1)).flatMap(TaskErrors::assigned)));
+                    Stream.of(option.split(",", -1)).flatMap(TaskErrors::valueAfterEquals)));
   }
 
-  private static Stream<String> assigned(String text) {
+  private static Stream<String> valueAfterEquals(String text) {
     return text.contains("=") ? Stream.of(text.substring(text.indexOf('=') + 1)) : Stream.empty();
   }
 }

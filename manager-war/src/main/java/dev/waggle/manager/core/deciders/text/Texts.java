@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 
 /** Truncates and redacts user-supplied texts for the console's views. */
 public final class Texts {
-  static final int LONGEST = 200;
+  static final int MAX_LENGTH = 200;
 
   /** Errors may be longer: the cause comes last, after a digest or in health check output. */
-  private static final int LONGEST_ERROR = 600;
+  private static final int MAX_ERROR_LENGTH = 600;
 
   public static final String STACK = "com.docker.stack.namespace";
 
@@ -31,11 +31,11 @@ public final class Texts {
   private Texts() {}
 
   public static String cut(String text) {
-    return Printable.cut(text, LONGEST);
+    return Printable.cut(text, MAX_LENGTH);
   }
 
   public static String sentence(String text) {
-    return text.endsWith(".") || text.endsWith(Printable.MORE) ? text : text + ".";
+    return text.endsWith(".") || text.endsWith(Printable.ELLIPSIS) ? text : text + ".";
   }
 
   /** Returns the stack's name, the only label value that is shown. */
@@ -45,7 +45,7 @@ public final class Texts {
 
   /** Cuts a key at a colon or space: a mistyped {@code NAME:value} has its value in the key. */
   public static String key(String key) {
-    return VALUE_IN_KEY.matcher(key).replaceFirst(Printable.MORE);
+    return VALUE_IN_KEY.matcher(key).replaceFirst(Printable.ELLIPSIS);
   }
 
   /** The first names of a set of labels or variables, sorted. */
@@ -73,9 +73,9 @@ public final class Texts {
             text ->
                 state
                     .specWithDefaultsOf(task)
-                    .map(spec -> TaskErrors.hidden(task, text, spec))
-                    .orElseGet(() -> TaskErrors.unquoted(CheckOutput.without(text))))
-        .map(text -> Printable.cut(ExitMessages.plain(text), LONGEST_ERROR));
+                    .map(spec -> TaskErrors.redact(task, text, spec))
+                    .orElseGet(() -> TaskErrors.redactAll(CheckOutput.strip(text))))
+        .map(text -> Printable.cut(ExitMessages.plain(text), MAX_ERROR_LENGTH));
   }
 
   /** Returns the error of the task's failed predecessor. */
@@ -88,12 +88,12 @@ public final class Texts {
   }
 
   public static String withHostname(ClusterState state, String actor) {
-    String by = Words.actor(actor);
-    int last = by.lastIndexOf(' ') + 1;
-    return Optional.of(by.substring(last))
+    String author = Words.actor(actor);
+    int hostStart = author.lastIndexOf(' ') + 1;
+    return Optional.of(author.substring(hostStart))
         .filter(Ids::isWellFormed)
         .flatMap(id -> state.nodes().get(new NodeId(id)))
-        .map(node -> by.substring(0, last) + name(node))
-        .orElse(by);
+        .map(node -> author.substring(0, hostStart) + name(node))
+        .orElse(author);
   }
 }

@@ -27,7 +27,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
       Pattern.compile("(?i)unauthorized|denied|forbidden|authenticat|authorization");
 
   /** Matches what separates the parts of an image's name, even if URL-encoded. */
-  private static final Pattern BETWEEN_WORDS = Pattern.compile("%\\p{XDigit}{2}|[^\\w.-]");
+  private static final Pattern NAME_SEPARATOR = Pattern.compile("%\\p{XDigit}{2}|[^\\w.-]");
 
   /** Like {@link #forPrevious}, but uses the older credentials if the newest were refused. */
   static Optional<String> forPreviousAfter(Task failed, Service service) {
@@ -44,8 +44,8 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
     if (!pull.matches()) {
       return false;
     }
-    List<String> name = BETWEEN_WORDS.splitAsStream(pull.group(1)).toList();
-    return BETWEEN_WORDS
+    List<String> name = NAME_SEPARATOR.splitAsStream(pull.group(1)).toList();
+    return NAME_SEPARATOR
         .splitAsStream(pull.group(2))
         .anyMatch(word -> !name.contains(word) && REFUSED.matcher(word).find());
   }

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
-import dev.waggle.manager.core.deciders.restart.Concerned;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.restart.AffectedServices;
 import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
@@ -39,7 +39,7 @@ public final class RollingUpdater implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     Set<ServiceId> dirty = draft.dirtyServices();
-    for (ServiceId id : Concerned.services(draft)) {
+    for (ServiceId id : AffectedServices.of(draft)) {
       draft
           .state()
           .services()
@@ -59,9 +59,9 @@ public final class RollingUpdater implements Decider {
         || (service.spec().isGlobal() && !draft.changedNodes().isEmpty())) {
       draft.markDirty(service.id()); // a run needs all slots, and a node may have missed an update
     }
-    note(draft, context, service);
-    List<SlotUpdate> crowded = SlotUpdate.crowded(draft, service);
-    crowded.forEach(slot -> slot.settle(draft, context));
+    updateTrials(draft, context, service);
+    List<SlotUpdate> overlapping = SlotUpdate.withExtraTasks(draft, service);
+    overlapping.forEach(slot -> slot.stopExtraTasks(draft, context));
     if (service.hold().isPresent()) {
       return;
     }
@@ -69,7 +69,7 @@ public final class RollingUpdater implements Decider {
     if (run.isEmpty()) {
       catchUp(draft, context, service);
     } else if (run.get().slots().isEmpty()) {
-      begin(draft, context, service, run.get(), crowded);
+      begin(draft, context, service, run.get(), overlapping);
     } else {
       continueRun(draft, context, service, run.get());
     }
@@ -83,17 +83,17 @@ public final class RollingUpdater implements Decider {
     if (service.spec().isGlobal()
         && !UpdateFailure.hasPaused(service)
         && DirtyPlaces.tasks(draft, service.id()).stream()
-            .anyMatch(task -> TaskDirt.isDirty(draft.state(), service, task))) {
+            .anyMatch(task -> TaskStaleness.isDirty(draft.state(), service, task))) {
       SlotUpdate.of(draft, context, service).stream()
-          .filter(slot -> slot.isDirty() && !slot.hasSeenCurrentSpec())
+          .filter(slot -> slot.isDirty() && !slot.hasTriedCurrentSpec())
           .forEach(slot -> slot.catchUp(draft, context));
     }
   }
 
-  private static void note(Draft draft, DecisionContext context, Service service) {
+  private static void updateTrials(Draft draft, DecisionContext context, Service service) {
     DirtyPlaces.tasks(draft, service.id()).stream()
         .filter(task -> task.bookkeeping().trial().isPresent())
-        .map(task -> Trials.noted(task, context.clusterMillis()))
+        .map(task -> Trials.updated(task, context.clusterMillis()))
         .forEach(draft::put);
   }
 
@@ -104,21 +104,22 @@ public final class RollingUpdater implements Decider {
       DecisionContext context,
       Service service,
       UpdateRun run,
-      List<SlotUpdate> crowded) {
-    List<Task> taken = Trials.undecided(draft.state(), service);
+      List<SlotUpdate> overlapping) {
+    List<Task> adopted = Trials.undecided(draft.state(), service);
     Set<Place> places = new HashSet<>();
-    crowded.forEach(slot -> places.add(slot.place()));
+    overlapping.forEach(slot -> places.add(slot.place()));
     SlotUpdate.of(draft, context, service).stream()
         .filter(SlotUpdate::isDirty)
         .forEach(slot -> places.add(slot.place()));
-    taken.forEach(task -> places.add(Place.of(service, task)));
+    adopted.forEach(task -> places.add(Place.of(service, task)));
     if (places.isEmpty()) {
-      Service over = service.isRollingBack() ? UpdateStatuses.completed(service, context) : service;
-      end(draft, context, over);
+      Service finished =
+          service.isRollingBack() ? UpdateStatuses.completed(service, context) : service;
+      end(draft, context, finished);
       return;
     }
-    taken.forEach(task -> draft.put(Trials.movedTo(run, task)));
-    UpdateRun begun = run.begunWith(places.size(), context.clusterMillis());
+    adopted.forEach(task -> draft.put(Trials.startTrial(run, task)));
+    UpdateRun begun = run.begin(places.size(), context.clusterMillis());
     Service updating = withRun(UpdateStatuses.begun(service, context), Optional.of(begun), context);
     draft.put(updating);
     continueRun(draft, context, updating, begun);
@@ -139,14 +140,15 @@ public final class RollingUpdater implements Decider {
 
   private void fail(Draft draft, DecisionContext context, Service service, Task failed) {
     String cause = UpdateFailure.dueTo(draft.state(), failed);
-    boolean goesBack = UpdateRules.of(service).failureAction() == FailureAction.ROLLBACK;
-    if (goesBack && service.isRollingBack()) {
+    boolean rollsBack = UpdateRules.of(service).failureAction() == FailureAction.ROLLBACK;
+    if (rollsBack && service.isRollingBack()) {
       end(draft, context, UpdateStatuses.paused(service, "rollback paused" + cause));
       return;
     }
-    if (goesBack && service.previousSpec().isPresent()) {
+    if (rollsBack && service.previousSpec().isPresent()) {
       Service failing =
-          UpdateStatuses.moved(service, UpdateState.ROLLBACK_STARTED, "update rolled back" + cause);
+          UpdateStatuses.transition(
+              service, UpdateState.ROLLBACK_STARTED, "update rolled back" + cause);
       Optional<String> auth = RegistryLogin.forPreviousAfter(failed, service);
       Optional<Rejection> refusal =
           SpecWrite.ofPrevious(Cause.AUTO_ROLLBACK, draft, context, failing, auth)
@@ -184,7 +186,7 @@ public final class RollingUpdater implements Decider {
         .limit(Math.max(0, trials.rules().parallelism() - trials.inFlight(now)))
         .forEach(slot -> slot.replace(draft, context, run, trials.rules()));
     boolean isOver = waiting.isEmpty() && trials.areAllDecided();
-    if (isOver && trials.watchedUntil().orElse(now) <= now) {
+    if (isOver && trials.monitorEnd().orElse(now) <= now) {
       end(draft, context, UpdateStatuses.completed(service, context));
     }
   }
@@ -201,14 +203,14 @@ public final class RollingUpdater implements Decider {
   }
 
   /** Returns the deadlines of the service's update in cluster time; empty without an update. */
-  public static LongStream instants(ClusterState state, Service service) {
+  public static LongStream deadlines(ClusterState state, Service service) {
     Optional<Trials> trials =
         service.bookkeeping().updateRun().map(run -> Trials.of(state, service, run));
     return trials.stream()
         .flatMapToLong(
             t ->
                 LongStream.concat(
-                    t.tasks().stream().flatMapToLong(task -> t.busyUntil(task).stream()),
-                    t.watchedUntil().stream()));
+                    t.tasks().stream().flatMapToLong(task -> t.delayEnd(task).stream()),
+                    t.monitorEnd().stream()));
   }
 }

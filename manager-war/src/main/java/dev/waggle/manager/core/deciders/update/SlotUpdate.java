@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.update;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
@@ -25,12 +25,16 @@ import java.util.Optional;
  * Updates one slot of a service, or one node of a global service. A task is <em>clean</em> if it
  * matches the service's spec. A <em>run</em> is one rolling update.
  *
- * @param standing the slot's current tasks: those desired to run, or else the newest, which ended
- *     and may not be restarted
+ * @param currentTasks the slot's current tasks: those desired to run, or else the newest, which
+ *     ended and may not be restarted
  * @param attempts all tasks of the slot
  */
 record SlotUpdate(
-    ClusterState state, Service service, Place place, List<Task> standing, List<Task> attempts) {
+    ClusterState state,
+    Service service,
+    Place place,
+    List<Task> currentTasks,
+    List<Task> attempts) {
   private static final Comparator<Task> RUNNING_THEN_NEW =
       Comparator.<Task, Boolean>comparing(task -> task.state() == TaskState.RUNNING)
           .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
@@ -40,7 +44,7 @@ record SlotUpdate(
    * Returns the slots with an active task beside another, or beside a newer completed one. Includes
    * nodes that the update skips, but not slots with a move in progress.
    */
-  static List<SlotUpdate> crowded(Draft draft, Service service) {
+  static List<SlotUpdate> withExtraTasks(Draft draft, Service service) {
     ClusterState state = draft.state();
     return DirtyPlaces.withHistory(draft, service).entrySet().stream()
         .map(
@@ -67,11 +71,11 @@ record SlotUpdate(
   }
 
   private boolean isDirty(Task task) {
-    return TaskDirt.isDirty(state, service, task);
+    return TaskStaleness.isDirty(state, service, task);
   }
 
   private List<Task> wanted() {
-    return standing.stream()
+    return currentTasks.stream()
         .filter(task -> !task.desiredState().isAfter(TaskState.RUNNING))
         .toList();
   }
@@ -86,7 +90,7 @@ record SlotUpdate(
 
   /** Whether none of the slot's current tasks matches the spec. */
   boolean isDirty() {
-    return standing.stream().allMatch(this::isDirty);
+    return currentTasks.stream().allMatch(this::isDirty);
   }
 
   /** Whether the run has already updated this slot. It never tries twice. */
@@ -99,10 +103,13 @@ record SlotUpdate(
    * on a node that cannot take the new task. Replacing idle slots first costs no capacity.
    */
   int rank() {
-    if (standing.stream().noneMatch(task -> task.state() == TaskState.RUNNING)) {
-      return standing.stream().anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED)) ? 0 : 1;
+    if (currentTasks.stream().noneMatch(task -> task.state() == TaskState.RUNNING)) {
+      return currentTasks.stream().anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED))
+          ? 0
+          : 1;
     }
-    return standing.stream().anyMatch(task -> TaskDirt.mayFollowOnNode(state, service, task))
+    return currentTasks.stream()
+            .anyMatch(task -> TaskStaleness.nodeFitsNewSpec(state, service, task))
         ? 2
         : 3;
   }
@@ -111,7 +118,7 @@ record SlotUpdate(
    * Reduces the slot to its best clean task. Until that task runs or completes, one outdated task
    * may keep serving, unless the run must start the slot over.
    */
-  void settle(Draft draft, DecisionContext context) {
+  void stopExtraTasks(Draft draft, DecisionContext context) {
     Optional<Task> next = wanted().stream().filter(t -> !isDirty(t)).max(RUNNING_THEN_NEW);
     Optional<Task> before =
         isDone() || next.filter(task -> task.state() == TaskState.RUNNING).isPresent()
@@ -120,8 +127,8 @@ record SlotUpdate(
     wanted().stream()
         .filter(task -> !next.equals(Optional.of(task)) && !before.equals(Optional.of(task)))
         .forEach(task -> stop(draft, context, task));
-    next.filter(task -> before.isPresent() && isLeftOver(task))
-        .ifPresent(task -> stop(draft, context, Trials.without(task)));
+    next.filter(task -> before.isPresent() && mustStartOver(task))
+        .ifPresent(task -> stop(draft, context, Trials.withoutTrial(task)));
   }
 
   /**
@@ -129,19 +136,19 @@ record SlotUpdate(
    * afresh. With stop-first, it may be waiting for a resource of the old task, such as a port. And
    * if it is a restart from an earlier run, no run would monitor it.
    */
-  private boolean isLeftOver(Task clean) {
+  private boolean mustStartOver(Task clean) {
     return service
         .bookkeeping()
         .updateRun()
         .filter(
             run ->
                 overlapping(UpdateRules.of(service)).isEmpty()
-                    || (run.slots().isEmpty() && !Trials.isUndecided(clean) && !isScaled()))
+                    || (run.slots().isEmpty() && !Trials.isUndecided(clean) && !isOnlyScaled()))
         .isPresent();
   }
 
   /** Whether only the replica count changed. An earlier failure must not pause or undo scaling. */
-  private boolean isScaled() {
+  private boolean isOnlyScaled() {
     return service
         .previousSpec()
         .filter(before -> before.taskTemplate().equals(service.spec().taskTemplate()))
@@ -169,10 +176,13 @@ record SlotUpdate(
    * Whether a task of the current spec, newer than the slot's current tasks, ended by itself. Older
    * ones are ignored: they date from before a rollback returned to this spec.
    */
-  boolean hasSeenCurrentSpec() {
+  boolean hasTriedCurrentSpec() {
     long current = service.bookkeeping().specVersion();
     long since =
-        standing.stream().mapToLong(task -> task.bookkeeping().createdAtMillis()).max().orElse(0);
+        currentTasks.stream()
+            .mapToLong(task -> task.bookkeeping().createdAtMillis())
+            .max()
+            .orElse(0);
     return attempts.stream()
         .filter(task -> task.bookkeeping().specVersion() == current)
         .filter(RestartRule::hasEndedByItself)
@@ -188,7 +198,7 @@ record SlotUpdate(
     boolean mayComplete =
         service.isRollingBack()
             || wanted().stream().noneMatch(task -> task.state() == TaskState.RUNNING);
-    draft.put(Trials.movedTo(run, created.withBookkeeping(kept), mayComplete));
+    draft.put(Trials.startTrial(run, created.withBookkeeping(kept), mayComplete));
   }
 
   /**
@@ -208,7 +218,7 @@ record SlotUpdate(
   void retry(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
     boolean mayComplete =
         attempts.stream().noneMatch(task -> task.state() == TaskState.COMPLETE && !isDirty(task));
-    draft.put(Trials.movedTo(run, replace(draft, context, overlapping(rules)), mayComplete));
+    draft.put(Trials.startTrial(run, replace(draft, context, overlapping(rules)), mayComplete));
   }
 
   /** Replaces the slot's tasks at once with a task of the current spec, outside any run. */

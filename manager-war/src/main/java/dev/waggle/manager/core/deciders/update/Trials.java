@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.update;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
@@ -41,7 +41,7 @@ record Trials(
 
   /** Whether the task, of whatever run, has neither run nor ended yet. */
   static boolean isUndecided(Task task) {
-    return task.bookkeeping().trial().filter(Trial::isOpen).isPresent()
+    return task.bookkeeping().trial().filter(Trial::isPending).isPresent()
         && !task.state().isTerminal()
         && !task.desiredState().isAfter(TaskState.RUNNING);
   }
@@ -50,7 +50,7 @@ record Trials(
   static List<Task> undecided(ClusterState state, Service service) {
     return state.tasksOf(service.id()).stream()
         .filter(Trials::isUndecided)
-        .filter(task -> !TaskDirt.isDirty(state, service, task))
+        .filter(task -> !TaskStaleness.isDirty(state, service, task))
         .toList();
   }
 
@@ -64,14 +64,14 @@ record Trials(
    */
   long inFlight(long nowMillis) {
     Stream<Task> delayed =
-        tasks.stream().filter(task -> busyUntil(task).orElse(nowMillis) > nowMillis);
+        tasks.stream().filter(task -> delayEnd(task).orElse(nowMillis) > nowMillis);
     Stream<Task> starting =
         undecided(state, service).stream()
-            .filter(task -> !isWithoutNode(task) || displacedHealthyTask(state, task));
+            .filter(task -> !isUnschedulable(task) || displacedHealthyTask(state, task));
     return Stream.concat(starting, delayed).map(task -> Place.of(service, task)).distinct().count();
   }
 
-  private static boolean isWithoutNode(Task task) {
+  private static boolean isUnschedulable(Task task) {
     return task.state().isBefore(TaskState.ASSIGNED) && task.status().err().isPresent();
   }
 
@@ -82,42 +82,42 @@ record Trials(
   private static boolean displacedHealthyTask(ClusterState state, Task task) {
     Optional<TaskId> stopped = task.bookkeeping().awaits();
     return stopped.isPresent()
-        && stopped.flatMap(state.tasks()::get).filter(old -> hadToGo(state, old)).isEmpty();
+        && stopped.flatMap(state.tasks()::get).filter(old -> wasForcedOff(state, old)).isEmpty();
   }
 
-  private static boolean hadToGo(ClusterState state, Task task) {
+  private static boolean wasForcedOff(ClusterState state, Task task) {
     return RestartRule.wasEvicted(task)
         || task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
   }
 
   private static Trial trialOf(Task task) {
-    return task.bookkeeping().trial().orElseGet(() -> Trial.in(0));
+    return task.bookkeeping().trial().orElseGet(() -> Trial.of(0));
   }
 
   /** Records in the task's trial, of whichever run, that the task has started or ended. */
-  static Task noted(Task task, long nowMillis) {
+  static Task updated(Task task, long nowMillis) {
     Optional<Trial> trial = task.bookkeeping().trial();
     if (trial.isEmpty() || task.desiredState() == TaskState.REMOVE) {
       return task;
     }
-    Trial known = trial.get();
-    if (known.ranAtMillis().isEmpty() && isUndecided(task) && task.state() == TaskState.RUNNING) {
-      return with(task, known.withRanAtMillis(nowMillis));
+    Trial current = trial.get();
+    if (current.ranAtMillis().isEmpty() && isUndecided(task) && task.state() == TaskState.RUNNING) {
+      return withTrial(task, current.withRanAtMillis(nowMillis));
     }
-    return known.endedAtMillis().isEmpty() && RestartRule.hasEndedByItself(task)
-        ? with(task, known.withEndedAtMillis(task.bookkeeping().statusAppliedAtMillis()))
+    return current.endedAtMillis().isEmpty() && RestartRule.hasEndedByItself(task)
+        ? withTrial(task, current.withEndedAtMillis(task.bookkeeping().statusAppliedAtMillis()))
         : task;
   }
 
   /** Starts a new trial of the task in this run. */
-  static Task movedTo(UpdateRun run, Task task) {
-    return movedTo(run, task, trialOf(task).mayComplete().orElse(false));
+  static Task startTrial(UpdateRun run, Task task) {
+    return startTrial(run, task, trialOf(task).mayComplete().orElse(false));
   }
 
-  static Task movedTo(UpdateRun run, Task task, boolean mayComplete) {
-    return with(
+  static Task startTrial(UpdateRun run, Task task, boolean mayComplete) {
+    return withTrial(
         task,
-        Trial.in(run.number()).withMayComplete(mayComplete ? Optional.of(true) : Optional.empty()));
+        Trial.of(run.number()).withMayComplete(mayComplete ? Optional.of(true) : Optional.empty()));
   }
 
   /**
@@ -131,17 +131,17 @@ record Trials(
   }
 
   /** Removes the task's trial, so that no run counts it. */
-  static Task without(Task task) {
+  static Task withoutTrial(Task task) {
     return task.withBookkeeping(task.bookkeeping().withTrial(Optional.empty()));
   }
 
-  private static Task with(Task task, Trial trial) {
+  private static Task withTrial(Task task, Trial trial) {
     return task.withBookkeeping(task.bookkeeping().withTrial(Optional.of(trial)));
   }
 
   /** Returns when the update delay after this task ends, and frees its share of parallelism. */
-  OptionalLong busyUntil(Task task) {
-    return later(decidedAt(task), rules.delayMillis());
+  OptionalLong delayEnd(Task task) {
+    return plus(decidedAt(task), rules.delayMillis());
   }
 
   /** When the task was known to run, or to have ended before it did. */
@@ -150,7 +150,7 @@ record Trials(
     return trial.ranAtMillis().isPresent() ? trial.ranAtMillis() : trial.endedAtMillis();
   }
 
-  private static OptionalLong later(OptionalLong instant, long millis) {
+  private static OptionalLong plus(OptionalLong instant, long millis) {
     return instant.isPresent() ? OptionalLong.of(instant.getAsLong() + millis) : instant;
   }
 
@@ -158,10 +158,10 @@ record Trials(
    * Returns when the last monitor period ends, counted from the run's start if it has no tasks.
    * Empty if the run has not begun, or an older release began it and no task has run or ended.
    */
-  OptionalLong watchedUntil() {
+  OptionalLong monitorEnd() {
     LongStream decided = tasks.stream().flatMapToLong(task -> decidedAt(task).stream());
     OptionalLong last = LongStream.concat(run.begunAtMillis().stream(), decided).max();
-    return later(last, rules.monitorMillis());
+    return plus(last, rules.monitorMillis());
   }
 
   /** Returns the task whose failure exceeds the maximum failure ratio, if any. */

@@ -18,17 +18,17 @@ import java.util.regex.Pattern;
  * the failed task is soon deleted. It must be safe for viewers and for the history.
  */
 public final class UpdateFailure {
-  private static final String DUE = " due to failure or early termination of task ";
+  private static final String DUE_TO_TASK = " due to failure or early termination of task ";
   private static final String DEPENDENCY = " due to a failed dependency";
   private static final Pattern REASON =
-      Pattern.compile("(?:" + DUE + "\\w+|" + DEPENDENCY + "): (.+)");
-  private static final int LONGEST = 200;
+      Pattern.compile("(?:" + DUE_TO_TASK + "\\w+|" + DEPENDENCY + "): (.+)");
+  private static final int MAX_REASON_LENGTH = 200;
 
   private UpdateFailure() {}
 
   /** Returns the text that follows "update paused" or "update rolled back". */
   static String dueTo(ClusterState state, Task failed) {
-    return DUE + idAndReason(state, failed);
+    return DUE_TO_TASK + idAndReason(state, failed);
   }
 
   public static String rolledBackFor(String dependency) {
@@ -46,7 +46,7 @@ public final class UpdateFailure {
 
   private static String idAndReason(ClusterState state, Task failed) {
     String reason = Printable.line(reason(state, failed)).replaceAll(" +", " ").strip();
-    return failed.id() + (reason.isEmpty() ? "" : ": " + Printable.cut(reason, LONGEST));
+    return failed.id() + (reason.isEmpty() ? "" : ": " + Printable.cut(reason, MAX_REASON_LENGTH));
   }
 
   private static String reason(ClusterState state, Task failed) {
@@ -55,7 +55,7 @@ public final class UpdateFailure {
           ? "it exited with 0 in place of a task that was running"
           : "it exited with 0, but its restart condition is any";
     }
-    return TaskErrors.toKeep(state, failed);
+    return TaskErrors.forStorage(state, failed);
   }
 
   /** The failed task's error, if the service's status has one. */

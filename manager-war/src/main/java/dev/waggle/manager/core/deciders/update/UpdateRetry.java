@@ -20,12 +20,12 @@ public final class UpdateRetry {
   private UpdateRetry() {}
 
   public static void begin(Draft draft, Service service, DecisionContext context) {
-    List<SlotUpdate> down =
+    List<SlotUpdate> failedSlots =
         SlotUpdate.of(draft, context, service).stream()
             .filter(
                 slot ->
                     !slot.isDirty()
-                        && slot.standing().stream()
+                        && slot.currentTasks().stream()
                             .noneMatch(
                                 task ->
                                     (task.state() == TaskState.RUNNING
@@ -35,23 +35,23 @@ public final class UpdateRetry {
     if (!UpdateFailure.hasPaused(service)
         && UpdateRules.of(service).failureAction() != FailureAction.CONTINUE) {
       // No update has failed, so start none: its failure could roll back to a very old spec.
-      down.stream()
-          .filter(slot -> slot.standing().stream().noneMatch(DesiredState::isWanted))
+      failedSlots.stream()
+          .filter(slot -> slot.currentTasks().stream().noneMatch(DesiredState::isWanted))
           .forEach(slot -> slot.catchUp(draft, context));
       return;
     }
-    boolean goesBack =
+    boolean wasRollback =
         service
             .updateStatus()
             .filter(status -> status.state() == UpdateState.ROLLBACK_PAUSED)
             .isPresent();
-    UpdateRun run = UpdateRun.over(service.version().index());
+    UpdateRun run = UpdateRun.pending(service.version().index());
     Service resumed =
-        (goesBack ? Statuses.rollbackRequested(service, context) : service.withoutUpdateStatus())
+        (wasRollback ? Statuses.rollbackRequested(service, context) : service.withoutUpdateStatus())
             .withBookkeeping(service.bookkeeping().withUpdateRun(Optional.of(run)));
     draft.put(resumed);
     // Retry the failed slots first, or each retry would take another healthy slot down.
-    down.forEach(slot -> slot.retry(draft, context, run, UpdateRules.of(resumed)));
+    failedSlots.forEach(slot -> slot.retry(draft, context, run, UpdateRules.of(resumed)));
   }
 
   /** Whether the task exited with 0, and neither its policy nor an update sees a failure. */

@@ -27,9 +27,9 @@ public record UpdateRules(
         service.isRollingBack()
             ? service.spec().rollbackOrDefault()
             : service.spec().updateOrDefault();
-    long asked = config.parallelismOrZero();
+    long configured = config.parallelismOrZero();
     return new UpdateRules(
-        asked == 0 ? Long.MAX_VALUE : asked,
+        configured == 0 ? Long.MAX_VALUE : configured,
         config.delayOrZero().toMillis(),
         config.monitorOrDefault().toMillis(),
         config.failureActionOrDefault(),

@@ -34,14 +34,14 @@ final class UpdateStatuses {
   }
 
   static Service completed(Service service, DecisionContext context) {
-    Service moved =
+    Service next =
         service.isRollingBack()
-            ? moved(service, UpdateState.ROLLBACK_COMPLETED, "rollback completed" + cause(service))
-            : moved(service, UpdateState.COMPLETED, "update completed");
-    return moved
-        .updateStatus()
-        .map(status -> moved.withUpdateStatus(status.withCompletedAt(context.wallClock())))
-        .orElse(moved);
+            ? transition(
+                service, UpdateState.ROLLBACK_COMPLETED, "rollback completed" + cause(service))
+            : transition(service, UpdateState.COMPLETED, "update completed");
+    return next.updateStatus()
+        .map(status -> next.withUpdateStatus(status.withCompletedAt(context.wallClock())))
+        .orElse(next);
   }
 
   /** Keeps the reason for an automatic rollback, so that users can still inspect it later. */
@@ -54,12 +54,12 @@ final class UpdateStatuses {
   }
 
   static Service paused(Service service, String why) {
-    return moved(
+    return transition(
         service, service.isRollingBack() ? UpdateState.ROLLBACK_PAUSED : UpdateState.PAUSED, why);
   }
 
   /** Changes the state and message of the update status, if the service has one. */
-  static Service moved(Service service, UpdateState state, String message) {
+  static Service transition(Service service, UpdateState state, String message) {
     return service
         .updateStatus()
         .map(status -> service.withUpdateStatus(status.withState(state).withMessage(message)))

@@ -28,46 +28,51 @@ public final class CronRuns {
    *
    * @param forced whether the client asks for a run now
    */
-  static Service written(
+  static Service afterWrite(
       ClusterState state, Service before, Service job, boolean forced, DecisionContext context) {
     Schedule schedule = schedule(job);
-    CronState cron = job.cron().orElseGet(() -> first(state, job, context));
-    if (before.policies().cron().filter(schedule::hasSameInstants).isEmpty()) {
+    CronState cron = job.cron().orElseGet(() -> initialState(state, job, context));
+    if (before.policies().cron().filter(schedule::hasSameTimes).isEmpty()) {
       cron = fromNow(cron, schedule, context);
     }
-    Service written =
-        with(
+    Service updated =
+        withCron(
             job.withJobStatus(
                 job.jobStatus().orElse(new JobStatus(new JobIteration(0), Optional.empty()))),
             cron.withRun(cron.run().map(run -> run.withAwaited(false))));
     return forced
-        ? begun(state, written, context.wallClock(), true, context)
-        : shown(written, context);
+        ? startRun(state, updated, context.wallClock(), true, context)
+        : refreshStatus(updated, context);
   }
 
-  private static CronState first(ClusterState state, Service job, DecisionContext context) {
+  private static CronState initialState(ClusterState state, Service job, DecisionContext context) {
     Optional<CronState.Run> run =
         job.jobStatus()
             .flatMap(JobStatus::lastExecution)
             .filter(any -> !JobProgress.of(state, job, context.clusterMillis()).isOver())
-            .map(since -> run(state, job, since, false));
+            .map(since -> newRun(state, job, since, false));
     return new CronState(context.wallClock(), Optional.empty(), run, List.of(), Optional.empty());
   }
 
-  private static CronState.Run run(ClusterState state, Service job, Instant due, boolean forced) {
+  private static CronState.Run newRun(
+      ClusterState state, Service job, Instant due, boolean forced) {
     return new CronState.Run(
-        due, forced, Place.isOnNodes(job) ? JobProgress.openNodes(state, job) : List.of(), false);
+        due,
+        forced,
+        Place.isGlobal(job) ? JobProgress.eligibleNodes(state, job) : List.of(),
+        false);
   }
 
   /** Skips all runs up to now after a restore: the original swarm may have executed them. */
-  public static void restored(Draft draft, DecisionContext context) {
+  public static void afterRestore(Draft draft, DecisionContext context) {
     for (Service job : draft.state().servicesWithPolicies()) {
       job.cron()
           .ifPresent(
               cron -> {
-                CronState sealed =
+                CronState marked =
                     cron.withRun(cron.run().map(run -> run.withRestored(true).withAwaited(false)));
-                draft.put(shown(with(job, fromNow(sealed, schedule(job), context)), context));
+                draft.put(
+                    refreshStatus(withCron(job, fromNow(marked, schedule(job), context)), context));
                 draft.state().tasksOf(job.id()).stream()
                     .filter(task -> task.state().isBefore(TaskState.RUNNING))
                     .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
@@ -76,34 +81,34 @@ public final class CronRuns {
   }
 
   private static CronState fromNow(CronState cron, Schedule schedule, DecisionContext context) {
-    return countedTo(
+    return advanceTo(
         cron, schedule, Collections.max(List.of(cron.countedTo(), context.wallClock())));
   }
 
-  public static CronState countedTo(CronState cron, Schedule schedule, Instant instant) {
+  public static CronState advanceTo(CronState cron, Schedule schedule, Instant instant) {
     return cron.withCountedTo(instant).withNext(schedule.after(instant).findFirst());
   }
 
   /** Starts the job's next run, replacing any run in progress. */
-  public static Service begun(
+  public static Service startRun(
       ClusterState state, Service job, Instant due, boolean forced, DecisionContext context) {
-    CronState cron = closed(job, CronState.Result.REPLACED, "the next run began", context);
-    return shown(
-        Holds.ofRun(
-            with(job, cron.withRun(Optional.of(run(state, job, due, forced))))
+    CronState cron = archiveRun(job, CronState.Result.REPLACED, "the next run began", context);
+    return refreshStatus(
+        Holds.holdRun(
+            withCron(job, cron.withRun(Optional.of(newRun(state, job, due, forced))))
                 .inNextRun(context.wallClock()),
             context),
         context);
   }
 
-  public static Service ended(Service job, Optional<String> failure, DecisionContext context) {
+  public static Service endRun(Service job, Optional<String> failure, DecisionContext context) {
     CronState cron =
-        closed(
+        archiveRun(
             job,
             failure.isPresent() ? CronState.Result.FAILED : CronState.Result.COMPLETED,
             failure.orElse(""),
             context);
-    Service ended = with(job, cron);
+    Service ended = withCron(job, cron);
     return Statuses.withStatus(
         ended,
         failure.isPresent() ? UpdateState.PAUSED : UpdateState.COMPLETED,
@@ -111,7 +116,7 @@ public final class CronRuns {
         context);
   }
 
-  private static CronState closed(
+  private static CronState archiveRun(
       Service job, CronState.Result result, String why, DecisionContext context) {
     CronState cron = job.cron().orElseThrow();
     return cron.run()
@@ -126,7 +131,7 @@ public final class CronRuns {
    * Sets the status {@code completed}, so deploys do not wait. A forced run has no status, so its
    * client does wait.
    */
-  public static Service shown(Service job, DecisionContext context) {
+  public static Service refreshStatus(Service job, DecisionContext context) {
     return isAwaited(job)
         ? job.withoutUpdateStatus()
         : Statuses.withStatus(job, UpdateState.COMPLETED, summary(job), context);
@@ -140,7 +145,7 @@ public final class CronRuns {
   static String summary(Service job) {
     CronState cron = job.cron().orElseThrow();
     Schedule schedule = schedule(job);
-    return next(job)
+    return nextRunText(job)
         + cron.run()
             .map(run -> "the run of " + schedule.show(run.due()) + " is under way")
             .or(() -> cron.last().map(past -> past.text(schedule)))
@@ -148,7 +153,7 @@ public final class CronRuns {
             .orElse("");
   }
 
-  public static String next(Service job) {
+  public static String nextRunText(Service job) {
     Schedule schedule = schedule(job);
     return job.cron()
         .flatMap(CronState::next)
@@ -164,7 +169,7 @@ public final class CronRuns {
     return job.policies().cron().orElseThrow();
   }
 
-  public static Service with(Service job, CronState cron) {
-    return job.withPolicyState(kept -> kept.withCron(Optional.of(cron)));
+  public static Service withCron(Service job, CronState cron) {
+    return job.withPolicyState(policy -> policy.withCron(Optional.of(cron)));
   }
 }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.write;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -26,7 +26,7 @@ public final class Holds {
    *
    * @param rollback whether this is a rollback, which need not wait if its spec has run before
    */
-  static Service written(Draft draft, Service after, boolean rollback, DecisionContext context) {
+  static Service afterWrite(Draft draft, Service after, boolean rollback, DecisionContext context) {
     draft.markWritten(after.id());
     Optional<Hold.Previous> previous = after.hold().map(Hold::previous);
     boolean willNotRun = after.isRunClosed() && after.cron().isEmpty();
@@ -35,32 +35,33 @@ public final class Holds {
     }
     ClusterState state = draft.state();
     Optional<Service> before = state.services().get(after.id());
-    boolean isNew =
+    boolean specChanged =
         before
-            .filter(old -> TaskDirt.isSameButForPlacement(TaskFactory.lastReleased(old), after))
+            .filter(
+                old -> TaskStaleness.isSameButForPlacement(TaskFactory.lastReleased(old), after))
             .isEmpty();
-    if (after.cron().isPresent() && (!isNew || CronRuns.isAwaited(after))) {
+    if (after.cron().isPresent() && (!specChanged || CronRuns.isAwaited(after))) {
       return after;
     }
     if (before.isEmpty()
         || after.spec().isJob()
         || previous.equals(Optional.of(Hold.Previous.NONE))) {
-      return held(state, after, Hold.Previous.NONE, context);
+      return putOnHold(state, after, Hold.Previous.NONE, context);
     }
-    if (isNew && !rollback) {
-      boolean serves = state.tasksOf(after.id()).stream().anyMatch(DesiredState::isWanted);
-      return held(
+    if (specChanged && !rollback) {
+      boolean hasLiveTasks = state.tasksOf(after.id()).stream().anyMatch(DesiredState::isWanted);
+      return putOnHold(
           state,
           after,
-          previous.orElse(serves ? Hold.Previous.SERVES : Hold.Previous.STOPPED),
+          previous.orElse(hasLiveTasks ? Hold.Previous.SERVES : Hold.Previous.STOPPED),
           context);
     }
     dropOutdated(draft, context, after);
     // Drop the held spec, or a second rollback would start it without its dependencies.
-    return released(rollback && previous.isPresent() ? SpecRules.withoutPrevious(after) : after);
+    return release(rollback && previous.isPresent() ? SpecRules.withoutPrevious(after) : after);
   }
 
-  private static Service held(
+  private static Service putOnHold(
       ClusterState state, Service service, Hold.Previous previous, DecisionContext context) {
     List<String> unwritten =
         service.policies().dependsOn().stream()
@@ -70,7 +71,7 @@ public final class Holds {
                         && state.serviceNamed(name).flatMap(Service::stack).equals(service.stack()))
             .toList();
     Instant since = service.hold().map(Hold::since).orElse(context.wallClock());
-    return with(service, new Hold(previous, since, unwritten, context.clusterMillis()));
+    return withHold(service, new Hold(previous, since, unwritten, context.clusterMillis()));
   }
 
   /** Removes the waiting tasks of an earlier held spec, so that they never start. */
@@ -80,25 +81,25 @@ public final class Holds {
           .filter(
               task ->
                   task.state().isBefore(TaskState.ASSIGNED)
-                      && TaskDirt.isDirty(draft.state(), service, task))
+                      && TaskStaleness.isDirty(draft.state(), service, task))
           .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
     }
   }
 
   /** Holds the new run of a scheduled job that has dependencies. */
-  static Service ofRun(Service job, DecisionContext context) {
+  static Service holdRun(Service job, DecisionContext context) {
     return job.policies().dependsOn().isEmpty() || job.hold().isPresent()
         ? job
-        : with(
+        : withHold(
             job,
             new Hold(Hold.Previous.NONE, context.wallClock(), List.of(), context.clusterMillis()));
   }
 
-  public static Service with(Service service, Hold hold) {
-    return service.withPolicyState(kept -> kept.withHold(Optional.of(hold)));
+  public static Service withHold(Service service, Hold hold) {
+    return service.withPolicyState(policy -> policy.withHold(Optional.of(hold)));
   }
 
-  public static Service released(Service service) {
-    return service.withPolicyState(kept -> kept.withHold(Optional.empty()));
+  public static Service release(Service service) {
+    return service.withPolicyState(policy -> policy.withHold(Optional.empty()));
   }
 }

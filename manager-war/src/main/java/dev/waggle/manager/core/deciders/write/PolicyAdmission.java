@@ -58,23 +58,23 @@ public final class PolicyAdmission {
                         context,
                         wanted.volumes().isPresent() ? Feature.LOCAL_DATA : Feature.POLICIES));
     if (refusal.isEmpty()) {
-      return Verdict.accepted(next.withPolicyState(kept -> kept));
+      return Verdict.accepted(next.withPolicyState(same -> same));
     }
-    boolean isStoredSo =
+    boolean isAlreadyStored =
         state.services().contains(service.id())
             && service.bookkeeping().policy().isEmpty()
             && wanted.equals(Labels.policies(service.spec()));
-    return isStoredSo ? Verdict.accepted(next) : Verdict.refused(refusal.get());
+    return isAlreadyStored ? Verdict.accepted(next) : Verdict.refused(refusal.get());
   }
 
   /** Whether the service's policy labels are inactive because an older version stored them. */
-  public static boolean isDormant(Service service) {
+  public static boolean hasInactivePolicies(Service service) {
     return service.policies().isEmpty() && !Labels.policies(service.spec()).isEmpty();
   }
 
   /** Whether writing the unchanged spec would activate the service's inactive policy labels. */
-  public static boolean awaitsWrite(ClusterState state, Service service) {
-    return isDormant(service)
+  public static boolean writeWouldActivate(ClusterState state, Service service) {
+    return hasInactivePolicies(service)
         && conflict(state, service, service.spec(), Labels.policies(service.spec())).isEmpty();
   }
 
@@ -82,16 +82,16 @@ public final class PolicyAdmission {
   static Optional<Rejection> conflict(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
     return dependencyCycle(state, service, wanted)
-        .or(() -> wanted.pinned() ? scattered(state, service, spec, wanted) : Optional.empty())
+        .or(() -> wanted.pinned() ? scatteredData(state, service, spec, wanted) : Optional.empty())
         .map(SpecFaults::rejection);
   }
 
   private static Optional<LabelFault> dependencyCycle(
       ClusterState state, Service service, Policies wanted) {
     Map<ServiceId, Service> neededBy = new HashMap<>();
-    Deque<Service> open = new ArrayDeque<>(List.of(service));
-    while (!open.isEmpty() && !wanted.dependsOn().equals(service.policies().dependsOn())) {
-      Service next = open.remove();
+    Deque<Service> queue = new ArrayDeque<>(List.of(service));
+    while (!queue.isEmpty() && !wanted.dependsOn().equals(service.policies().dependsOn())) {
+      Service next = queue.remove();
       for (String name : (next.id().equals(service.id()) ? wanted : next.policies()).dependsOn()) {
         if (name.equalsIgnoreCase(service.name())) {
           Deque<String> names = new ArrayDeque<>(List.of(service.name()));
@@ -106,14 +106,14 @@ public final class PolicyAdmission {
         state
             .serviceNamed(name)
             .filter(found -> neededBy.putIfAbsent(found.id(), next) == null)
-            .ifPresent(open::add);
+            .ifPresent(queue::add);
       }
     }
     return Optional.empty();
   }
 
   /** Refuses to pin data that is spread over several nodes: the right copy is unknown. */
-  private static Optional<LabelFault> scattered(
+  private static Optional<LabelFault> scatteredData(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
     if (state.taskCountOf(service.id()) == 0) {
       return Optional.empty();
@@ -124,13 +124,13 @@ public final class PolicyAdmission {
           VolumePins.boundTo(state, task).filter(any -> DesiredState.isWanted(task)).orElse(null);
       List<LocalData> next = DataClaims.of(spec, wanted, task.slot());
       List<LocalData> mounted = next.stream().filter(new TaskData(state, task)::mounts).toList();
-      boolean isNews =
+      boolean addsPins =
           !service.policies().pinned()
               || !mounted.equals(next)
               || !next.stream().allMatch(service.policies().volumeRules()::covers);
-      if (node != null && isNews && !mounted.isEmpty()) {
+      if (node != null && addsPins && !mounted.isEmpty()) {
         if (!service.policies().pinned() && !RestartRule.hasStarted(task)) {
-          lastRanOn(state, task, mounted).ifPresent(earlier -> pins.take(mounted, earlier));
+          lastRanOn(state, task, mounted).ifPresent(earlier -> pins.assign(mounted, earlier));
         }
         Optional<String> refusal = pins.refusal(next, node);
         if (refusal.isPresent()) {
@@ -140,7 +140,7 @@ public final class PolicyAdmission {
                   "%s, and a task runs on %s. Scale the service to 0, and name the node with the data: %s"
                       .formatted(refusal.get(), node.displayName(), NodePins.command(mounted))));
         }
-        pins.take(mounted, node);
+        pins.assign(mounted, node);
       }
     }
     return Optional.empty();
@@ -162,10 +162,10 @@ public final class PolicyAdmission {
     if (!Labels.addsToNode(node.spec().labelsOrEmpty(), spec.labelsOrEmpty())) {
       return Optional.empty();
     }
-    Set<String> had = Set.copyOf(Labels.pins(node.spec()));
+    Set<String> oldPins = Set.copyOf(Labels.pins(node.spec()));
     List<LocalData> added =
         Labels.pins(spec).stream()
-            .filter(volume -> !had.contains(volume))
+            .filter(volume -> !oldPins.contains(volume))
             .map(LocalData::volume)
             .toList();
     return VolumePins.of(draft.state())

@@ -41,30 +41,34 @@ public final class PolicyRules {
     }
     Policies policies = Labels.policies(next.spec());
     ServiceSpec spec = keepReplicas(next.spec(), replicas);
-    boolean scalesAlike =
+    boolean sameScaling =
         spec.replicas() > 0 && policies.autoscale().equals(next.policies().autoscale());
     return next.withSpec(spec)
         .withPolicyState(
-            kept ->
-                kept.withPolicies(policies)
-                    .withBeyondMax(kept.beyondMax() && scalesAlike)
+            policy ->
+                policy
+                    .withPolicies(policies)
+                    .withBeyondMax(policy.beyondMax() && sameScaling)
                     .withWrittenOver(next.version().index())
-                    .withCron(kept.cron().filter(any -> policies.cron().isPresent())));
+                    .withCron(policy.cron().filter(any -> policies.cron().isPresent())));
   }
 
-  /** Lets an autoscaled service keep its {@code present} replicas when the spec is written. */
-  public static ServiceSpec keepReplicas(ServiceSpec spec, long present) {
-    return Labels.policies(spec).autoscale().map(auto -> auto.written(spec, present)).orElse(spec);
+  /** Lets an autoscaled service keep its {@code current} replicas when the spec is written. */
+  public static ServiceSpec keepReplicas(ServiceSpec spec, long current) {
+    return Labels.policies(spec)
+        .autoscale()
+        .map(auto -> auto.specToStore(spec, current))
+        .orElse(spec);
   }
 
   /** The spec that a client's rollback would store. */
   public static Optional<ServiceSpec> specAfterRollback(Service service) {
-    long present = service.spec().replicas();
-    return service.previousSpec().map(spec -> withPolicies(service.withSpec(spec), present).spec());
+    long current = service.spec().replicas();
+    return service.previousSpec().map(spec -> withPolicies(service.withSpec(spec), current).spec());
   }
 
   /** Restores this round's job and policy state: partial changes start from the committed one. */
-  static Service sameRound(SpecWrite write, Service next) {
+  static Service keepRoundState(SpecWrite write, Service next) {
     Service before = write.before();
     return switch (write.cause()) {
       case ADJUST, REPLACE_SECRET ->
@@ -83,7 +87,7 @@ public final class PolicyRules {
       case CREATE, UPDATE, AUTOSCALE -> next;
       case ADJUST, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
           write.before().policies().pinned()
-              ? next.withPolicyState(kept -> kept.withPolicies(pinned))
+              ? next.withPolicyState(policy -> policy.withPolicies(pinned))
               : next;
     };
   }
@@ -91,28 +95,31 @@ public final class PolicyRules {
   /** Starts a job's next run on each client write. A cron job starts only with --force. */
   static Service jobRun(SpecWrite write, Service next) {
     // Clients that do not know ForceUpdate send 0, which is no request for a run.
-    boolean forced = force(next) != 0 && force(next) != force(write.before());
+    boolean forced = forceCounter(next) != 0 && forceCounter(next) != forceCounter(write.before());
     return switch (write.cause()) {
-      case CREATE, UPDATE, ADJUST -> run(write, next, forced);
-      case ROLLBACK -> run(write, next, false);
+      case CREATE, UPDATE, ADJUST -> applyRun(write, next, forced);
+      case ROLLBACK -> applyRun(write, next, false);
       // A stack rollback starts no job, because it may be an old database migration.
       case STACK_ROLLBACK ->
           isUnscheduledJob(next)
               ? closeRun(
-                  write.draft(), write.isNew() ? run(write, next, false) : next, write.context())
-              : run(write, next, false);
+                  write.draft(),
+                  write.isNew() ? applyRun(write, next, false) : next,
+                  write.context())
+              : applyRun(write, next, false);
       case REPLACE_SECRET, AUTOSCALE, AUTO_ROLLBACK -> next;
     };
   }
 
-  private static Service run(SpecWrite write, Service next, boolean forced) {
+  private static Service applyRun(SpecWrite write, Service next, boolean forced) {
     if (next.policies().cron().isPresent()) {
-      return CronRuns.written(write.draft().state(), write.before(), next, forced, write.context());
+      return CronRuns.afterWrite(
+          write.draft().state(), write.before(), next, forced, write.context());
     }
     return next.spec().isJob() ? next.inNextRun(write.context().wallClock()) : next;
   }
 
-  private static long force(Service service) {
+  private static long forceCounter(Service service) {
     return service.spec().taskTemplateOrEmpty().forceUpdateOrZero();
   }
 
@@ -125,17 +132,17 @@ public final class PolicyRules {
     draft.state().tasksOf(job.id()).stream()
         .filter(task -> task.state().isBefore(TaskState.STARTING))
         .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
-    return Holds.released(job)
+    return Holds.release(job)
         .withoutUpdateStatus()
-        .withPolicyState(kept -> kept.withRunClosed(true));
+        .withPolicyState(policy -> policy.withRunClosed(true));
   }
 
   /** Holds a client's new spec or run until the service's dependencies are ready. */
   static Service startOrder(SpecWrite write, Service next) {
     return switch (write.cause()) {
-      case CREATE, UPDATE, ADJUST -> Holds.written(write.draft(), next, false, write.context());
-      case ROLLBACK, STACK_ROLLBACK -> Holds.written(write.draft(), next, true, write.context());
-      case AUTO_ROLLBACK -> next.hold().isPresent() ? Holds.released(next) : next;
+      case CREATE, UPDATE, ADJUST -> Holds.afterWrite(write.draft(), next, false, write.context());
+      case ROLLBACK, STACK_ROLLBACK -> Holds.afterWrite(write.draft(), next, true, write.context());
+      case AUTO_ROLLBACK -> next.hold().isPresent() ? Holds.release(next) : next;
       case REPLACE_SECRET, AUTOSCALE -> next;
     };
   }

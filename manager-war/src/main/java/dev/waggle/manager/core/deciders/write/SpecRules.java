@@ -37,18 +37,18 @@ final class SpecRules {
   }
 
   static Service withoutPrevious(Service next) {
-    Service.Bookkeeping kept = next.bookkeeping().withPreviousSpecVersion(0);
+    Service.Bookkeeping bookkeeping = next.bookkeeping().withPreviousSpecVersion(0);
     return next.withoutPreviousSpec()
-        .withBookkeeping(kept.withPreviousRegistryAuth(Optional.empty()));
+        .withBookkeeping(bookkeeping.withPreviousRegistryAuth(Optional.empty()));
   }
 
   /** Sets the endpoint and the update status, and requests a run of the updater. */
   static Service rollingUpdate(SpecWrite write, Service next) {
-    boolean rolls = !write.isNew() && !next.spec().isJob();
+    boolean needsUpdate = !write.isNew() && !next.spec().isJob();
     Optional<UpdateRun> run =
-        rolls ? Optional.of(UpdateRun.over(next.version().index())) : Optional.empty();
+        needsUpdate ? Optional.of(UpdateRun.pending(next.version().index())) : Optional.empty();
     Service updated =
-        next.withEndpoint(next.endpoint().changedTo(next.spec()))
+        next.withEndpoint(next.endpoint().forSpec(next.spec()))
             .withUpdatedAt(write.context().wallClock())
             .withBookkeeping(next.bookkeeping().withUpdateRun(run));
     return switch (write.cause()) {
@@ -58,7 +58,7 @@ final class SpecRules {
       case ROLLBACK -> Statuses.rollbackRequested(updated, write.context());
       // Mark it as a rollback, so that a failure pauses instead of restoring the bad spec.
       case STACK_ROLLBACK ->
-          rolls
+          needsUpdate
               ? Statuses.rollbackRequested(updated, write.context())
               : updated.withoutUpdateStatus();
       case AUTO_ROLLBACK -> updated; // the decider has put the failure into the status

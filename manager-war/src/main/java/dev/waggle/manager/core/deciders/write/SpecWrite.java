@@ -39,7 +39,7 @@ public record SpecWrite(
           change(SpecRules::rollingUpdate),
           change(PolicyRules::policiesAndReplicas),
           change(SpecRules::specVersion),
-          change(PolicyRules::sameRound),
+          change(PolicyRules::keepRoundState),
           change(PolicyRules::keepPin),
           SpecRules::rollbackConflicts,
           // These rules change tasks, so they must not refuse: only commands' changes are undone.
@@ -52,9 +52,10 @@ public record SpecWrite(
 
   /** Applies the rules, and puts the service into the draft unless one refuses. */
   public Verdict<ServiceId> store() {
-    Service first = origin().withSpec(spec);
+    Service initial = origin().withSpec(spec);
     Verdict<Service> verdict =
-        Verdict.accepted(first.withBookkeeping(first.bookkeeping().withRegistryAuth(registryAuth)));
+        Verdict.accepted(
+            initial.withBookkeeping(initial.bookkeeping().withRegistryAuth(registryAuth)));
     for (Rule rule : RULES) {
       verdict = verdict.then(next -> rule.apply(this, next));
     }
@@ -129,15 +130,15 @@ public record SpecWrite(
 
   /** Clears the service's ports and dependencies in a deploy. The caller must restore them. */
   public static void suspendClaims(Draft draft, Service service) {
-    Service free =
+    Service stripped =
         service
             .withEndpoint(Endpoint.EMPTY)
             .withSpec(service.spec().withEndpointSpec(Optional.empty()));
     Policies policies = service.policies().withDependsOn(List.of());
     draft.put(
-        free.policies().isEmpty()
-            ? free
-            : free.withPolicyState(kept -> kept.withPolicies(policies)));
+        stripped.policies().isEmpty()
+            ? stripped
+            : stripped.withPolicyState(policy -> policy.withPolicies(policies)));
   }
 
   @Override

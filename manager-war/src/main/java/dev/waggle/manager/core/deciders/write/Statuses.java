@@ -17,7 +17,7 @@ public final class Statuses {
       Service service, UpdateState state, String message, DecisionContext context) {
     if (service
         .updateStatus()
-        .filter(said -> said.state() == state && said.message().equals(message))
+        .filter(status -> status.state() == state && status.message().equals(message))
         .isPresent()) {
       return service;
     }

@@ -22,31 +22,34 @@ public final class BackupCommands {
   private BackupCommands() {}
 
   /** Records a backup. Refused if there is no secret to encrypt it with. */
-  public static Command<ClusterId> taken(BackupRequest request) {
+  public static Command<ClusterId> recordBackup(BackupRequest request) {
     return Command.of(
         ClusterId::new,
         (draft, context) ->
             secret(request, draft.state())
                 .then(
                     secret ->
-                        note(
+                        updateBookkeeping(
                             draft,
-                            kept ->
-                                kept.withBackedUpAt(Optional.of(context.wallClock()))
+                            internal ->
+                                internal
+                                    .withBackedUpAt(Optional.of(context.wallClock()))
                                     .withEarlierBackupAt(
                                         request.confirms()
-                                            ? Optional.of(kept.lastBackup())
+                                            ? Optional.of(internal.lastBackup())
                                             : Optional.empty()))));
   }
 
   /** Confirms that the last backup was written completely. Idempotent. */
-  public static Command<ClusterId> written() {
+  public static Command<ClusterId> confirmWritten() {
     return Command.of(
         ClusterId::new,
-        (draft, context) -> note(draft, kept -> kept.withEarlierBackupAt(Optional.empty())));
+        (draft, context) ->
+            updateBookkeeping(draft, internal -> internal.withEarlierBackupAt(Optional.empty())));
   }
 
-  private static Verdict<ClusterId> note(Draft draft, UnaryOperator<Cluster.Bookkeeping> change) {
+  private static Verdict<ClusterId> updateBookkeeping(
+      Draft draft, UnaryOperator<Cluster.Bookkeeping> change) {
     if (draft.state().cluster().isEmpty()) {
       return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
     }
@@ -60,7 +63,7 @@ public final class BackupCommands {
     if (state.cluster().isEmpty()) {
       return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
     }
-    if (state.cluster().get().rehearses()) {
+    if (state.cluster().get().isRehearsal()) {
       return Verdict.refused(Rehearsals.refusal("it cannot be backed up"));
     }
     if (request.passphrase().isPresent()) {
@@ -91,26 +94,27 @@ public final class BackupCommands {
   }
 
   /** Records the time at which the restored manager began to lead. Idempotent. */
-  public static Command<ClusterId> restored() {
+  public static Command<ClusterId> recordRestore() {
     return (draft, context) -> {
-      change(
+      updateRestoration(
           draft,
           was -> was.withRestoredAt(was.restoredAt().or(() -> Optional.of(context.wallClock()))));
-      return written().decide(draft, context); // a backup cannot hold its own confirmation
+      return confirmWritten().decide(draft, context); // a backup cannot hold its own confirmation
     };
   }
 
   /** Notes that the backup's swarm still runs, with a manager at that host and port. */
-  public static Command<ClusterId> rivalSeen(String addr) {
+  public static Command<ClusterId> recordOriginalRunning(String addr) {
     return (draft, context) -> {
-      change(draft, was -> was.withRival(Optional.of(addr)));
+      updateRestoration(draft, was -> was.withRival(Optional.of(addr)));
       return Verdict.accepted(draft.state().cluster().orElseThrow().id());
     };
   }
 
-  static void change(Draft draft, UnaryOperator<Cluster.Restoration> change) {
+  static void updateRestoration(Draft draft, UnaryOperator<Cluster.Restoration> change) {
     Cluster cluster = draft.state().cluster().orElseThrow();
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
-    draft.put(cluster.withBookkeeping(kept.withRestoration(kept.restoration().map(change))));
+    Cluster.Bookkeeping internal = cluster.bookkeeping();
+    draft.put(
+        cluster.withBookkeeping(internal.withRestoration(internal.restoration().map(change))));
   }
 }

@@ -15,13 +15,13 @@ import java.util.function.Consumer;
  */
 public interface BackupService {
   /** An immutable backup that is ready to be written. */
-  interface Taken {
+  interface PreparedBackup {
     /** Hands the file's bytes over, piece by piece. */
     void writeTo(Consumer<byte[]> file);
   }
 
   /** Takes a backup with every write that was acknowledged before this call. */
-  Taken take(BackupRequest request, Proposals proposals);
+  PreparedBackup take(BackupRequest request, Proposals proposals);
 
   /** Keeps a part of a backup in memory, for {@link #restore}. */
   void receive(BackupPart part);

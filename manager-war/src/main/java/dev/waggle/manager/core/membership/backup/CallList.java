@@ -22,11 +22,11 @@ import java.util.stream.Stream;
  */
 public final class CallList {
   /** Calls end after this time, so that a forgotten restore cannot take over nodes later. */
-  private static final Duration CALLS_END = Duration.ofDays(7);
+  private static final Duration CALL_PERIOD = Duration.ofDays(7);
 
-  private final Map<NodeId, Long> turns = new HashMap<>();
+  private final Map<NodeId, Long> lastCallNumbers = new HashMap<>();
   private final Map<NodeId, Reply> replies = new HashMap<>();
-  private long turn;
+  private long callCount;
 
   public enum Outcome {
     ACCEPTED,
@@ -39,13 +39,13 @@ public final class CallList {
   public record Reply(Outcome outcome, String why) {}
 
   /** Returns the nodes that have not rejoined, or none once the calls have ended. */
-  public static List<Node> absent(ClusterState state, Instant now) {
-    boolean calls =
+  public static List<Node> nodesToCall(ClusterState state, Instant now) {
+    boolean isCalling =
         restoration(state)
             .filter(last -> last.rival().isEmpty() && !last.rehearsal())
-            .filter(last -> now.isBefore(last.restoredAt().orElse(now).plus(CALLS_END)))
+            .filter(last -> now.isBefore(last.restoredAt().orElse(now).plus(CALL_PERIOD)))
             .isPresent();
-    return calls ? missing(state).toList() : List.of();
+    return isCalling ? missing(state).toList() : List.of();
   }
 
   private static Stream<Node> missing(ClusterState state) {
@@ -73,24 +73,24 @@ public final class CallList {
   /** Orders the next round. Skips nodes that refused, since older versions forget a refusal. */
   public List<Node> order(List<Node> absent) {
     return absent.stream()
-        .filter(node -> !has(node, Outcome.REFUSED))
+        .filter(node -> !lastReplyWas(node, Outcome.REFUSED))
         .sorted(
-            Comparator.comparing((Node node) -> has(node, Outcome.ACCEPTED))
-                .thenComparingLong(node -> turns.getOrDefault(node.id(), 0L)))
+            Comparator.comparing((Node node) -> lastReplyWas(node, Outcome.ACCEPTED))
+                .thenComparingLong(node -> lastCallNumbers.getOrDefault(node.id(), 0L)))
         .toList();
   }
 
-  private boolean has(Node node, Outcome outcome) {
+  private boolean lastReplyWas(Node node, Outcome outcome) {
     Reply last = replies.get(node.id());
     return last != null && last.outcome() == outcome;
   }
 
   /** Records the start of a call, which may never be answered. */
-  public void calling(NodeId node) {
-    turns.put(node, ++turn);
+  public void onCallStarted(NodeId node) {
+    lastCallNumbers.put(node, ++callCount);
   }
 
-  public void replied(NodeId node, Reply reply) {
+  public void onReply(NodeId node, Reply reply) {
     replies.put(node, reply);
   }
 

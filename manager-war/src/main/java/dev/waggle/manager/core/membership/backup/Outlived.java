@@ -16,20 +16,23 @@ public enum Outlived {
   YES;
 
   /** Tolerates small adjustments of either machine's clock. */
-  private static final Duration LEEWAY = Duration.ofSeconds(10);
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
 
   /**
    * Evaluates a restored manager's call.
    *
-   * @param led when the node last had contact with its leader, by its own clock
+   * @param lastContact when the node last had contact with its leader, by its own clock
    * @param rebooted whether its machine may have booted since
    */
-  public static Outlived of(Followed.Call call, Instant led, boolean rebooted, Instant now) {
-    Instant surelyLed = led.minus(LEEWAY);
-    if (Duration.between(surelyLed, now).toSeconds() >= call.ageSeconds().orElse(Long.MIN_VALUE)) {
+  public static Outlived of(
+      Followed.Call call, Instant lastContact, boolean rebooted, Instant now) {
+    Instant earliest = lastContact.minus(CLOCK_TOLERANCE);
+    if (Duration.between(earliest, now).toSeconds() >= call.ageSeconds().orElse(Long.MIN_VALUE)) {
       return NO;
     }
-    boolean steady = !rebooted && !now.isBefore(led);
-    return steady || call.restoredAt().filter(surelyLed::isAfter).isPresent() ? YES : UNSURE;
+    boolean clockIsReliable = !rebooted && !now.isBefore(lastContact);
+    return clockIsReliable || call.restoredAt().filter(earliest::isAfter).isPresent()
+        ? YES
+        : UNSURE;
   }
 }

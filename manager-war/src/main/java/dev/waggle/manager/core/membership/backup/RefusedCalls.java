@@ -17,17 +17,17 @@ public final class RefusedCalls {
   private RefusedCalls() {}
 
   /** The warning for a node's {@link RefusedRestores#remark}. */
-  public static String warning(String who, String remark) {
+  public static String warning(String nodeName, String remark) {
     return "WARNING: "
-        + who
+        + nodeName
         + " has "
         + remark
         + ", because this swarm was running. Run \"docker swarm leave --force\" on the restored manager. On a node that has followed it, run \"waggle rejoin --back\" with the address of a manager of this swarm.";
   }
 
   /** The warning for the first node that has reported a refusal to the leader. */
-  public static Optional<String> reported(Map<NodeId, ShownStatus> shown) {
-    for (Map.Entry<NodeId, ShownStatus> node : shown.entrySet()) {
+  public static Optional<String> firstWarning(Map<NodeId, ShownStatus> statuses) {
+    for (Map.Entry<NodeId, ShownStatus> node : statuses.entrySet()) {
       Matcher remark = REMARK.matcher(node.getValue().message());
       if (remark.find()) {
         return Optional.of(warning("Node " + node.getKey(), remark.group()));

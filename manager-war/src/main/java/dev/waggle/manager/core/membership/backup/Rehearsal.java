@@ -21,7 +21,7 @@ import java.util.OptionalLong;
  * address of those nodes, so nothing calls or probes them.
  */
 public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
-  public static final String NOT_CALLED =
+  public static final String NODE_MESSAGE =
       "this swarm is a rehearsal of a restore: no node takes part";
 
   /** Returns the backup with the rehearsal's cluster id and CA, and with all nodes Down. */
@@ -29,13 +29,13 @@ public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
     Draft draft = new Draft(restored.backup());
     Cluster real = restored.backup().cluster().orElseThrow();
     draft.remove(real);
-    draft.put(other(real));
-    restored.backup().nodes().forEach(node -> draft.put(down(unreachable(node), context)));
-    return new RestoredState(RestoredState.applied(draft, context), restored.takenAt());
+    draft.put(rehearsalCluster(real));
+    restored.backup().nodes().forEach(node -> draft.put(asDown(withoutAddresses(node), context)));
+    return new RestoredState(RestoredState.apply(draft, context), restored.takenAt());
   }
 
-  private Cluster other(Cluster real) {
-    Cluster.Bookkeeping kept =
+  private Cluster rehearsalCluster(Cluster real) {
+    Cluster.Bookkeeping internal =
         real.bookkeeping()
             .withTokens(authority.tokens().worker(), authority.tokens().manager())
             .with()
@@ -55,10 +55,10 @@ public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
         .withTlsInfo(authority.tlsInfo())
         .withRootRotationInProgress(false)
         .withJoinTokens(authority.tokens())
-        .withBookkeeping(kept);
+        .withBookkeeping(internal);
   }
 
-  private static Node unreachable(Node node) {
+  private static Node withoutAddresses(Node node) {
     return node.withBookkeeping(
         node.bookkeeping().withClusterAddr(Optional.empty()).withProbe(Optional.empty()));
   }
@@ -68,15 +68,15 @@ public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
     Draft draft = new Draft(restored);
     Node node = restored.nodes().get(self).orElseThrow();
     draft.put(
-        down(node, context)
+        asDown(node, context)
             .withSpec(node.spec().withAvailability(Availability.DRAIN))
             .withDescription(node.description().withHostname(Optional.of("rehearsal"))));
-    BackupCommands.change(draft, was -> was.withRehearsal(true));
-    return RestoredState.applied(draft, context);
+    BackupCommands.updateRestoration(draft, was -> was.withRehearsal(true));
+    return RestoredState.apply(draft, context);
   }
 
-  private static Node down(Node node, DecisionContext context) {
-    return node.withStatus(node.status().withState(NodeState.DOWN).withMessage(NOT_CALLED))
+  private static Node asDown(Node node, DecisionContext context) {
+    return node.withStatus(node.status().withState(NodeState.DOWN).withMessage(NODE_MESSAGE))
         .withBookkeeping(
             node.bookkeeping().withDownSinceMillis(OptionalLong.of(context.clusterMillis())));
   }

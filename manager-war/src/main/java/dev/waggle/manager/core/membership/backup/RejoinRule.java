@@ -20,35 +20,37 @@ import java.util.function.LongPredicate;
  *
  * The operator can override these rules, unless the swarm has a leader now.
  *
- * <p>A restored manager's call takes two steps: {@link #screen}, and after the node has asked its
+ * <p>A restored manager's call takes two steps: {@link #precheck}, and after the node has asked its
  * managers, {@link #decide}. Each step needs a new instance, since the files may change in between.
  *
- * @param held the epoch that the agent follows; 0 before its first session
- * @param called the accepted call, while it {@linkplain RestoredManager#isPending is pending}
+ * @param agentEpoch the epoch that the agent follows; 0 before its first session
+ * @param acceptedCall the accepted call, while it {@linkplain RestoredManager#isPending is pending}
  */
-public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRestores refused) {
+public record RejoinRule(
+    long agentEpoch, Optional<RestoredManager> acceptedCall, RefusedRestores refused) {
   /**
    * What the node does, in this order.
    *
    * @param forgetCall whether to delete the stored call; first, since it needs no free space
    * @param refused to be stored
-   * @param called to be stored
+   * @param acceptedCall to be stored
    * @param rejection the answer; empty for success
    */
   public record Decision(
       boolean forgetCall,
       Optional<RefusedRestores> refused,
-      Optional<RestoredManager> called,
+      Optional<RestoredManager> acceptedCall,
       Optional<Rejection> rejection) {
     public static final Decision NOTHING =
         new Decision(false, Optional.empty(), Optional.empty(), Optional.empty());
 
     private Decision conflict(String why) {
-      return new Decision(forgetCall, refused, called, Optional.of(Rejection.conflict(why)));
+      return new Decision(forgetCall, refused, acceptedCall, Optional.of(Rejection.conflict(why)));
     }
 
     private Decision unavailable(String why) {
-      return new Decision(forgetCall, refused, called, Optional.of(Rejection.unavailable(why)));
+      return new Decision(
+          forgetCall, refused, acceptedCall, Optional.of(Rejection.unavailable(why)));
     }
   }
 
@@ -57,12 +59,12 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
    */
   public long highestEpoch() {
     return refused.epochs().stream()
-        .reduce(called.map(RestoredManager::epoch).orElse(held), Math::max);
+        .reduce(acceptedCall.map(RestoredManager::epoch).orElse(agentEpoch), Math::max);
   }
 
   /** Matches the epochs below {@code limit} that this node would follow. */
-  public LongPredicate countsBelow(long limit) {
-    return epoch -> epoch >= held && epoch < limit && refused.of(epoch).isEmpty();
+  public LongPredicate ownEpochsBelow(long limit) {
+    return epoch -> epoch >= agentEpoch && epoch < limit && refused.of(epoch).isEmpty();
   }
 
   /**
@@ -70,15 +72,15 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
    *
    * @param outlived whether the node's swarm ran after the restore; NO for {@code waggle rejoin}
    */
-  public Optional<Decision> screen(RestoredManager restored, Outlived outlived, Instant now) {
+  public Optional<Decision> precheck(RestoredManager restored, Outlived outlived, Instant now) {
     String addr = restored.manager().addr();
-    if (restored.epoch() <= held) {
+    if (restored.epoch() <= agentEpoch) {
       return Optional.of(
           Decision.NOTHING.conflict(
               "manager "
                   + addr
                   + " is not of a later restore than the swarm that this node follows"
-                  + (restored.asked() && restored.epoch() < held
+                  + (restored.asked() && restored.epoch() < agentEpoch
                       ? ". To go back to it, add --back"
                       : "")));
     }
@@ -89,7 +91,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
     if (earlier.isPresent()) {
       return earlier.map(RejoinRule::refuseAgain);
     }
-    if (wasAskedFor(restored.epoch())) {
+    if (isOperatorChoice(restored.epoch())) {
       return Optional.of(Decision.NOTHING);
     }
     if (outlived == Outlived.YES) {
@@ -105,10 +107,11 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
   /**
    * Decides after the node's managers have answered or timed out.
    *
-   * @param outlived as it was given to {@link #screen}
+   * @param outlived as it was given to {@link #precheck}
    */
-  public Decision decide(RestoredManager restored, Outlived outlived, Sighting own, Instant now) {
-    Decision checked = check(restored, own, now);
+  public Decision decide(
+      RestoredManager restored, Outlived outlived, Sighting ownSwarm, Instant now) {
+    Decision checked = check(restored, ownSwarm, now);
     if (checked.rejection().isPresent()) {
       return checked;
     }
@@ -122,22 +125,22 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
   }
 
   /** Rejects unless the node's own swarm is lost. It is repeated while a call is pending. */
-  public Decision check(RestoredManager restored, Sighting own, Instant now) {
-    if (restored.epoch() <= held) {
+  public Decision check(RestoredManager restored, Sighting ownSwarm, Instant now) {
+    if (restored.epoch() <= agentEpoch) {
       return Decision.NOTHING; // the agent switched while the managers were queried
     }
-    if (own.led().isPresent()) {
+    if (ownSwarm.managerWithLeader().isPresent()) {
       return refuse(restored.epoch(), restored.manager().addr(), Optional.empty(), now)
           .conflict(
               "this node's swarm is running: its manager "
-                  + own.led().get()
+                  + ownSwarm.managerWithLeader().get()
                   + " has a leader. Stop the managers of one of the two swarms");
     }
-    if (own.alive().isPresent() && !restored.asked()) {
+    if (ownSwarm.aliveReason().isPresent() && !restored.asked()) {
       return forgetCall(restored.epoch())
           .unavailable(
               "this node's swarm is not lost: "
-                  + own.alive().get()
+                  + ownSwarm.aliveReason().get()
                   + ". Stop that manager to give up its data");
     }
     return Decision.NOTHING;
@@ -156,7 +159,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
   private Decision accept(RestoredManager restored) {
     Optional<Refusal> earlier = refused.of(restored.epoch());
     if (!restored.asked()) {
-      if (wasAskedFor(restored.epoch())) {
+      if (isOperatorChoice(restored.epoch())) {
         return Decision.NOTHING;
       }
       if (earlier.isPresent()) {
@@ -171,7 +174,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
     return new Decision(
         false,
         earlier.map(any -> refused.without(restored.epoch())),
-        called.equals(next) ? Optional.empty() : next,
+        acceptedCall.equals(next) ? Optional.empty() : next,
         Optional.empty());
   }
 
@@ -186,11 +189,11 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
             + earlier.addr());
   }
 
-  private boolean wasAskedFor(long epoch) {
-    return called.filter(known -> known.asked() && known.epoch() == epoch).isPresent();
+  private boolean isOperatorChoice(long epoch) {
+    return acceptedCall.filter(call -> call.asked() && call.epoch() == epoch).isPresent();
   }
 
   private boolean hasLaterCall(long epoch) {
-    return called.filter(known -> known.epoch() > epoch).isPresent();
+    return acceptedCall.filter(call -> call.epoch() > epoch).isPresent();
   }
 }

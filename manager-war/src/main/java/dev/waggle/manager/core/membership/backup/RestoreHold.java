@@ -31,32 +31,32 @@ public final class RestoreHold implements Decider {
 
   private static final int MAX_NAMES = 5;
 
-  private final List<Decider> held;
+  private final List<Decider> deciders;
   private final Predicate<NodeId> takesTasks;
   private boolean holding;
   private OptionalLong rejoinedMillis = OptionalLong.empty();
   private long dueMillis = Long.MAX_VALUE;
 
-  public RestoreHold(List<Decider> held, Predicate<NodeId> takesTasks) {
-    this.held = List.copyOf(held);
+  public RestoreHold(List<Decider> deciders, Predicate<NodeId> takesTasks) {
+    this.deciders = List.copyOf(deciders);
     this.takesTasks = takesTasks;
   }
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    holding = holds(draft.state());
+    holding = isActive(draft.state());
     if (holding && isOver(draft.state(), context.clusterMillis())) {
-      BackupCommands.change(draft, was -> was.withHolding(false));
+      BackupCommands.updateRestoration(draft, was -> was.withHolding(false));
       holding = false;
-      draft.markEverything(); // the held deciders have missed all changes so far
+      draft.requestFullCheck(); // the held deciders have missed all changes so far
     }
     if (!holding) {
-      held.forEach(decider -> decider.decide(draft, context));
+      deciders.forEach(decider -> decider.decide(draft, context));
     }
   }
 
   private boolean isOver(ClusterState state, long nowMillis) {
-    if (rehearses(state) || state.nodes().stream().anyMatch(NodeStanding::isAwaited)) {
+    if (isRehearsal(state) || state.nodes().stream().anyMatch(NodeStanding::mustRejoin)) {
       return false;
     }
     long since = rejoinedMillis.orElse(nowMillis);
@@ -78,10 +78,10 @@ public final class RestoreHold implements Decider {
     if (holding) {
       return dueMillis;
     }
-    return held.stream().mapToLong(Decider::nextMillis).min().orElse(Long.MAX_VALUE);
+    return deciders.stream().mapToLong(Decider::nextMillis).min().orElse(Long.MAX_VALUE);
   }
 
-  public static boolean holds(ClusterState state) {
+  public static boolean isActive(ClusterState state) {
     return state
         .cluster()
         .flatMap(cluster -> cluster.bookkeeping().restoration())
@@ -89,18 +89,18 @@ public final class RestoreHold implements Decider {
         .isPresent();
   }
 
-  private static boolean rehearses(ClusterState state) {
-    return state.cluster().filter(Cluster::rehearses).isPresent();
+  private static boolean isRehearsal(ClusterState state) {
+    return state.cluster().filter(Cluster::isRehearsal).isPresent();
   }
 
   /** Returns the warning for {@code docker info} while tasks are paused. */
   public static Optional<String> warning(ClusterState state) {
-    if (!holds(state) || rehearses(state)) {
+    if (!isActive(state) || isRehearsal(state)) {
       return Optional.empty();
     }
     List<String> names =
         state.nodes().stream()
-            .filter(NodeStanding::isAwaited)
+            .filter(NodeStanding::mustRejoin)
             .map(Node::displayName)
             .sorted()
             .toList();

@@ -55,9 +55,9 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
    *     single worker could use up all numbers
    */
   public long epoch(List<Long> reported, Instant now) {
-    long written = backup.cluster().orElseThrow().bookkeeping().epoch();
-    long max = Math.max(now.getEpochSecond(), written) + MAX_AHEAD.toSeconds();
-    long highest = reported.stream().filter(number -> number <= max).reduce(written, Math::max);
+    long backupEpoch = backup.cluster().orElseThrow().bookkeeping().epoch();
+    long max = Math.max(now.getEpochSecond(), backupEpoch) + MAX_AHEAD.toSeconds();
+    long highest = reported.stream().filter(number -> number <= max).reduce(backupEpoch, Math::max);
     return Math.max(now.getEpochSecond(), highest + 1);
   }
 
@@ -67,7 +67,8 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
    * @param self a new node, or that of {@link #managerAt}
    * @param alive nodes that have answered; they are awaited even if the backup has them as Down
    */
-  public ClusterState with(NewNode self, long epoch, Set<NodeId> alive, DecisionContext context) {
+  public ClusterState withManager(
+      NewNode self, long epoch, Set<NodeId> alive, DecisionContext context) {
     Draft draft = new Draft(backup);
     Command<Admitted> admission =
         backup.nodes().contains(self.id())
@@ -75,30 +76,31 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
             : ClusterCommands.admit(self);
     String raftId = admission.decide(draft, context).orThrow().raftId().orElseThrow();
     RaftSeat.Voter seat = new RaftSeat.Voter(raftId, self.raftAddr().orElseThrow());
-    RoleCommands.forced(self.id(), epoch, self.clusterAddr(), seat)
+    RoleCommands.forceNewEpoch(self.id(), epoch, self.clusterAddr(), seat)
         .decide(draft, context)
         .orThrow();
-    ClusterCommands.renewed(self.id(), self.certificatePem(), self.raftAddr())
+    ClusterCommands.recordRenewal(self.id(), self.certificatePem(), self.raftAddr())
         .decide(draft, context)
         .orThrow();
     draft.state().nodes().stream()
         .filter(node -> !node.id().equals(self.id()))
         .filter(node -> node.status().state() != NodeState.DOWN || alive.contains(node.id()))
         .toList()
-        .forEach(node -> draft.put(awaited(node, context)));
+        .forEach(node -> draft.put(asAwaited(node, context)));
     // Drop console sessions: they may have been revoked since, and logging in again is easy.
     backup.snapshot().objects().stream()
         .filter(ConsoleSession.class::isInstance)
         .forEach(draft::remove);
-    CronRuns.restored(draft, context);
+    CronRuns.afterRestore(draft, context);
     Cluster cluster = draft.state().cluster().orElseThrow();
-    Cluster.Restoration begun =
+    Cluster.Restoration restoration =
         new Cluster.Restoration(takenAt, Optional.empty(), true, Optional.empty(), false);
-    draft.put(cluster.withBookkeeping(cluster.bookkeeping().withRestoration(Optional.of(begun))));
-    return applied(draft, context);
+    draft.put(
+        cluster.withBookkeeping(cluster.bookkeeping().withRestoration(Optional.of(restoration))));
+    return apply(draft, context);
   }
 
-  static ClusterState applied(Draft draft, DecisionContext context) {
+  static ClusterState apply(Draft draft, DecisionContext context) {
     ClusterState base = draft.base();
     long term = base.appliedTerm();
     return StateReducer.apply(
@@ -106,7 +108,7 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
         .state();
   }
 
-  private static Node awaited(Node node, DecisionContext context) {
+  private static Node asAwaited(Node node, DecisionContext context) {
     return node.withStatus(
             node.status().withState(NodeState.DISCONNECTED).withMessage(NodeStanding.AWAITED))
         .withBookkeeping(

@@ -9,32 +9,34 @@ import java.util.function.LongPredicate;
 /**
  * The signs that a node's original swarm still runs, as reported by its managers.
  *
- * @param led the address of a manager that has a leader
- * @param alive why there may be a leader again soon: a manager is locked, or waits for a quorum
+ * @param managerWithLeader the address of a manager that has a leader
+ * @param aliveReason why there may be a leader again soon: a manager is locked, or waits for a
+ *     quorum
  */
-public record Sighting(Optional<String> led, Optional<String> alive) {
-  public static final Sighting NOBODY = new Sighting(Optional.empty(), Optional.empty());
+public record Sighting(Optional<String> managerWithLeader, Optional<String> aliveReason) {
+  public static final Sighting NONE = new Sighting(Optional.empty(), Optional.empty());
 
   /** Merges the reports of several managers. */
   public static Sighting ofAll(List<Sighting> all) {
     return new Sighting(
-        all.stream().flatMap(one -> one.led.stream()).findFirst(),
-        all.stream().flatMap(one -> one.alive.stream()).findFirst());
+        all.stream().flatMap(one -> one.managerWithLeader.stream()).findFirst(),
+        all.stream().flatMap(one -> one.aliveReason.stream()).findFirst());
   }
 
   /** Evaluates a manager's answer. Epochs of other swarms are ignored. */
-  public static Sighting answered(String addr, EpochStatus answer, LongPredicate counts) {
-    Optional<EpochStatus> status = Optional.of(answer).filter(said -> counts.test(said.count()));
+  public static Sighting ofAnswer(String addr, EpochStatus answer, LongPredicate isOwnEpoch) {
+    Optional<EpochStatus> status =
+        Optional.of(answer).filter(peer -> isOwnEpoch.test(peer.count()));
     return new Sighting(
         status.filter(EpochStatus::hasLeader).map(any -> addr),
         status
-            .filter(said -> said.lastIndex() > 0)
+            .filter(peer -> peer.lastIndex() > 0)
             .map(any -> "its manager " + addr + " is online, and waits for a quorum"));
   }
 
   /** Evaluates a locked manager. Without an epoch, it counts as part of the node's swarm. */
-  public static Sighting locked(String addr, Optional<Epoch> epoch, LongPredicate counts) {
-    boolean own = epoch.map(said -> counts.test(said.count())).orElse(true);
+  public static Sighting ofLocked(String addr, Optional<Epoch> epoch, LongPredicate isOwnEpoch) {
+    boolean own = epoch.map(peer -> isOwnEpoch.test(peer.count())).orElse(true);
     return new Sighting(
         Optional.empty(),
         own ? Optional.of("its manager " + addr + " is online and locked") : Optional.empty());

@@ -42,14 +42,14 @@ public interface Admission {
   RaftSeat readmit(NodeId manager);
 
   /** Records a manager's new addresses. Refused if the manager is not reachable there. */
-  void moved(NodeId manager, AddressChange change);
+  void updateAddresses(NodeId manager, AddressChange change);
 
   /**
    * Returns this manager's own epoch and log position. Not forwarded to the leader.
    *
-   * @param asking the calling node; empty if the caller is a user
+   * @param caller the calling node; empty if the caller is a user
    */
-  EpochStatus epochStatus(Optional<NodeId> asking);
+  EpochStatus epochStatus(Optional<NodeId> caller);
 
   /** Removes a leaving manager from the voters. Refused if the rest would have no quorum. */
   void leaveSeat(NodeId manager);

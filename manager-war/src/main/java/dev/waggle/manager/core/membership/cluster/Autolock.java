@@ -31,23 +31,23 @@ public final class Autolock {
   private Autolock() {}
 
   /** Enables autolock in a new swarm, whose manager's disk is already encrypted with the key. */
-  public static Command<ClusterId> begin(String key) {
-    return changing(cluster -> with(cluster, Optional.of(key), List.of(key)));
+  public static Command<ClusterId> enableAtInit(String key) {
+    return commandFor(cluster -> withKeys(cluster, Optional.of(key), List.of(key)));
   }
 
   /** Enables autolock in a swarm whose only manager is the caller. Keeps an existing key. */
   public static Command<ClusterId> switchOn(String key) {
-    return changing(
+    return commandFor(
         cluster ->
-            cluster.bookkeeping().unlockKey().isPresent() ? cluster : handingOver(cluster, key));
+            cluster.bookkeeping().unlockKey().isPresent() ? cluster : withNewKey(cluster, key));
   }
 
   /** Reinstates the current keys after the log was restored from an older file backup. */
-  public static Command<ClusterId> restore(LockSetting today) {
-    return changing(cluster -> with(cluster, today.key(), today.heldKeys()));
+  public static Command<ClusterId> restore(LockSetting current) {
+    return commandFor(cluster -> withKeys(cluster, current.key(), current.heldKeys()));
   }
 
-  private static Command<ClusterId> changing(UnaryOperator<Cluster> change) {
+  private static Command<ClusterId> commandFor(UnaryOperator<Cluster> change) {
     return (draft, context) ->
         ClusterCommands.withCluster(
             draft,
@@ -58,23 +58,25 @@ public final class Autolock {
   }
 
   /** Records that the operator has this key, which invalidates all earlier keys. */
-  public static Command<ClusterId> fetched(String key) {
+  public static Command<ClusterId> recordFetch(String key) {
     return (draft, context) ->
         ClusterCommands.withCluster(
             draft,
             cluster -> {
-              Cluster.Bookkeeping kept = cluster.bookkeeping();
-              List<String> held = kept.heldUnlockKeys();
-              List<String> left =
-                  kept.unlockKey().equals(Optional.of(key))
+              Cluster.Bookkeeping internal = cluster.bookkeeping();
+              List<String> validKeys = internal.heldUnlockKeys();
+              List<String> remaining =
+                  internal.unlockKey().equals(Optional.of(key))
                       ? List.of()
-                      : held.subList(Math.max(0, held.indexOf(key)), held.size());
-              if (!left.equals(held)) {
+                      : validKeys.subList(Math.max(0, validKeys.indexOf(key)), validKeys.size());
+              if (!remaining.equals(validKeys)) {
                 // Store 0 if this round has updated the cluster, since no client has that version.
-                long read = cluster.version().index();
-                UnlockHandover noted =
-                    new UnlockHandover(left, draft.isCurrent(cluster, read) ? read : 0);
-                draft.put(cluster.withBookkeeping(kept.withUnlockHandover(Optional.of(noted))));
+                long readVersion = cluster.version().index();
+                UnlockHandover handover =
+                    new UnlockHandover(
+                        remaining, draft.isCurrent(cluster, readVersion) ? readVersion : 0);
+                draft.put(
+                    cluster.withBookkeeping(internal.withUnlockHandover(Optional.of(handover))));
               }
               return Verdict.accepted(cluster.id());
             });
@@ -88,8 +90,8 @@ public final class Autolock {
     return cluster
         .bookkeeping()
         .unlockHandover()
-        .filter(noted -> version > 0 && noted.versionBefore() == version)
-        .map(noted -> cluster.version().index())
+        .filter(handover -> version > 0 && handover.versionBefore() == version)
+        .map(handover -> cluster.version().index())
         .orElse(version);
   }
 
@@ -97,7 +99,7 @@ public final class Autolock {
   public static Optional<String> warning(ClusterState state) {
     return state
         .cluster()
-        .filter(cluster -> isOutstanding(cluster.bookkeeping()))
+        .filter(cluster -> awaitsFetch(cluster.bookkeeping()))
         .map(
             cluster ->
                 "WARNING: The new unlock key has not been fetched. Run \"docker swarm unlock-key\""
@@ -107,38 +109,38 @@ public final class Autolock {
                         : "the previous key unlocks the managers, too."));
   }
 
-  private static boolean isOutstanding(Cluster.Bookkeeping kept) {
-    return !kept.unlockKey().stream().toList().containsAll(kept.heldUnlockKeys());
+  private static boolean awaitsFetch(Cluster.Bookkeeping internal) {
+    return !internal.unlockKey().stream().toList().containsAll(internal.heldUnlockKeys());
   }
 
   /** Applies an update's autolock settings. As in Docker, rotating needs autolock to be on. */
-  static Cluster updated(Cluster cluster, boolean on, boolean rotate, DecisionContext context) {
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
+  static Cluster applyUpdate(Cluster cluster, boolean on, boolean rotate, DecisionContext context) {
+    Cluster.Bookkeeping internal = cluster.bookkeeping();
     if (!on) {
-      return with(cluster, Optional.empty(), List.of());
+      return withKeys(cluster, Optional.empty(), List.of());
     }
-    return rotate || kept.unlockKey().isEmpty()
-        ? handingOver(cluster, UnlockKeys.fresh(context::freshId))
-        : with(cluster, kept.unlockKey(), kept.heldUnlockKeys());
+    return rotate || internal.unlockKey().isEmpty()
+        ? withNewKey(cluster, UnlockKeys.generate(context::freshId))
+        : withKeys(cluster, internal.unlockKey(), internal.heldUnlockKeys());
   }
 
   /**
    * Sets a new key and keeps the replaced one valid, since its fetch may not be recorded yet. The
    * oldest key is the only one that the operator certainly has, so it is never evicted.
    */
-  private static Cluster handingOver(Cluster cluster, String key) {
-    List<String> held = new ArrayList<>(cluster.bookkeeping().heldUnlockKeys());
+  private static Cluster withNewKey(Cluster cluster, String key) {
+    List<String> validKeys = new ArrayList<>(cluster.bookkeeping().heldUnlockKeys());
     String replaced = cluster.bookkeeping().unlockKey().orElse("");
-    if (!held.contains(replaced)) {
-      held.add(replaced);
+    if (!validKeys.contains(replaced)) {
+      validKeys.add(replaced);
     }
-    if (held.size() > MAX_HELD_KEYS) {
-      held.remove(1);
+    if (validKeys.size() > MAX_HELD_KEYS) {
+      validKeys.remove(1);
     }
-    return with(cluster, Optional.of(key), held);
+    return withKeys(cluster, Optional.of(key), validKeys);
   }
 
-  private static Cluster with(Cluster cluster, Optional<String> key, List<String> held) {
+  private static Cluster withKeys(Cluster cluster, Optional<String> key, List<String> validKeys) {
     EncryptionConfig config = new EncryptionConfig(Optional.of(key.isPresent()), Extra.NONE);
     return cluster
         .withSpec(cluster.spec().withEncryptionConfig(config))
@@ -147,12 +149,14 @@ public final class Autolock {
                 .bookkeeping()
                 .withUnlockKey(key)
                 .withUnlockHandover(
-                    held.isEmpty() ? Optional.empty() : Optional.of(new UnlockHandover(held, 0))));
+                    validKeys.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new UnlockHandover(validKeys, 0))));
   }
 
   /** Why the swarm cannot have this spec; empty if it can. */
-  static Optional<Rejection> refusal(ClusterState state, ClusterSpec sent) {
-    return sent.autoLockManagers() && !isOn(state)
+  static Optional<Rejection> refusal(ClusterState state, ClusterSpec spec) {
+    return spec.autoLockManagers() && !isOn(state)
         ? Features.refusal(state, Feature.AUTOLOCK)
         : Optional.empty();
   }

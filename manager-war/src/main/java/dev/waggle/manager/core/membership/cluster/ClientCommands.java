@@ -36,7 +36,7 @@ public final class ClientCommands {
   private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
 
   /** Matches the names in a worker's certificate: its role and its node id. */
-  private static final Pattern OF_WORKERS = Pattern.compile("(?i)swarm-worker|[0-9a-z]{25}");
+  private static final Pattern WORKER_NAMES = Pattern.compile("(?i)swarm-worker|[0-9a-z]{25}");
 
   private ClientCommands() {}
 
@@ -54,7 +54,7 @@ public final class ClientCommands {
                 cluster -> {
                   Instant now = context.wallClock();
                   Optional<Rejection> fault =
-                      fault(request)
+                      validate(request)
                           .map(Rejection::badParameter)
                           .or(() -> Features.require(draft, context, Feature.REMOTE_CLIENTS));
                   if (fault.isPresent()) {
@@ -65,7 +65,7 @@ public final class ClientCommands {
                           .truncatedTo(ChronoUnit.SECONDS);
                   String root = ClientRules.roots(cluster).get(0).digest();
                   List<String> hosts = request.hosts().stream().distinct().toList();
-                  return with(
+                  return withClient(
                           cluster,
                           new RemoteClient(request.name(), key, root, hosts, now, end, false))
                       .then(all -> put(draft, cluster, all, now, request.name()));
@@ -92,19 +92,19 @@ public final class ClientCommands {
   }
 
   /** Caps the requested lifetime at the remaining validity of the signed certificate. */
-  public static ClientRequest atMost(ClientRequest request, Duration left) {
-    return request.lifetime().orElse(DEFAULT_LIFETIME).compareTo(left) <= 0
+  public static ClientRequest capLifetime(ClientRequest request, Duration remaining) {
+    return request.lifetime().orElse(DEFAULT_LIFETIME).compareTo(remaining) <= 0
         ? request
         : new ClientRequest(
             request.name(),
             request.publicKey(),
-            Optional.of(left),
+            Optional.of(remaining),
             request.hosts(),
             request.certificateRequest());
   }
 
   /** Validates the request without the state, and returns the first error. */
-  public static Optional<String> fault(ClientRequest request) {
+  public static Optional<String> validate(ClientRequest request) {
     if (!request.name().matches(RemoteClient.NAME)) {
       return Optional.of(
           "invalid Name: up to 63 letters, digits and _.-, beginning with a letter or a digit");
@@ -115,7 +115,7 @@ public final class ClientCommands {
           "invalid Lifetime: must be between 1 second and " + MAX_LIFETIME.toDays() + " days");
     }
     return request.hosts().stream()
-        .filter(OF_WORKERS.asMatchPredicate())
+        .filter(WORKER_NAMES.asMatchPredicate())
         .findFirst()
         .map(
             host ->
@@ -124,28 +124,28 @@ public final class ClientCommands {
                     + ": a worker's certificate could have the same name; use the fully qualified name");
   }
 
-  private static Verdict<List<RemoteClient>> with(Cluster cluster, RemoteClient added) {
-    Predicate<RemoteClient> ended =
+  private static Verdict<List<RemoteClient>> withClient(Cluster cluster, RemoteClient added) {
+    Predicate<RemoteClient> isInvalid =
         client ->
             ClientRules.state(cluster, client, added.createdAt()) != ClientSummary.State.VALID;
-    if (ClientRules.named(cluster, added.name()).filter(ended.negate()).isPresent()) {
+    if (ClientRules.named(cluster, added.name()).filter(isInvalid.negate()).isPresent()) {
       return conflict(
           "client " + added.name() + " has a valid certificate: revoke it, or choose another name");
     }
     List<RemoteClient> all = new ArrayList<>(cluster.bookkeeping().clients());
     all.removeIf(client -> client.name().equals(added.name()));
     all.add(added);
-    if (!fit(all)) {
-      all.removeIf(ended);
+    if (!isWithinLimits(all)) {
+      all.removeIf(isInvalid);
     }
-    return fit(all)
+    return isWithinLimits(all)
         ? Verdict.accepted(all)
         : conflict(
             "a swarm has at most %d clients, with %d different hosts in all: revoke some"
                 .formatted(MAX_CLIENTS, MAX_HOSTS));
   }
 
-  private static boolean fit(List<RemoteClient> all) {
+  private static boolean isWithinLimits(List<RemoteClient> all) {
     return all.size() <= MAX_CLIENTS
         && all.stream().flatMap(client -> client.hosts().stream()).distinct().count() <= MAX_HOSTS;
   }

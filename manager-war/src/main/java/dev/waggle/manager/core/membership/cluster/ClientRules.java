@@ -34,21 +34,21 @@ public final class ClientRules {
 
   /** Returns why the client with this name and key is refused; empty if it is accepted. */
   public static Optional<String> refusal(Cluster cluster, String name, String key, Instant now) {
-    Optional<RemoteClient> known = named(cluster, name).filter(client -> client.key().equals(key));
+    Optional<RemoteClient> stored = named(cluster, name).filter(client -> client.key().equals(key));
     Optional<String> why =
-        known.isEmpty()
+        stored.isEmpty()
             ? Optional.of("is not known to the swarm")
-            : switch (state(cluster, known.get(), now)) {
+            : switch (state(cluster, stored.get(), now)) {
               case VALID -> Optional.empty();
-              case EXPIRED -> Optional.of("expired at " + known.get().expiresAt());
+              case EXPIRED -> Optional.of("expired at " + stored.get().expiresAt());
               case REVOKED -> Optional.of("was revoked");
               case SUPERSEDED -> Optional.of("was invalidated by the rotation of the swarm's CA");
             };
     return why.map(
-        end ->
+        reason ->
             ("the certificate of client %s %s: create a new one on a manager with \"waggle"
                     + " client add\"")
-                .formatted(name, end));
+                .formatted(name, reason));
   }
 
   static State state(Cluster cluster, RemoteClient client, Instant now) {
@@ -77,11 +77,12 @@ public final class ClientRules {
 
   /** The swarm's roots: two during a rotation, of which the first is the one that will stay. */
   public static List<Root> roots(Cluster cluster) {
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
-    Root present = new Root(kept.caCertPem(), kept.caKeyPem());
-    return kept.rootRotation()
-        .map(next -> List.of(new Root(next.caCertPem(), next.caKeyPem()), present))
-        .orElse(List.of(present));
+    Cluster.Bookkeeping internal = cluster.bookkeeping();
+    Root current = new Root(internal.caCertPem(), internal.caKeyPem());
+    return internal
+        .rootRotation()
+        .map(next -> List.of(new Root(next.caCertPem(), next.caKeyPem()), current))
+        .orElse(List.of(current));
   }
 
   /** Detaches clients from the old root, so they stay invalid even if that root is reused. */

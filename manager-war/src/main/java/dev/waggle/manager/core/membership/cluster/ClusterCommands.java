@@ -30,25 +30,25 @@ public final class ClusterCommands {
    *
    * @throws RejectedException when the spec is faulty
    */
-  public static Command<ClusterId> found(NewCluster founded) {
-    founded.spec().ifPresent(ClusterSpecs::checkInitial);
-    return (draft, context) -> found(founded, draft, context);
+  public static Command<ClusterId> create(NewCluster newCluster) {
+    newCluster.spec().ifPresent(ClusterSpecs::checkInitial);
+    return (draft, context) -> create(newCluster, draft, context);
   }
 
   /**
    * Changes the settings and the join tokens.
    *
    * @param version that the client read
-   * @param sent the whole new spec
+   * @param spec the whole new spec
    * @throws RejectedException when the spec is faulty
    */
-  public static Command<ClusterId> update(long version, ClusterSpec sent, TokenRotation rotation) {
-    ClusterSpecs.check(sent);
+  public static Command<ClusterId> update(long version, ClusterSpec spec, TokenRotation rotation) {
+    ClusterSpecs.check(spec);
     return Command.of(
         ClusterId::new,
         (draft, context) ->
             withCluster(
-                draft, cluster -> update(cluster, version, sent, rotation, draft, context)));
+                draft, cluster -> update(cluster, version, spec, rotation, draft, context)));
   }
 
   /** Admits a machine whose token has been verified. Has no effect if the node exists. */
@@ -63,20 +63,23 @@ public final class ClusterCommands {
    * @param certificatePem the new certificate together with the previous one
    * @param raftAddr the node's Raft address; stored only for a manager
    */
-  public static Command<NodeId> renewed(
+  public static Command<NodeId> recordRenewal(
       NodeId id, String certificatePem, Optional<String> raftAddr) {
     return (draft, context) ->
         withNode(
             draft,
             id,
             node -> {
-              Node.Bookkeeping kept = node.bookkeeping();
-              Optional<String> seat = kept.raftId();
-              Node.Bookkeeping now =
-                  seat.isEmpty() ? kept : kept.withRaft(seat, raftAddr.or(kept::raftAddr));
+              Node.Bookkeeping internal = node.bookkeeping();
+              Optional<String> seat = internal.raftId();
+              Node.Bookkeeping withAddr =
+                  seat.isEmpty()
+                      ? internal
+                      : internal.withRaft(seat, raftAddr.or(internal::raftAddr));
               draft.put(
                   node.withBookkeeping(
-                          now.withCertificatePem(certificatePem)
+                          withAddr
+                              .withCertificatePem(certificatePem)
                               .withCertifiedEpoch(OptionalLong.of(epoch(draft)))
                               .withCertificateEndedMillis(OptionalLong.empty()))
                       .withUpdatedAt(context.wallClock()));
@@ -84,32 +87,32 @@ public final class ClusterCommands {
             });
   }
 
-  private static Verdict<ClusterId> found(
-      NewCluster founded, Draft draft, DecisionContext context) {
-    Optional<Cluster> present = draft.state().cluster();
-    if (present.isPresent()) {
-      return present.get().id().equals(founded.id())
-          ? Verdict.accepted(founded.id())
+  private static Verdict<ClusterId> create(
+      NewCluster newCluster, Draft draft, DecisionContext context) {
+    Optional<Cluster> existing = draft.state().cluster();
+    if (existing.isPresent()) {
+      return existing.get().id().equals(newCluster.id())
+          ? Verdict.accepted(newCluster.id())
           : Verdict.refused(
               new Rejection.ByStore(
                   StoreCode.ALREADY_EXISTS,
-                  "the Raft log already holds cluster " + present.get().id()));
+                  "the Raft log already holds cluster " + existing.get().id()));
     }
-    draft.put(NewObjects.cluster(founded, context));
+    draft.put(NewObjects.cluster(newCluster, context));
     draft.put(
         NewObjects.node(
-            founded.first(),
-            Optional.of(RaftIds.ofFounder(founded.first().id())),
+            newCluster.first(),
+            Optional.of(RaftIds.ofFounder(newCluster.first().id())),
             epoch(draft),
             context));
     PredefinedNetworks.make(context).forEach(draft::put);
-    return Verdict.accepted(founded.id());
+    return Verdict.accepted(newCluster.id());
   }
 
   private static Verdict<ClusterId> update(
       Cluster cluster,
       long version,
-      ClusterSpec sent,
+      ClusterSpec spec,
       TokenRotation rotation,
       Draft draft,
       DecisionContext context) {
@@ -117,28 +120,31 @@ public final class ClusterCommands {
     if (!draft.isCurrent(cluster, Autolock.effectiveVersion(cluster, version))) {
       return Verdict.refused(Rejection.outOfSequence());
     }
-    Optional<Rejection> cannotLock = Autolock.refusal(draft.state(), sent);
+    Optional<Rejection> cannotLock = Autolock.refusal(draft.state(), spec);
     if (cannotLock.isPresent()) {
       return Verdict.refused(cannotLock.get());
     }
-    if (!sent.externalCas().isEmpty() && cluster.spec().externalCas().isEmpty()) {
+    if (!spec.externalCas().isEmpty() && cluster.spec().externalCas().isEmpty()) {
       Optional<Rejection> tooOld = OlderNodes.requireExternalCa(draft, context);
       if (tooOld.isPresent()) {
         return Verdict.refused(tooOld.get());
       }
     }
-    Cluster.Bookkeeping kept = cluster.bookkeeping().withFormat(Features.format(draft.state()));
+    Cluster.Bookkeeping internal = cluster.bookkeeping().withFormat(Features.format(draft.state()));
     JoinTokens tokens =
         new JoinTokens(
-            rotation.worker() ? rotated(kept.workerToken(), context) : kept.workerToken(),
-            rotation.manager() ? rotated(kept.managerToken(), context) : kept.managerToken());
+            rotation.worker() ? rotated(internal.workerToken(), context) : internal.workerToken(),
+            rotation.manager()
+                ? rotated(internal.managerToken(), context)
+                : internal.managerToken());
     Cluster updated =
         cluster
-            .withSpec(ClusterSpecs.updated(sent))
+            .withSpec(ClusterSpecs.forUpdate(spec))
             .withJoinTokens(tokens)
-            .withBookkeeping(kept.withTokens(tokens.worker(), tokens.manager()))
+            .withBookkeeping(internal.withTokens(tokens.worker(), tokens.manager()))
             .withUpdatedAt(context.wallClock());
-    draft.put(Autolock.updated(updated, sent.autoLockManagers(), rotation.unlockKey(), context));
+    draft.put(
+        Autolock.applyUpdate(updated, spec.autoLockManagers(), rotation.unlockKey(), context));
     return Verdict.accepted(cluster.id());
   }
 
@@ -149,12 +155,12 @@ public final class ClusterCommands {
 
   private static Verdict<Admitted> admit(
       Cluster cluster, NewNode joining, Draft draft, DecisionContext context) {
-    if (cluster.rehearses()) {
+    if (cluster.isRehearsal()) {
       return Verdict.refused(Rehearsals.refusal("no node can join it"));
     }
-    Optional<Node> known = draft.state().nodes().get(joining.id());
-    if (known.isPresent()) {
-      return Verdict.accepted(new Admitted(joining.id(), known.get().bookkeeping().raftId()));
+    Optional<Node> stored = draft.state().nodes().get(joining.id());
+    if (stored.isPresent()) {
+      return Verdict.accepted(new Admitted(joining.id(), stored.get().bookkeeping().raftId()));
     }
     Optional<String> raftId =
         joining.role() == Role.MANAGER

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /** Validates a submitted cluster spec, and normalizes it for storage. */
 final class ClusterSpecs {
   private static final String NAME = "default";
-  private static final Predicate<Duration> SET = time -> !time.isZero();
+  private static final Predicate<Duration> NON_ZERO = time -> !time.isZero();
 
   private ClusterSpecs() {}
 
@@ -30,7 +30,7 @@ final class ClusterSpecs {
    * @throws RejectedException with the spec's first validation error
    */
   static void check(ClusterSpec spec) {
-    SpecFaults.refuse(SpecValidator.cluster(spec));
+    SpecFaults.throwIfPresent(SpecValidator.cluster(spec));
   }
 
   /**
@@ -54,13 +54,14 @@ final class ClusterSpecs {
   }
 
   /** Normalizes for init: missing and zero values get their defaults. */
-  static ClusterSpec initial(Optional<ClusterSpec> sent) {
+  static ClusterSpec forInit(Optional<ClusterSpec> sent) {
     ClusterSpec given = sent.orElse(ClusterSpec.DEFAULT);
     return new ClusterSpec(
         Optional.of(NAME),
         Optional.of(given.labelsOrEmpty()),
-        Optional.of(orchestration(given, history(given).or(() -> history(ClusterSpec.DEFAULT)))),
-        Optional.of(initial(given.raft().orElse(RaftSettings.DEFAULT))),
+        Optional.of(
+            orchestration(given, historyLimit(given).or(() -> historyLimit(ClusterSpec.DEFAULT)))),
+        Optional.of(forInit(given.raft().orElse(RaftSettings.DEFAULT))),
         Optional.of(dispatcher(given, Optional.of(given.heartbeatPeriod()))),
         Optional.of(ca(given, Optional.of(given.nodeCertExpiry()))),
         Optional.of(taskDefaults(given)),
@@ -68,7 +69,7 @@ final class ClusterSpecs {
         given.extra());
   }
 
-  private static RaftSettings initial(RaftSettings given) {
+  private static RaftSettings forInit(RaftSettings given) {
     RaftSettings defaults = RaftSettings.DEFAULT;
     return new RaftSettings(
         positive(given.snapshotInterval()).or(defaults::snapshotInterval),
@@ -80,22 +81,23 @@ final class ClusterSpecs {
   }
 
   /** Normalizes for an update: missing values are reset to zero, not kept. */
-  static ClusterSpec updated(ClusterSpec sent) {
+  static ClusterSpec forUpdate(ClusterSpec sent) {
     return new ClusterSpec(
         Optional.of(NAME),
         Optional.of(sent.labels().orElse(Map.of())),
-        Optional.of(orchestration(sent, Optional.of(history(sent).orElse(0L)))),
-        Optional.of(updated(sent.raft())),
+        Optional.of(orchestration(sent, Optional.of(historyLimit(sent).orElse(0L)))),
+        Optional.of(forUpdate(sent.raft())),
         Optional.of(
             dispatcher(
-                sent, sent.dispatcher().flatMap(DispatcherConfig::heartbeatPeriod).filter(SET))),
-        Optional.of(ca(sent, sent.caConfig().flatMap(CaConfig::nodeCertExpiry).filter(SET))),
+                sent,
+                sent.dispatcher().flatMap(DispatcherConfig::heartbeatPeriod).filter(NON_ZERO))),
+        Optional.of(ca(sent, sent.caConfig().flatMap(CaConfig::nodeCertExpiry).filter(NON_ZERO))),
         Optional.of(taskDefaults(sent)),
         Optional.of(new EncryptionConfig(Optional.of(false), Extra.NONE)),
         sent.extra());
   }
 
-  private static RaftSettings updated(Optional<RaftSettings> sent) {
+  private static RaftSettings forUpdate(Optional<RaftSettings> sent) {
     return new RaftSettings(
         sent.flatMap(RaftSettings::snapshotInterval).filter(number -> number > 0),
         Optional.of(sent.flatMap(RaftSettings::keepOldSnapshots).orElse(0L)),
@@ -105,13 +107,13 @@ final class ClusterSpecs {
         sent.map(RaftSettings::extra).orElse(Extra.NONE));
   }
 
-  private static Optional<Long> history(ClusterSpec spec) {
+  private static Optional<Long> historyLimit(ClusterSpec spec) {
     return spec.orchestration().flatMap(OrchestrationConfig::taskHistoryRetentionLimit);
   }
 
-  private static OrchestrationConfig orchestration(ClusterSpec spec, Optional<Long> history) {
+  private static OrchestrationConfig orchestration(ClusterSpec spec, Optional<Long> historyLimit) {
     return new OrchestrationConfig(
-        history, spec.orchestration().map(OrchestrationConfig::extra).orElse(Extra.NONE));
+        historyLimit, spec.orchestration().map(OrchestrationConfig::extra).orElse(Extra.NONE));
   }
 
   private static DispatcherConfig dispatcher(ClusterSpec spec, Optional<Duration> heartbeat) {
@@ -128,7 +130,7 @@ final class ClusterSpecs {
   private static CaConfig ca(ClusterSpec spec, Optional<Duration> expiry) {
     return new CaConfig(
         expiry,
-        Optional.of(spec.externalCas().stream().map(ClusterSpecs::stored).toList())
+        Optional.of(spec.externalCas().stream().map(ClusterSpecs::normalize).toList())
             .filter(all -> !all.isEmpty()),
         Optional.empty(),
         Optional.empty(),
@@ -136,7 +138,7 @@ final class ClusterSpecs {
         Extra.NONE);
   }
 
-  private static ExternalCa stored(ExternalCa sent) {
+  private static ExternalCa normalize(ExternalCa sent) {
     return new ExternalCa(
         Optional.of("cfssl"),
         sent.url(),

@@ -8,9 +8,9 @@ import java.util.Optional;
 
 /** Decides whether a manager may be demoted. Refusals use Docker's messages. */
 public final class DemotionRule {
-  private static final Rejection LAST =
+  private static final Rejection LAST_MANAGER =
       Rejection.failedPrecondition("attempting to demote the last manager of the swarm");
-  private static final Rejection QUORUM =
+  private static final Rejection LOSES_QUORUM =
       Rejection.failedPrecondition(
           "can't remove member from the raft: this would result in a loss of quorum");
 
@@ -21,19 +21,21 @@ public final class DemotionRule {
    * that concurrent demotions get the same answers as sequential ones.
    */
   public static Optional<Rejection> refusal(ClusterState state, Node manager, LogMembers log) {
-    List<String> seated =
+    List<String> managerIds =
         state.nodes().stream().flatMap(node -> node.bookkeeping().raftId().stream()).toList();
-    Optional<String> seat = manager.bookkeeping().raftId();
-    if (seat.isEmpty()) {
+    Optional<String> ownId = manager.bookkeeping().raftId();
+    if (ownId.isEmpty()) {
       return Optional.empty();
     }
-    if (seated.equals(List.of(seat.get()))) {
-      return Optional.of(LAST);
+    if (managerIds.equals(List.of(ownId.get()))) {
+      return Optional.of(LAST_MANAGER);
     }
     List<String> leaving =
         log.voters().stream()
-            .filter(voter -> voter.equals(seat.get()) || !seated.contains(voter))
+            .filter(voter -> voter.equals(ownId.get()) || !managerIds.contains(voter))
             .toList();
-    return log.votes(seat.get()) && !log.canSpare(leaving) ? Optional.of(QUORUM) : Optional.empty();
+    return log.isVoter(ownId.get()) && !log.hasQuorumWithout(leaving)
+        ? Optional.of(LOSES_QUORUM)
+        : Optional.empty();
   }
 }

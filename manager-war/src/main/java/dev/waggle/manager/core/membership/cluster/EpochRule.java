@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * that epoch is known to be a separate swarm.
  *
  * @param epoch this manager's epoch
- * @param notOurs the epochs known to be separate swarms
+ * @param knownForeign the epochs known to be separate swarms
  * @param leader whether this manager has a leader
  */
-public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
+public record EpochRule(Epoch epoch, List<Epoch> knownForeign, Leader leader) {
   public static final String REMOVED =
       "This node was removed from the swarm. Leave it with \"docker swarm leave --force\", then"
           + " join again.";
@@ -36,16 +36,16 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
     NONE
   }
 
-  /** The epoch status reported by the manager at the address {@code by}. */
-  public record PeerStatus(String by, EpochStatus status) {}
+  /** The epoch status reported by the manager at the address {@code addr}. */
+  public record PeerStatus(String addr, EpochStatus status) {}
 
-  public boolean led() {
+  public boolean hasLeader() {
     return leader == Leader.KNOWN;
   }
 
   /** Returns why this manager must stop taking part in Raft; empty if it may continue. */
-  public Optional<String> superseded(Collection<PeerStatus> peers) {
-    if (led()) {
+  public Optional<String> supersededReason(Collection<PeerStatus> peers) {
+    if (hasLeader()) {
       return Optional.empty();
     }
     if (ofThisEpoch(peers).anyMatch(EpochStatus::removed)) {
@@ -54,17 +54,17 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
     if (leader == Leader.JUST_LOST) {
       return Optional.empty();
     }
-    List<Epoch> apart = foreign(peers);
+    List<Epoch> separate = foreignEpochs(peers);
     return peers.stream()
         .filter(other -> other.status().count() > epoch.count())
-        .filter(other -> !apart.contains(other.status().epoch()))
+        .filter(other -> !separate.contains(other.status().epoch()))
         .findFirst()
-        .map(other -> other.status().removed() ? REMOVED : newSwarm(other));
+        .map(other -> other.status().removed() ? REMOVED : recreatedMessage(other));
   }
 
-  private String newSwarm(PeerStatus other) {
+  private String recreatedMessage(PeerStatus other) {
     return "The swarm was recreated with --force-new-cluster without this manager (manager "
-        + other.by()
+        + other.addr()
         + " is in epoch "
         + other.status().count()
         + ", this one in epoch "
@@ -79,18 +79,18 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
    * Returns the epochs known to be separate swarms, sorted. The caller stores them, so that they do
    * not supersede this manager when it restarts without a leader.
    */
-  public List<Epoch> foreign(Collection<PeerStatus> peers) {
-    SortedSet<Epoch> apart = new TreeSet<>(ORDER);
-    apart.addAll(notOurs);
-    ofThisEpoch(peers).forEach(peer -> apart.addAll(peer.notOurs()));
-    if (led() || ofThisEpoch(peers).anyMatch(EpochStatus::hasLeader)) {
+  public List<Epoch> foreignEpochs(Collection<PeerStatus> peers) {
+    SortedSet<Epoch> separate = new TreeSet<>(ORDER);
+    separate.addAll(knownForeign);
+    ofThisEpoch(peers).forEach(peer -> separate.addAll(peer.notOurs()));
+    if (hasLeader() || ofThisEpoch(peers).anyMatch(EpochStatus::hasLeader)) {
       peers.stream()
           .map(other -> other.status().epoch())
           .filter(other -> other.count() >= epoch.count())
-          .forEach(apart::add);
+          .forEach(separate::add);
     }
-    apart.remove(epoch);
-    return List.copyOf(apart);
+    separate.remove(epoch);
+    return List.copyOf(separate);
   }
 
   private Stream<EpochStatus> ofThisEpoch(Collection<PeerStatus> peers) {
@@ -98,14 +98,14 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
   }
 
   /** Returns a split-brain warning if a manager of another epoch has a leader, too. */
-  public Optional<String> twoSwarms(Collection<PeerStatus> peers) {
+  public Optional<String> splitBrainWarning(Collection<PeerStatus> peers) {
     return peers.stream()
         .filter(other -> other.status().hasLeader() && !other.status().epoch().equals(epoch))
         .findFirst()
         .map(
             other ->
                 "The swarm has split in two: manager "
-                    + other.by()
+                    + other.addr()
                     + " (epoch "
                     + other.status().count()
                     + ") and this manager (epoch "
@@ -122,16 +122,17 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
    * @param lastTerm of the last entry of this manager's log
    * @param lastIndex of that entry
    */
-  public Optional<String> forbidForce(Collection<PeerStatus> peers, long lastTerm, long lastIndex) {
+  public Optional<String> forceRefusal(
+      Collection<PeerStatus> peers, long lastTerm, long lastIndex) {
     return peers.stream()
         .filter(other -> other.status().count() >= epoch.count())
-        .filter(other -> !notOurs.contains(other.status().epoch()))
-        .flatMap(other -> better(other, lastTerm, lastIndex).stream())
+        .filter(other -> !knownForeign.contains(other.status().epoch()))
+        .flatMap(other -> refusalByPeer(other, lastTerm, lastIndex).stream())
         .findFirst();
   }
 
   /** Forbids a new epoch while a manager is locked, since it cannot report its log position. */
-  public static Optional<String> forbidByLocked(Collection<ManagerAddress> locked) {
+  public static Optional<String> lockedRefusal(Collection<ManagerAddress> locked) {
     return locked.stream()
         .findFirst()
         .map(
@@ -142,19 +143,19 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
                     + " give up that data");
   }
 
-  private Optional<String> better(PeerStatus other, long lastTerm, long lastIndex) {
+  private Optional<String> refusalByPeer(PeerStatus other, long lastTerm, long lastIndex) {
     EpochStatus status = other.status();
     if (status.led().isEmpty()) {
       return Optional.of(
           "manager "
-              + other.by()
+              + other.addr()
               + " is online, but its version is too old to report whether it has a leader: nothing"
               + " was changed; upgrade or stop that manager first");
     }
     if (status.hasLeader()) {
       return Optional.of(
           "manager "
-              + other.by()
+              + other.addr()
               + " is online and has a leader: its data would be lost. Nothing was changed; use"
               + " that swarm, or first run \"docker swarm leave --force\" on its managers");
     }
@@ -165,7 +166,7 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
     return longer && status.epoch().equals(epoch)
         ? Optional.of(
             "manager "
-                + other.by()
+                + other.addr()
                 + " is online and has newer data than this one: nothing was changed; run"
                 + " --force-new-cluster there")
         : Optional.empty();

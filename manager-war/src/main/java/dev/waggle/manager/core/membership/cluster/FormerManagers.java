@@ -14,7 +14,7 @@ public final class FormerManagers {
   private FormerManagers() {}
 
   /** Returns whether the node is not a manager. False while the state has no cluster yet. */
-  public static boolean include(ClusterState state, NodeId node) {
+  public static boolean contains(ClusterState state, NodeId node) {
     return state.cluster().isPresent()
         && state.nodes().get(node).map(Node::role).filter(Role.MANAGER::equals).isEmpty();
   }
@@ -35,7 +35,7 @@ public final class FormerManagers {
   public static boolean isRefusedOnRaftPort(
       ClusterState state, LogMembers log, boolean leaderKnown, NodeId node) {
     return leaderKnown
-        && include(state, node)
+        && contains(state, node)
         && log.voters().stream().noneMatch(voter -> RaftIds.isOf(voter, node));
   }
 }

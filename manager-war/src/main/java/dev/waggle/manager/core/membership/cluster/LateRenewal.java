@@ -26,51 +26,52 @@ public final class LateRenewal {
    * the last copy of the state.
    */
   public static boolean isOver(ClusterState state, Node node) {
-    OptionalLong ended = node.bookkeeping().certificateEndedMillis();
+    OptionalLong expired = node.bookkeeping().certificateEndedMillis();
     return node.bookkeeping().raftId().isEmpty()
-        && ended.isPresent()
-        && state.clusterMillis() - ended.getAsLong() > LIMIT.toMillis();
+        && expired.isPresent()
+        && state.clusterMillis() - expired.getAsLong() > LIMIT.toMillis();
   }
 
   /**
    * Returns the nodes whose grace period has begun. An outage of the external CA restarts the
    * period, since no node can renew then. A period that was already over stays over.
    */
-  public static Set<NodeId> late(ClusterState state, Predicate<Node> hasEnded, boolean caAway) {
+  public static Set<NodeId> expiredNodes(
+      ClusterState state, Predicate<Node> hasExpired, boolean isCaDown) {
     return state.nodes().stream()
-        .filter(node -> !caAway || isOver(state, node))
-        .filter(hasEnded)
+        .filter(node -> !isCaDown || isOver(state, node))
+        .filter(hasExpired)
         .map(Node::id)
         .collect(Collectors.toSet());
   }
 
   /** Returns whether exactly these nodes are recorded as expired. */
-  public static boolean isNoted(ClusterState state, Set<NodeId> ended) {
-    return state.nodes().stream().allMatch(node -> isNoted(node, ended));
+  public static boolean isRecorded(ClusterState state, Set<NodeId> expired) {
+    return state.nodes().stream().allMatch(node -> isRecorded(node, expired));
   }
 
-  private static boolean isNoted(Node node, Set<NodeId> ended) {
-    return node.bookkeeping().certificateEndedMillis().isPresent() == ended.contains(node.id());
+  private static boolean isRecorded(Node node, Set<NodeId> expired) {
+    return node.bookkeeping().certificateEndedMillis().isPresent() == expired.contains(node.id());
   }
 
   /**
    * Records these nodes' certificates as expired, and clears the record of all other nodes, since
    * an earlier leader's clock may have been wrong.
    */
-  public static Command<Integer> note(Set<NodeId> ended) {
+  public static Command<Integer> recordExpired(Set<NodeId> expired) {
     return (draft, context) -> {
       draft.state().nodes().stream()
-          .filter(node -> !isNoted(node, ended))
+          .filter(node -> !isRecorded(node, expired))
           .forEach(
               node ->
                   draft.put(
                       node.withBookkeeping(
                           node.bookkeeping()
                               .withCertificateEndedMillis(
-                                  ended.contains(node.id())
+                                  expired.contains(node.id())
                                       ? OptionalLong.of(context.clusterMillis())
                                       : OptionalLong.empty()))));
-      return Verdict.accepted(ended.size());
+      return Verdict.accepted(expired.size());
     };
   }
 }

@@ -21,7 +21,7 @@ public final class Leaderless {
 
   /** Ranks the newest log highest. Ties go to an undamaged log, then to the lowest id. */
   private static final Comparator<Voter> BEST =
-      Voter.BY_END
+      Voter.BY_LAST_ENTRY
           .thenComparing(voter -> voter.is(Condition.INTACT))
           .thenComparing(Voter::id, Comparator.reverseOrder());
 
@@ -53,7 +53,7 @@ public final class Leaderless {
   public record Voter(
       NodeId id, String name, Condition condition, long term, long index, String cut) {
 
-    private static final Comparator<Voter> BY_END =
+    private static final Comparator<Voter> BY_LAST_ENTRY =
         Comparator.comparingLong(Voter::term).thenComparingLong(Voter::index);
 
     /** Creates a voter whose log position is unknown. */
@@ -62,15 +62,15 @@ public final class Leaderless {
     }
 
     /**
-     * Creates a voter from its answer to a manager in the epoch {@code asking}.
+     * Creates a voter from its answer to a manager in the epoch {@code ownEpoch}.
      *
-     * @param notOurs epochs that began while {@code asking} had a leader, and so lack its writes
+     * @param foreign epochs that began while {@code ownEpoch} had a leader, and so lack its writes
      */
     public static Voter of(
-        NodeId id, String name, EpochStatus status, Epoch asking, List<Epoch> notOurs) {
-      if (!status.epoch().equals(asking)) {
-        boolean follows = status.count() > asking.count() && !notOurs.contains(status.epoch());
-        return of(id, name, follows ? Condition.RECREATED : Condition.OFF);
+        NodeId id, String name, EpochStatus status, Epoch ownEpoch, List<Epoch> foreign) {
+      if (!status.epoch().equals(ownEpoch)) {
+        boolean supersedes = status.count() > ownEpoch.count() && !foreign.contains(status.epoch());
+        return of(id, name, supersedes ? Condition.RECREATED : Condition.OFF);
       }
       if (status.led().isEmpty() || status.hasLeader()) {
         return of(id, name, status.hasLeader() ? Condition.HAS_LEADER : Condition.UNKNOWN);
@@ -87,9 +87,9 @@ public final class Leaderless {
     }
 
     /** Marks the last entry as damaged. Older versions report that only in their votes. */
-    public Voter withCut(String named) {
+    public Voter withCut(String cutName) {
       return is(Condition.INTACT)
-          ? new Voter(id, name, Condition.CUT, term, index + 1, named)
+          ? new Voter(id, name, Condition.CUT, term, index + 1, cutName)
           : this;
     }
 
@@ -103,13 +103,13 @@ public final class Leaderless {
 
   private Leaderless(Collection<Voter> voters) {
     this.voters = voters.stream().sorted(Comparator.comparing(Voter::name)).toList();
-    this.readable = all(Condition.INTACT, Condition.CUT);
+    this.readable = votersIn(Condition.INTACT, Condition.CUT);
   }
 
   /** Returns the advice of the manager {@code self}, given the conditions of all voters. */
   public static String advice(Collection<Voter> voters, NodeId self) {
     Leaderless found = new Leaderless(voters);
-    return voters.isEmpty() ? "" : found.elsewhere(self).orElseGet(found::steps);
+    return voters.isEmpty() ? "" : found.adviceIfExcluded(self).orElseGet(found::steps);
   }
 
   /** The name of a manager in the advice. */
@@ -124,21 +124,21 @@ public final class Leaderless {
   }
 
   /** Returns advice for the case that the swarm runs without this manager. */
-  private Optional<String> elsewhere(NodeId self) {
-    List<Voter> led = all(Condition.HAS_LEADER);
-    if (!led.isEmpty()) {
+  private Optional<String> adviceIfExcluded(NodeId self) {
+    List<Voter> withLeader = votersIn(Condition.HAS_LEADER);
+    if (!withLeader.isEmpty()) {
       return Optional.of(
           ("There is a leader for %s: run your commands there. If this manager does not follow"
                   + " within a minute, open the cluster port and the Raft port between it and the"
                   + " leader.")
-              .formatted(names(led)));
+              .formatted(names(withLeader)));
     }
-    return all(Condition.RECREATED).stream()
+    return votersIn(Condition.RECREATED).stream()
         .findFirst()
         .map(
             other ->
                 "The swarm was recreated with --force-new-cluster without this manager. On %s %s"
-                    .formatted(other.name(), readmit(List.of(self))));
+                    .formatted(other.name(), readmitAdvice(List.of(self))));
   }
 
   private String steps() {
@@ -149,15 +149,15 @@ public final class Leaderless {
                   + " Raft port between %s.")
               .formatted(names(readable)));
     }
-    say(sentences, Condition.OFF, "Start the managers that are missing: %s.");
-    say(sentences, Condition.LOCKED, "Run \"docker swarm unlock\" on %s.");
-    say(
+    addIfAny(sentences, Condition.OFF, "Start the managers that are missing: %s.");
+    addIfAny(sentences, Condition.LOCKED, "Run \"docker swarm unlock\" on %s.");
+    addIfAny(
         sentences,
         Condition.STOPPED,
         "The Raft log is not running on %s: see \"docker info\" there.");
-    say(sentences, Condition.SET_ASIDE, "The Raft log is damaged on %s.");
-    if (!canElect() && all(Condition.LOCKED, Condition.UNKNOWN).isEmpty()) {
-      List<Voter> absent = all(Condition.OFF, Condition.STOPPED);
+    addIfAny(sentences, Condition.SET_ASIDE, "The Raft log is damaged on %s.");
+    if (!canElect() && votersIn(Condition.LOCKED, Condition.UNKNOWN).isEmpty()) {
+      List<Voter> absent = votersIn(Condition.OFF, Condition.STOPPED);
       sentences.add(
           (absent.isEmpty()
                   ? "No leader can be elected, so "
@@ -167,18 +167,21 @@ public final class Leaderless {
     return String.join(" ", sentences);
   }
 
-  private void say(List<String> sentences, Condition condition, String sentence) {
-    if (!all(condition).isEmpty()) {
-      sentences.add(sentence.formatted(names(all(condition))));
+  private void addIfAny(List<String> sentences, Condition condition, String sentence) {
+    if (!votersIn(condition).isEmpty()) {
+      sentences.add(sentence.formatted(names(votersIn(condition))));
     }
   }
 
   private boolean canElect() {
-    return all(Condition.INTACT).stream().anyMatch(candidate -> votesFor(candidate) >= quorum());
+    return votersIn(Condition.INTACT).stream()
+        .anyMatch(candidate -> votesFor(candidate) >= quorum());
   }
 
   private long votesFor(Voter candidate) {
-    return readable.stream().filter(voter -> Voter.BY_END.compare(voter, candidate) <= 0).count();
+    return readable.stream()
+        .filter(voter -> Voter.BY_LAST_ENTRY.compare(voter, candidate) <= 0)
+        .count();
   }
 
   private int quorum() {
@@ -188,24 +191,24 @@ public final class Leaderless {
   private String lastResort() {
     return readable.stream()
         .max(BEST)
-        .map(best -> best.is(Condition.CUT) ? acceptCut(best) : force(best))
+        .map(best -> best.is(Condition.CUT) ? acceptCutAdvice(best) : forceAdvice(best))
         .orElse(
             "restore a backup on one manager, and run \"docker swarm init --force-new-cluster\""
                 + " there. This loses all acknowledged writes since the backup. Without a backup,"
                 + " run \"docker swarm leave --force\" on each node and create a new swarm.");
   }
 
-  private static String acceptCut(Voter best) {
+  private static String acceptCutAdvice(Voter best) {
     return ("restart %s once with --accept-cut=%s. This discards the damaged last entry of its Raft"
             + " log, and can lose acknowledged writes.")
         .formatted(best.name(), best.cut());
   }
 
-  private String force(Voter best) {
+  private String forceAdvice(Voter best) {
     // This many logs intersect every quorum, unless a voter was added that they do not know.
     boolean meetsEachQuorum = readable.size() > voters.size() - quorum();
     List<NodeId> running =
-        all(Condition.SET_ASIDE, Condition.CUT, Condition.INTACT).stream()
+        votersIn(Condition.SET_ASIDE, Condition.CUT, Condition.INTACT).stream()
             .filter(other -> !other.equals(best))
             .map(Voter::id)
             .toList();
@@ -215,17 +218,17 @@ public final class Leaderless {
             meetsEachQuorum
                 ? "It has all acknowledged writes, unless a manager joined while it was away."
                 : "This can lose acknowledged writes: those that had not reached that manager.",
-            running.isEmpty() ? "" : " Then, on the same manager, " + readmit(running));
+            running.isEmpty() ? "" : " Then, on the same manager, " + readmitAdvice(running));
   }
 
-  private static String readmit(List<NodeId> managers) {
+  private static String readmitAdvice(List<NodeId> managers) {
     String ids = managers.stream().map(NodeId::value).collect(Collectors.joining(" "));
     return ("run \"docker node demote %s\", wait until \"docker info\" on each demoted node shows"
             + " no error, and run \"docker node promote %s\".")
         .formatted(ids, ids);
   }
 
-  private List<Voter> all(Condition... any) {
+  private List<Voter> votersIn(Condition... any) {
     return voters.stream().filter(voter -> voter.is(any)).toList();
   }
 

@@ -14,23 +14,23 @@ public final class LeaveRule {
   private static final String LAST =
       "Removing the last manager erases all current state of the swarm. Use `--force` to ignore"
           + " this message. ";
-  private static final String UNSURE = "Doing so may lose the consensus of your cluster. ";
+  private static final String MAY_LOSE_QUORUM = "Doing so may lose the consensus of your cluster. ";
   private static final String RESTORE =
       "The only way to restore a swarm that has lost consensus is to reinitialize it with"
           + " `--force-new-cluster`. Use `--force` to suppress this message.";
 
   private LeaveRule() {}
 
-  public sealed interface Standing {}
+  public sealed interface LeaverState {}
 
   /** A node that is neither in a swarm nor joining one. */
-  public record Outside() implements Standing {}
+  public record Outside() implements LeaverState {}
 
   /** A worker, or a node whose join is not granted yet. */
-  public record Worker() implements Standing {}
+  public record Worker() implements LeaverState {}
 
   /** A manager that waits for its unlock key. */
-  public record Locked() implements Standing {}
+  public record Locked() implements LeaverState {}
 
   /**
    * A manager.
@@ -38,7 +38,7 @@ public final class LeaveRule {
    * @param active whether it is ready to serve requests
    * @param others the reachability of all managers; empty if the swarm has no leader
    */
-  public record Manager(boolean active, Optional<Managers> others) implements Standing {}
+  public record Manager(boolean active, Optional<Managers> others) implements LeaverState {}
 
   /**
    * The managers of a swarm.
@@ -56,31 +56,31 @@ public final class LeaveRule {
   }
 
   /** Returns Docker's message if leaving is refused; empty if the node may leave. */
-  public static Optional<String> refusal(Standing standing, boolean force) {
-    if (standing instanceof Outside) {
+  public static Optional<String> refusal(LeaverState state, boolean force) {
+    if (state instanceof Outside) {
       return Optional.of(OUTSIDE);
     }
-    if (force || standing instanceof Worker) {
+    if (force || state instanceof Worker) {
       return Optional.empty();
     }
-    if (standing instanceof Locked) {
+    if (state instanceof Locked) {
       return Optional.of(LOCKED);
     }
-    if (standing instanceof Manager manager) {
+    if (state instanceof Manager manager) {
       return Optional.of(MANAGER + reason(manager));
     }
-    throw new AssertionError("unreachable: " + standing);
+    throw new AssertionError("unreachable: " + state);
   }
 
   private static String reason(Manager manager) {
     if (!manager.active()) {
-      return UNSURE + RESTORE;
+      return MAY_LOSE_QUORUM + RESTORE;
     }
-    Optional<Managers> costly = manager.others().filter(Managers::loseQuorum);
-    if (costly.filter(Managers::isLast).isPresent()) {
+    Optional<Managers> atRisk = manager.others().filter(Managers::loseQuorum);
+    if (atRisk.filter(Managers::isLast).isPresent()) {
       return LAST;
     }
-    return costly.map(LeaveRule::lossOfQuorum).orElse("") + RESTORE;
+    return atRisk.map(LeaveRule::lossOfQuorum).orElse("") + RESTORE;
   }
 
   private static String lossOfQuorum(Managers managers) {

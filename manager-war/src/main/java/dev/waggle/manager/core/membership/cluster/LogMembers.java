@@ -19,16 +19,16 @@ public record LogMembers(List<String> voters, Set<String> reachable) {
   /** The value on a node that is not a Raft member. */
   public static final LogMembers NONE = new LogMembers(List.of(), Set.of());
 
-  boolean votes(String raftId) {
+  boolean isVoter(String raftId) {
     return voters.contains(raftId);
   }
 
-  boolean reaches(String raftId) {
+  boolean isReachable(String raftId) {
     return reachable.contains(raftId);
   }
 
   /** Returns whether a majority of the remaining voters is reachable. */
-  boolean canSpare(Collection<String> leaving) {
+  boolean hasQuorumWithout(Collection<String> leaving) {
     List<String> rest = voters.stream().filter(voter -> !leaving.contains(voter)).toList();
     long answering = rest.stream().filter(reachable::contains).count();
     return answering >= rest.size() / 2 + 1;

@@ -11,5 +11,5 @@ public interface MachineProbe {
    *
    * @param addresses host and port
    */
-  List<Boolean> answer(List<String> addresses);
+  List<Boolean> probe(List<String> addresses);
 }

@@ -14,7 +14,7 @@ public interface ManagerView {
    * Returns the live statuses that differ from the stored ones: of nodes that have no session or
    * report that they are not ready. Empty on a follower.
    */
-  SortedMap<NodeId, ShownStatus> shown();
+  SortedMap<NodeId, ShownStatus> liveStatuses();
 
   /** Returns the Raft voters and their reachability. */
   LogMembers log();

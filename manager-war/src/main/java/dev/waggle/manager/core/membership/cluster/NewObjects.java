@@ -23,23 +23,23 @@ final class NewObjects {
 
   private NewObjects() {}
 
-  static Cluster cluster(NewCluster founded, DecisionContext context) {
-    Addresses addresses = founded.addresses().orDefault();
-    ClusterSpec spec = ClusterSpecs.initial(founded.spec());
+  static Cluster cluster(NewCluster params, DecisionContext context) {
+    Addresses addresses = params.addresses().orDefault();
+    ClusterSpec spec = ClusterSpecs.forInit(params.spec());
     return new Cluster(
-        founded.id(),
+        params.id(),
         Version.NONE,
         context.wallClock(),
         context.wallClock(),
         spec,
-        founded.authority().tlsInfo(),
+        params.authority().tlsInfo(),
         false,
         addresses.pool(),
         addresses.subnetSize(),
         addresses.dataPathPort(),
-        Optional.of(founded.authority().tokens()),
+        Optional.of(params.authority().tokens()),
         bookkeeping(
-            founded.authority(),
+            params.authority(),
             spec.externalCas().isEmpty() ? Features.BASE_FORMAT : Feature.EXTERNAL_CA.format()));
   }
 

@@ -27,7 +27,7 @@ public final class OlderNodes {
     if (wanted != Role.MANAGER || node.spec().wantedRole() == wanted) {
       return Optional.empty();
     }
-    Optional<Feature> lacking = inUseWithoutFormat(state).filter(used -> !node.supports(used));
+    Optional<Feature> lacking = unversionedFeature(state).filter(used -> !node.supports(used));
     if (lacking.isPresent()) {
       return Optional.of(Features.unsupportedBy(List.of(node), lacking.get()));
     }
@@ -40,7 +40,7 @@ public final class OlderNodes {
                     + " has not reported a version that can read this swarm's state: upgrade and start it, then promote it"));
   }
 
-  /** Why the machine cannot join in that role, apart from what {@link #admitting} checks. */
+  /** Why the machine cannot join in that role, apart from what {@link #withFormatCheck} checks. */
   public static Optional<Rejection> refusal(ClusterState state, JoinRequest request, Role role) {
     // Only versions with autolock, remote clients and root rotation send this field.
     if (request.greeting().isPresent()) {
@@ -52,7 +52,7 @@ public final class OlderNodes {
               "the root CA is being rotated, and this node's version of Waggle does not"
                   + " support that: upgrade it, or join after the rotation"));
     }
-    return inUseWithoutFormat(state)
+    return unversionedFeature(state)
         .filter(any -> role == Role.MANAGER)
         .map(
             feature ->
@@ -68,10 +68,10 @@ public final class OlderNodes {
    *
    * @param readsFormat the highest state format that the node can read
    */
-  public static Command<Admitted> admitting(
+  public static Command<Admitted> withFormatCheck(
       Role role, OptionalLong readsFormat, Command<Admitted> admission) {
     return (draft, context) -> {
-      if (role == Role.MANAGER && !reads(readsFormat, draft.state())) {
+      if (role == Role.MANAGER && !canRead(readsFormat, draft.state())) {
         return Verdict.refused(
             Rejection.failedPrecondition(
                 "this node's version cannot read the swarm's state: upgrade it, or join as a worker"));
@@ -123,10 +123,10 @@ public final class OlderNodes {
 
   /** Whether the version that the node last reported can read the state. */
   static boolean canManage(ClusterState state, Node node) {
-    return reads(node.bookkeeping().readsFormat(), state);
+    return canRead(node.bookkeeping().readsFormat(), state);
   }
 
-  private static boolean reads(OptionalLong reported, ClusterState state) {
+  private static boolean canRead(OptionalLong reported, ClusterState state) {
     return reported.orElse(Features.BASE_FORMAT) >= Features.format(state);
   }
 
@@ -134,14 +134,16 @@ public final class OlderNodes {
    * Returns a feature in use that the state's format number does not cover. An older manager would
    * store the unlock key unencrypted, or drop the remote clients.
    */
-  private static Optional<Feature> inUseWithoutFormat(ClusterState state) {
+  private static Optional<Feature> unversionedFeature(ClusterState state) {
     return state
         .cluster()
         .map(Cluster::bookkeeping)
         .filter(
-            kept ->
-                kept.unlockKey().isPresent()
-                    || !kept.clients().stream().allMatch(RemoteClient::revoked))
-        .map(kept -> kept.unlockKey().isPresent() ? Feature.AUTOLOCK : Feature.REMOTE_CLIENTS);
+            internal ->
+                internal.unlockKey().isPresent()
+                    || !internal.clients().stream().allMatch(RemoteClient::revoked))
+        .map(
+            internal ->
+                internal.unlockKey().isPresent() ? Feature.AUTOLOCK : Feature.REMOTE_CLIENTS);
   }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /** Warns when one more failed manager would cost the quorum. Not thread-safe. */
 public final class QuorumMargin {
-  private boolean oneOfTwo;
+  private boolean isOneOfTwo;
 
   /**
    * Returns a warning to log, once each time that this manager becomes one of two voters.
@@ -17,9 +17,9 @@ public final class QuorumMargin {
    * @param self this manager's raft id. A joining third manager sees two voters, but must not warn
    */
   public Optional<String> notice(LogMembers log, String self) {
-    boolean said = oneOfTwo;
-    oneOfTwo = log.voters().size() == 2 && log.votes(self);
-    return oneOfTwo && !said
+    boolean wasWarned = isOneOfTwo;
+    isOneOfTwo = log.voters().size() == 2 && log.isVoter(self);
+    return isOneOfTwo && !wasWarned
         ? Optional.of(
             "the swarm has two managers, and stops if either fails: add a third (docker swarm join-token manager, or docker node promote)")
         : Optional.empty();
@@ -27,7 +27,7 @@ public final class QuorumMargin {
 
   /** For {@code docker info}: managers are missing, and those that answer are a bare quorum. */
   public static Optional<String> warning(ClusterState state, LogMembers log) {
-    List<String> missing = log.voters().stream().filter(voter -> !log.reaches(voter)).toList();
+    List<String> missing = log.voters().stream().filter(voter -> !log.isReachable(voter)).toList();
     int all = log.voters().size();
     int answering = all - missing.size();
     if (missing.isEmpty() || answering != all / 2 + 1) {

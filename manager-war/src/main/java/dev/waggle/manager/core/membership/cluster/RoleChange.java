@@ -10,10 +10,10 @@ import java.util.Optional;
 /** How a certificate renewal changes a node's role. */
 public sealed interface RoleChange {
   /** The role is unchanged. {@code next} may have a new epoch and list of managers. */
-  record Keeps(NodeIdentity next) implements RoleChange {}
+  record SameRole(NodeIdentity next) implements RoleChange {}
 
   /** The role or the raft id changes, so the node's Raft log must be discarded. */
-  record Becomes(NodeIdentity next) implements RoleChange {}
+  record NewRole(NodeIdentity next) implements RoleChange {}
 
   /** The grant comes from another epoch and is ignored. {@code why} is for the operator. */
   record Foreign(String why) implements RoleChange {}
@@ -36,20 +36,20 @@ public sealed interface RoleChange {
       return new Foreign(
           "its swarm was restored or recreated from data that does not have this node as a manager, so this node's Raft log may be newer. To delete the log, run \"docker swarm leave --force\" here, and join again");
     }
-    NodeIdentity now = grant.managers().isEmpty() ? self : self.withManagers(grant.managers());
+    NodeIdentity updated = grant.managers().isEmpty() ? self : self.withManagers(grant.managers());
     if (grant.role() == Role.WORKER) {
-      NodeIdentity worker = now.withEpoch(grant.epoch());
+      NodeIdentity worker = updated.withEpoch(grant.epoch());
       return self.seat().isEmpty()
-          ? new Keeps(worker)
-          : new Becomes(worker.withRole(Role.WORKER, Optional.empty()).withStage(Stage.MEMBER));
+          ? new SameRole(worker)
+          : new NewRole(worker.withRole(Role.WORKER, Optional.empty()).withStage(Stage.MEMBER));
     }
     Optional<RaftSeat> seat = grant.seat();
     boolean same =
         self.seat().map(RaftSeat::raftId).equals(seat.map(RaftSeat::raftId)) || seat.isEmpty();
     return same
-        ? new Keeps(self)
-        : new Becomes(
-            now.withEpoch(grant.epoch()).withRole(Role.MANAGER, seat).withStage(Stage.SEATING));
+        ? new SameRole(self)
+        : new NewRole(
+            updated.withEpoch(grant.epoch()).withRole(Role.MANAGER, seat).withStage(Stage.SEATING));
   }
 
   /**
@@ -58,10 +58,10 @@ public sealed interface RoleChange {
    * of acknowledged writes. Older leaders do not report demotions, and are trusted.
    */
   private static boolean deletesLogWithoutDemotion(NodeIdentity self, RenewGrant grant) {
-    long own = self.epoch().count();
+    long ownEpoch = self.epoch().count();
     return self.seat().isPresent()
-        && grant.epoch().count() > own
+        && grant.epoch().count() > ownEpoch
         && (grant.role() == Role.WORKER || grant.seat().isPresent())
-        && grant.demotedEpoch().orElse(Long.MAX_VALUE) <= own;
+        && grant.demotedEpoch().orElse(Long.MAX_VALUE) <= ownEpoch;
   }
 }

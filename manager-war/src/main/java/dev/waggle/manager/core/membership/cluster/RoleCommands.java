@@ -20,7 +20,7 @@ public final class RoleCommands {
   private RoleCommands() {}
 
   /** Makes a demoted manager a worker, once it has been removed from the voters. */
-  public static Command<NodeId> demoted(NodeId id) {
+  public static Command<NodeId> finishDemotion(NodeId id) {
     return (draft, context) ->
         ClusterCommands.withNode(
             draft,
@@ -69,7 +69,7 @@ public final class RoleCommands {
    * @param self the forcing manager; refused if its node was removed
    * @param seat its raft id and current Raft address
    */
-  public static Command<NodeId> forced(
+  public static Command<NodeId> forceNewEpoch(
       NodeId self, long epoch, String clusterAddr, RaftSeat.Voter seat) {
     return (draft, context) ->
         ClusterCommands.withCluster(
@@ -87,8 +87,8 @@ public final class RoleCommands {
                           .filter(other -> !other.id().equals(self))
                           .filter(other -> other.bookkeeping().raftId().isPresent())
                           .toList()
-                          .forEach(other -> draft.put(unseated(other, context)));
-                      draft.put(seated(node, clusterAddr, seat, context));
+                          .forEach(other -> draft.put(withoutRaftId(other, context)));
+                      draft.put(asVoter(node, clusterAddr, seat, context));
                       // The other managers may have ended console sessions in the meantime.
                       draft.state().consoleSessions().stream().toList().forEach(draft::remove);
                       return Verdict.accepted(self);
@@ -100,49 +100,52 @@ public final class RoleCommands {
    * rejoin, and they refuse a restore that is older than their last contact with a leader.
    */
   private static Cluster.Bookkeeping inEpoch(
-      Cluster.Bookkeeping kept, long epoch, DecisionContext context) {
-    Optional<Cluster.Restoration> afresh =
-        kept.restoration()
+      Cluster.Bookkeeping internal, long epoch, DecisionContext context) {
+    Optional<Cluster.Restoration> restarted =
+        internal
+            .restoration()
             .map(was -> was.withRestoredAt(was.restoredAt().map(then -> context.wallClock())))
             .map(was -> was.withRival(Optional.empty()));
-    return kept.withEpoch(epoch).withRestoration(afresh);
+    return internal.withEpoch(epoch).withRestoration(restarted);
   }
 
   /** Records a manager's new addresses. Its raft id stays the same. */
-  public static Command<NodeId> moved(
+  public static Command<NodeId> updateAddresses(
       NodeId manager, String host, String clusterAddr, String raftAddr) {
     return (draft, context) ->
         ClusterCommands.withNode(
-            draft, manager, node -> moved(node, host, clusterAddr, raftAddr, draft, context));
+            draft,
+            manager,
+            node -> updateAddresses(node, host, clusterAddr, raftAddr, draft, context));
   }
 
-  private static Verdict<NodeId> moved(
+  private static Verdict<NodeId> updateAddresses(
       Node node,
       String host,
       String clusterAddr,
       String raftAddr,
       Draft draft,
       DecisionContext context) {
-    Node.Bookkeeping kept = node.bookkeeping();
-    if (kept.raftId().isEmpty()) {
+    Node.Bookkeeping internal = node.bookkeeping();
+    if (internal.raftId().isEmpty()) {
       return Verdict.refused(
           Rejection.failedPrecondition("node " + node.id() + " is not a manager"));
     }
-    Node.Bookkeeping now =
-        kept.withRaft(kept.raftId(), Optional.of(raftAddr)).withClusterAddr(clusterAddr);
-    if (!now.equals(kept)) {
+    Node.Bookkeeping updated =
+        internal.withRaft(internal.raftId(), Optional.of(raftAddr)).withClusterAddr(clusterAddr);
+    if (!updated.equals(internal)) {
       NodeStatus status = node.status();
       draft.put(
-          node.withBookkeeping(now)
+          node.withBookkeeping(updated)
               .withStatus(new NodeStatus(status.state(), status.message(), Optional.of(host)))
               .withUpdatedAt(context.wallClock()));
     }
     return Verdict.accepted(node.id());
   }
 
-  private static Node seated(
+  private static Node asVoter(
       Node node, String clusterAddr, RaftSeat.Voter seat, DecisionContext context) {
-    Node.Bookkeeping now =
+    Node.Bookkeeping updated =
         node.bookkeeping()
             .withObservedRole(Role.MANAGER)
             .withMembership(Node.Bookkeeping.ACCEPTED)
@@ -150,12 +153,12 @@ public final class RoleCommands {
             .withClusterAddr(clusterAddr);
     NodeSpec wanted =
         node.spec().wantedRole() == Role.MANAGER ? node.spec() : node.spec().withRole(Role.MANAGER);
-    return now.equals(node.bookkeeping()) && wanted.equals(node.spec())
+    return updated.equals(node.bookkeeping()) && wanted.equals(node.spec())
         ? node
-        : node.withSpec(wanted).withBookkeeping(now).withUpdatedAt(context.wallClock());
+        : node.withSpec(wanted).withBookkeeping(updated).withUpdatedAt(context.wallClock());
   }
 
-  private static Node unseated(Node node, DecisionContext context) {
+  private static Node withoutRaftId(Node node, DecisionContext context) {
     return node.withBookkeeping(node.bookkeeping().withRaft(Optional.empty(), Optional.empty()))
         .withUpdatedAt(context.wallClock());
   }

@@ -54,11 +54,11 @@ public sealed interface RoleStep {
 
   /** Returns the voters whose raft ids belong to no node in the state. */
   static List<String> unclaimed(ClusterState state, LogMembers log) {
-    Set<String> seated =
+    Set<String> claimedIds =
         state.nodes().stream()
             .flatMap(node -> node.bookkeeping().raftId().stream())
             .collect(Collectors.toSet());
-    return log.voters().stream().filter(id -> !seated.contains(id)).toList();
+    return log.voters().stream().filter(id -> !claimedIds.contains(id)).toList();
   }
 
   private static Optional<RoleStep> demoted(ClusterState state, LogMembers log) {
@@ -71,9 +71,9 @@ public sealed interface RoleStep {
 
   /** Whether a demotion has deleted the node's raft id, but its observed role is still manager. */
   public static boolean isBeingDemoted(Node node) {
-    boolean comesBack = node.bookkeeping().membership().equals(Node.Bookkeeping.PENDING);
+    boolean isPromotedAgain = node.bookkeeping().membership().equals(Node.Bookkeeping.PENDING);
     return node.role() == Role.MANAGER
-        && (node.spec().wantedRole() == Role.WORKER || comesBack)
+        && (node.spec().wantedRole() == Role.WORKER || isPromotedAgain)
         && node.bookkeeping().raftId().isEmpty();
   }
 
@@ -81,14 +81,14 @@ public sealed interface RoleStep {
   private static Optional<RoleStep> eviction(List<String> unclaimed, LogMembers log, String self) {
     return unclaimed.stream()
         .filter(voter -> !voter.equals(self))
-        .sorted(Comparator.comparing(log::reaches))
-        .filter(voter -> log.canSpare(List.of(voter)))
+        .sorted(Comparator.comparing(log::isReachable))
+        .filter(voter -> log.hasQuorumWithout(List.of(voter)))
         .<RoleStep>map(Evict::new)
         .findFirst();
   }
 
   private static Optional<RoleStep> handOver(List<String> unclaimed, LogMembers log, String self) {
-    return unclaimed.equals(List.of(self)) && log.canSpare(unclaimed)
+    return unclaimed.equals(List.of(self)) && log.hasQuorumWithout(unclaimed)
         ? Optional.of(new HandOver())
         : Optional.empty();
   }

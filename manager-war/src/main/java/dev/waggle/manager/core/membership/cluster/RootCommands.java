@@ -26,23 +26,24 @@ public final class RootCommands {
    * Extends a cluster update with a root CA rotation, if the spec has a signing certificate or a
    * new value of {@code ForceRotate}.
    *
-   * @param read the swarm as it is now
+   * @param current the swarm as it is now
    * @param version that the client read; {@code update} refuses any but the present one
    * @throws dev.waggle.manager.core.state.decision.RejectedException if the spec's root is unusable
    */
-  public static Command<ClusterId> rotating(
-      Command<ClusterId> update, Cluster read, long version, ClusterSpec sent, RootMaker maker) {
-    if (read.version().index() != Autolock.effectiveVersion(read, version)) {
+  public static Command<ClusterId> withRotation(
+      Command<ClusterId> update, Cluster current, long version, ClusterSpec sent, RootMaker maker) {
+    if (current.version().index() != Autolock.effectiveVersion(current, version)) {
       // Do not throw: a retried request must reach the leader, which answers it from the state.
       return Command.of(
           ClusterId::new, (draft, context) -> Verdict.refused(Rejection.outOfSequence()));
     }
-    CaConfig asked = sent.caConfig().orElse(CaConfig.DEFAULT);
-    if (asked.signingCaCert().orElse("").isEmpty() && forced(sent) == forced(read.spec())) {
-      maker.requireSigners(read, asked);
+    CaConfig requested = sent.caConfig().orElse(CaConfig.DEFAULT);
+    if (requested.signingCaCert().orElse("").isEmpty()
+        && forceCounter(sent) == forceCounter(current.spec())) {
+      maker.requireSigners(current, requested);
       return update;
     }
-    NextRoot next = maker.next(read, asked);
+    NextRoot next = maker.next(current, requested);
     return Command.of(
         ClusterId::new,
         (draft, context) -> {
@@ -59,25 +60,25 @@ public final class RootCommands {
    *
    * @param signer the cluster object at the time of signing
    */
-  public static <R> Command<R> signedBy(Cluster signer, Command<R> admission) {
-    String trust = signer.bookkeeping().trust();
+  public static <R> Command<R> ifCaUnchanged(Cluster signer, Command<R> admission) {
+    String trust = signer.bookkeeping().trustMark();
     return (draft, context) ->
         ClusterCommands.withCluster(
             draft,
-            now ->
-                now.bookkeeping().trust().equals(trust)
+            latest ->
+                latest.bookkeeping().trustMark().equals(trust)
                     ? admission.decide(draft, context)
                     : Verdict.refused(
                         Rejection.unavailable("the swarm's root CA has just changed: try again")));
   }
 
   private static Verdict<ClusterId> begin(Cluster cluster, NextRoot next, Draft draft) {
-    Cluster.Bookkeeping kept = withKey(cluster.bookkeeping(), next.rotation());
-    if (next.rotation().caCertPem().equals(kept.signerCertPem())) {
-      draft.put(cluster.withBookkeeping(kept));
+    Cluster.Bookkeeping internal = withKey(cluster.bookkeeping(), next.rotation());
+    if (next.rotation().caCertPem().equals(internal.signerCertPem())) {
+      draft.put(cluster.withBookkeeping(internal));
       return Verdict.accepted(cluster.id());
     }
-    List<Node> older = older(draft.state());
+    List<Node> older = outdatedNodes(draft.state());
     if (!older.isEmpty()) {
       return Verdict.refused(
           Rejection.failedPrecondition(
@@ -89,24 +90,27 @@ public final class RootCommands {
     // Nodes that lag behind the previous rotation still need its cross-signed certificate.
     RootRotation rotation =
         next.rotation()
-            .withBridgeCertPem(kept.rootRotation().map(RootRotation::bridgeCertPem).orElse(""));
+            .withBridgeCertPem(internal.rootRotation().map(RootRotation::bridgeCertPem).orElse(""));
     draft.put(
         cluster
-            .withSpec(pinned(cluster.spec(), kept.caCertPem()))
+            .withSpec(withCaRoots(cluster.spec(), internal.caCertPem()))
             .withRootRotationInProgress(true)
-            .withTlsInfo(next.shown().trusting(kept.caCertPem()))
+            .withTlsInfo(next.tlsInfo().withRoot(internal.caCertPem()))
             .withBookkeeping(
-                kept.withRootRotation(Optional.of(rotation))
-                    .withLastForcedRotation(forced(cluster.spec()))));
+                internal
+                    .withRootRotation(Optional.of(rotation))
+                    .withLastForcedRotation(forceCounter(cluster.spec()))));
     return Verdict.accepted(cluster.id());
   }
 
   /** Adds or removes (for an external CA) the key of an existing root, without a rotation. */
-  private static Cluster.Bookkeeping withKey(Cluster.Bookkeeping kept, RootRotation given) {
+  private static Cluster.Bookkeeping withKey(Cluster.Bookkeeping internal, RootRotation given) {
     String root = given.caCertPem();
-    return kept.withCaKeyPem(root.equals(kept.caCertPem()) ? given.caKeyPem() : kept.caKeyPem())
+    return internal
+        .withCaKeyPem(root.equals(internal.caCertPem()) ? given.caKeyPem() : internal.caKeyPem())
         .withRootRotation(
-            kept.rootRotation()
+            internal
+                .rootRotation()
                 .map(
                     next ->
                         root.equals(next.caCertPem())
@@ -115,7 +119,7 @@ public final class RootCommands {
   }
 
   /** Ties external CAs without a root to the current one, so they never sign for the next. */
-  private static ClusterSpec pinned(ClusterSpec spec, String rootPem) {
+  private static ClusterSpec withCaRoots(ClusterSpec spec, String rootPem) {
     return spec.withCaConfig(
         spec.caConfig()
             .map(
@@ -130,14 +134,14 @@ public final class RootCommands {
   }
 
   /** Returns the nodes that cannot rotate, except joining workers, whose version is unknown. */
-  private static List<Node> older(ClusterState state) {
+  private static List<Node> outdatedNodes(ClusterState state) {
     return state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER || !node.hostname().isEmpty())
         .filter(node -> !node.supports(Feature.ROOT_ROTATION))
         .toList();
   }
 
-  private static long forced(ClusterSpec spec) {
+  private static long forceCounter(ClusterSpec spec) {
     return spec.caConfig().flatMap(CaConfig::forceRotate).orElse(0L);
   }
 }

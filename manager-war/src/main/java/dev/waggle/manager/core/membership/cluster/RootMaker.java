@@ -11,9 +11,9 @@ public interface RootMaker {
    * A root to rotate to.
    *
    * @param rotation has no bridge certificate from an earlier rotation
-   * @param shown the API's {@code TLSInfo} after the rotation
+   * @param tlsInfo the API's {@code TLSInfo} after the rotation
    */
-  record NextRoot(Cluster.RootRotation rotation, TlsInfo shown) {}
+  record NextRoot(Cluster.RootRotation rotation, TlsInfo tlsInfo) {}
 
   /**
    * Returns the root given in the settings, or else generates one.
@@ -21,7 +21,7 @@ public interface RootMaker {
    * @throws dev.waggle.manager.core.state.decision.RejectedException 400 if the given root is
    *     unusable
    */
-  NextRoot next(Cluster present, CaConfig asked);
+  NextRoot next(Cluster current, CaConfig requested);
 
   /**
    * Validates settings that start no rotation.
@@ -29,5 +29,5 @@ public interface RootMaker {
    * @throws dev.waggle.manager.core.state.decision.RejectedException 400 if they leave a root with
    *     neither its key nor an external CA
    */
-  void requireSigners(Cluster present, CaConfig asked);
+  void requireSigners(Cluster current, CaConfig requested);
 }

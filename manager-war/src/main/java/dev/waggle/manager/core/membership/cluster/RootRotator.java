@@ -36,8 +36,8 @@ public final class RootRotator implements Decider {
     Optional<RootRotation> rotation = cluster.flatMap(c -> c.bookkeeping().rootRotation());
     // Check the committed state too: a split transaction may lose the removal of a node.
     if (rotation.isPresent()
-        && awaited(cluster.get(), draft.state()).findAny().isEmpty()
-        && awaited(cluster.get(), draft.base()).findAny().isEmpty()) {
+        && pendingNodes(cluster.get(), draft.state()).findAny().isEmpty()
+        && pendingNodes(cluster.get(), draft.base()).findAny().isEmpty()) {
       draft.put(next(cluster.get(), rotation.get()).withUpdatedAt(context.wallClock()));
     }
   }
@@ -47,7 +47,7 @@ public final class RootRotator implements Decider {
     return state
         .cluster()
         .filter(Cluster::rootRotationInProgress)
-        .map(cluster -> late(cluster, state, now))
+        .map(cluster -> lateNodes(cluster, state, now))
         .filter(nodes -> !nodes.isEmpty())
         .map(
             nodes ->
@@ -56,21 +56,21 @@ public final class RootRotator implements Decider {
                     + ". Start, unlock or upgrade these nodes, or remove them with \"docker node rm\". If you remove a manager, rotate again: it may have the new key.");
   }
 
-  private static List<Node> late(Cluster cluster, ClusterState state, Instant now) {
+  private static List<Node> lateNodes(Cluster cluster, ClusterState state, Instant now) {
     boolean overdue = now.isAfter(cluster.updatedAt().plus(LONG_STEP));
-    return awaited(cluster, state)
+    return pendingNodes(cluster, state)
         .filter(node -> overdue || node.status().state() != NodeState.READY)
         .toList();
   }
 
-  private static Stream<Node> awaited(Cluster cluster, ClusterState state) {
-    Optional<String> wanted = Optional.of(cluster.bookkeeping().trust());
+  private static Stream<Node> pendingNodes(Cluster cluster, ClusterState state) {
+    Optional<String> wanted = Optional.of(cluster.bookkeeping().trustMark());
     return state.nodes().stream().filter(node -> !node.bookkeeping().trust().equals(wanted));
   }
 
   private static Cluster next(Cluster cluster, RootRotation rotation) {
     if (!rotation.crossSignedCertPem().isEmpty()) {
-      return trusting(cluster, rotation);
+      return switchTrust(cluster, rotation);
     }
     Optional<RootRotation> rest =
         rotation.bridgeCertPem().isEmpty()
@@ -81,11 +81,11 @@ public final class RootRotator implements Decider {
         .withBookkeeping(cluster.bookkeeping().withRootRotation(rest));
   }
 
-  private static Cluster trusting(Cluster cluster, RootRotation next) {
+  private static Cluster switchTrust(Cluster cluster, RootRotation next) {
     RootRotation rest =
         next.withBridgeCertPem(next.crossSignedCertPem()).withCrossSignedCertPem("");
     return cluster
-        .withTlsInfo(cluster.tlsInfo().trusting(next.caCertPem()))
+        .withTlsInfo(cluster.tlsInfo().withRoot(next.caCertPem()))
         .withJoinTokens(next.tokens())
         .withBookkeeping(
             cluster

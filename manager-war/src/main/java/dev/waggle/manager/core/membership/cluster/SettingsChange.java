@@ -25,9 +25,9 @@ public record SettingsChange(
     Optional<Boolean> cleanup,
     Optional<Duration> cleanupAfter,
     Optional<Boolean> ipv6) {
-  private static final Duration SHORTEST = Duration.ofSeconds(5);
-  private static final Duration LONGEST = Duration.ofHours(24);
-  private static final Duration SOONEST_CLEANUP = Duration.ofMinutes(1);
+  private static final Duration MIN_GRACE = Duration.ofSeconds(5);
+  private static final Duration MAX_GRACE = Duration.ofHours(24);
+  private static final Duration MIN_CLEANUP_AFTER = Duration.ofMinutes(1);
 
   /**
    * Returns the command that applies the change and yields the new settings.
@@ -35,7 +35,7 @@ public record SettingsChange(
    * @throws RejectedException 400 when nothing is named or a value is out of its range
    */
   public Command<Cluster.Settings> command() {
-    faults().ifPresent(SettingsChange::refuse);
+    validate().ifPresent(SettingsChange::refuse);
     return (draft, context) ->
         ClusterCommands.withCluster(
             draft,
@@ -57,17 +57,17 @@ public record SettingsChange(
               }
               // Always rewrite IPv6: a manager that ran an older version may have dropped it.
               if (!after.equals(before) || ipv6.isPresent()) {
-                Cluster raised = draft.state().cluster().orElseThrow();
+                Cluster latest = draft.state().cluster().orElseThrow();
                 draft.put(
-                    raised
-                        .withBookkeeping(raised.bookkeeping().withSettings(after))
+                    latest
+                        .withBookkeeping(latest.bookkeeping().withSettings(after))
                         .withUpdatedAt(context.wallClock()));
               }
               return Verdict.accepted(after);
             });
   }
 
-  private Optional<Rejection> faults() {
+  private Optional<Rejection> validate() {
     if (grace.isEmpty()
         && rebalance.isEmpty()
         && cleanup.isEmpty()
@@ -77,11 +77,11 @@ public record SettingsChange(
           Rejection.badParameter(
               "nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter or IPv6"));
     }
-    if (grace.filter(g -> g.compareTo(SHORTEST) < 0 || g.compareTo(LONGEST) > 0).isPresent()) {
+    if (grace.filter(g -> g.compareTo(MIN_GRACE) < 0 || g.compareTo(MAX_GRACE) > 0).isPresent()) {
       return Optional.of(
           Rejection.badParameter("invalid Grace: must be between 5 seconds and 24 hours"));
     }
-    if (cleanupAfter.filter(after -> after.compareTo(SOONEST_CLEANUP) < 0).isPresent()) {
+    if (cleanupAfter.filter(after -> after.compareTo(MIN_CLEANUP_AFTER) < 0).isPresent()) {
       return Optional.of(Rejection.badParameter("invalid CleanupAfter: must be at least 1 minute"));
     }
     return Optional.empty();

@@ -39,5 +39,5 @@ public interface SwarmMembership {
   void awaitSealed();
 
   /** Records that this unlock key is being sent to a client. Earlier keys soon stop working. */
-  void handedOut(String key);
+  void onKeyFetched(String key);
 }

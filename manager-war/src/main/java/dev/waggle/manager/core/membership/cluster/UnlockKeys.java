@@ -15,7 +15,7 @@ public final class UnlockKeys {
   /**
    * @param ids random base-36 ids; the key is the low 256 of the 380 bits of three ids
    */
-  public static String fresh(Supplier<String> ids) {
+  public static String generate(Supplier<String> ids) {
     String digits = ids.get() + ids.get() + ids.get();
     byte[] key = new byte[BYTES];
     for (int digit = 0; digit < digits.length(); digit++) {

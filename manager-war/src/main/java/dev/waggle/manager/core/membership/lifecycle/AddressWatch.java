@@ -5,9 +5,9 @@ import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Failed;
 import dev.waggle.manager.core.membership.lifecycle.LocalStatus.Notice;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AddressCheck;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
 import dev.waggle.model.object.Node;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 final class AddressWatch implements Flows.Watch {
   private static final Duration PERIOD = Duration.ofSeconds(5);
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(30);
-  private static final String GONE =
+  private static final String ADDRESS_MISSING =
       "WARNING: This node advertises %s, an address that this machine does not have. If other nodes"
           + " cannot reach it there and the address does not come back, run \"docker swarm init"
           + " --force-new-cluster --advertise-addr ADDRESS\" on the only manager, or on one manager"
@@ -35,7 +35,7 @@ final class AddressWatch implements Flows.Watch {
       "WARNING: This node cannot check or store its advertise address, and is retrying: ";
 
   private final LocalNode node;
-  private Optional<Listeners> seen = Optional.empty();
+  private Optional<Listeners> candidate = Optional.empty();
   private long reportAgainNanos;
 
   AddressWatch(LocalNode node) {
@@ -53,9 +53,9 @@ final class AddressWatch implements Flows.Watch {
             new MachineAddresses(self),
             machine ->
                 self.stage() == Stage.MEMBER
-                        && isSamePlace(machine.fitting(), self.listeners())
-                        && !machine.fitting().equals(self.listeners())
-                    ? warn(self, machine).run(new Save(self.withListeners(machine.fitting())))
+                        && hasSameAddresses(machine.detected(), self.listeners())
+                        && !machine.detected().equals(self.listeners())
+                    ? warn(self, machine).run(new Save(self.withListeners(machine.detected())))
                     : warn(self, machine));
   }
 
@@ -66,97 +66,102 @@ final class AddressWatch implements Flows.Watch {
 
   @Override
   public Flow poll() {
-    if (!mayMove()) {
+    if (!maySwitch()) {
       return flow();
     }
     Listeners before = node.self().listeners();
     return flow()
-        .ask(new MachineAddresses(node.self()), machine -> mayMove() ? compare(machine) : flow())
+        .ask(new MachineAddresses(node.self()), machine -> maySwitch() ? compare(machine) : flow())
         .onFailure(
             failure -> flow().show(Notice.ADDRESS, Optional.of(UNREADABLE + failure.getMessage())))
         .then(
-            () -> isSamePlace(before, node.self().listeners()) ? flow() : NodeStart.restart(node));
+            () ->
+                hasSameAddresses(before, node.self().listeners())
+                    ? flow()
+                    : NodeStart.restart(node));
   }
 
-  private boolean mayMove() {
+  private boolean maySwitch() {
     return node.facts().identity().filter(self -> self.stage() == Stage.MEMBER).isPresent()
         && !node.facts().isLocked();
   }
 
   /** Switches addresses only after two consecutive polls agree. */
-  private Flow compare(Whereabouts machine) {
+  private Flow compare(AddressCheck machine) {
     NodeIdentity self = node.self();
-    Listeners fitting = machine.fitting();
-    boolean differs = !isSamePlace(fitting, self.listeners());
-    boolean lasts = differs && seen.equals(Optional.of(fitting));
-    seen = differs ? Optional.of(fitting) : Optional.empty();
+    Listeners detected = machine.detected();
+    boolean differs = !hasSameAddresses(detected, self.listeners());
+    boolean isStable = differs && candidate.equals(Optional.of(detected));
+    candidate = differs ? Optional.of(detected) : Optional.empty();
     Flow warned = warn(self, machine);
-    if (!lasts) {
-      if (differsFromState(self) && !machine.gone()) {
+    if (!isStable) {
+      if (differsFromState(self) && !machine.isAddressMissing()) {
         return warned.then(() -> report(self.listeners(), Flow::flow));
       }
       reportAgainNanos = 0;
       return warned;
     }
-    if (isFree(self)) {
-      return move(fitting);
+    if (hasNoRaftPeers(self)) {
+      return switchTo(detected);
     }
     // The leader keeps an old address that still works, since no node could verify its new one.
-    return node.facts().leads() && !machine.gone()
+    return node.facts().leads() && !machine.isAddressMissing()
         ? warned
-        : warned.then(() -> report(fitting, () -> mayMove() ? move(fitting) : flow()));
+        : warned.then(() -> report(detected, () -> maySwitch() ? switchTo(detected) : flow()));
   }
 
-  private static Flow warn(NodeIdentity self, Whereabouts machine) {
+  private static Flow warn(NodeIdentity self, AddressCheck machine) {
     return flow()
         .show(
             Notice.ADDRESS,
             self.seat()
-                .filter(any -> machine.gone())
-                .map(any -> GONE.formatted(LocalStatus.host(self.listeners().advertise()))));
+                .filter(any -> machine.isAddressMissing())
+                .map(
+                    any ->
+                        ADDRESS_MISSING.formatted(LocalStatus.host(self.listeners().advertise()))));
   }
 
-  private static boolean isSamePlace(Listeners a, Listeners b) {
+  private static boolean hasSameAddresses(Listeners a, Listeners b) {
     return a.listen().equals(b.listen())
         && a.advertise().equals(b.advertise())
         && a.raft().equals(b.raft());
   }
 
-  private static boolean isFree(NodeIdentity self) {
+  private static boolean hasNoRaftPeers(NodeIdentity self) {
     return self.seat().map(seat -> seat.isAlone() && self.otherManagers().isEmpty()).orElse(true);
   }
 
   /** Whether the state has this manager at other addresses than those that it listens on. */
   private boolean differsFromState(NodeIdentity self) {
     return node.facts()
-        .applied()
+        .appliedState()
         .filter(any -> node.facts().hasLeader())
         .flatMap(state -> state.nodes().get(self.nodeId()))
         .map(Node::bookkeeping)
-        .filter(kept -> kept.raftId().equals(self.seat().map(RaftSeat::raftId)))
+        .filter(internal -> internal.raftId().equals(self.seat().map(RaftSeat::raftId)))
         .filter(
-            kept ->
-                !kept.clusterAddr().equals(Optional.of(self.listeners().advertise()))
-                    || !kept.raftAddr().equals(Optional.of(self.listeners().raft())))
+            internal ->
+                !internal.clusterAddr().equals(Optional.of(self.listeners().advertise()))
+                    || !internal.raftAddr().equals(Optional.of(self.listeners().raft())))
         .isPresent();
   }
 
-  private Flow report(Listeners where, Supplier<Flow> stored) {
+  private Flow report(Listeners addresses, Supplier<Flow> onStored) {
     if (node.state() instanceof Failed || !node.isPast(reportAgainNanos)) {
       return flow();
     }
     return flow()
         .ask(
-            new ReportAddresses(node.self(), where),
-            taken -> {
-              reportAgainNanos = taken ? 0 : node.after(AFTER_REFUSAL);
-              return taken ? stored.get() : flow();
+            new ReportAddresses(node.self(), addresses),
+            accepted -> {
+              reportAgainNanos = accepted ? 0 : node.deadlineIn(AFTER_REFUSAL);
+              return accepted ? onStored.get() : flow();
             });
   }
 
-  private Flow move(Listeners to) {
+  private Flow switchTo(Listeners to) {
     NodeIdentity self = node.self();
-    seen = Optional.empty();
+    candidate = Optional.empty();
     return flow()
         .log(
             Level.INFO,

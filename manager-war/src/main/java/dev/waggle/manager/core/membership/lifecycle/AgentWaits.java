@@ -18,11 +18,11 @@ final class AgentWaits {
   private static final Duration POLL = Duration.ofMillis(25);
 
   /** Three default stop grace periods. A dead engine must not delay the response any longer. */
-  private static final Duration CLEAN_UP = Duration.ofSeconds(30);
+  private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(30);
 
   private AgentWaits() {}
 
-  static Flow session(LocalNode node, long deadline) {
+  static Flow awaitSession(LocalNode node, long deadline) {
     return flow()
         .ask(
             new AgentFence(),
@@ -33,21 +33,21 @@ final class AgentWaits {
               }
               return swarm.isEmpty() || node.isPast(deadline)
                   ? flow().fail(new RejectedException(SwarmMembership.JOIN_TIMEOUT))
-                  : flow().pause(POLL).then(() -> session(node, deadline));
+                  : flow().pause(POLL).then(() -> awaitSession(node, deadline));
             });
   }
 
   /** Waits until tasks and networks are removed, so that stopping the node leaves nothing. */
-  static Flow cleanHost(LocalNode node) {
-    return cleanHost(node, node.after(CLEAN_UP));
+  static Flow awaitCleanup(LocalNode node) {
+    return awaitCleanup(node, node.deadlineIn(CLEANUP_TIMEOUT));
   }
 
-  private static Flow cleanHost(LocalNode node, long deadline) {
+  private static Flow awaitCleanup(LocalNode node, long deadline) {
     return flow()
         .ask(
             new AgentHoldsAnything(),
-            holds -> {
-              if (!holds || node.facts().identity().isPresent()) {
+            hasLeftovers -> {
+              if (!hasLeftovers || node.facts().identity().isPresent()) {
                 return flow();
               }
               return node.isPast(deadline)
@@ -55,7 +55,7 @@ final class AgentWaits {
                       .log(
                           Level.WARNING,
                           "left the swarm, but tasks or networks are still being removed: keep this node running, or run waggle clean after it has stopped")
-                  : flow().pause(POLL).then(() -> cleanHost(node, deadline));
+                  : flow().pause(POLL).then(() -> awaitCleanup(node, deadline));
             });
   }
 }

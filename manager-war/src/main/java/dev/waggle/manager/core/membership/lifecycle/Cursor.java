@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 /** The execution state of a {@link Flow}: its remaining steps, and what it waits for. */
 final class Cursor {
   private final Supplier<Flow> beginning;
-  private final Deque<Flow.Op> left = new ArrayDeque<>();
+  private final Deque<Flow.Op> remaining = new ArrayDeque<>();
   private OptionalLong client;
   private OptionalLong job = OptionalLong.empty();
-  private Optional<Flow.Ask<?>> asked = Optional.empty();
+  private Optional<Flow.Ask<?>> pendingQuery = Optional.empty();
   private long dueNanos;
 
   Cursor(Supplier<Flow> beginning, OptionalLong client) {
@@ -24,22 +24,22 @@ final class Cursor {
 
   /** Restarts the flow from its beginning. */
   void rewind() {
-    left.clear();
-    left.add(new Flow.Then(beginning));
+    remaining.clear();
+    remaining.add(new Flow.Then(beginning));
     job = OptionalLong.empty();
-    asked = Optional.empty();
+    pendingQuery = Optional.empty();
     dueNanos = 0;
   }
 
   /** Inserts the flow's steps before the remaining ones. */
   void insert(Flow flow) {
     for (int i = flow.ops().size() - 1; i >= 0; i--) {
-      left.addFirst(flow.ops().get(i));
+      remaining.addFirst(flow.ops().get(i));
     }
   }
 
   Optional<Flow.Op> next() {
-    return Optional.ofNullable(left.pollFirst());
+    return Optional.ofNullable(remaining.pollFirst());
   }
 
   /** Returns when the flow can continue; {@link Long#MAX_VALUE} while it waits for a job. */
@@ -53,7 +53,7 @@ final class Cursor {
 
   void await(long number, Optional<Flow.Ask<?>> ask) {
     job = OptionalLong.of(number);
-    asked = ask;
+    pendingQuery = ask;
   }
 
   OptionalLong job() {
@@ -61,25 +61,25 @@ final class Cursor {
   }
 
   Optional<NodeQuery<?>> query() {
-    return asked.map(Flow.Ask::query);
+    return pendingQuery.map(Flow.Ask::query);
   }
 
-  void completed(Object answer) {
-    asked.ifPresent(ask -> left.addFirst(new Flow.Then(() -> ask.answered(answer))));
+  void onCompleted(Object answer) {
+    pendingQuery.ifPresent(ask -> remaining.addFirst(new Flow.Then(() -> ask.onAnswer(answer))));
     job = OptionalLong.empty();
-    asked = Optional.empty();
+    pendingQuery = Optional.empty();
   }
 
   /** Skips to the flow's next failure handler, or to {@code otherwise} if it has none. */
-  void failed(RuntimeException cause, Function<RuntimeException, Flow> otherwise) {
+  void onFailed(RuntimeException cause, Function<RuntimeException, Flow> otherwise) {
     job = OptionalLong.empty();
-    asked = Optional.empty();
-    while (!left.isEmpty() && !(left.getFirst() instanceof Flow.Branch)) {
-      left.removeFirst();
+    pendingQuery = Optional.empty();
+    while (!remaining.isEmpty() && !(remaining.getFirst() instanceof Flow.Branch)) {
+      remaining.removeFirst();
     }
     Function<RuntimeException, Flow> handler =
-        left.pollFirst() instanceof Flow.Branch branch ? branch.failed() : otherwise;
-    left.addFirst(new Flow.Then(() -> handler.apply(cause)));
+        remaining.pollFirst() instanceof Flow.Branch branch ? branch.failed() : otherwise;
+    remaining.addFirst(new Flow.Then(() -> handler.apply(cause)));
   }
 
   /** Returns the reply to the flow's client; empty if no client is waiting. */

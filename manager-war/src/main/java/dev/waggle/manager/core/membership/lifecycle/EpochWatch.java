@@ -56,10 +56,10 @@ final class EpochWatch implements Flows.Watch {
     return (node.facts().hasLeader()
             ? flow()
             : flow().ask(new SurveyManagers(node.self()), found -> flow()))
-        .then(() -> verdict(node, this::obey));
+        .then(() -> checkSuperseded(node, this::stopIfSuperseded));
   }
 
-  private Flow obey(Optional<String> superseded) {
+  private Flow stopIfSuperseded(Optional<String> superseded) {
     return superseded
         .filter(any -> node.facts().log().isPresent())
         .map(EpochWatch::supersede)
@@ -71,10 +71,10 @@ final class EpochWatch implements Flows.Watch {
   }
 
   /** Queries the unreachable managers, and passes on why this one is superseded, if it is. */
-  static Flow verdict(LocalNode node, Function<Optional<String>, Flow> then) {
+  static Flow checkSuperseded(LocalNode node, Function<Optional<String>, Flow> then) {
     Optional<OpenLog> log = node.facts().log();
     List<ManagerAddress> unreached =
-        others(node).stream()
+        otherManagers(node).stream()
             .filter(other -> log.filter(open -> open.isReachable(other.nodeId())).isEmpty())
             .toList();
     return flow()
@@ -87,13 +87,13 @@ final class EpochWatch implements Flows.Watch {
                   ? flow()
                       .ask(
                           new LockedManagers(silent, false),
-                          locked -> judge(node, peerStatuses(answers), locked, then))
-                  : judge(node, peerStatuses(answers), Map.of(), then);
+                          locked -> evaluate(node, peerStatuses(answers), locked, then))
+                  : evaluate(node, peerStatuses(answers), Map.of(), then);
             });
   }
 
   /** Nothing is stored of what locked managers say, because it is not authenticated. */
-  private static Flow judge(
+  private static Flow evaluate(
       LocalNode node,
       List<PeerStatus> peers,
       Map<ManagerAddress, Optional<Epoch>> locked,
@@ -101,19 +101,22 @@ final class EpochWatch implements Flows.Watch {
     EpochRule rule = rule(node);
     List<PeerStatus> all = new ArrayList<>(peers);
     locked.forEach(
-        (by, epoch) -> epoch.ifPresent(its -> all.add(new PeerStatus(by.addr(), in(its)))));
-    Optional<String> superseded = rule.superseded(all);
+        (peer, epoch) ->
+            epoch.ifPresent(known -> all.add(new PeerStatus(peer.addr(), statusOf(known)))));
+    Optional<String> superseded = rule.supersededReason(all);
     // A restored swarm has its own warning.
     boolean explained =
-        superseded.or(() -> node.facts().applied().flatMap(CallList::rivalWarning)).isPresent();
-    NodeIdentity next = node.self().withNotOurs(rule.foreign(peers));
+        superseded
+            .or(() -> node.facts().appliedState().flatMap(CallList::rivalWarning))
+            .isPresent();
+    NodeIdentity next = node.self().withNotOurs(rule.foreignEpochs(peers));
     return (next.equals(node.self()) ? flow() : flow().run(new Save(next)))
         .onFailure(failure -> flow().log(Level.WARNING, "cannot store a foreign epoch", failure))
-        .show(Notice.SPLIT, explained ? Optional.empty() : rule.twoSwarms(peers))
+        .show(Notice.SPLIT, explained ? Optional.empty() : rule.splitBrainWarning(peers))
         .then(() -> then.apply(superseded));
   }
 
-  private static EpochStatus in(Epoch epoch) {
+  private static EpochStatus statusOf(Epoch epoch) {
     return new EpochStatus(
         epoch.count(), epoch.nonce(), Optional.of(false), 0, 0, List.of(), false, Optional.empty());
   }
@@ -123,9 +126,10 @@ final class EpochWatch implements Flows.Watch {
   }
 
   /** Returns the other managers, including those that --force-new-cluster removed as voters. */
-  static List<ManagerAddress> others(LocalNode node) {
+  static List<ManagerAddress> otherManagers(LocalNode node) {
     NodeIdentity self = node.self();
-    List<ManagerAddress> unseated = node.facts().applied().map(Roster::unseated).orElse(List.of());
+    List<ManagerAddress> unseated =
+        node.facts().appliedState().map(Roster::formerVoters).orElse(List.of());
     return Stream.concat(self.managers().stream(), unseated.stream())
         .distinct()
         .filter(manager -> !manager.nodeId().equals(self.nodeId()))

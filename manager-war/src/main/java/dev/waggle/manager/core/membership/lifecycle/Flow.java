@@ -22,7 +22,7 @@ record Flow(List<Flow.Op> ops) {
 
   record Enter(LocalNodeState state) implements Op {}
 
-  record Alone() implements Op {}
+  record Exclusive() implements Op {}
 
   record Show(UnaryOperator<LocalStatus> change) implements Op {}
 
@@ -30,7 +30,7 @@ record Flow(List<Flow.Op> ops) {
 
   record Ask<A>(NodeQuery<A> query, Function<A, Flow> then) implements Op {
     @SuppressWarnings("unchecked") // NodeQuery.answer has checked the type
-    Flow answered(Object answer) {
+    Flow onAnswer(Object answer) {
       return then.apply((A) answer);
     }
   }
@@ -55,8 +55,8 @@ record Flow(List<Flow.Op> ops) {
   }
 
   /** No other flow runs until this one enters a state or ends. */
-  Flow alone() {
-    return with(new Alone());
+  Flow exclusive() {
+    return with(new Exclusive());
   }
 
   Flow show(LocalStatus.Notice notice, Optional<String> text) {

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  *   <li>While an action (a change of disk, ports or log) runs, no flow does. Its flow resumes
  *       first.
  *   <li>The flow that set the node's state is the owner. It is cancelled if another sets the state.
- *   <li>In a transient state only the owner runs. A flow may also ask to run {@link Flow#alone}.
+ *   <li>In a transient state only the owner runs. A flow may also ask to run {@link
+ *       Flow#exclusive}.
  *   <li>When node id, epoch or raft id change, all watches start over. So the answer to a query is
  *       never applied to a different membership.
  * </ol>
@@ -36,7 +37,7 @@ final class Flows {
   /** A pause that keeps a constantly woken watch from starving the other flows. */
   private static final Duration YIELD = Duration.ofMillis(1);
 
-  private static final Rejection OVERTAKEN =
+  private static final Rejection PREEMPTED =
       Rejection.unavailable(
           "Another change of this node's membership came in between. \"docker info\" shows the result.");
 
@@ -46,8 +47,8 @@ final class Flows {
   private final Set<Watch> woken = new HashSet<>();
   private final List<NodeEffect> effects = new ArrayList<>();
   private Optional<Cursor> owner;
-  private Optional<Cursor> acting = Optional.empty();
-  private Optional<Cursor> alone = Optional.empty();
+  private Optional<Cursor> inAction = Optional.empty();
+  private Optional<Cursor> exclusive = Optional.empty();
   private long jobs;
 
   /** A periodic check that runs as long as the process. */
@@ -59,17 +60,18 @@ final class Flows {
 
   Flows(LocalNode node, List<Watch> all) {
     this.node = node;
-    this.owner = Optional.of(new Cursor(() -> NodeStart.first(node), OptionalLong.empty()));
-    all.forEach(watch -> watches.put(watch, polling(watch)));
+    this.owner =
+        Optional.of(new Cursor(() -> NodeStart.onProcessStart(node), OptionalLong.empty()));
+    all.forEach(watch -> watches.put(watch, newCursor(watch)));
   }
 
-  private static Cursor polling(Watch watch) {
+  private static Cursor newCursor(Watch watch) {
     return new Cursor(watch::poll, OptionalLong.empty());
   }
 
-  private Cursor resting(Watch watch) {
-    Cursor cursor = polling(watch);
-    cursor.pauseUntil(node.after(watch.period()));
+  private Cursor pausedCursor(Watch watch) {
+    Cursor cursor = newCursor(watch);
+    cursor.pauseUntil(node.deadlineIn(watch.period()));
     return cursor;
   }
 
@@ -86,15 +88,15 @@ final class Flows {
     }
   }
 
-  void completed(long job, Object answer) {
-    awaiting(job).ifPresent(cursor -> cursor.completed(answer));
+  void onCompleted(long job, Object answer) {
+    waiterOf(job).ifPresent(cursor -> cursor.onCompleted(answer));
   }
 
-  void failed(long job, RuntimeException cause) {
-    awaiting(job).ifPresent(cursor -> failed(cursor, cause));
+  void onFailed(long job, RuntimeException cause) {
+    waiterOf(job).ifPresent(cursor -> onFailed(cursor, cause));
   }
 
-  private Optional<Cursor> awaiting(long job) {
+  private Optional<Cursor> waiterOf(long job) {
     return Stream.of(owner.stream(), requests.stream(), watches.values().stream())
         .flatMap(all -> all)
         .filter(cursor -> cursor.job().equals(OptionalLong.of(job)))
@@ -102,14 +104,14 @@ final class Flows {
   }
 
   /** Returns the flows that are allowed to run, the most urgent first. */
-  private List<Cursor> admitted() {
-    Optional<Cursor> only = acting.or(() -> alone);
+  private List<Cursor> runnable() {
+    Optional<Cursor> only = inAction.or(() -> exclusive);
     if (only.isPresent()) {
       return List.of(only.get());
     }
     List<Cursor> all = new ArrayList<>();
     if (!(node.state() instanceof LocalNodeState.Transient)) {
-      if (owner.flatMap(Cursor::query).filter(NodeQuery::holdsRequests).isEmpty()) {
+      if (owner.flatMap(Cursor::query).filter(NodeQuery::blocksRequests).isEmpty()) {
         all.addAll(requests);
       }
       all.addAll(watches.values());
@@ -119,51 +121,51 @@ final class Flows {
   }
 
   OptionalLong deadlineNanos() {
-    return admitted().stream().mapToLong(Cursor::dueNanos).filter(at -> at < Long.MAX_VALUE).min();
+    return runnable().stream().mapToLong(Cursor::dueNanos).filter(at -> at < Long.MAX_VALUE).min();
   }
 
   /** Lets each flow run until it waits. */
   List<NodeEffect> advance() {
     long now = node.facts().nanos();
-    for (Optional<Cursor> next = due(now); next.isPresent(); next = due(now)) {
-      walk(next.get());
+    for (Optional<Cursor> next = nextDue(now); next.isPresent(); next = nextDue(now)) {
+      runUntilBlocked(next.get());
     }
     List<NodeEffect> all = List.copyOf(effects);
     effects.clear();
     return all;
   }
 
-  private Optional<Cursor> due(long now) {
-    return admitted().stream().filter(cursor -> cursor.dueNanos() <= now).findFirst();
+  private Optional<Cursor> nextDue(long now) {
+    return runnable().stream().filter(cursor -> cursor.dueNanos() <= now).findFirst();
   }
 
-  private void walk(Cursor cursor) {
-    boolean goesOn = true;
-    while (goesOn) {
+  private void runUntilBlocked(Cursor cursor) {
+    boolean canContinue = true;
+    while (canContinue) {
       try {
-        if (acting.isPresent()) {
-          acting = Optional.empty();
-          followDisk(cursor);
+        if (inAction.isPresent()) {
+          inAction = Optional.empty();
+          reloadIdentity(cursor);
         }
         Optional<Flow.Op> op = cursor.next();
         if (op.isEmpty()) {
-          ended(cursor);
+          finish(cursor);
         }
-        goesOn = op.isPresent() && take(cursor, op.get());
+        canContinue = op.isPresent() && execute(cursor, op.get());
       } catch (RuntimeException e) {
-        failed(cursor, e);
+        onFailed(cursor, e);
       } catch (Error e) { // such as a full heap: the step must not count as done
-        failed(cursor, new IllegalStateException(e.toString(), e));
-        cursor.pauseUntil(node.after(AFTER_FAILURE));
-        goesOn = false;
+        onFailed(cursor, new IllegalStateException(e.toString(), e));
+        cursor.pauseUntil(node.deadlineIn(AFTER_FAILURE));
+        canContinue = false;
       }
     }
   }
 
   /** Returns false if the flow has to wait. */
-  private boolean take(Cursor cursor, Flow.Op op) {
+  private boolean execute(Cursor cursor, Flow.Op op) {
     if (op instanceof Flow.Run run) {
-      acting = Optional.of(cursor);
+      inAction = Optional.of(cursor);
       cursor.await(++jobs, Optional.empty());
       effects.add(new NodeEffect.Perform(jobs, run.action()));
       return false;
@@ -172,14 +174,14 @@ final class Flows {
       effects.add(new NodeEffect.Send(jobs, ask.query()));
       return false;
     } else if (op instanceof Flow.Pause pause) {
-      cursor.pauseUntil(node.after(pause.time()));
+      cursor.pauseUntil(node.deadlineIn(pause.time()));
       return false;
     } else if (op instanceof Flow.Enter enter) {
-      publish(node.status().in(enter.state(), node.facts().nanos()));
-      alone = Optional.empty();
-      own(cursor);
-    } else if (op instanceof Flow.Alone) {
-      alone = Optional.of(cursor);
+      publish(node.status().withState(enter.state(), node.facts().nanos()));
+      exclusive = Optional.empty();
+      takeOwnership(cursor);
+    } else if (op instanceof Flow.Exclusive) {
+      exclusive = Optional.of(cursor);
     } else if (op instanceof Flow.Show show) {
       publish(show.change().apply(node.status()));
     } else if (op instanceof Flow.Then then) {
@@ -194,21 +196,21 @@ final class Flows {
     return true;
   }
 
-  private void own(Cursor cursor) {
+  private void takeOwnership(Cursor cursor) {
     if (!owner.equals(Optional.of(cursor))) {
       owner.ifPresent(this::cancel);
       owner
-          .flatMap(former -> former.reply(Optional.of(new RejectedException(OVERTAKEN))))
+          .flatMap(former -> former.reply(Optional.of(new RejectedException(PREEMPTED))))
           .ifPresent(effects::add);
       owner = Optional.of(cursor);
       requests.remove(cursor);
-      watches.replaceAll((watch, its) -> its == cursor ? resting(watch) : its);
+      watches.replaceAll((watch, current) -> current == cursor ? pausedCursor(watch) : current);
     }
   }
 
-  private void followDisk(Cursor changer) {
+  private void reloadIdentity(Cursor changer) {
     LocalStatus before = node.status();
-    publish(before.as(node.facts().identity()));
+    publish(before.withIdentity(node.facts().identity()));
     if (!node.status().isSameMembership(before)) {
       for (Cursor other : watches.values()) {
         if (other != changer) {
@@ -225,33 +227,33 @@ final class Flows {
 
   private void publish(LocalStatus next) {
     if (!next.equals(node.status())) {
-      next.newsSince(node.status()).forEach(effects::add);
+      next.logLinesSince(node.status()).forEach(effects::add);
       node.publish(next);
       effects.add(new NodeEffect.Publish(next));
     }
   }
 
-  private void ended(Cursor cursor) {
+  private void finish(Cursor cursor) {
     cursor.reply(Optional.empty()).ifPresent(effects::add);
     requests.remove(cursor);
-    alone = Optional.empty();
+    exclusive = Optional.empty();
     owner = owner.filter(one -> one != cursor);
     watches.forEach(
-        (watch, its) -> {
-          if (its == cursor) {
+        (watch, current) -> {
+          if (current == cursor) {
             cursor.rewind();
-            cursor.pauseUntil(node.after(woken.remove(watch) ? YIELD : watch.period()));
+            cursor.pauseUntil(node.deadlineIn(woken.remove(watch) ? YIELD : watch.period()));
           }
         });
   }
 
   /** An unhandled failure changes the node's state only if the flow owns that state. */
-  private void failed(Cursor cursor, RuntimeException cause) {
-    cursor.failed(
+  private void onFailed(Cursor cursor, RuntimeException cause) {
+    cursor.onFailed(
         cause,
         unhandled -> {
           if (owner.equals(Optional.of(cursor))) {
-            return NodeStart.failed(node, unhandled);
+            return NodeStart.onFailure(node, unhandled);
           }
           return requests.contains(cursor)
               ? flow().refuse(unhandled)

@@ -16,11 +16,11 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.OpenClusterPort;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.PutLogBack;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -51,32 +51,40 @@ final class ForceNewCluster {
   static Flow begin(LocalNode node, NodeRequest.Force request) {
     Preconditions.of(node).requireMayForce();
     return flow()
-        .alone() // reopening the log in between would outdate the answers
-        .ask(new Epochs(EpochWatch.others(node), true), peers -> requireNoneBetter(node, peers))
-        .ask(new LockedManagers(node.self().otherManagers(), true), ForceNewCluster::requireNone)
+        .exclusive() // reopening the log in between would outdate the answers
+        .ask(
+            new Epochs(EpochWatch.otherManagers(node), true),
+            peers -> requireNewestData(node, peers))
+        .ask(
+            new LockedManagers(node.self().otherManagers(), true),
+            ForceNewCluster::requireNoneLocked)
         .ask(
             new MachineAddresses(node.self()),
-            machine -> force(node, request.listeners().orElse(machine.fitting())))
-        .then(() -> node.state() instanceof Manager ? lock(node, request) : NodeStart.resume(node));
+            machine -> force(node, request.listeners().orElse(machine.detected())))
+        .then(
+            () ->
+                node.state() instanceof Manager
+                    ? applyAutolock(node, request)
+                    : NodeStart.resume(node));
   }
 
-  private static Flow requireNoneBetter(LocalNode node, Map<ManagerAddress, EpochStatus> peers) {
+  private static Flow requireNewestData(LocalNode node, Map<ManagerAddress, EpochStatus> peers) {
     Optional<OpenLog> log = node.facts().log();
     return refuseIf(
         EpochWatch.rule(node)
-            .forbidForce(
+            .forceRefusal(
                 EpochWatch.peerStatuses(peers),
                 log.map(OpenLog::lastTerm).orElse(0L),
                 log.map(OpenLog::lastIndex).orElse(0L))
             .map(Rejection::failedPrecondition));
   }
 
-  private static Flow requireNone(Map<ManagerAddress, Optional<Epoch>> locked) {
-    return refuseIf(EpochRule.forbidByLocked(locked.keySet()).map(Rejection::failedPrecondition));
+  private static Flow requireNoneLocked(Map<ManagerAddress, Optional<Epoch>> locked) {
+    return refuseIf(EpochRule.lockedRefusal(locked.keySet()).map(Rejection::failedPrecondition));
   }
 
   /** Other managers may have the damaged entry, so discarding it requires --accept-cut. */
-  private static Flow requireWholeLog(LocalNode node) {
+  private static Flow requireIntactLog(LocalNode node) {
     String damaged = "The last entry in this manager's Raft log is damaged: nothing was changed. ";
     return refuseIf(
         node.facts()
@@ -90,11 +98,14 @@ final class ForceNewCluster {
   }
 
   private static Flow force(LocalNode node, Listeners listeners) {
-    return requireWholeLog(node)
-        .ask(new AgentNews(node.self()), agent -> store(node, alone(node, listeners, agent)));
+    return requireIntactLog(node)
+        .ask(
+            new ReadAgentReport(node.self()),
+            agent -> store(node, asSoleManager(node, listeners, agent)));
   }
 
-  private static NodeIdentity alone(LocalNode node, Listeners listeners, AgentReport agent) {
+  private static NodeIdentity asSoleManager(
+      LocalNode node, Listeners listeners, AgentReport agent) {
     NodeIdentity self = node.self();
     RaftSeat seat = self.seat().orElseThrow();
     return self.withEpoch(self.stage() == Stage.FORCING ? self.epoch() : nextEpoch(node, agent))
@@ -113,7 +124,10 @@ final class ForceNewCluster {
     long highest =
         Stream.of(
                 self.notOurs().stream().map(Epoch::count).max(Long::compare),
-                facts.applied().flatMap(ClusterState::cluster).map(c -> c.bookkeeping().epoch()),
+                facts
+                    .appliedState()
+                    .flatMap(ClusterState::cluster)
+                    .map(c -> c.bookkeeping().epoch()),
                 facts.log().map(OpenLog::highestEpoch),
                 agent
                     .fence()
@@ -135,11 +149,11 @@ final class ForceNewCluster {
         .run(new CopyLog(node.self()))
         .run(new Save(next))
         .branch(
-            () -> flow().mark(Step.EPOCH_KEPT).then(() -> carryOut(node)),
+            () -> flow().mark(Step.EPOCH_KEPT).then(() -> startEpoch(node)),
             // Delete the copy, in case it has filled the disk.
             failure ->
                 (node.self().stage() == Stage.FORCING ? flow() : flow().run(new DropLogCopy()))
-                    .then(() -> undone(node, failure)));
+                    .then(() -> afterRollback(node, failure)));
   }
 
   /** Resumes after a crash by repeating all steps. */
@@ -147,15 +161,15 @@ final class ForceNewCluster {
     return flow()
         .enter(new Forcing())
         .run(new Close(true))
-        .then(() -> carryOut(node))
+        .then(() -> startEpoch(node))
         .then(() -> node.state() instanceof Manager ? flow() : NodeStart.resume(node));
   }
 
   /** Opens the cluster port last: once other nodes have seen the epoch, it cannot be undone. */
-  private static Flow carryOut(LocalNode node) {
+  private static Flow startEpoch(LocalNode node) {
     NodeIdentity self = node.self();
     Command<NodeId> first =
-        RoleCommands.forced(
+        RoleCommands.forceNewEpoch(
             self.nodeId(),
             self.epoch().count(),
             self.listeners().advertise(),
@@ -163,24 +177,24 @@ final class ForceNewCluster {
     return flow()
         .run(new StartLog(self, LogStart.FORCED))
         .mark(Step.OPENED)
-        .then(() -> SoleLeadership.decide(node, first))
+        .then(() -> SoleLeadership.submit(node, first))
         .mark(Step.EPOCH_WRITTEN)
         .run(new OpenClusterPort(self))
         .branch(
             () ->
                 flow()
                     .run(new DropLogCopy())
-                    .then(() -> NodeStart.settle(node))
+                    .then(() -> NodeStart.markComplete(node))
                     .enter(new Manager()),
             failure ->
                 flow()
                     .run(new Close(true))
                     .run(new PutLogBack())
-                    .then(() -> undone(node, failure)));
+                    .then(() -> afterRollback(node, failure)));
   }
 
   /** Reports the failure. If there was no log copy to roll back to, the node retries later. */
-  private static Flow undone(LocalNode node, RuntimeException failure) {
+  private static Flow afterRollback(LocalNode node, RuntimeException failure) {
     return node.self().stage() == Stage.FORCING
         ? flow().fail(failure)
         : flow()
@@ -190,9 +204,9 @@ final class ForceNewCluster {
   }
 
   /** Enables autolock if requested, keeping an existing key. A failure keeps the new epoch. */
-  private static Flow lock(LocalNode node, NodeRequest.Force request) {
+  private static Flow applyAutolock(LocalNode node, NodeRequest.Force request) {
     return flow()
-        .then(() -> request.autolock().map(on -> SoleLeadership.decide(node, on)).orElse(flow()))
+        .then(() -> request.autolock().map(on -> SoleLeadership.submit(node, on)).orElse(flow()))
         .run(new FollowAutolock())
         .onFailure(flow()::refuse);
   }

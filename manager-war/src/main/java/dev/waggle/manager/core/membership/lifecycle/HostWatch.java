@@ -4,9 +4,9 @@ import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.lifecycle.LocalStatus.Notice;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.NodeIdentity;
 import java.time.Duration;
@@ -36,18 +36,18 @@ final class HostWatch implements Flows.Watch {
   public Flow poll() {
     return node.facts()
         .identity()
-        .map(self -> flow().ask(new AgentNews(self), news -> show(self, news)))
+        .map(self -> flow().ask(new ReadAgentReport(self), report -> show(self, report)))
         .orElse(flow())
         .ask(
             new CheckDisk(),
             reopen -> reopen && node.facts().log().isPresent() ? NodeStart.restart(node) : flow());
   }
 
-  private static Flow show(NodeIdentity self, AgentReport news) {
-    boolean ofThisSwarm = news.fence().map(Fence::swarm).equals(Optional.of(self.clusterId()));
+  private static Flow show(NodeIdentity self, AgentReport report) {
+    boolean ofThisSwarm = report.fence().map(Fence::swarm).equals(Optional.of(self.clusterId()));
     return flow()
-        .show(status -> status.withManagers(ofThisSwarm ? news.managers() : List.of()))
-        .show(Notice.REMOVED, Optional.of(EpochRule.REMOVED).filter(any -> news.removed()))
-        .show(Notice.UNLISTED, Optional.of(UNLISTED).filter(any -> news.unlisted()));
+        .show(status -> status.withManagers(ofThisSwarm ? report.managers() : List.of()))
+        .show(Notice.REMOVED, Optional.of(EpochRule.REMOVED).filter(any -> report.removed()))
+        .show(Notice.UNLISTED, Optional.of(UNLISTED).filter(any -> report.unlisted()));
   }
 }

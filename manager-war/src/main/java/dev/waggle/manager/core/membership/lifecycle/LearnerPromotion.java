@@ -41,7 +41,7 @@ final class LearnerPromotion {
   private static Flow open(LocalNode node) {
     return NodeStart.open(node.self())
         .branch(
-            () -> flow().enter(new Learner("")).then(() -> seat(node)),
+            () -> flow().enter(new Learner("")).then(() -> joinVoters(node)),
             failure ->
                 failure instanceof DamagedLogException damage
                     ? LogRecovery.begin(node, damage)
@@ -55,24 +55,27 @@ final class LearnerPromotion {
     return flow().enter(new Learner(String.valueOf(failure.getMessage()))).pause(after);
   }
 
-  private static Flow seat(LocalNode node) {
-    if (node.facts().applied().flatMap(ClusterState::cluster).isEmpty()) {
-      return flow().pause(POLL).then(() -> seat(node));
+  private static Flow joinVoters(LocalNode node) {
+    if (node.facts().appliedState().flatMap(ClusterState::cluster).isEmpty()) {
+      return flow().pause(POLL).then(() -> joinVoters(node));
     }
-    NodeIdentity voter = amongVoters(node.self());
+    NodeIdentity voter = withSelfAsVoter(node.self());
     return (voter.equals(node.self()) ? flow() : flow().run(new Save(voter)))
         .mark(Step.VOTERS_KEPT)
-        .ask(new TakeSeat(voter), taken -> taken ? seated(node) : flow().pause(RETRY))
+        .ask(new TakeSeat(voter), granted -> granted ? becomeManager(node) : flow().pause(RETRY))
         .onFailure(failure -> retry(failure, RETRY))
-        .then(() -> node.state() instanceof Manager ? flow() : seat(node));
+        .then(() -> node.state() instanceof Manager ? flow() : joinVoters(node));
   }
 
-  private static Flow seated(LocalNode node) {
-    return flow().mark(Step.SEAT_TAKEN).then(() -> NodeStart.settle(node)).enter(new Manager());
+  private static Flow becomeManager(LocalNode node) {
+    return flow()
+        .mark(Step.SEAT_TAKEN)
+        .then(() -> NodeStart.markComplete(node))
+        .enter(new Manager());
   }
 
   /** Saved before the node may vote, so that a missing log counts as damage from then on. */
-  private static NodeIdentity amongVoters(NodeIdentity self) {
+  private static NodeIdentity withSelfAsVoter(NodeIdentity self) {
     RaftSeat seat = self.seat().orElseThrow();
     RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), self.listeners().raft());
     return seat.includesSelf()

@@ -11,7 +11,7 @@ import java.time.Duration;
 /** The context shared by all flows: facts, status, and counters that span several states. */
 final class LocalNode {
   /** Longer than any election takes. */
-  private static final Duration ELECTION = Duration.ofMinutes(1);
+  private static final Duration MAX_ELECTION = Duration.ofMinutes(1);
 
   private final NodeFacts facts;
   private LocalStatus status;
@@ -56,7 +56,7 @@ final class LocalNode {
     return facts.identity().orElseThrow();
   }
 
-  long after(Duration time) {
+  long deadlineIn(Duration time) {
     return facts.nanos() + time.toNanos();
   }
 
@@ -67,7 +67,7 @@ final class LocalNode {
   /** Also records when a leader was last seen, so it must be called every few seconds. */
   EpochRule.Leader leader() {
     if (facts.hasLeader()) {
-      leaderExpectedUntil = after(ELECTION);
+      leaderExpectedUntil = deadlineIn(MAX_ELECTION);
       return EpochRule.Leader.KNOWN;
     }
     return isPast(leaderExpectedUntil) ? EpochRule.Leader.NONE : EpochRule.Leader.JUST_LOST;

@@ -37,7 +37,7 @@ public record LocalStatus(
     List<ManagerAddress> managers,
     Map<Notice, String> notices) {
 
-  private static final Duration SUSPICIOUS = Duration.ofSeconds(30);
+  private static final Duration MAX_NORMAL_DELAY = Duration.ofSeconds(30);
 
   /** A problem found by a periodic check. It does not change the node's state. */
   public enum Notice {
@@ -62,18 +62,18 @@ public record LocalStatus(
     return new LocalStatus(new Starting(""), 0, identity, List.of(), Map.of());
   }
 
-  LocalStatus in(LocalNodeState next, long nanos) {
+  LocalStatus withState(LocalNodeState next, long nanos) {
     long since = next.getClass() == state.getClass() ? sinceNanos : nanos;
     return new LocalStatus(next, since, identity, managers, notices);
   }
 
   /** Returns the time in this state, in multiples of the longest normal delay. */
-  long overdue(NodeFacts facts) {
-    return (facts.nanos() - sinceNanos) / SUSPICIOUS.toNanos();
+  long overduePeriods(NodeFacts facts) {
+    return (facts.nanos() - sinceNanos) / MAX_NORMAL_DELAY.toNanos();
   }
 
   /** Sets the identity. Without one, the managers and notices are cleared. */
-  LocalStatus as(Optional<NodeIdentity> next) {
+  LocalStatus withIdentity(Optional<NodeIdentity> next) {
     return next.isPresent()
         ? new LocalStatus(state, sinceNanos, next, managers, notices)
         : new LocalStatus(state, sinceNanos, next, List.of(), Map.of());
@@ -100,7 +100,7 @@ public record LocalStatus(
   }
 
   /** Returns log lines for the errors and warnings that are new, so each is logged once. */
-  List<NodeEffect> newsSince(LocalStatus before) {
+  List<NodeEffect> logLinesSince(LocalStatus before) {
     List<NodeEffect> lines = new ArrayList<>();
     if (!state.error().isEmpty() && !state.error().equals(before.state.error())) {
       lines.add(new NodeEffect.Log(Level.ERROR, state.error(), Optional.empty()));
@@ -137,29 +137,29 @@ public record LocalStatus(
     }
     Optional<NodeIdentity> shown =
         state instanceof Switching switching ? Optional.of(switching.next()) : identity;
-    return shown.map(self -> inside(self, facts)).orElseGet(() -> outside(facts));
+    return shown.map(self -> describeMember(self, facts)).orElseGet(() -> describeNonMember(facts));
   }
 
-  private LocalSwarm inside(NodeIdentity self, NodeFacts facts) {
+  private LocalSwarm describeMember(NodeIdentity self, NodeFacts facts) {
     boolean manager = self.seat().isPresent();
-    boolean settled = self.stage() == Stage.MEMBER && !(state instanceof Forcing);
+    boolean isMember = self.stage() == Stage.MEMBER && !(state instanceof Forcing);
     Optional<OpenLog> log = facts.log();
     String error = error(facts);
     LocalSwarm.State working =
-        settled && (!manager || log.isPresent())
+        isMember && (!manager || log.isPresent())
             ? LocalSwarm.State.ACTIVE
             : LocalSwarm.State.PENDING;
     // A demoted manager stops serving requests only while there is a leader to confirm that.
-    boolean canBeAsked =
+    boolean servesRequests =
         log.filter(
-                open -> !open.hasLeader() || !FormerManagers.include(open.state(), self.nodeId()))
+                open -> !open.hasLeader() || !FormerManagers.contains(open.state(), self.nodeId()))
             .isPresent();
     List<ManagerAddress> known = manager || managers.isEmpty() ? self.managers() : managers;
     return new LocalSwarm(
             error.isEmpty() ? working : LocalSwarm.State.ERROR,
             Optional.of(self.nodeId()),
             host(self.listeners().advertise()),
-            manager && settled && canBeAsked,
+            manager && isMember && servesRequests,
             error,
             known.stream().map(one -> new RemoteManager(one.nodeId().value(), one.addr())).toList(),
             notices.entrySet().stream()
@@ -167,12 +167,12 @@ public record LocalStatus(
                 .map(Map.Entry::getValue)
                 .toList())
         .withWarnings(
-            state instanceof Learner && overdue(facts) > 0
+            state instanceof Learner && overduePeriods(facts) > 0
                 ? List.of(LearnerPromotion.STUCK)
                 : List.of());
   }
 
-  private LocalSwarm outside(NodeFacts facts) {
+  private LocalSwarm describeNonMember(NodeFacts facts) {
     if (state instanceof Joining joining) {
       return new LocalSwarm(
           LocalSwarm.State.PENDING,
@@ -181,7 +181,7 @@ public record LocalStatus(
           false,
           "",
           List.of(new RemoteManager("", joining.join().remote())),
-          SwarmJoin.warning(joining).filter(any -> overdue(facts) > 0).stream().toList());
+          SwarmJoin.warning(joining).filter(any -> overduePeriods(facts) > 0).stream().toList());
     }
     if (state.error().isEmpty() && !(state instanceof Founding)) {
       return LocalSwarm.INACTIVE;

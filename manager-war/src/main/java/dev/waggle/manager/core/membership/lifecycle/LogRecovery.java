@@ -28,35 +28,38 @@ final class LogRecovery {
 
   static Flow begin(LocalNode node, DamagedLogException damage) {
     NodeIdentity self = node.self();
-    String what = String.valueOf(damage.getMessage());
+    String problem = String.valueOf(damage.getMessage());
     if (self.seat().filter(RaftSeat::isAlone).isPresent()) {
       throw new RaftStartException(
           "%s, and this is the only manager: restore %s from a backup, or remove it to start over"
-              .formatted(what, node.facts().directory()),
+              .formatted(problem, node.facts().directory()),
           damage);
     }
     // Keep the cluster port open, so that the other managers do not consider this one offline.
-    return flow().enter(new Recovering(what)).run(new SetLogAside()).then(() -> ask(node, what));
+    return flow()
+        .enter(new Recovering(problem))
+        .run(new SetLogAside())
+        .then(() -> requestRaftId(node, problem));
   }
 
-  private static Flow ask(LocalNode node, String damage) {
+  private static Flow requestRaftId(LocalNode node, String damage) {
     return flow()
-        .ask(new SurveyManagers(node.self()), found -> advise(node, damage, found))
+        .ask(new SurveyManagers(node.self()), voters -> advise(node, damage, voters))
         .ask(
             new NewSeat(node.self()),
             seat ->
-                seat.map(granted -> copy(node, granted))
-                    .orElseGet(() -> flow().pause(RETRY).then(() -> ask(node, damage))));
+                seat.map(granted -> copyLog(node, granted))
+                    .orElseGet(() -> flow().pause(RETRY).then(() -> requestRaftId(node, damage))));
   }
 
-  private static Flow advise(LocalNode node, String damage, List<Leaderless.Voter> found) {
-    String advice = Leaderless.advice(found, node.self().nodeId());
+  private static Flow advise(LocalNode node, String damage, List<Leaderless.Voter> voters) {
+    String advice = Leaderless.advice(voters, node.self().nodeId());
     return flow()
         .enter(
             new Recovering(damage + ". This manager needs a leader to get a new copy. " + advice));
   }
 
-  private static Flow copy(LocalNode node, RaftSeat seat) {
+  private static Flow copyLog(LocalNode node, RaftSeat seat) {
     return flow()
         .run(new Save(node.self().withSeat(seat).withStage(Stage.SEATING)))
         .then(() -> LearnerPromotion.begin(node));

@@ -15,7 +15,7 @@ public interface NodeFacts {
   Instant wallClock();
 
   /** Returns a random number, uniform in [0, 1). */
-  double chance();
+  double random();
 
   /** Returns an epoch with this number and a random nonce that makes it unique. */
   Epoch freshEpoch(long count);
@@ -45,7 +45,7 @@ public interface NodeFacts {
   }
 
   /** The state as far as the open log is applied. */
-  default Optional<ClusterState> applied() {
+  default Optional<ClusterState> appliedState() {
     return log().map(OpenLog::state);
   }
 }

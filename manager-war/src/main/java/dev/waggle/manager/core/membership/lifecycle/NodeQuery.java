@@ -31,7 +31,7 @@ public sealed interface NodeQuery<A> {
   }
 
   /** Whether clients' requests wait for the answer. */
-  default boolean holdsRequests() {
+  default boolean blocksRequests() {
     return false;
   }
 
@@ -45,7 +45,7 @@ public sealed interface NodeQuery<A> {
   record TakeSeat(NodeIdentity self) implements NodeQuery<Boolean> {
     /** A concurrent leave could finish first, and leave a dead voter behind. */
     @Override
-    public boolean holdsRequests() {
+    public boolean blocksRequests() {
       return true;
     }
   }
@@ -77,10 +77,10 @@ public sealed interface NodeQuery<A> {
   /** Collects the condition of all managers, to advise the operator when there is no leader. */
   record SurveyManagers(NodeIdentity self) implements NodeQuery<List<Leaderless.Voter>> {}
 
-  record HeldCertificate() implements NodeQuery<Validity> {}
+  record ReadCertificate() implements NodeQuery<Validity> {}
 
   /** The key for the next certificate: the present one, or a new one. */
-  record NextKey(boolean same) implements NodeQuery<SigningRequest> {}
+  record NextKey(boolean reuse) implements NodeQuery<SigningRequest> {}
 
   /** Asks a manager for the next certificate; empty if it grants none. */
   record NextCertificate(ManagerAddress manager, NodeIdentity self, SigningRequest key)
@@ -90,7 +90,7 @@ public sealed interface NodeQuery<A> {
   record TryCertificate(ManagerAddress manager, NodeCredentials next)
       implements NodeQuery<Boolean> {}
 
-  record MachineAddresses(NodeIdentity self) implements NodeQuery<Whereabouts> {}
+  record MachineAddresses(NodeIdentity self) implements NodeQuery<AddressCheck> {}
 
   /** Whether to reopen a log that has stopped for lack of space. */
   record CheckDisk() implements NodeQuery<Boolean> {}
@@ -102,7 +102,7 @@ public sealed interface NodeQuery<A> {
 
   record AgentRole() implements NodeQuery<Optional<RoleHint>> {}
 
-  record AgentNews(NodeIdentity self) implements NodeQuery<AgentReport> {}
+  record ReadAgentReport(NodeIdentity self) implements NodeQuery<AgentReport> {}
 
   /** Whether the agent still has tasks or networks. */
   record AgentHoldsAnything() implements NodeQuery<Boolean> {}
@@ -119,10 +119,10 @@ public sealed interface NodeQuery<A> {
   record Issued(RenewGrant grant, NodeCredentials credentials, Validity validity) {}
 
   /**
-   * @param fitting the listeners that the node should have on this machine as it is now
-   * @param gone whether it advertises an address that the machine does not have
+   * @param detected the listeners that the node should have on this machine as it is now
+   * @param isAddressMissing whether it advertises an address that the machine does not have
    */
-  record Whereabouts(Listeners fitting, boolean gone) {}
+  record AddressCheck(Listeners detected, boolean isAddressMissing) {}
 
   /**
    * The role that the leader last sent to the agent.

@@ -17,9 +17,9 @@ public sealed interface NodeRequest {
    * {@code swarm init}, or {@code waggle restore}.
    *
    * @param restored the first state of a restored swarm
-   * @param first the first entries of a new swarm; each may be applied twice
+   * @param commands the first entries of a new swarm; each may be applied twice
    */
-  record Found(Install install, Optional<ClusterState> restored, List<Command<?>> first)
+  record CreateSwarm(Install install, Optional<ClusterState> restored, List<Command<?>> commands)
       implements NodeRequest {}
 
   /** Answered when the node is a member and, as a manager, votes. */
@@ -40,7 +40,7 @@ public sealed interface NodeRequest {
   record Unlock(OpenKeys key) implements NodeRequest {}
 
   /** Applies the autolock setting to the keys on disk. A failure only becomes a warning. */
-  record Seal() implements NodeRequest {}
+  record ApplyAutolock() implements NodeRequest {}
 
   /** {@code waggle rejoin --back}: leaves a restored swarm, unless the identity has changed. */
   record GoBack(NodeIdentity expected, NodeIdentity next) implements NodeRequest {}

@@ -35,15 +35,15 @@ final class NodeStart {
   private NodeStart() {}
 
   /** Resumes the stored membership. Without one, joins the swarm in the start options, if any. */
-  static Flow first(LocalNode node) {
-    if (holdsMembership(node) || node.facts().identityLost().isPresent()) {
+  static Flow onProcessStart(LocalNode node) {
+    if (hasMembership(node) || node.facts().identityLost().isPresent()) {
       return resume(node);
     }
     return flow()
         .ask(
             new ConfiguredJoin(),
             join ->
-                join.map(asked -> SwarmJoin.save(asked).then(() -> resume(node)))
+                join.map(pending -> SwarmJoin.save(pending).then(() -> resume(node)))
                     .orElseGet(() -> resume(node)));
   }
 
@@ -78,14 +78,14 @@ final class NodeStart {
     } else if (SwarmFounding.isUnfinished(self)) {
       return SwarmFounding.resume(node);
     } else if (node.facts().isLocked()) {
-      return flow().enter(new Locked()).then(() -> greet(self));
+      return flow().enter(new Locked()).then(() -> announceLocked(self));
     } else if (self.stage() == Stage.FORCING) {
       return ForceNewCluster.resume(node);
     } else if (self.seat().isEmpty() || self.stage() != Stage.MEMBER) {
-      return certified(node);
+      return startCertified(node);
     }
     // Check before the log opens: two managers of an earlier epoch could form a quorum.
-    return EpochWatch.verdict(
+    return EpochWatch.checkSuperseded(
         node,
         superseded ->
             superseded
@@ -94,8 +94,8 @@ final class NodeStart {
   }
 
   /** Tells other managers that this one is locked. Repeats, because the port may be in use. */
-  private static Flow greet(NodeIdentity self) {
-    return flow().run(new GreetAsLocked(self)).pause(RETRY).then(() -> greet(self));
+  private static Flow announceLocked(NodeIdentity self) {
+    return flow().run(new GreetAsLocked(self)).pause(RETRY).then(() -> announceLocked(self));
   }
 
   private static Flow asManager(LocalNode node) {
@@ -109,18 +109,18 @@ final class NodeStart {
   }
 
   /** Continues from a stored certificate: as a worker, or as a manager that has no vote yet. */
-  static Flow certified(LocalNode node) {
+  static Flow startCertified(LocalNode node) {
     NodeIdentity self = node.self();
     if (self.seat().isPresent()) {
       return LearnerPromotion.begin(node);
     }
     return open(self)
-        .then(() -> self.stage() == Stage.ISSUED ? settle(node) : flow())
+        .then(() -> self.stage() == Stage.ISSUED ? markComplete(node) : flow())
         .enter(new Worker());
   }
 
   /** Records on disk that the membership change is complete. */
-  static Flow settle(LocalNode node) {
+  static Flow markComplete(LocalNode node) {
     return flow().run(new Save(node.self().withStage(Stage.MEMBER))).mark(Step.SETTLED);
   }
 
@@ -152,26 +152,26 @@ final class NodeStart {
         .run(new Close(false))
         .run(new Wipe())
         // On a full disk even the wipe fails. That is harmless if nothing was stored.
-        .onFailure(failure -> holdsMembership(node) ? flow().fail(failure) : flow());
+        .onFailure(failure -> hasMembership(node) ? flow().fail(failure) : flow());
   }
 
   /** Handles any failure that the current flow does not: closes the node and retries later. */
-  static Flow failed(LocalNode node, RuntimeException cause) {
+  static Flow onFailure(LocalNode node, RuntimeException cause) {
     return flow()
         .log(Level.DEBUG, "a step of this node's lifecycle failed", cause)
         .run(new Close(node.status().identity().flatMap(NodeIdentity::seat).isPresent()))
-        .onFailure(also -> flow().log(Level.WARNING, "cannot close the log and the ports", also))
+        .onFailure(e -> flow().log(Level.WARNING, "cannot close the log and the ports", e))
         .enter(new Failed(String.valueOf(cause.getMessage())))
         .refuse(cause)
         .then(() -> flow().pause(backoff(node.failures())))
-        .then(() -> holdsMembership(node) ? restart(node) : flow());
+        .then(() -> hasMembership(node) ? restart(node) : flow());
   }
 
   private static Duration backoff(int failures) {
     return Duration.ofSeconds(BACKOFF_SECONDS.get(Math.min(failures, BACKOFF_SECONDS.size()) - 1));
   }
 
-  private static boolean holdsMembership(LocalNode node) {
+  private static boolean hasMembership(LocalNode node) {
     return node.facts().identity().isPresent() || node.facts().pendingJoin().isPresent();
   }
 }

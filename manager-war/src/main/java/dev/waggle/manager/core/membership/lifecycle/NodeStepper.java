@@ -62,15 +62,15 @@ public final class NodeStepper {
 
   /** Processes the event, and runs all flows until they have to wait. */
   public List<NodeEffect> step(NodeEvent event) {
-    if (event instanceof NodeEvent.Requested asked) {
-      flows.request(asked.client(), () -> flowOf(asked.request()));
+    if (event instanceof NodeEvent.Requested call) {
+      flows.request(call.client(), () -> flowOf(call.request()));
     } else if (event instanceof NodeEvent.Completed done) {
-      flows.completed(done.job(), done.answer());
+      flows.onCompleted(done.job(), done.answer());
     } else if (event instanceof NodeEvent.JobFailed failed) {
-      flows.failed(failed.job(), failed.cause());
+      flows.onFailed(failed.job(), failed.cause());
     } else if (event instanceof NodeEvent.StateChanged) {
       flows.wake(stateWatch);
-      if (renewal.stateChanged()) {
+      if (renewal.onStateChanged()) {
         flows.wake(renewal);
       }
     }
@@ -83,8 +83,8 @@ public final class NodeStepper {
   }
 
   private Flow flowOf(NodeRequest request) {
-    if (request instanceof NodeRequest.Found found) {
-      return SwarmFounding.begin(node, found);
+    if (request instanceof NodeRequest.CreateSwarm create) {
+      return SwarmFounding.begin(node, create);
     } else if (request instanceof NodeRequest.Join join) {
       return SwarmJoin.begin(node, join.join());
     } else if (request instanceof NodeRequest.Force force) {
@@ -93,14 +93,14 @@ public final class NodeStepper {
       return SwarmLeave.begin(node, leave.force());
     } else if (request instanceof NodeRequest.Unlock unlock) {
       return NodeStart.unlock(node, unlock.key());
-    } else if (request instanceof NodeRequest.Seal) {
+    } else if (request instanceof NodeRequest.ApplyAutolock) {
       return flow().run(new FollowAutolock());
     } else if (request instanceof NodeRequest.GoBack back) {
       return goBack(back);
     } else if (request instanceof NodeRequest.AwaitSession await) {
-      return AgentWaits.session(node, node.after(await.timeout()));
+      return AgentWaits.awaitSession(node, node.deadlineIn(await.timeout()));
     } else if (request instanceof NodeRequest.AwaitCleanHost) {
-      return AgentWaits.cleanHost(node);
+      return AgentWaits.awaitCleanup(node);
     }
     throw new AssertionError("unreachable: " + request);
   }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
 import dev.waggle.manager.core.membership.cluster.LeaveRule;
-import dev.waggle.manager.core.membership.cluster.LeaveRule.Standing;
+import dev.waggle.manager.core.membership.cluster.LeaveRule.LeaverState;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
 import dev.waggle.manager.core.state.Rejection;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * checks first, to fail fast. The flow checks again when it starts.
  */
 public record Preconditions(LocalStatus status, NodeFacts facts) {
-  private static final String ALREADY =
+  private static final String ALREADY_MEMBER =
       "This node is already part of a swarm. Use \"docker swarm leave\" to leave this swarm and"
           + " join another one.";
 
@@ -28,7 +28,7 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
   /** Refuses an init, join or restore unless the node is outside a swarm. */
   public void requireInactive() {
     if (status.describe(facts).state() != LocalSwarm.State.INACTIVE) {
-      throw unavailable(ALREADY);
+      throw unavailable(ALREADY_MEMBER);
     }
   }
 
@@ -46,13 +46,13 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
   }
 
   public void requireMayLeave(boolean force) {
-    Optional<String> refusal = LeaveRule.refusal(standing(), force);
+    Optional<String> refusal = LeaveRule.refusal(leaverState(), force);
     if (refusal.isPresent()) {
       throw unavailable(refusal.get());
     }
   }
 
-  private Standing standing() {
+  private LeaverState leaverState() {
     LocalSwarm local = status.describe(facts);
     if (local.state() == LocalSwarm.State.INACTIVE) {
       return new LeaveRule.Outside();
@@ -78,7 +78,7 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
     return new LeaveRule.Managers(reachable, all.size() - reachable, true);
   }
 
-  private static RejectedException unavailable(String words) {
-    return new RejectedException(Rejection.unavailable(words));
+  private static RejectedException unavailable(String message) {
+    return new RejectedException(Rejection.unavailable(message));
   }
 }

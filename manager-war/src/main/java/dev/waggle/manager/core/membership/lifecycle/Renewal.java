@@ -12,8 +12,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.SaveRenewed;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.SaveRole;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentRole;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.HeldCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.LockSetting;
@@ -31,8 +31,8 @@ import java.util.Optional;
  */
 final class Renewal implements Flows.Watch {
   private static final Duration PERIOD = Duration.ofMillis(250);
-  private static final Duration MANAGER = Duration.ofSeconds(1);
-  private static final Duration IDLE_MANAGER = Duration.ofSeconds(5);
+  private static final Duration MANAGER_PERIOD = Duration.ofSeconds(1);
+  private static final Duration IDLE_PERIOD = Duration.ofSeconds(5);
 
   /** Poll faster for this long after a change, since the agent's role file lags the log. */
   private static final Duration AFTER_CHANGE = Duration.ofSeconds(30);
@@ -50,35 +50,35 @@ final class Renewal implements Flows.Watch {
   private final LocalNode node;
   private final RenewalTriggers triggers = new RenewalTriggers();
   private final RenewalTiming timing = new RenewalTiming();
-  private Optional<Validity> held = Optional.empty();
-  private Optional<NodeIdentity> readFor = Optional.empty();
+  private Optional<Validity> current = Optional.empty();
+  private Optional<NodeIdentity> lastIdentity = Optional.empty();
   private long fenceDueNanos;
   private long idleFromNanos;
-  private double chance;
+  private double jitter;
   private int failedRounds;
-  private long overdueAsked;
-  private Optional<String> answeredTrigger = Optional.empty();
-  private Optional<String> answeredRotation = Optional.empty();
+  private long checkedPeriods;
+  private Optional<String> handledTrigger = Optional.empty();
+  private Optional<String> handledRotation = Optional.empty();
 
   Renewal(LocalNode node) {
     this.node = node;
-    this.chance = node.facts().chance();
+    this.jitter = node.facts().random();
   }
 
   /** Workers poll fast, since users wait for promotions. Demotions take effect without a poll. */
   @Override
   public Duration period() {
-    boolean manages = node.status().identity().flatMap(NodeIdentity::seat).isPresent();
-    if (!manages || !timing.isFarOff(now())) {
+    boolean isManager = node.status().identity().flatMap(NodeIdentity::seat).isPresent();
+    if (!isManager || !timing.isFarOff(now())) {
       return PERIOD;
     }
-    return node.isPast(idleFromNanos) && node.facts().hasLeader() ? IDLE_MANAGER : MANAGER;
+    return node.isPast(idleFromNanos) && node.facts().hasLeader() ? IDLE_PERIOD : MANAGER_PERIOD;
   }
 
   /** A node or the cluster object has changed. Returns whether this watch must be woken for it. */
-  boolean stateChanged() {
+  boolean onStateChanged() {
     boolean wasIdle = node.isPast(idleFromNanos);
-    idleFromNanos = node.after(AFTER_CHANGE);
+    idleFromNanos = node.deadlineIn(AFTER_CHANGE);
     return wasIdle;
   }
 
@@ -95,42 +95,42 @@ final class Renewal implements Flows.Watch {
   @Override
   public Flow poll() {
     if (!mayRenew()) {
-      timing.none();
-      held = Optional.empty();
+      timing.cancel();
+      current = Optional.empty();
       return flow();
     }
     NodeIdentity self = node.self();
-    boolean changed = held.isEmpty() || !readFor.equals(Optional.of(self));
-    Flow read = changed ? flow().ask(new HeldCertificate(), this::holds) : flow();
+    boolean changed = current.isEmpty() || !lastIdentity.equals(Optional.of(self));
+    Flow read = changed ? flow().ask(new ReadCertificate(), this::onCertificate) : flow();
     if (changed || (self.seat().isEmpty() && node.isPast(fenceDueNanos))) {
-      read = read.ask(new AgentFence(), fence -> agentHas(fence, self));
+      read = read.ask(new AgentFence(), fence -> onAgentFence(fence, self));
     }
     return read.ask(new AgentRole(), this::decide);
   }
 
-  private Flow holds(Validity certificate) {
-    if (!held.equals(Optional.of(certificate))) {
-      held = Optional.of(certificate);
-      timing.certified(now(), certificate.untilRenewal(node.facts().wallClock(), chance));
+  private Flow onCertificate(Validity certificate) {
+    if (!current.equals(Optional.of(certificate))) {
+      current = Optional.of(certificate);
+      timing.onCertificate(now(), certificate.untilRenewal(node.facts().wallClock(), jitter));
     }
     return flow();
   }
 
-  private Flow agentHas(Optional<Fence> fence, NodeIdentity self) {
-    triggers.agentHas(fence, self);
-    readFor = Optional.of(self);
-    fenceDueNanos = node.after(FENCE_PERIOD);
+  private Flow onAgentFence(Optional<Fence> fence, NodeIdentity self) {
+    triggers.onAgentFence(fence, self);
+    lastIdentity = Optional.of(self);
+    fenceDueNanos = node.deadlineIn(FENCE_PERIOD);
     return flow();
   }
 
   private Flow decide(Optional<RoleHint> roleHint) {
-    Validity certificate = held.orElseThrow();
-    overdue(certificate).ifPresent(why -> timing.overdue(now(), why));
+    Validity certificate = current.orElseThrow();
+    overdue(certificate).ifPresent(why -> timing.onOverdue(now(), why));
     Optional<String> trigger = triggers.of(node, roleHint);
     if (trigger.isEmpty()) {
-      answeredTrigger = trigger;
-    } else if (!trigger.equals(answeredTrigger)) {
-      timing.urgent(now());
+      handledTrigger = trigger;
+    } else if (!trigger.equals(handledTrigger)) {
+      timing.markUrgent(now());
     }
     roleHint.ifPresent(hint -> followRotation(hint, certificate));
     if (!timing.isDue(now())) {
@@ -139,18 +139,22 @@ final class Renewal implements Flows.Watch {
     RenewalRound round =
         new RenewalRound(node, certificate, triggers, timing, RenewalRound.Purpose.RENEWAL);
     return round
-        .ask()
+        .request()
         .branch(
-            () -> round.usable().map(next -> take(next, trigger)).orElseGet(() -> complain(round)),
+            () ->
+                round
+                    .result()
+                    .map(next -> install(next, trigger))
+                    .orElseGet(() -> reportExpiry(round)),
             this::retryLater);
   }
 
   /** Lets a stuck learner check its role. Without log or agent it would miss its demotion. */
   private Flow checkRole(Validity certificate) {
     boolean waits = node.state() instanceof Learner || node.state() instanceof Recovering;
-    long before = overdueAsked;
-    overdueAsked = waits ? node.status().overdue(node.facts()) : 0;
-    if (overdueAsked <= before) {
+    long before = checkedPeriods;
+    checkedPeriods = waits ? node.status().overduePeriods(node.facts()) : 0;
+    if (checkedPeriods <= before) {
       return flow();
     }
     // Use a separate timing, so that a failure does not schedule a renewal.
@@ -158,20 +162,20 @@ final class Renewal implements Flows.Watch {
         new RenewalRound(
             node, certificate, triggers, new RenewalTiming(), RenewalRound.Purpose.ROLE_CHECK);
     return round
-        .ask()
-        .then(() -> round.usable().map(next -> take(next, answeredTrigger)).orElse(flow()));
+        .request()
+        .then(() -> round.result().map(next -> install(next, handledTrigger)).orElse(flow()));
   }
 
   private Optional<RenewalTiming.Overdue> overdue(Validity certificate) {
     Instant now = node.facts().wallClock();
     if (now.isBefore(certificate.from())) {
-      return Optional.of(RenewalTiming.Overdue.FROM_THE_FUTURE);
+      return Optional.of(RenewalTiming.Overdue.NOT_YET_VALID);
     }
     if (now.isAfter(certificate.until())) {
-      return Optional.of(RenewalTiming.Overdue.ENDED);
+      return Optional.of(RenewalTiming.Overdue.EXPIRED);
     }
     return Optional.of(RenewalTiming.Overdue.OLD)
-        .filter(any -> certificate.untilRenewal(now, chance).isZero());
+        .filter(any -> certificate.untilRenewal(now, jitter).isZero());
   }
 
   /**
@@ -179,16 +183,16 @@ final class Renewal implements Flows.Watch {
    */
   private void followRotation(RoleHint hint, Validity certificate) {
     Optional<String> wanted = hint.trust().filter(trust -> RenewalRound.mayTrust(node, trust));
-    if (wanted.isPresent() && !answeredRotation.equals(Optional.of(hint.stamp()))) {
+    if (wanted.isPresent() && !handledRotation.equals(Optional.of(hint.stamp()))) {
       if (!wanted.get().equals(certificate.trust())) {
-        timing.atOnce(now());
+        timing.renewNow(now());
       }
-      answeredRotation = Optional.of(hint.stamp());
+      handledRotation = Optional.of(hint.stamp());
     }
   }
 
   /** Reports an expired certificate, but only on a worker: a manager shows "no leader" instead. */
-  private Flow complain(RenewalRound round) {
+  private Flow reportExpiry(RenewalRound round) {
     return round.hasExpired()
             && node.self().seat().isEmpty()
             && ++failedRounds >= ROUNDS_BEFORE_ERROR
@@ -197,39 +201,40 @@ final class Renewal implements Flows.Watch {
   }
 
   private Flow retryLater(RuntimeException failure) {
-    timing.failed(now());
+    timing.onFailure(now());
     return flow().log(Level.WARNING, "cannot renew the certificate yet", failure);
   }
 
   /** Stores the new certificate and switches roles if needed. Tasks keep running. */
-  private Flow take(Issued next, Optional<String> trigger) {
+  private Flow install(Issued next, Optional<String> trigger) {
     RoleChange change = RoleChange.of(node.self(), next.grant());
-    if (change instanceof RoleChange.Keeps keeps && mayRenew()) {
+    if (change instanceof RoleChange.SameRole same && mayRenew()) {
       return flow()
-          .run(new SaveRenewed(keeps.next(), next.credentials()))
-          .branch(() -> taken(next, trigger), this::retryLater);
+          .run(new SaveRenewed(same.next(), next.credentials()))
+          .branch(() -> onInstalled(next, trigger), this::retryLater);
     }
-    if (change instanceof RoleChange.Becomes becomes && mayRenew()) {
-      NodeIdentity other = becomes.next();
+    if (change instanceof RoleChange.NewRole switched && mayRenew()) {
+      NodeIdentity target = switched.next();
       return flow()
-          .log(Level.INFO, "this node is a " + other.role().apiName() + " now")
-          .enter(new Switching(other))
-          .run(new Close(other.seat().isPresent()))
+          .log(Level.INFO, "this node is a " + target.role().apiName() + " now")
+          .enter(new Switching(target))
+          .run(new Close(target.seat().isPresent()))
           .mark(Step.CLOSED)
           .run(
-              new SaveRole(other, next.credentials(), next.grant().lock().orElse(LockSetting.NONE)))
-          .branch(() -> taken(next, trigger), failure -> retryLater(failure).fail(failure))
+              new SaveRole(
+                  target, next.credentials(), next.grant().lock().orElse(LockSetting.NONE)))
+          .branch(() -> onInstalled(next, trigger), failure -> retryLater(failure).fail(failure))
           .mark(Step.IDENTITY_KEPT)
-          .then(() -> NodeStart.certified(node));
+          .then(() -> NodeStart.startCertified(node));
     }
     return flow(); // the node has begun to leave meanwhile
   }
 
-  private Flow taken(Issued next, Optional<String> trigger) {
-    answeredTrigger = trigger;
-    chance = node.facts().chance();
-    held = Optional.of(next.validity());
-    timing.certified(now(), next.validity().ageAtRenewal(chance));
+  private Flow onInstalled(Issued next, Optional<String> trigger) {
+    handledTrigger = trigger;
+    jitter = node.facts().random();
+    current = Optional.of(next.validity());
+    timing.onCertificate(now(), next.validity().ageAtRenewal(jitter));
     failedRounds = 0;
     return flow().show(Notice.EXPIRED, Optional.empty());
   }

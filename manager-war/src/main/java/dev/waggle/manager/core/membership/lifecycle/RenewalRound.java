@@ -4,11 +4,11 @@ import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
 import dev.waggle.manager.core.membership.cluster.RoleChange;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SigningRequest;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.manager.core.state.ClusterState;
@@ -28,12 +28,12 @@ import java.util.stream.Stream;
  */
 final class RenewalRound {
   private final LocalNode node;
-  private final Validity held;
+  private final Validity certificate;
   private final RenewalTriggers triggers;
   private final RenewalTiming timing;
   private final Purpose purpose;
-  private List<Long> refused = List.of();
-  private Optional<Issued> usable = Optional.empty();
+  private List<Long> refusedEpochs = List.of();
+  private Optional<Issued> result = Optional.empty();
 
   enum Purpose {
     RENEWAL,
@@ -43,37 +43,37 @@ final class RenewalRound {
 
   RenewalRound(
       LocalNode node,
-      Validity held,
+      Validity certificate,
       RenewalTriggers triggers,
       RenewalTiming timing,
       Purpose purpose) {
     this.node = node;
-    this.held = held;
+    this.certificate = certificate;
     this.triggers = triggers;
     this.timing = timing;
     this.purpose = purpose;
   }
 
   /** Runs the attempt. Reuses the key in a new epoch, so a worker can return to its old swarm. */
-  Flow ask() {
+  Flow request() {
     return flow()
         .ask(
             new NextKey(purpose == Purpose.ROLE_CHECK || triggers.followsLaterEpoch(node.self())),
-            key -> flow().ask(new AgentNews(node.self()), news -> begin(news, key)));
+            key -> flow().ask(new ReadAgentReport(node.self()), report -> begin(report, key)));
   }
 
-  private Flow begin(AgentReport news, SigningRequest key) {
-    refused = news.refused();
-    return ask(inTurn(news), key);
+  private Flow begin(AgentReport report, SigningRequest key) {
+    refusedEpochs = report.refused();
+    return request(managersToAsk(report), key);
   }
 
-  /** The result of {@link #ask}. If it is empty, the next attempt is scheduled. */
-  Optional<Issued> usable() {
-    return usable;
+  /** The result of {@link #request}. If it is empty, the next attempt is scheduled. */
+  Optional<Issued> result() {
+    return result;
   }
 
   boolean hasExpired() {
-    return node.facts().wallClock().isAfter(held.until());
+    return node.facts().wallClock().isAfter(certificate.until());
   }
 
   /**
@@ -81,49 +81,50 @@ final class RenewalRound {
    * current ones. A worker asks the agent's first; a manager asks them last, and only in its own
    * epoch. A manager also asks itself, because it may lead.
    */
-  private List<ManagerAddress> inTurn(AgentReport agent) {
+  private List<ManagerAddress> managersToAsk(AgentReport agent) {
     NodeIdentity self = node.self();
     List<ManagerAddress> current =
         agent.managers().stream().filter(one -> !one.nodeId().equals(self.nodeId())).toList();
     ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().localAddress());
-    boolean moved =
+    boolean agentIsAhead =
         agent.fence().filter(highest -> highest.epoch() > self.epoch().count()).isPresent();
     Stream<List<ManagerAddress>> order =
         self.seat().isPresent()
-            ? Stream.of(self.otherManagers(), List.of(own), moved ? List.of() : current)
+            ? Stream.of(self.otherManagers(), List.of(own), agentIsAhead ? List.of() : current)
             : Stream.of(agent.restored().stream().toList(), current, self.otherManagers());
     return order.flatMap(List::stream).distinct().toList();
   }
 
-  private Flow ask(List<ManagerAddress> managers, SigningRequest key) {
+  private Flow request(List<ManagerAddress> managers, SigningRequest key) {
     if (managers.isEmpty()) {
-      timing.failed(node.facts().nanos());
+      timing.onFailure(node.facts().nanos());
       return flow();
     }
     ManagerAddress first = managers.get(0);
-    Supplier<Flow> others = () -> ask(managers.subList(1, managers.size()), key);
+    Supplier<Flow> tryNext = () -> request(managers.subList(1, managers.size()), key);
     return flow()
         .ask(
             new NextCertificate(first, node.self(), key),
             answer ->
                 answer.isEmpty()
-                    ? others.get()
+                    ? tryNext.get()
                     : flow()
-                        .ask(new AgentFence(), fence -> check(answer.get(), first, fence, others)));
+                        .ask(
+                            new AgentFence(), fence -> check(answer.get(), first, fence, tryNext)));
   }
 
   private Flow check(
-      Issued next, ManagerAddress from, Optional<Fence> fence, Supplier<Flow> others) {
+      Issued next, ManagerAddress from, Optional<Fence> fence, Supplier<Flow> tryNext) {
     String ignoring = "ignoring the certificate from " + from.addr() + ": ";
     if (isOfAnotherSwarm(next.grant().epoch(), from, fence)) {
-      return flow().log(Level.DEBUG, ignoring + "that manager is in another swarm").then(others);
+      return flow().log(Level.DEBUG, ignoring + "that manager is in another swarm").then(tryNext);
     }
     RoleChange change = RoleChange.of(node.self(), next.grant());
     if (change instanceof RoleChange.Foreign foreign) {
-      return flow().log(Level.WARNING, ignoring + foreign.why()).then(others);
+      return flow().log(Level.WARNING, ignoring + foreign.why()).then(tryNext);
     }
-    if (change instanceof RoleChange.Keeps && isAheadOfLog(next.validity().trust())) {
-      timing.failed(node.facts().nanos());
+    if (change instanceof RoleChange.SameRole && isAheadOfLog(next.validity().trust())) {
+      timing.onFailure(node.facts().nanos());
       return flow()
           .log(
               Level.INFO,
@@ -159,12 +160,12 @@ final class RenewalRound {
   }
 
   private Flow accept(Issued next) {
-    usable = Optional.of(next);
+    result = Optional.of(next);
     return flow();
   }
 
   private Flow keepCurrent(String why) {
-    timing.notTaken(node.facts().nanos());
+    timing.onUnusable(node.facts().nanos());
     return flow().log(Level.WARNING, "this node keeps its current certificate: " + why);
   }
 
@@ -183,13 +184,13 @@ final class RenewalRound {
         || (self.seat().isPresent() && !self.managers().contains(from))) {
       return true;
     }
-    boolean led =
+    boolean ownHasLeader =
         self.seat().isPresent()
             ? node.facts().hasLeader()
             : fence.filter(highest -> highest.epoch() < offered.count()).isPresent()
                 && !(hasExpired() && timing.onlyOtherEpochAnswers(node.facts().nanos()));
-    return led
-        || (self.seat().isEmpty() && refused.contains(offered.count()))
+    return ownHasLeader
+        || (self.seat().isEmpty() && refusedEpochs.contains(offered.count()))
         || self.notOurs().contains(offered);
   }
 
@@ -199,8 +200,8 @@ final class RenewalRound {
    */
   private boolean isAheadOfLog(String trust) {
     return !mayTrust(node, trust)
-        && !held.trust().equals(trust)
-        && held.includes(node.facts().wallClock());
+        && !certificate.trust().equals(trust)
+        && certificate.includes(node.facts().wallClock());
   }
 
   /**
@@ -209,9 +210,9 @@ final class RenewalRound {
   static boolean mayTrust(LocalNode node, String trust) {
     return node.self().seat().isEmpty()
         || node.facts()
-            .applied()
+            .appliedState()
             .flatMap(ClusterState::cluster)
-            .filter(cluster -> cluster.bookkeeping().trust().equals(trust))
+            .filter(cluster -> cluster.bookkeeping().trustMark().equals(trust))
             .isPresent();
   }
 }

@@ -10,57 +10,57 @@ import java.util.Map;
  * the machine is suspended, so the wall clock can trigger a renewal, too. Not thread-safe.
  */
 final class RenewalTiming {
-  private static final long FIRST = Duration.ofSeconds(5).toNanos();
-  private static final long LONGEST = Duration.ofHours(1).toNanos();
+  private static final long MIN_BACKOFF = Duration.ofSeconds(5).toNanos();
+  private static final long MAX_BACKOFF = Duration.ofHours(1).toNanos();
   private static final long LONGEST_ELECTION = Duration.ofMinutes(1).toNanos();
-  private static final long URGENT_FIRST = Duration.ofMillis(500).toNanos();
-  private static final long URGENT_LONGEST = Duration.ofSeconds(5).toNanos();
+  private static final long URGENT_MIN = Duration.ofMillis(500).toNanos();
+  private static final long URGENT_MAX = Duration.ofSeconds(5).toNanos();
 
   /** Why the current certificate must be renewed, according to the wall clock. */
   enum Overdue {
     /** It is still valid, but due for renewal. */
     OLD,
-    ENDED,
+    EXPIRED,
     /** It was issued while a clock was ahead, and is not valid yet. */
-    FROM_THE_FUTURE
+    NOT_YET_VALID
   }
 
   private long dueNanos;
-  private boolean known;
+  private boolean isScheduled;
   private boolean urgent;
   private int failures;
-  private int untaken;
+  private int unusableCount;
   private final Map<Overdue, Long> triggeredNanos = new EnumMap<>(Overdue.class);
-  private boolean offered;
-  private long offeredNanos;
+  private boolean hasForeignOffer;
+  private long foreignOfferNanos;
 
   /** Schedules the renewal of a new certificate, and resets the backoff. */
-  void certified(long now, Duration untilRenewal) {
-    known = true;
+  void onCertificate(long now, Duration untilRenewal) {
+    isScheduled = true;
     urgent = false;
     failures = 0;
-    untaken = 0;
-    offered = false;
+    unusableCount = 0;
+    hasForeignOffer = false;
     dueNanos = now + untilRenewal.toNanos();
   }
 
   /** Cancels the schedule, because there is no certificate to renew. */
-  void none() {
-    known = false;
+  void cancel() {
+    isScheduled = false;
   }
 
   /** Makes a renewal due now, after a role change. Repeated calls keep the backoff. */
-  void urgent(long now) {
+  void markUrgent(long now) {
     if (!urgent) {
-      atOnce(now);
+      renewNow(now);
     }
   }
 
   /** Makes a renewal due now, and resets the backoff. */
-  void atOnce(long now) {
+  void renewNow(long now) {
     urgent = true;
     failures = 0;
-    untaken = 0;
+    unusableCount = 0;
     dueNanos = now;
   }
 
@@ -68,28 +68,28 @@ final class RenewalTiming {
    * Makes a renewal due because of the wall clock. That clock may be wrong, so each reason counts
    * at most once an hour. An invalid certificate is urgent, because it cuts the node off.
    */
-  void overdue(long now, Overdue why) {
+  void onOverdue(long now, Overdue why) {
     Long before = triggeredNanos.get(why);
-    if (before == null || now - before >= LONGEST) {
+    if (before == null || now - before >= MAX_BACKOFF) {
       triggeredNanos.put(why, now);
       urgent |= why != Overdue.OLD;
       failures = 0;
-      untaken = 0;
+      unusableCount = 0;
       dueNanos = now;
     }
   }
 
   /** Schedules a retry with exponential backoff, up to an hour. */
-  void failed(long now) {
-    later(now, failures++, urgent ? URGENT_FIRST : FIRST, urgent ? URGENT_LONGEST : LONGEST);
+  void onFailure(long now) {
+    backOff(now, failures++, urgent ? URGENT_MIN : MIN_BACKOFF, urgent ? URGENT_MAX : MAX_BACKOFF);
   }
 
   /**
    * Schedules a retry after a new certificate failed its test. Never urgent, because each one costs
    * the leader a write. The backoff is separate, because the test may only have timed out.
    */
-  void notTaken(long now) {
-    later(now, untaken++, FIRST, LONGEST);
+  void onUnusable(long now) {
+    backOff(now, unusableCount++, MIN_BACKOFF, MAX_BACKOFF);
   }
 
   /**
@@ -98,24 +98,24 @@ final class RenewalTiming {
    * @return whether that has lasted for a minute, which is longer than any election
    */
   boolean onlyOtherEpochAnswers(long now) {
-    if (!offered) {
-      offered = true;
-      offeredNanos = now;
+    if (!hasForeignOffer) {
+      hasForeignOffer = true;
+      foreignOfferNanos = now;
     }
-    return now - offeredNanos >= LONGEST_ELECTION;
+    return now - foreignOfferNanos >= LONGEST_ELECTION;
   }
 
-  private void later(long now, int before, long first, long longest) {
+  private void backOff(long now, int before, long first, long longest) {
     int doublings = Math.min(before, 20);
     dueNanos = now + Math.min(first << doublings, longest);
   }
 
   /** Whether nothing is due within a minute, as far as is known. */
   boolean isFarOff(long now) {
-    return known && dueNanos - now > LONGEST_ELECTION;
+    return isScheduled && dueNanos - now > LONGEST_ELECTION;
   }
 
   boolean isDue(long now) {
-    return known && dueNanos - now <= 0;
+    return isScheduled && dueNanos - now <= 0;
   }
 }

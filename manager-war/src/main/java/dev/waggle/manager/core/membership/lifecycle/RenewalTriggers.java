@@ -17,12 +17,13 @@ final class RenewalTriggers {
   private Optional<Fence> fence = Optional.empty();
 
   /** The last epoch of both agent and identity. The agent may still show it after rejoin --back. */
-  private long settledEpoch;
+  private long lastSharedEpoch;
 
-  void agentHas(Optional<Fence> highest, NodeIdentity self) {
-    fence = highest.filter(held -> self.seat().isEmpty() && held.swarm().equals(self.clusterId()));
-    if (fence.filter(held -> held.epoch() <= self.epoch().count()).isPresent()) {
-      settledEpoch = self.epoch().count();
+  void onAgentFence(Optional<Fence> highest, NodeIdentity self) {
+    fence =
+        highest.filter(agent -> self.seat().isEmpty() && agent.swarm().equals(self.clusterId()));
+    if (fence.filter(agent -> agent.epoch() <= self.epoch().count()).isPresent()) {
+      lastSharedEpoch = self.epoch().count();
     }
   }
 
@@ -30,18 +31,18 @@ final class RenewalTriggers {
   Optional<String> of(LocalNode node, Optional<RoleHint> roleHint) {
     NodeIdentity self = node.self();
     Optional<Node> listed =
-        node.facts().applied().flatMap(known -> known.nodes().get(self.nodeId()));
+        node.facts().appliedState().flatMap(state -> state.nodes().get(self.nodeId()));
     return Stream.of(
             roleHint
                 .filter(hint -> hint.role() != self.role())
                 .map(hint -> "told " + hint.role() + " at " + hint.stamp()),
-            fence.filter(any -> followsLaterEpoch(self)).map(held -> "follows " + held.epoch()),
+            fence.filter(any -> followsLaterEpoch(self)).map(agent -> "follows " + agent.epoch()),
             listed
-                .filter(seen -> differs(seen, self))
-                .map(seen -> "seen " + seen.role() + " " + seen.bookkeeping().raftId()),
+                .filter(stored -> roleDiffers(stored, self))
+                .map(stored -> "seen " + stored.role() + " " + stored.bookkeeping().raftId()),
             listed
-                .filter(seen -> isUncertified(seen, self))
-                .map(seen -> "not certified in " + self.epoch().count()))
+                .filter(stored -> isUncertified(stored, self))
+                .map(stored -> "not certified in " + self.epoch().count()))
         .flatMap(Optional::stream)
         .reduce((one, another) -> one + ", " + another);
   }
@@ -49,19 +50,19 @@ final class RenewalTriggers {
   /** Whether this is a worker that has not renewed in the epoch that its agent follows. */
   boolean followsLaterEpoch(NodeIdentity self) {
     return fence
-        .filter(held -> held.epoch() > self.epoch().count() && held.epoch() != settledEpoch)
+        .filter(agent -> agent.epoch() > self.epoch().count() && agent.epoch() != lastSharedEpoch)
         .isPresent();
   }
 
-  private static boolean differs(Node seen, NodeIdentity self) {
-    Optional<String> claimed = seen.bookkeeping().raftId();
-    return seen.role() != self.role()
+  private static boolean roleDiffers(Node stored, NodeIdentity self) {
+    Optional<String> claimed = stored.bookkeeping().raftId();
+    return stored.role() != self.role()
         || (claimed.isPresent() && !claimed.equals(self.seat().map(RaftSeat::raftId)));
   }
 
   /** Whether this manager started the epoch, and still has a certificate from the previous one. */
-  private static boolean isUncertified(Node seen, NodeIdentity self) {
+  private static boolean isUncertified(Node stored, NodeIdentity self) {
     return self.seat().filter(RaftSeat::isAlone).isPresent()
-        && seen.bookkeeping().certifiedEpoch().orElse(1) < self.epoch().count();
+        && stored.bookkeeping().certifiedEpoch().orElse(1) < self.epoch().count();
   }
 }

@@ -14,15 +14,15 @@ import java.util.Optional;
 public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters) {
 
   public static Roster of(ClusterState state) {
-    List<Node> seated =
+    List<Node> withRaftId =
         state.nodes().stream().filter(node -> node.bookkeeping().raftId().isPresent()).toList();
     return new Roster(
-        seated.stream().flatMap(node -> address(node).stream()).toList(),
-        seated.stream().flatMap(node -> voter(node).stream()).toList());
+        withRaftId.stream().flatMap(node -> address(node).stream()).toList(),
+        withRaftId.stream().flatMap(node -> voter(node).stream()).toList());
   }
 
   /** Returns managers without a raft id: dropped by --force-new-cluster, or being demoted. */
-  static List<ManagerAddress> unseated(ClusterState state) {
+  static List<ManagerAddress> formerVoters(ClusterState state) {
     return state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER && node.bookkeeping().raftId().isEmpty())
         .flatMap(node -> address(node).stream())
@@ -43,8 +43,10 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
   }
 
   private static Optional<RaftSeat.Voter> voter(Node node) {
-    Node.Bookkeeping kept = node.bookkeeping();
-    return kept.raftId().flatMap(id -> kept.raftAddr().map(addr -> new RaftSeat.Voter(id, addr)));
+    Node.Bookkeeping internal = node.bookkeeping();
+    return internal
+        .raftId()
+        .flatMap(id -> internal.raftAddr().map(addr -> new RaftSeat.Voter(id, addr)));
   }
 
   /**
@@ -53,7 +55,7 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
    * stored voters for a lost log to count as damage. Or a joining manager's state is still
    * outdated.
    */
-  Optional<NodeIdentity> changed(NodeIdentity identity) {
+  Optional<NodeIdentity> applyTo(NodeIdentity identity) {
     return identity
         .seat()
         .map(seat -> seat.withVoters(voters))
@@ -71,10 +73,10 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
             self.managers().stream()
                 .map(one -> one.nodeId().equals(own.nodeId()) ? own : one)
                 .toList());
-    return moved.withSeat(self.seat().map(seat -> at(seat, self.listeners().raft())));
+    return moved.withSeat(self.seat().map(seat -> withOwnAddr(seat, self.listeners().raft())));
   }
 
-  private static RaftSeat at(RaftSeat seat, String addr) {
+  private static RaftSeat withOwnAddr(RaftSeat seat, String addr) {
     RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), addr);
     return seat.withVoters(
         seat.voters().stream().map(one -> one.raftId().equals(own.raftId()) ? own : one).toList());

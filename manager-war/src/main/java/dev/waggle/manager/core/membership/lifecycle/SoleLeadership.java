@@ -39,11 +39,11 @@ final class SoleLeadership {
    *
    * @param command must be idempotent
    */
-  static Flow decide(LocalNode node, Command<?> command) {
-    return decide(node, command, 1);
+  static Flow submit(LocalNode node, Command<?> command) {
+    return submit(node, command, 1);
   }
 
-  private static Flow decide(LocalNode node, Command<?> command, int attempt) {
+  private static Flow submit(LocalNode node, Command<?> command, int attempt) {
     return await(node)
         .ask(new Submit(command), done -> flow())
         .onFailure(
@@ -51,7 +51,7 @@ final class SoleLeadership {
                 failure instanceof RejectedException rejected
                         && Undecided.contains(rejected.rejection())
                         && attempt < MAX_ATTEMPTS
-                    ? flow().pause(RETRY).then(() -> decide(node, command, attempt + 1))
+                    ? flow().pause(RETRY).then(() -> submit(node, command, attempt + 1))
                     : flow().fail(failure));
   }
 }

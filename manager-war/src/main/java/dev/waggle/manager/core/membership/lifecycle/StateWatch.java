@@ -32,10 +32,10 @@ final class StateWatch implements Flows.Watch {
 
   @Override
   public Flow poll() {
-    return node.facts().applied().map(this::follow).orElse(flow());
+    return node.facts().appliedState().map(this::apply).orElse(flow());
   }
 
-  private Flow follow(ClusterState state) {
+  private Flow apply(ClusterState state) {
     NodeIdentity self = node.self();
     if (FormerManagers.wasRemoved(state, self.nodeId())) {
       return EpochWatch.supersede(EpochRule.REMOVED);
@@ -46,7 +46,7 @@ final class StateWatch implements Flows.Watch {
         Stream.concat(roster.voters().stream(), self.seat().orElseThrow().voters().stream())
             .distinct()
             .toList();
-    Flow always = flow().run(new ConnectManagers(all)).run(new FollowAutolock());
-    return roster.changed(self).map(next -> always.run(new Save(next))).orElse(always);
+    Flow base = flow().run(new ConnectManagers(all)).run(new FollowAutolock());
+    return roster.applyTo(self).map(next -> base.run(new Save(next))).orElse(base);
   }
 }

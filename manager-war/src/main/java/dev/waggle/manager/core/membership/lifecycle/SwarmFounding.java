@@ -21,7 +21,7 @@ import java.util.List;
 final class SwarmFounding {
   private SwarmFounding() {}
 
-  static Flow begin(LocalNode node, NodeRequest.Found request) {
+  static Flow begin(LocalNode node, NodeRequest.CreateSwarm request) {
     Preconditions.of(node).requireInactive();
     return flow()
         .enter(new Founding())
@@ -32,16 +32,16 @@ final class SwarmFounding {
                 request
                     .restored()
                     .map(state -> restore(node, state))
-                    .orElseGet(() -> init(node, request.first())))
-        .then(() -> NodeStart.settle(node))
+                    .orElseGet(() -> init(node, request.commands())))
+        .then(() -> NodeStart.markComplete(node))
         .enter(new Manager())
         .onFailure(failure -> undo(node).refuse(failure));
   }
 
-  private static Flow init(LocalNode node, List<Command<?>> first) {
+  private static Flow init(LocalNode node, List<Command<?>> commands) {
     Flow flow = NodeStart.open(node.self());
-    for (Command<?> command : first) {
-      flow = flow.then(() -> SoleLeadership.decide(node, command));
+    for (Command<?> command : commands) {
+      flow = flow.then(() -> SoleLeadership.submit(node, command));
     }
     return flow.run(new FollowAutolock()).mark(Step.CLUSTER_WRITTEN);
   }
@@ -50,7 +50,7 @@ final class SwarmFounding {
     return flow()
         .run(new WriteLog(node.self().seat().orElseThrow().raftId(), state))
         .mark(Step.CLUSTER_WRITTEN)
-        .then(() -> lead(node));
+        .then(() -> openAndLead(node));
   }
 
   static boolean isUnfinished(NodeIdentity self) {
@@ -65,15 +65,15 @@ final class SwarmFounding {
     if (node.facts().isLocked()) {
       return undo(node);
     }
-    return lead(node)
+    return openAndLead(node)
         .then(
             () ->
-                node.facts().applied().flatMap(ClusterState::cluster).isPresent()
-                    ? NodeStart.settle(node).enter(new Manager())
+                node.facts().appliedState().flatMap(ClusterState::cluster).isPresent()
+                    ? NodeStart.markComplete(node).enter(new Manager())
                     : undo(node));
   }
 
-  private static Flow lead(LocalNode node) {
+  private static Flow openAndLead(LocalNode node) {
     return NodeStart.open(node.self()).then(() -> SoleLeadership.await(node));
   }
 

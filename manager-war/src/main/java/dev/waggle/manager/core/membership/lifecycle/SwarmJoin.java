@@ -61,20 +61,20 @@ final class SwarmJoin {
   }
 
   private static Flow join(
-      LocalNode node, PendingJoin join, Function<RuntimeException, Flow> undone) {
+      LocalNode node, PendingJoin join, Function<RuntimeException, Flow> onAborted) {
     Joining state = new Joining(join, Optional.empty());
     return flow()
         .enter(state)
         .run(new GreetAsJoining(join))
-        .then(() -> ask(state, FIRST_TIMEOUT))
-        .then(() -> node.self().seat().isEmpty() ? NodeStart.certified(node) : flow())
+        .then(() -> requestGrant(state, FIRST_TIMEOUT))
+        .then(() -> node.self().seat().isEmpty() ? NodeStart.startCertified(node) : flow())
         // A joining manager may soon vote, so its later failures must not delete its membership.
         .branch(
             () -> node.self().seat().isPresent() ? LearnerPromotion.begin(node) : flow(),
-            failure -> NodeStart.discard(node).then(() -> undone.apply(failure)));
+            failure -> NodeStart.discard(node).then(() -> onAborted.apply(failure)));
   }
 
-  private static Flow ask(Joining state, Duration timeout) {
+  private static Flow requestGrant(Joining state, Duration timeout) {
     return flow()
         .ask(
             new AskToJoin(state.join(), timeout),
@@ -93,7 +93,7 @@ final class SwarmJoin {
             "this node has not joined the swarm yet, retrying: " + answer.why())
         .enter(next)
         .pause(RETRY)
-        .then(() -> ask(next, longer));
+        .then(() -> requestGrant(next, longer));
   }
 
   private static Flow install(JoinAnswer.Granted granted) {

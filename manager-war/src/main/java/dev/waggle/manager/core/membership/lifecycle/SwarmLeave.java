@@ -49,11 +49,12 @@ final class SwarmLeave {
   }
 
   private static Flow leave(LocalNode node) {
-    Flow unseated =
+    Flow leftVoters =
         node.facts().log().isPresent()
-            ? giveUpSeat(node, new Attempts(node.after(TIMEOUT), 0, false)).mark(Step.SEAT_LEFT)
+            ? leaveVoters(node, new Attempts(node.deadlineIn(TIMEOUT), 0, false))
+                .mark(Step.SEAT_LEFT)
             : flow();
-    return unseated
+    return leftVoters
         .run(new Close(false))
         .mark(Step.CLOSED)
         .run(new Wipe())
@@ -65,27 +66,27 @@ final class SwarmLeave {
    * Asks the leader to remove this voter, which would otherwise count against the others' quorum.
    * Retries failures and waits for elections, but gives up at once if there is no quorum.
    */
-  private static Flow giveUpSeat(LocalNode node, Attempts before) {
+  private static Flow leaveVoters(LocalNode node, Attempts before) {
     OpenLog log = node.facts().log().orElseThrow();
     if (log.members().voters().size() == 1) {
       return flow();
     }
-    boolean led = log.hasLeader();
-    boolean electing = !led && log.reachesQuorum();
-    Attempts now =
+    boolean hasLeader = log.hasLeader();
+    boolean electing = !hasLeader && log.reachesQuorum();
+    Attempts updated =
         new Attempts(
             before.deadline(),
             before.counted() + (electing ? 0 : 1),
-            before.hadQuorum() || led || electing);
+            before.hadQuorum() || hasLeader || electing);
     return flow()
         .ask(
             new LeaveSeat(node.self()),
             left -> left ? flow() : flow().fail(new IllegalStateException("no leader has agreed")))
-        .onFailure(failure -> retry(node, now, failure));
+        .onFailure(failure -> retry(node, updated, failure));
   }
 
-  private static Flow retry(LocalNode node, Attempts made, RuntimeException failure) {
-    if (!made.hadQuorum() || made.counted() == TRIES || node.isPast(made.deadline())) {
+  private static Flow retry(LocalNode node, Attempts attempts, RuntimeException failure) {
+    if (!attempts.hadQuorum() || attempts.counted() == TRIES || node.isPast(attempts.deadline())) {
       return flow()
           .log(
               Level.INFO,
@@ -93,7 +94,7 @@ final class SwarmLeave {
               failure);
     }
     return flow()
-        .pause(RETRY.multipliedBy(Math.max(1, made.counted())))
-        .then(() -> giveUpSeat(node, made));
+        .pause(RETRY.multipliedBy(Math.max(1, attempts.counted())))
+        .then(() -> leaveVoters(node, attempts));
   }
 }

@@ -18,16 +18,16 @@ public record Validity(Instant from, Instant issued, Instant until, String trust
   /**
    * Returns 50 to 80 % of the lifetime, so that nodes that joined together renew apart.
    *
-   * @param chance uniform in [0, 1)
+   * @param jitter uniform in [0, 1)
    */
-  Duration ageAtRenewal(double chance) {
+  Duration ageAtRenewal(double jitter) {
     long lifetime = Duration.between(issued, until).toMillis();
-    return Duration.ofMillis((long) (lifetime * (0.5 + 0.3 * chance)));
+    return Duration.ofMillis((long) (lifetime * (0.5 + 0.3 * jitter)));
   }
 
   /** Returns the wall-clock time until renewal; zero if it is overdue. */
-  public Duration untilRenewal(Instant now, double chance) {
-    Instant moment = issued.plus(ageAtRenewal(chance));
+  public Duration untilRenewal(Instant now, double jitter) {
+    Instant moment = issued.plus(ageAtRenewal(jitter));
     return moment.isAfter(now) ? Duration.between(now, moment) : Duration.ZERO;
   }
 }

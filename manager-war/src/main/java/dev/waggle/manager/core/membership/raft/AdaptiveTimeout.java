@@ -8,16 +8,16 @@ import java.util.Arrays;
  * Confined to the node's thread; times are the node's milliseconds and never go back.
  */
 final class AdaptiveTimeout {
-  private static final int SECONDS = 30;
-  private static final int USUAL = 3;
-  private static final int TIMES = 3;
+  private static final int WINDOW_SECONDS = 30;
+  private static final int MIN_OCCURRENCES = 3;
+  private static final int FACTOR = 3;
 
   /** The maximum timeout, as a multiple of the base. */
-  static final int MAX = 10;
+  static final int MAX_FACTOR = 10;
 
   private final long min;
-  private final long[] longest = new long[SECONDS];
-  private long expected;
+  private final long[] maxPauses = new long[WINDOW_SECONDS];
+  private long expectedPause;
   private long second;
   private long limit;
 
@@ -27,24 +27,24 @@ final class AdaptiveTimeout {
   }
 
   /** Pauses of this length count as usual, however rare they are. */
-  void expect(long pause) {
-    if (pause != expected) {
-      expected = pause;
-      measure();
+  void setExpectedPause(long pause) {
+    if (pause != expectedPause) {
+      expectedPause = pause;
+      recompute();
     }
   }
 
   /** Records a pause of this member's own thread. */
   void onOwnPause(long now, long pause) {
-    pass(now);
-    note(Math.min(pause, limit));
+    advanceTo(now);
+    addPause(Math.min(pause, limit));
   }
 
   /** Records a gap between another member's messages. One above the maximum is an outage. */
   void onMessageGap(long now, long pause) {
-    pass(now);
-    if (pause <= MAX * min) {
-      note(Math.min(pause, limit));
+    advanceTo(now);
+    if (pause <= MAX_FACTOR * min) {
+      addPause(Math.min(pause, limit));
     }
   }
 
@@ -54,7 +54,7 @@ final class AdaptiveTimeout {
 
   /** The pause that the limit allows for. */
   long usualPause() {
-    return limit / TIMES;
+    return limit / FACTOR;
   }
 
   /** Scales a duration by the ratio of the current timeout to the base. */
@@ -62,33 +62,33 @@ final class AdaptiveTimeout {
     return time * limit / min;
   }
 
-  private void pass(long now) {
+  private void advanceTo(long now) {
     long next = now / 1000;
     if (next == second) {
       return;
     }
-    for (long s = Math.max(second + 1, next - SECONDS + 1); s <= next; s++) {
-      longest[at(s)] = 0;
+    for (long s = Math.max(second + 1, next - WINDOW_SECONDS + 1); s <= next; s++) {
+      maxPauses[slot(s)] = 0;
     }
     second = next;
-    measure();
+    recompute();
   }
 
-  private void note(long pause) {
-    if (pause > longest[at(second)]) {
-      longest[at(second)] = pause;
-      measure();
+  private void addPause(long pause) {
+    if (pause > maxPauses[slot(second)]) {
+      maxPauses[slot(second)] = pause;
+      recompute();
     }
   }
 
-  private static int at(long second) {
-    return Math.floorMod(second, SECONDS);
+  private static int slot(long second) {
+    return Math.floorMod(second, WINDOW_SECONDS);
   }
 
-  private void measure() {
-    long[] sorted = longest.clone();
+  private void recompute() {
+    long[] sorted = maxPauses.clone();
     Arrays.sort(sorted);
-    long usual = Math.max(expected, sorted[SECONDS - USUAL]);
-    limit = Math.max(min, Math.min(TIMES * usual, MAX * min));
+    long usual = Math.max(expectedPause, sorted[WINDOW_SECONDS - MIN_OCCURRENCES]);
+    limit = Math.max(min, Math.min(FACTOR * usual, MAX_FACTOR * min));
   }
 }

@@ -29,7 +29,7 @@ final class Ballot {
   }
 
   /** Counts an answer if it belongs to this round and term ({@link RaftRules} R4). */
-  void answered(String from, long currentTerm, RaftMessage.VoteAnswer answer) {
+  void onAnswer(String from, long currentTerm, RaftMessage.VoteAnswer answer) {
     if (answer.granted()
         && rules.countsVote(term, preVote, currentTerm, answer.roundTerm(), answer.preVote())) {
       granted.add(from);

@@ -8,15 +8,15 @@ import java.util.Map;
  * this member has a leader. Times are the node's milliseconds.
  */
 final class CutOffVoters {
-  private record Asking(long since, long last, int times) {}
+  private record Streak(long since, long last, int times) {}
 
   /** Longer than any pause between two election attempts of a voter without a leader. */
   private static final long LONGEST_PAUSE = 20_000;
 
   /** More vote requests than a member sends that merely restarts. */
-  private static final int TIMES = 4;
+  private static final int MIN_REQUESTS = 4;
 
-  private final Map<String, Asking> asking = new HashMap<>();
+  private final Map<String, Streak> streaks = new HashMap<>();
   private final AdaptiveTimeout timeout;
   private long reportedAt = Long.MIN_VALUE / 2;
 
@@ -30,13 +30,15 @@ final class CutOffVoters {
    * @return whether to report the voter to the leader. This is rate-limited, so that leadership
    *     does not flap
    */
-  boolean asked(long now, String voter) {
-    long silence = timeout.limit();
-    Asking before = asking.getOrDefault(voter, new Asking(now, now, 0));
-    boolean goesOn = now - before.last() <= LONGEST_PAUSE;
-    Asking is = new Asking(goesOn ? before.since() : now, now, goesOn ? before.times() + 1 : 1);
-    asking.put(voter, is);
-    if (now - is.since() < 2 * silence || is.times() < TIMES || now - reportedAt < 8 * silence) {
+  boolean onVoteRequest(long now, String voter) {
+    long limit = timeout.limit();
+    Streak before = streaks.getOrDefault(voter, new Streak(now, now, 0));
+    boolean ongoing = now - before.last() <= LONGEST_PAUSE;
+    Streak run = new Streak(ongoing ? before.since() : now, now, ongoing ? before.times() + 1 : 1);
+    streaks.put(voter, run);
+    if (now - run.since() < 2 * limit
+        || run.times() < MIN_REQUESTS
+        || now - reportedAt < 8 * limit) {
       return false;
     }
     reportedAt = now;

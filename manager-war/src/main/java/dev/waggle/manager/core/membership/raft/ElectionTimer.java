@@ -13,7 +13,7 @@ final class ElectionTimer {
   private static final long ROUND = 300;
 
   /** A round that nobody won is followed by one twice as long, up to four times the first. */
-  private static final int MAX_DOUBLED = 2;
+  private static final int MAX_DOUBLINGS = 2;
 
   /** The normal interval between ticks. */
   static final long TICK = 50;
@@ -23,10 +23,10 @@ final class ElectionTimer {
   private final RaftRules rules;
   private final LongSupplier time;
   private long contactAt = NEVER;
-  private long contactAtTime = NEVER;
-  private long standAt;
-  private long votesUntil = NEVER;
-  private long yieldsUntil = NEVER;
+  private long realContactAt = NEVER;
+  private long campaignAt;
+  private long voteDeadline = NEVER;
+  private long notBefore = NEVER;
   private OptionalLong votedAt = OptionalLong.empty();
   private int failedRounds;
 
@@ -42,61 +42,61 @@ final class ElectionTimer {
 
   void onLeaderMessage(long now) {
     contactAt = now;
-    contactAtTime = time.getAsLong();
-    yieldsUntil = NEVER;
+    realContactAt = time.getAsLong();
+    notBefore = NEVER;
     votedAt = OptionalLong.empty();
     failedRounds = 0;
   }
 
-  void leaderGone(long now, int place) {
+  void onLeaderLost(long now, int rank) {
     contactAt = NEVER;
-    contactAtTime = NEVER;
+    realContactAt = NEVER;
     votedAt = OptionalLong.empty();
     failedRounds = 0;
-    standAt = now + place * STAGGER;
+    campaignAt = now + rank * STAGGER;
   }
 
-  void standAt(long time) {
-    standAt = time;
+  void setCampaignAt(long time) {
+    campaignAt = time;
   }
 
   /** Forbids a candidacy before that time, unless another member has led in between. */
   void yieldUntil(long time) {
-    yieldsUntil = time;
+    notBefore = time;
   }
 
   /** Resets the backoff, because more members have become reachable. */
-  void othersFound(long now, int place) {
+  void onMoreReachable(long now, int rank) {
     if (failedRounds > 0) {
       failedRounds = 0;
-      standAt = Math.min(standAt, Math.max(votesUntil, now + place * STAGGER));
+      campaignAt = Math.min(campaignAt, Math.max(voteDeadline, now + rank * STAGGER));
     }
   }
 
   /** Called when this member requests votes. Schedules the next attempt. */
-  void roundStarted(long now, int place) {
-    waitForRound(now, place);
+  void roundStarted(long now, int rank) {
+    waitForRound(now, rank);
     failedRounds++;
   }
 
   /** Postpones this member's candidacy by one election round. */
-  void waitForRound(long now, int place) {
-    long stagger = place * STAGGER;
-    long round = timeout.scaled(ROUND + stagger) << Math.min(failedRounds, MAX_DOUBLED);
+  void waitForRound(long now, int rank) {
+    long stagger = rank * STAGGER;
+    long round = timeout.scaled(ROUND + stagger) << Math.min(failedRounds, MAX_DOUBLINGS);
     round = Math.min(round, timeout.limit() + stagger);
     // Add jitter, or two candidates that collided once would keep colliding.
-    standAt = now + round + (failedRounds == 0 ? 0 : chance(now) % (round / 4));
+    campaignAt = now + round + (failedRounds == 0 ? 0 : jitter(now) % (round / 4));
   }
 
   /** After a won pre-vote, gives the real vote a full round, even if the backoff is reset. */
-  void votesAsked(long now, int place) {
-    votesUntil = now + timeout.scaled(ROUND + place * STAGGER);
-    standAt = Math.max(standAt, votesUntil);
+  void onVotesRequested(long now, int rank) {
+    voteDeadline = now + timeout.scaled(ROUND + rank * STAGGER);
+    campaignAt = Math.max(campaignAt, voteDeadline);
     votedAt = OptionalLong.of(now);
   }
 
-  void voteGiven(long now, int place) {
-    waitForRound(now, place);
+  void onVoteGranted(long now, int rank) {
+    waitForRound(now, rank);
     votedAt = OptionalLong.of(now);
   }
 
@@ -107,17 +107,17 @@ final class ElectionTimer {
   void tick(long now) {
     long fsync = Math.max(0, now - votedAt.orElse(now) - TICK);
     votedAt = OptionalLong.empty();
-    standAt += 2 * fsync;
-    votesUntil += 2 * fsync;
+    campaignAt += 2 * fsync;
+    voteDeadline += 2 * fsync;
   }
 
   /** Returns a pseudo-random number that differs by member and is stable in simulations. */
-  private long chance(long now) {
+  private long jitter(long now) {
     return Math.floorMod((me.hashCode() * 31L + now) * 0x9E3779B97F4A7C15L >>> 16, 1L << 30);
   }
 
-  boolean standsNow(long now) {
-    return now >= Math.max(standAt, yieldsUntil);
+  boolean isCampaignDue(long now) {
+    return now >= Math.max(campaignAt, notBefore);
   }
 
   /**
@@ -125,10 +125,10 @@ final class ElectionTimer {
    * R12). This uses real time, so that a local pause does not delay an election.
    */
   boolean hasRecentContact() {
-    return time.getAsLong() - contactAtTime < timeout.limit() * 2 / 3;
+    return time.getAsLong() - realContactAt < timeout.limit() * 2 / 3;
   }
 
-  boolean leaderSilent(long now, int place) {
-    return rules.leaderSilent(now, contactAt, timeout.limit(), place, STAGGER);
+  boolean leaderSilent(long now, int rank) {
+    return rules.leaderSilent(now, contactAt, timeout.limit(), rank, STAGGER);
   }
 }

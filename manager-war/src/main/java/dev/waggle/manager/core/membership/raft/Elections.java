@@ -25,7 +25,7 @@ final class Elections {
    * @param elected called when this member has won the current term
    * @param higherTerm called with a higher term, and this member's vote in it, if any
    */
-  record Consequences(Runnable elected, BiConsumer<Long, Optional<String>> higherTerm) {}
+  record Callbacks(Runnable elected, BiConsumer<Long, Optional<String>> higherTerm) {}
 
   private final String me;
   private final Replica replica;
@@ -37,7 +37,7 @@ final class Elections {
   private final ElectionTimer timer;
   private final CutOffVoters cutOffVoters;
   private final LossRecovery loss;
-  private final Consequences consequences;
+  private final Callbacks callbacks;
   private Optional<String> leader = Optional.empty();
   private Optional<Ballot> ballot = Optional.empty();
 
@@ -50,7 +50,7 @@ final class Elections {
   private boolean hasView;
 
   /** Whether this member stepped down for lack of a quorum, and has seen no leader since. */
-  private boolean stoodDown;
+  private boolean lostQuorum;
 
   private OptionalLong challengedAt = OptionalLong.empty();
   private boolean duplicateInView;
@@ -60,7 +60,7 @@ final class Elections {
       Outbox outbox,
       AdaptiveTimeout timeout,
       ElectionTimer timer,
-      Consequences consequences) {
+      Callbacks callbacks) {
     this.me = replica.member().raftId();
     this.replica = replica;
     this.log = replica.log();
@@ -71,7 +71,7 @@ final class Elections {
     this.timer = timer;
     this.cutOffVoters = new CutOffVoters(timeout);
     this.loss = new LossRecovery(me, log, rules);
-    this.consequences = consequences;
+    this.callbacks = callbacks;
   }
 
   Optional<String> leader() {
@@ -82,7 +82,7 @@ final class Elections {
     return leader.equals(Optional.of(me));
   }
 
-  boolean stands() {
+  boolean isCandidate() {
     return ballot.isPresent();
   }
 
@@ -91,7 +91,7 @@ final class Elections {
     return others;
   }
 
-  void view(long now, Set<String> reachable, boolean duplicate) {
+  void onView(long now, Set<String> reachable, boolean duplicate) {
     // A member that left the view is unreachable until its next message.
     contactAt.keySet().removeIf(id -> inView.contains(id) && !reachable.contains(id));
     inView = Set.copyOf(reachable);
@@ -120,42 +120,42 @@ final class Elections {
     if (reachable.equals(others)) {
       return false;
     }
-    boolean found = !others.containsAll(reachable);
+    boolean hasNewMember = !others.containsAll(reachable);
     others = Collections.unmodifiableSortedSet(reachable);
-    if (found) {
-      timer.othersFound(now, place(others));
+    if (hasNewMember) {
+      timer.onMoreReachable(now, rank(others));
     }
     return true;
   }
 
   /** All reachable members, this one included. */
-  Set<String> present() {
-    Set<String> present = new TreeSet<>(others);
-    present.add(me);
-    return present;
+  Set<String> allReachable() {
+    Set<String> allReachable = new TreeSet<>(others);
+    allReachable.add(me);
+    return allReachable;
   }
 
   /** Whether the reachable members are enough for a leader. */
   boolean quorumIsReachable() {
-    return !duplicateInView && rules.isQuorum(replica.voters(), present());
+    return !duplicateInView && rules.isQuorum(replica.voters(), allReachable());
   }
 
   /** Whether the reachable members could elect and keep a leader without that one. */
   boolean hasQuorumWithout(String raftId) {
-    Set<String> rest = present();
+    Set<String> rest = allReachable();
     rest.remove(raftId);
     return rules.isQuorum(replica.voters(), rest);
   }
 
-  void won() {
-    leaderIs(me);
+  void onElected() {
+    setLeader(me);
   }
 
-  private void leaderIs(String raftId) {
-    forget();
+  private void setLeader(String raftId) {
+    reset();
     leader = Optional.of(raftId);
-    loss.leaderFound();
-    stoodDown = false;
+    loss.onLeaderFound();
+    lostQuorum = false;
   }
 
   void follow(long now, String from) {
@@ -163,70 +163,70 @@ final class Elections {
       throw new AssertionError(
           "two leaders in term " + log.currentTerm() + ": " + me + " and " + from);
     }
-    leaderIs(from);
+    setLeader(from);
     timer.onLeaderMessage(now);
   }
 
   /** Records that this member's log matches the leader's up to the index. */
-  void matched(long index) {
-    loss.matched(index);
+  void onMatch(long index) {
+    loss.onMatch(index);
   }
 
   /** Clears the leader and any election in progress. */
-  void forget() {
+  void reset() {
     leader = Optional.empty();
     ballot = Optional.empty();
     candidacy = Optional.empty();
   }
 
   /** Clears the leader, and schedules this member's candidacy. */
-  void vacant(long now) {
-    forget();
-    timer.leaderGone(now, place(others));
+  void onNoLeader(long now) {
+    reset();
+    timer.onLeaderLost(now, rank(others));
   }
 
   /** Records that this member stepped down only because it lost its quorum. */
-  void quorumLost() {
-    stoodDown = true;
+  void onQuorumLost() {
+    lostQuorum = true;
     challengedAt = OptionalLong.empty();
   }
 
   /** A leader that lost its quorum gets priority (R22), but not over a member with a newer log. */
-  private boolean keepsOffice(long now, RaftMessage.VoteRequest m) {
+  private boolean hasPriority(long now, RaftMessage.VoteRequest m) {
     boolean sameLog =
         m.lastIndex() == log.lastAppended() && m.lastTerm() == log.termAt(log.lastAppended());
-    if (!m.preVote() || !sameLog || !stoodDown || !mayStand()) {
+    if (!m.preVote() || !sameLog || !lostQuorum || !mayCampaign()) {
       return false;
     }
     challengedAt = OptionalLong.of(challengedAt.orElse(now));
-    return rules.keepsOffice(now, challengedAt.getAsLong(), timeout.limit());
+    return rules.hasPriority(now, challengedAt.getAsLong(), timeout.limit());
   }
 
   /** Delays this member's next candidacy, because its longer log would win again. */
-  void resigned(long now) {
-    timer.standAt(now + (replica.voters().size() == 1 ? 0 : timeout.limit()));
+  void onResigned(long now) {
+    timer.setCampaignAt(now + (replica.voters().size() == 1 ? 0 : timeout.limit()));
     if (hasQuorumWithout(me)) {
       timer.yieldUntil(now + 2 * timeout.limit()); // they may have to time out first
     }
   }
 
-  void standNoEarlierThan(long time) {
-    timer.standAt(time);
+  void scheduleCampaign(long time) {
+    timer.setCampaignAt(time);
   }
 
   /** Called when the leader is unreachable, has timed out or has resigned. */
   void loseLeader(long now) {
-    Set<String> left = new TreeSet<>(others);
-    leader.ifPresent(left::remove);
-    forget();
-    timer.leaderGone(now, place(left));
+    Set<String> remaining = new TreeSet<>(others);
+    leader.ifPresent(remaining::remove);
+    reset();
+    timer.onLeaderLost(now, rank(remaining));
     if (cutOffVoters.reportedRecently(now)) {
-      timer.standAt(now);
+      timer.setCampaignAt(now);
     }
-    standIfDue(now);
+    campaignIfDue(now);
   }
 
-  void loseUnseenLeader(long now) {
+  void dropUnreachableLeader(long now) {
     if (leader.filter(l -> !l.equals(me) && !others.contains(l)).isPresent()) {
       loseLeader(now);
     }
@@ -234,21 +234,21 @@ final class Elections {
 
   void tick(long now) {
     timer.tick(now);
-    if (leader.isPresent() && timer.leaderSilent(now, place(others))) {
+    if (leader.isPresent() && timer.leaderSilent(now, rank(others))) {
       loseLeader(now);
     }
-    standIfDue(now);
+    campaignIfDue(now);
   }
 
-  private void standIfDue(long now) {
-    if (leader.isPresent() || !timer.standsNow(now) || !mayAsk()) {
+  private void campaignIfDue(long now) {
+    if (leader.isPresent() || !timer.isCampaignDue(now) || !mayRequestVotes()) {
       return;
     }
-    timer.roundStarted(now, place(others));
-    if (loss.forbidsToStand()) {
-      loss.question(asVoter()).ifPresent(question -> send(question, recentVoters()));
+    timer.roundStarted(now, rank(others));
+    if (loss.forbidsCampaign()) {
+      loss.logEndProbe(asVoter()).ifPresent(probe -> send(probe, recentVoters()));
     } else {
-      ask(now, new Ballot(log.currentTerm() + 1, true, me, rules));
+      requestVotes(now, new Ballot(log.currentTerm() + 1, true, me, rules));
     }
   }
 
@@ -261,14 +261,15 @@ final class Elections {
    * Checked both before requesting votes and when counting them. Even a sole voter waits for a
    * view, because a copy of its disk may be running (R15).
    */
-  private boolean mayStand() {
-    return mayAsk() && !loss.forbidsToStand();
+  private boolean mayCampaign() {
+    return mayRequestVotes() && !loss.forbidsCampaign();
   }
 
-  private boolean mayAsk() {
+  private boolean mayRequestVotes() {
     return hasView
         && hasUsableVoterList()
-        && rules.mayStand(me, replica.voters(), voters.inLogAt(log.commitIndex()), duplicateInView);
+        && rules.mayCampaign(
+            me, replica.voters(), voters.inLogAt(log.commitIndex()), duplicateInView);
   }
 
   /** Voters from the identity file, not from the log, count only if this member is the only one. */
@@ -276,61 +277,61 @@ final class Elections {
     return voters.newestIndex() > 0 || replica.voters().equals(List.of(me));
   }
 
-  private void ask(long now, Ballot next) {
+  private void requestVotes(long now, Ballot next) {
     ballot = Optional.of(next);
     candidacy = next.preVote() ? candidacy : ballot;
     RaftMessage.VoteRequest request =
         new RaftMessage.VoteRequest(
             next.term(), log.termAt(log.lastAppended()), log.lastAppended(), next.preVote());
     send(request, replica.voters());
-    count(now, next);
+    countVotes(now, next);
   }
 
   private void send(RaftMessage.VoteRequest request, Collection<String> to) {
     to.stream()
-        .filter(voter -> !voter.equals(me) && rules.asks(voter, others))
+        .filter(voter -> !voter.equals(me) && rules.requestsVoteFrom(voter, others))
         .sorted(Comparator.comparing(voter -> !others.contains(voter))) // connected voters first
         .forEach(voter -> outbox.send(voter, request));
   }
 
-  private void count(long now, Ballot round) {
-    if (!mayStand() || !rules.isQuorum(replica.voters(), round.granted())) {
+  private void countVotes(long now, Ballot round) {
+    if (!mayCampaign() || !rules.isQuorum(replica.voters(), round.granted())) {
       return; // a new view may have made this member ineligible
     }
     if (round.preVote()) {
       log.vote(round.term(), Optional.of(me));
-      timer.votesAsked(now, place(others));
-      ask(now, new Ballot(round.term(), false, me, rules));
+      timer.onVotesRequested(now, rank(others));
+      requestVotes(now, new Ballot(round.term(), false, me, rules));
     } else {
-      consequences.elected().run();
+      callbacks.elected().run();
     }
   }
 
-  void requested(long now, String from, RaftMessage.VoteRequest m) {
-    loss.asked(from, m, recentVoters());
+  void onVoteRequest(long now, String from, RaftMessage.VoteRequest m) {
+    loss.onVoteRequest(from, m, recentVoters());
     if (leader.equals(Optional.of(from)) && m.term() > log.currentTerm()) {
       // The leader has stepped down, even if its older heartbeats have only just arrived (R22).
-      forget();
-      timer.waitForRound(now, place(others));
+      reset();
+      timer.waitForRound(now, rank(others));
     }
-    RaftRules.Voter mine = asVoter();
+    RaftRules.Voter self = asVoter();
     RaftRules.VoteReply reply =
         rules.vote(
-            mine,
+            self,
             new RaftRules.Candidacy(from, m.term(), m.lastTerm(), m.lastIndex(), m.preVote()));
-    if (reply == RaftRules.VoteReply.GRANT && keepsOffice(now, m)) {
-      reply = RaftRules.VoteReply.REFUSE_AND_STAND;
+    if (reply == RaftRules.VoteReply.GRANT && hasPriority(now, m)) {
+      reply = RaftRules.VoteReply.REFUSE_AND_RUN;
     }
     boolean granted = reply == RaftRules.VoteReply.GRANT;
-    if (!m.preVote() && m.term() > mine.term() && !mine.heardLeader()) {
+    if (!m.preVote() && m.term() > self.term() && !self.hasLeader()) {
       // Store term and vote with one write.
-      consequences.higherTerm().accept(m.term(), granted ? Optional.of(from) : Optional.empty());
+      callbacks.higherTerm().accept(m.term(), granted ? Optional.of(from) : Optional.empty());
     }
     if (granted && !m.preVote()) {
       log.vote(m.term(), Optional.of(from));
-      timer.voteGiven(now, place(others));
+      timer.onVoteGranted(now, rank(others));
     }
-    boolean tellsEnd = m.preVote() && hasView && !mine.barred() && !mine.heardLeader();
+    boolean sendsLogEnd = m.preVote() && hasView && !self.barred() && !self.hasLeader();
     outbox.send(
         from,
         new RaftMessage.VoteAnswer(
@@ -339,54 +340,54 @@ final class Elections {
             granted,
             m.preVote(),
             loss.name(),
-            tellsEnd ? loss.end() : Optional.empty()));
-    if (mine.heardLeader() && !leads() && cutOffVoters.asked(now, from)) {
+            sendsLogEnd ? loss.logEnd() : Optional.empty()));
+    if (self.hasLeader() && !leads() && cutOffVoters.onVoteRequest(now, from)) {
       reportToLeader(from);
     }
-    if (reply == RaftRules.VoteReply.REFUSE_AND_STAND && leader.isEmpty() && ballot.isEmpty()) {
-      timer.standAt(now);
-      standIfDue(now);
+    if (reply == RaftRules.VoteReply.REFUSE_AND_RUN && leader.isEmpty() && ballot.isEmpty()) {
+      timer.setCampaignAt(now);
+      campaignIfDue(now);
     }
   }
 
   private void reportToLeader(String voter) {
-    if (present().containsAll(replica.voters())) {
+    if (allReachable().containsAll(replica.voters())) {
       leader.ifPresent(l -> outbox.send(l, new RaftMessage.Unreached(log.currentTerm(), voter)));
     }
   }
 
   private RaftRules.Voter asVoter() {
-    boolean heard = leads() || (leader.isPresent() && timer.hasRecentContact());
-    return loss.complete(
+    boolean hasLiveLeader = leads() || (leader.isPresent() && timer.hasRecentContact());
+    return loss.withLostRecord(
         new RaftRules.Voter(
             log.currentTerm(),
             log.vote(),
             log.termAt(log.lastAppended()),
             log.lastAppended(),
-            heard,
+            hasLiveLeader,
             duplicateInView));
   }
 
-  Map<String, String> lost() {
-    return loss.known();
+  Map<String, String> lostRecords() {
+    return loss.lostRecords();
   }
 
-  void answered(long now, String from, RaftMessage.VoteAnswer m) {
-    loss.answered(from, m, recentVoters());
+  void onVoteAnswer(long now, String from, RaftMessage.VoteAnswer m) {
+    loss.onVoteAnswer(from, m, recentVoters());
     if (m.term() > log.currentTerm()) {
-      consequences.higherTerm().accept(m.term(), Optional.empty());
+      callbacks.higherTerm().accept(m.term(), Optional.empty());
       return;
     }
-    Optional<Ballot> asked = m.preVote() ? ballot : candidacy.or(() -> ballot);
-    asked.ifPresent(
+    Optional<Ballot> current = m.preVote() ? ballot : candidacy.or(() -> ballot);
+    current.ifPresent(
         round -> {
-          round.answered(from, log.currentTerm(), m);
-          count(now, round);
+          round.onAnswer(from, log.currentTerm(), m);
+          countVotes(now, round);
         });
   }
 
   /** Returns this member's rank among the reachable voters. Lower ranks become candidates first. */
-  private int place(Set<String> among) {
+  private int rank(Set<String> among) {
     return (int)
         replica.voters().stream().filter(among::contains).filter(v -> v.compareTo(me) < 0).count();
   }

@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
  */
 final class Heartbeats {
   /** How often unreachable voters are contacted, in heartbeat intervals. */
-  private static final int CALLS_EVERY = 10;
+  private static final int PROBE_EVERY = 10;
 
   /** How long a voter reported as cut off has to answer, since it may only just have started. */
   private static final long TIME_TO_ANSWER = 300;
@@ -27,10 +27,10 @@ final class Heartbeats {
 
   private final Replica replica;
   private final Outbox outbox;
-  private final ToLongFunction<String> held;
+  private final ToLongFunction<String> matchIndex;
   private final long interval;
   private final long idleInterval;
-  private final long began;
+  private final long electedAt;
 
   /** For each reachable member, the newest ReadIndex round that it answered. */
   private final TreeMap<String, Long> answeredRound = new TreeMap<>();
@@ -40,22 +40,23 @@ final class Heartbeats {
   private long sentCommit;
   private boolean allKnowCommit;
   private long sentAt;
-  private long calledAt;
+  private long probedAt;
   private Optional<CutOff> cutOff = Optional.empty();
 
   /** Starts as if all voters had just answered, since an election has just been won. */
-  Heartbeats(long now, Replica replica, Outbox outbox, ToLongFunction<String> held) {
+  Heartbeats(long now, Replica replica, Outbox outbox, ToLongFunction<String> matchIndex) {
     this.replica = replica;
     this.outbox = outbox;
-    this.held = held;
-    this.began = now;
+    this.matchIndex = matchIndex;
+    this.electedAt = now;
     this.interval = replica.member().tuning().resendInterval().toMillis();
     this.idleInterval = replica.member().tuning().idleIntervalMillis();
     replica.voters().forEach(voter -> answeredAt.put(voter, now));
   }
 
-  boolean isOld(long now) {
-    return now - began >= AdaptiveTimeout.MAX * replica.member().tuning().silence().toMillis();
+  boolean hasLedForMaxTimeout(long now) {
+    return now - electedAt
+        >= AdaptiveTimeout.MAX_FACTOR * replica.member().tuning().silence().toMillis();
   }
 
   void setReachable(long now, Set<String> others) {
@@ -74,14 +75,14 @@ final class Heartbeats {
     if (now - sentAt >= (isIdle() ? idleInterval : interval)) {
       sendToAll(now);
     }
-    if (now - calledAt >= CALLS_EVERY * interval) {
-      calledAt = now;
-      callUnseen();
+    if (now - probedAt >= PROBE_EVERY * interval) {
+      probedAt = now;
+      probeUnreachable();
     }
   }
 
   /** Returns how long no tick is needed. */
-  long rest(long now) {
+  long idleMillis(long now) {
     return isIdle() ? sentAt + idleInterval - now : 0;
   }
 
@@ -92,7 +93,7 @@ final class Heartbeats {
       return false;
     }
     for (String id : answeredRound.keySet()) {
-      if (held.applyAsLong(id) != last || answeredAt.getOrDefault(id, 0L) < sentAt) {
+      if (matchIndex.applyAsLong(id) != last || answeredAt.getOrDefault(id, 0L) < sentAt) {
         return false;
       }
     }
@@ -104,21 +105,21 @@ final class Heartbeats {
     sentCommit = replica.log().commitIndex();
     // A heartbeat commits no more than its receiver is known to hold.
     allKnowCommit =
-        answeredRound.keySet().stream().allMatch(id -> held.applyAsLong(id) >= sentCommit);
+        answeredRound.keySet().stream().allMatch(id -> matchIndex.applyAsLong(id) >= sentCommit);
 
     answeredRound.keySet().forEach(this::send);
   }
 
   /** Contacts voters outside the view, which may be cut off only from a third member (R17). */
-  private void callUnseen() {
+  private void probeUnreachable() {
     replica.voters().stream().filter(v -> !isMe(v) && !isReachable(v)).forEach(this::send);
   }
 
   /** Sends an empty append at the member's match index, so entries in flight cannot conflict. */
   private void send(String id) {
     RaftLog log = replica.log();
-    long known = held.applyAsLong(id);
-    long prev = known >= log.base() ? known : 0;
+    long match = matchIndex.applyAsLong(id);
+    long prev = match >= log.base() ? match : 0;
     outbox.send(
         id,
         new RaftMessage.Append(
@@ -126,12 +127,12 @@ final class Heartbeats {
   }
 
   /** Records an answer from a reachable member. */
-  void answered(long now, String from, long ofRound) {
+  void onAnswer(long now, String from, long readRound) {
     answeredAt.put(from, now);
-    answeredRound.merge(from, ofRound, Math::max);
+    answeredRound.merge(from, readRound, Math::max);
   }
 
-  void reported(CutOff voter) {
+  void onCutOffReport(CutOff voter) {
     cutOff = cutOff.or(() -> Optional.of(voter));
   }
 
@@ -170,7 +171,7 @@ final class Heartbeats {
   }
 
   /** The voters that have not answered since a majority last did. */
-  List<String> missing() {
+  List<String> silentVoters() {
     long since = majorityAnsweredAt();
     return replica.voters().stream()
         .filter(v -> !isMe(v) && answeredAt.getOrDefault(v, 0L) <= since)
@@ -185,7 +186,7 @@ final class Heartbeats {
   }
 
   /** The voters that answered that round or a later one, the leader included. */
-  List<String> confirming(long wanted) {
+  List<String> confirmedBy(long wanted) {
     return replica.voters().stream()
         .filter(v -> isMe(v) || answeredRound.getOrDefault(v, 0L) >= wanted)
         .toList();

@@ -22,7 +22,7 @@ final class LossRecovery {
   private final Set<String> lacking = new TreeSet<>();
 
   /** By member, the name of the record that it lost, as of its last answer. */
-  private final Map<String, String> ofOthers = new TreeMap<>();
+  private final Map<String, String> peerLosses = new TreeMap<>();
 
   LossRecovery(String me, RaftLog log, RaftRules rules) {
     this.me = me;
@@ -30,41 +30,41 @@ final class LossRecovery {
     this.rules = rules;
   }
 
-  boolean forbidsToStand() {
-    return rules.lacksRecord(log.lost());
+  boolean forbidsCampaign() {
+    return rules.lacksRecord(log.lostRecord());
   }
 
   /** Returns the lost record's name for {@code --accept-cut}, or an empty string. */
   String name() {
-    return log.lost().map(LostRecord::name).orElse("");
+    return log.lostRecord().map(LostRecord::name).orElse("");
   }
 
   /** Returns the name of each member's lost record, including this member's. */
-  Map<String, String> known() {
-    Map<String, String> known = new TreeMap<>(ofOthers);
-    log.lost().ifPresent(lost -> known.put(me, lost.name()));
-    return known;
+  Map<String, String> lostRecords() {
+    Map<String, String> lostRecords = new TreeMap<>(peerLosses);
+    log.lostRecord().ifPresent(lost -> lostRecords.put(me, lost.name()));
+    return lostRecords;
   }
 
   /** Forgets the other members' losses, which the leader will repair. */
-  void leaderFound() {
-    ofOthers.clear();
+  void onLeaderFound() {
+    peerLosses.clear();
   }
 
   /** Called when this member's log matches the current leader's up to the index. */
-  void matched(long index) {
+  void onMatch(long index) {
     long termOfCommit = log.termAt(log.commitIndex());
-    if (log.lost()
+    if (log.lostRecord()
         .filter(lost -> rules.settlesLoss(lost, index, termOfCommit, log.currentTerm()))
         .isPresent()) {
-      log.lossSettled();
+      log.clearLost();
     }
   }
 
   /** Where this member's log ends, if it is undamaged. */
-  Optional<LogEnd> end() {
+  Optional<LogEnd> logEnd() {
     long last = log.lastAppended();
-    return log.lost().isPresent()
+    return log.lostRecord().isPresent()
         ? Optional.empty()
         : Optional.of(new LogEnd(log.termAt(last), last));
   }
@@ -74,35 +74,35 @@ final class LossRecovery {
    * is about to become a voter would not reveal that by itself. The request claims the lost record,
    * so that no member concludes that this one never had it. Granted votes are ignored.
    */
-  Optional<RaftMessage.VoteRequest> question(RaftRules.Voter mine) {
-    return log.lost()
+  Optional<RaftMessage.VoteRequest> logEndProbe(RaftRules.Voter self) {
+    return log.lostRecord()
         .filter(lost -> !lost.voters())
         .map(
             lost ->
                 new RaftMessage.VoteRequest(
-                    mine.term() + 1, mine.lastTerm(), mine.lastIndex(), true));
+                    self.term() + 1, self.lastTerm(), self.lastIndex(), true));
   }
 
-  void answered(String from, RaftMessage.VoteAnswer m, Collection<String> voters) {
+  void onVoteAnswer(String from, RaftMessage.VoteAnswer m, Collection<String> voters) {
     m.end().ifPresent(end -> onLogEnd(from, end, voters));
     if (m.lost().isEmpty()) {
-      ofOthers.remove(from);
+      peerLosses.remove(from);
     } else {
-      ofOthers.put(from, m.lost());
+      peerLosses.put(from, m.lost());
     }
   }
 
-  RaftRules.Voter complete(RaftRules.Voter mine) {
-    return log.lost().map(lost -> rules.votesWith(lost, mine)).orElse(mine);
+  RaftRules.Voter withLostRecord(RaftRules.Voter self) {
+    return log.lostRecord().map(lost -> rules.withLostRecord(lost, self)).orElse(self);
   }
 
   /**
-   * Learns the end of another member's log from its vote request or its {@link #question}.
+   * Learns the end of another member's log from its vote request or its {@link #logEndProbe}.
    *
    * @param voters includes those whose removal is not committed, because a leader that is removing
    *     itself may still count this member's acknowledgement of the lost record
    */
-  void asked(String from, RaftMessage.VoteRequest m, Collection<String> voters) {
+  void onVoteRequest(String from, RaftMessage.VoteRequest m, Collection<String> voters) {
     onLogEnd(from, new LogEnd(m.lastTerm(), m.lastIndex()), voters);
   }
 
@@ -111,11 +111,11 @@ final class LossRecovery {
    * still commit it would have it, and no message from before this member's restart can arrive.
    */
   private void onLogEnd(String from, LogEnd end, Collection<String> voters) {
-    Optional<LostRecord> lost = log.lost();
+    Optional<LostRecord> lost = log.lostRecord();
     if (lost.isEmpty()) {
       return;
     }
-    if (lost.get().isBehind(end.term(), end.index())) {
+    if (lost.get().isAfter(end.term(), end.index())) {
       lacking.add(from);
     } else {
       lacking.remove(from);

@@ -18,7 +18,7 @@ public record LostRecord(long index, long term, boolean voters, String name) {
   }
 
   /** Whether this record comes after the end of that log, which therefore cannot contain it. */
-  public boolean isBehind(long lastTerm, long lastIndex) {
+  public boolean isAfter(long lastTerm, long lastIndex) {
     return term > lastTerm || (term == lastTerm && index > lastIndex);
   }
 }

@@ -21,7 +21,7 @@ final class PendingProposals {
   private final List<Draft> drafts = new ArrayList<>();
   private final TreeMap<Long, Pending> pending = new TreeMap<>();
 
-  void draft(LogEntry entry, long deadline, Callback<CommittedEntry> done) {
+  void addDraft(LogEntry entry, long deadline, Callback<CommittedEntry> done) {
     drafts.add(new Draft(entry, deadline, done));
   }
 
@@ -30,7 +30,7 @@ final class PendingProposals {
   }
 
   /** Returns all drafts as entries from index {@code first} on, and makes them pending. */
-  List<LogEntry> take(long first) {
+  List<LogEntry> drainDrafts(long first) {
     List<LogEntry> entries = new ArrayList<>();
     long index = first;
     for (Draft draft : drafts) {
@@ -41,7 +41,7 @@ final class PendingProposals {
               new Pending(
                   draft.entry().term(), draft.entry().internal(), draft.deadline(), draft.done()));
       if (earlier != null) {
-        unknown(index, earlier); // from an earlier term, and truncated since
+        failAsUnknown(index, earlier); // from an earlier term, and truncated since
       }
       index++;
     }
@@ -60,25 +60,26 @@ final class PendingProposals {
   }
 
   /** Answers the pending proposals up to the applied index. */
-  void applied(long upTo, RaftRules.LogView log) {
+  void onApplied(long upTo, RaftRules.LogView log) {
     while (!pending.isEmpty() && pending.firstKey() <= upTo) {
       Map.Entry<Long, Pending> next = pending.pollFirstEntry();
       answer(next.getKey(), next.getValue(), log);
     }
   }
 
-  private static void answer(long index, Pending mine, RaftRules.LogView log) {
+  private static void answer(long index, Pending proposal, RaftRules.LogView log) {
     long term = log.termAt(index);
     if (index <= log.base()) {
-      unknown(index, mine); // a snapshot covers the index, so the entry's term is unknown
-    } else if (mine.term() == term) {
-      mine.done().done(new CommittedEntry(index, term));
+      failAsUnknown(index, proposal); // a snapshot covers the index, so the entry's term is unknown
+    } else if (proposal.term() == term) {
+      proposal.done().done(new CommittedEntry(index, term));
     } else {
-      mine.done()
+      proposal
+          .done()
           .failed(
               new NotLeaderException(
                   "entry %d of term %d was replaced by one of term %d"
-                      .formatted(index, mine.term(), term)));
+                      .formatted(index, proposal.term(), term)));
     }
   }
 
@@ -92,23 +93,23 @@ final class PendingProposals {
     if (pending.isEmpty()) {
       return;
     }
-    List<Long> late =
+    List<Long> expired =
         pending.entrySet().stream()
             .filter(e -> now >= e.getValue().deadline())
             .filter(e -> e.getValue().isChange() || !leadsIn.test(e.getValue().term()))
             .map(Map.Entry::getKey)
             .toList();
-    late.forEach(index -> unknown(index, pending.remove(index)));
+    expired.forEach(index -> failAsUnknown(index, pending.remove(index)));
   }
 
   void close() {
     while (!pending.isEmpty()) {
       Map.Entry<Long, Pending> next = pending.pollFirstEntry();
-      unknown(next.getKey(), next.getValue());
+      failAsUnknown(next.getKey(), next.getValue());
     }
   }
 
-  private static void unknown(long index, Pending entry) {
+  private static void failAsUnknown(long index, Pending entry) {
     entry
         .done()
         .failed(

@@ -27,7 +27,7 @@ public interface RaftLog extends RaftRules.LogView {
   void append(long index, List<LogEntry> entries);
 
   /** Deletes the entries from that index on, if there are any. */
-  void cutFrom(long index);
+  void truncateFrom(long index);
 
   Optional<StoredSnapshot> snapshot();
 
@@ -37,10 +37,10 @@ public interface RaftLog extends RaftRules.LogView {
   }
 
   /** Writes a snapshot beforehand, on any thread, for {@link #compact}. */
-  void stage(StoredSnapshot own);
+  void stage(StoredSnapshot local);
 
   /** Commits the staged snapshot, and drops the entries up to {@code newBase}, which it covers. */
-  void compact(StoredSnapshot own, long newBase);
+  void compact(StoredSnapshot local, long newBase);
 
   /**
    * Installs a leader's snapshot (R7). Later entries are kept if the local entry at its index has
@@ -49,10 +49,10 @@ public interface RaftLog extends RaftRules.LogView {
   void install(StoredSnapshot received);
 
   /** The last record, if this member held it once and cannot read it any more (R14). */
-  Optional<LostRecord> lost();
+  Optional<LostRecord> lostRecord();
 
   /** Clears the lost record, once the log has been repaired from a leader. */
-  void lossSettled();
+  void clearLost();
 
   /** Gives up the lost record, and logs that for the operator, with the clause {@code why}. */
   void abandonLost(String why);

@@ -42,7 +42,7 @@ public final class RaftNode {
   }
 
   /** Makes this member the only voter (R11). Must be called before the first view. */
-  public void forceAlone() {
+  public void forceSoleVoter() {
     replica.history().force(log.lastAppended(), List.of(me));
   }
 
@@ -52,39 +52,39 @@ public final class RaftNode {
    * @param reachable raft ids of all others in it
    * @param duplicate whether a raft id is in it twice: then nobody leads (R15)
    */
-  public void view(long now, Set<String> reachable, boolean duplicate) {
-    raftRole.view(now, reachable, duplicate);
-    settle(now);
+  public void onView(long now, Set<String> reachable, boolean duplicate) {
+    raftRole.onView(now, reachable, duplicate);
+    afterEvent(now);
   }
 
   public void receive(long now, String from, RaftMessage message) {
     raftRole.receive(now, from, message);
-    settle(now);
+    afterEvent(now);
   }
 
   /** Returns until when no tick is needed, unless an event arrives. May be in the past. */
-  public long restsUntil() {
-    return raftRole.restsUntil();
+  public long idleUntil() {
+    return raftRole.idleUntil();
   }
 
-  /** Checks timeouts. Call it at least every 50 ms, except before {@link #restsUntil}. */
+  /** Checks timeouts. Call it at least every 50 ms, except before {@link #idleUntil}. */
   public void tick(long now) {
     proposals.tick(now, this::isServingIn);
     raftRole.tick(now);
-    settle(now);
+    afterEvent(now);
   }
 
   /** Queues a proposal for the next flush. It is answered once it is applied here. */
   public void propose(long now, long term, byte[] payload, Callback<CommittedEntry> done) {
     if (isServingIn(term)) {
-      draft(now, new LogEntry(term, payload), done);
+      addDraft(now, new LogEntry(term, payload), done);
     } else {
       done.failed(raftRole.notLeading());
     }
   }
 
-  private void draft(long now, LogEntry entry, Callback<CommittedEntry> done) {
-    proposals.draft(entry, now + replica.member().tuning().proposalTimeout().toMillis(), done);
+  private void addDraft(long now, LogEntry entry, Callback<CommittedEntry> done) {
+    proposals.addDraft(entry, now + replica.member().tuning().proposalTimeout().toMillis(), done);
   }
 
   public void read(Callback<Long> done) {
@@ -106,7 +106,7 @@ public final class RaftNode {
       done.failed(raftRole.notLeading());
       return;
     }
-    if (voters().contains(raftId) == add && replica.seated().contains(raftId) == add) {
+    if (voters().contains(raftId) == add && replica.committedVoters().contains(raftId) == add) {
       done.done(new CommittedEntry(replica.applied(), term()));
       return;
     }
@@ -125,7 +125,7 @@ public final class RaftNode {
     } else {
       next.remove(raftId);
     }
-    draft(now, VoterHistory.entry(term(), next), done);
+    addDraft(now, VoterHistory.entry(term(), next), done);
     flush(now); // the next request must see this change in the log
   }
 
@@ -140,12 +140,12 @@ public final class RaftNode {
     if (!raftRole.elections().others().contains(raftId)) {
       return Optional.of(raftId + " is not connected: start it and try again");
     }
-    long held = replicator.held(raftId);
-    return held >= raftRole.firstOfTerm() && held >= log.commitIndex() - MAX_BEHIND
+    long match = replicator.matchIndex(raftId);
+    return match >= raftRole.firstOfTerm() && match >= log.commitIndex() - MAX_BEHIND
         ? Optional.empty()
         : Optional.of(
             "%s has not caught up (%d of %d entries): try again"
-                .formatted(raftId, held, log.lastAppended()));
+                .formatted(raftId, match, log.lastAppended()));
   }
 
   /** Gives up leadership so that another member may take it. */
@@ -157,10 +157,10 @@ public final class RaftNode {
   /** Ends a batch of events: appends all its proposals with a single fsync. */
   public void flush(long now) {
     proposals.failDrafts(
-        term -> !replica.rules().appends(term, term(), leads()), raftRole::notLeading);
+        term -> !replica.rules().mayAppend(term, term(), leads()), raftRole::notLeading);
     if (proposals.hasDrafts()) {
-      raftRole.append(now, proposals.take(log.lastAppended() + 1));
-      settle(now);
+      raftRole.append(now, proposals.drainDrafts(log.lastAppended() + 1));
+      afterEvent(now);
     }
     raftRole.confirmReads(now);
   }
@@ -173,25 +173,25 @@ public final class RaftNode {
     announce();
   }
 
-  /** Makes a snapshot now if there is anything new; {@code written} runs when it is on disk. */
-  public void snapshot(Runnable written) {
-    replica.snapshot(written);
+  /** Makes a snapshot now if there is anything new; {@code onWritten} runs when it is on disk. */
+  public void snapshot(Runnable onWritten) {
+    replica.snapshot(onWritten);
   }
 
   /** After each event, announces leadership changes and answers the applied proposals. */
-  private void settle(long now) {
+  private void afterEvent(long now) {
     announce(); // before the answers: a caller that waited may propose at once
-    proposals.applied(replica.applied(), log);
-    if (raftRole.isServing() && !replica.seated().contains(me)) {
+    proposals.onApplied(replica.applied(), log);
+    if (raftRole.isServing() && !replica.committedVoters().contains(me)) {
       resign(now); // removed, and the removal is committed
     }
   }
 
   private void announce() {
-    Leadership is = leadership();
-    if (!is.equals(announced)) {
-      announced = is;
-      replica.machine().leadership(is);
+    Leadership current = leadership();
+    if (!current.equals(announced)) {
+      announced = current;
+      replica.machine().leadership(current);
     }
   }
 
@@ -232,20 +232,20 @@ public final class RaftNode {
         log.lastAppended(),
         log.termAt(log.lastAppended()),
         voters(),
-        replica.seated(),
-        raftRole.elections().present(),
-        held(),
-        raftRole.elections().lost(),
+        replica.committedVoters(),
+        raftRole.elections().allReachable(),
+        matchIndexes(),
+        raftRole.elections().lostRecords(),
         Duration.ofMillis(raftRole.timeout().limit()),
         longestStall,
-        raftRole.informed().at(),
+        raftRole.caughtUp().caughtUpAt(),
         failure);
   }
 
-  private Map<String, Long> held() {
+  private Map<String, Long> matchIndexes() {
     return leads()
         ? raftRole.elections().others().stream()
-            .collect(Collectors.toMap(id -> id, replicator::held))
+            .collect(Collectors.toMap(id -> id, replicator::matchIndex))
         : Map.of();
   }
 
@@ -256,6 +256,8 @@ public final class RaftNode {
     if (!voters().contains(me)) {
       return RaftStatus.Role.LEARNER;
     }
-    return raftRole.elections().stands() ? RaftStatus.Role.CANDIDATE : RaftStatus.Role.FOLLOWER;
+    return raftRole.elections().isCandidate()
+        ? RaftStatus.Role.CANDIDATE
+        : RaftStatus.Role.FOLLOWER;
   }
 }

@@ -28,7 +28,7 @@ final class RaftRole {
   private final SlowLeaderDetector slowLeader;
   private final Elections elections;
   private final ReadRounds reads = new ReadRounds();
-  private final CaughtUpTracker informed = new CaughtUpTracker();
+  private final CaughtUpTracker caughtUp = new CaughtUpTracker();
 
   /** Present while this member leads. */
   private Optional<Heartbeats> heartbeats = Optional.empty();
@@ -36,7 +36,7 @@ final class RaftRole {
   private long firstOfTerm;
 
   /** When the leader's last message arrived, in real time. */
-  private long leaderHeardAt;
+  private long leaderContactAt;
 
   /** Real time, in the node's milliseconds. */
   private long time;
@@ -62,25 +62,25 @@ final class RaftRole {
             outbox,
             timeout,
             timer,
-            new Elections.Consequences(this::lead, this::enterTerm));
+            new Elections.Callbacks(this::becomeLeader, this::enterTerm));
   }
 
   void start(long time) {
     clock.start(time);
-    at(time);
-    elections.vacant(now);
+    setTime(time);
+    elections.onNoLeader(now);
   }
 
-  private void at(long time) {
+  private void setTime(long time) {
     this.time = time;
     now = clock.at(time);
   }
 
-  void view(long time, Set<String> reachable, boolean duplicate) {
-    at(time);
-    elections.view(now, reachable, duplicate);
+  void onView(long time, Set<String> reachable, boolean duplicate) {
+    setTime(time);
+    elections.onView(now, reachable, duplicate);
     reachabilityChanged();
-    silences.view(time, reachable);
+    silences.onView(time, reachable);
   }
 
   private void reachabilityChanged() {
@@ -88,24 +88,24 @@ final class RaftRole {
       loseQuorum();
     }
     heartbeats.ifPresent(this::updateReachable);
-    elections.loseUnseenLeader(now);
+    elections.dropUnreachableLeader(now);
   }
 
-  private void updateReachable(Heartbeats mine) {
-    mine.setReachable(now, elections.others());
+  private void updateReachable(Heartbeats beats) {
+    beats.setReachable(now, elections.others());
     replicator.setReachable(time, elections.others());
   }
 
   void receive(long time, String from, RaftMessage message) {
-    at(time);
+    setTime(time);
     silences.onMessage(time, from);
     if (elections.onMessage(now, from)) {
       reachabilityChanged();
     }
     if (message instanceof RaftMessage.VoteRequest m) {
-      elections.requested(now, from, m);
+      elections.onVoteRequest(now, from, m);
     } else if (message instanceof RaftMessage.VoteAnswer m) {
-      elections.answered(now, from, m);
+      elections.onVoteAnswer(now, from, m);
     } else if (message.term() >= log.currentTerm()) {
       enterTerm(message.term(), Optional.empty());
       receiveInTerm(from, message);
@@ -124,9 +124,12 @@ final class RaftRole {
       onLeaderMessage(from, m.snapshot().index());
       replicator.install(from, m.snapshot());
     } else if (message instanceof RaftMessage.AppendAnswer m) {
-      heartbeats.filter(mine -> mine.isReachable(from)).ifPresent(mine -> answered(mine, from, m));
+      heartbeats
+          .filter(beats -> beats.isReachable(from))
+          .ifPresent(beats -> onAnswer(beats, from, m));
     } else if (message instanceof RaftMessage.Unreached m) {
-      heartbeats.ifPresent(mine -> mine.reported(new Heartbeats.CutOff(m.voter(), from, now)));
+      heartbeats.ifPresent(
+          beats -> beats.onCutOffReport(new Heartbeats.CutOff(m.voter(), from, now)));
     } else if (message instanceof RaftMessage.Resigned
         && elections.leader().equals(Optional.of(from))) {
       elections.loseLeader(now);
@@ -134,39 +137,39 @@ final class RaftRole {
   }
 
   private void onLeaderMessage(String leader, long commit) {
-    leaderHeardAt = time;
+    leaderContactAt = time;
     slowLeader.onLeaderMessage(log.currentTerm(), commit);
     elections.follow(now, leader);
-    silences.anyOf(List.of(leader), time);
+    silences.start(List.of(leader), time);
   }
 
   private void follow(String leader, RaftMessage.Append m) {
     onLeaderMessage(leader, m.commit());
-    if (replicator.follow(leader, m)) {
-      elections.matched(m.prevIndex() + m.entries().size());
+    if (replicator.onAppend(leader, m)) {
+      elections.onMatch(m.prevIndex() + m.entries().size());
     }
     if (replica.applied() >= m.commit()) {
-      informed.note(time, clock.sinceTick(time));
+      caughtUp.markCaughtUp(time, clock.sinceTick(time));
     }
   }
 
-  private void answered(Heartbeats mine, String from, RaftMessage.AppendAnswer m) {
-    long before = mine.majorityAnsweredAt();
+  private void onAnswer(Heartbeats beats, String from, RaftMessage.AppendAnswer m) {
+    long before = beats.majorityAnsweredAt();
     // Ignore a refusal's read round: earlier releases echo it even for an older term's heartbeat.
-    mine.answered(now, from, m.accepted() ? m.round() : 0);
-    if (mine.majorityAnsweredAt() > before) {
+    beats.onAnswer(now, from, m.accepted() ? m.round() : 0);
+    if (beats.majorityAnsweredAt() > before) {
       timeout.onMessageGap(time, now - before); // measure the majority, not one slow member
     }
-    informed.answered(time, from);
-    replicator.answered(time, from, m);
+    caughtUp.onAnswer(time, from);
+    replicator.onAnswer(time, from, m);
   }
 
   void tick(long time) {
-    at(time);
-    timeout.expect(replica.pauseMillis());
+    setTime(time);
+    timeout.setExpectedPause(replica.pauseMillis());
     long sinceTick = clock.sinceTick(time);
     timeout.onOwnPause(time, sinceTick);
-    informed.onOwnPause(time, sinceTick);
+    caughtUp.onOwnPause(time, sinceTick);
     clock.tick(time);
     if (elections.updateReachable(now)) {
       reachabilityChanged();
@@ -174,14 +177,14 @@ final class RaftRole {
     heartbeats.ifPresentOrElse(this::tickAsLeader, () -> tickAsFollower(sinceTick));
   }
 
-  /** See {@link RaftNode#restsUntil}. A follower counts on a heartbeat to wake it before that. */
-  long restsUntil() {
+  /** See {@link RaftNode#idleUntil}. A follower counts on a heartbeat to wake it before that. */
+  long idleUntil() {
     if (heartbeats.isPresent()) {
-      return time + heartbeats.get().rest(now);
+      return time + heartbeats.get().idleMillis(now);
     }
     boolean idle = elections.leader().isPresent() && log.commitIndex() == log.lastAppended();
     return idle
-        ? leaderHeardAt + replica.member().tuning().idleIntervalMillis() + ElectionTimer.TICK
+        ? leaderContactAt + replica.member().tuning().idleIntervalMillis() + ElectionTimer.TICK
         : time;
   }
 
@@ -193,17 +196,17 @@ final class RaftRole {
     elections.tick(now);
   }
 
-  private void tickAsLeader(Heartbeats mine) {
+  private void tickAsLeader(Heartbeats beats) {
     replicator.resend(time);
-    mine.tick(now);
+    beats.tick(now);
     if (isServing()) {
-      informed.leads(time, replica);
+      caughtUp.onLeaderTick(time, replica);
     }
-    if (rules.lostMajority(me, replica.voters(), mine.answeredAt(), now, timeout.limit())) {
+    if (rules.lostMajority(me, replica.voters(), beats.answeredAt(), now, timeout.limit())) {
       loseQuorum();
-    } else if (mine.takeCutOff(now).filter(voter -> cedes(mine, voter)).isPresent()) {
+    } else if (beats.takeCutOff(now).filter(voter -> shouldYield(beats, voter)).isPresent()) {
       resign(time);
-    } else if (!isServing() && mine.isOld(now) && elections.hasQuorumWithout(me)) {
+    } else if (!isServing() && beats.hasLedForMaxTimeout(now) && elections.hasQuorumWithout(me)) {
       resign(time); // it cannot commit, and no other timeout covers the first entry
     }
   }
@@ -212,11 +215,11 @@ final class RaftRole {
    * Returns whether to step down for a member that reaches the cut-off voter ({@link RaftRules}
    * R18).
    */
-  private boolean cedes(Heartbeats mine, Heartbeats.CutOff voter) {
+  private boolean shouldYield(Heartbeats beats, Heartbeats.CutOff voter) {
     return replica.voters().containsAll(List.of(voter.reportedBy(), voter.raftId()))
-        && replicator.held(voter.reportedBy()) >= log.commitIndex()
+        && replicator.matchIndex(voter.reportedBy()) >= log.commitIndex()
         && isServing()
-        && rules.cedes(now, mine.answeredAt().get(voter.raftId()), timeout.limit());
+        && rules.shouldYield(now, beats.answeredAt().get(voter.raftId()), timeout.limit());
   }
 
   /** Queues a read. Requires {@link #isServing}. */
@@ -226,62 +229,63 @@ final class RaftRole {
 
   /** Answers the reads that a quorum has confirmed, and starts one round for all that wait. */
   void confirmReads(long time) {
-    at(time);
+    setTime(time);
     heartbeats.ifPresent(
-        mine -> {
-          endRoundIfConfirmed(mine);
-          reads.start(log.commitIndex(), () -> mine.startRound(now));
-          endRoundIfConfirmed(mine); // the only voter waits for nobody
+        beats -> {
+          endRoundIfConfirmed(beats);
+          reads.start(log.commitIndex(), () -> beats.startRound(now));
+          endRoundIfConfirmed(beats); // the only voter waits for nobody
         });
   }
 
-  private void endRoundIfConfirmed(Heartbeats mine) {
-    if (reads.onItsWay() && rules.confirmsRead(replica.voters(), mine.confirming(reads.round()))) {
-      reads.confirmed();
+  private void endRoundIfConfirmed(Heartbeats beats) {
+    if (reads.isInFlight()
+        && rules.confirmsRead(replica.voters(), beats.confirmedBy(reads.round()))) {
+      reads.onConfirmed();
     }
   }
 
   void resign(long time) {
-    at(time);
+    setTime(time);
     if (leads()) {
       RaftMessage resigned = new RaftMessage.Resigned(log.currentTerm());
       elections.others().forEach(id -> outbox.send(id, resigned));
-      standDown();
-      elections.resigned(now);
+      stepDown();
+      elections.onResigned(now);
     }
   }
 
-  private void lead() {
-    elections.won();
-    Heartbeats mine = new Heartbeats(now, replica, outbox, replicator::held);
-    heartbeats = Optional.of(mine);
+  private void becomeLeader() {
+    elections.onElected();
+    Heartbeats beats = new Heartbeats(now, replica, outbox, replicator::matchIndex);
+    heartbeats = Optional.of(beats);
     firstOfTerm = log.lastAppended() + 1;
-    replicator.lead();
+    replicator.becomeLeader();
     append(time, List.of(VoterHistory.entry(log.currentTerm(), replica.voters())));
-    updateReachable(mine);
+    updateReachable(beats);
   }
 
   /** Updates the voters first, as jgroups-raft counts the leader's ack before appending (R9). */
-  void append(long time, List<LogEntry> own) {
-    replica.history().appended(log.lastAppended() + 1, own);
-    replicator.append(time, own);
+  void append(long time, List<LogEntry> entries) {
+    replica.history().onAppend(log.lastAppended() + 1, entries);
+    replicator.append(time, entries);
   }
 
   private void loseQuorum() {
-    heartbeats.ifPresent(mine -> silences.anyOf(mine.missing(), time - mine.silence(now)));
-    standDown();
-    elections.quorumLost();
+    heartbeats.ifPresent(beats -> silences.start(beats.silentVoters(), time - beats.silence(now)));
+    stepDown();
+    elections.onQuorumLost();
   }
 
-  private void standDown() {
+  private void stepDown() {
     stopLeading();
-    elections.vacant(now);
+    elections.onNoLeader(now);
   }
 
   void stopLeading() {
     heartbeats = Optional.empty();
     replicator.stepDown();
-    elections.forget();
+    elections.reset();
     reads.fail(this::notLeading);
   }
 
@@ -289,11 +293,11 @@ final class RaftRole {
     if (term <= log.currentTerm()) {
       return;
     }
-    boolean led = leads();
+    boolean wasLeader = leads();
     stopLeading();
     log.vote(term, vote);
-    if (led) {
-      elections.standNoEarlierThan(now); // its challenger may be unable to win
+    if (wasLeader) {
+      elections.scheduleCampaign(now); // its challenger may be unable to win
     }
   }
 
@@ -318,8 +322,8 @@ final class RaftRole {
     return timeout;
   }
 
-  CaughtUpTracker informed() {
-    return informed;
+  CaughtUpTracker caughtUp() {
+    return caughtUp;
   }
 
   NotLeaderException notLeading() {

@@ -52,19 +52,20 @@ public class RaftRules {
       return refused(log, beforeTermOf(log, prevIndex));
     }
     int firstNew = 0;
-    while (firstNew < terms.size() && holds(log, prevIndex + 1 + firstNew, terms.get(firstNew))) {
+    while (firstNew < terms.size()
+        && hasEntry(log, prevIndex + 1 + firstNew, terms.get(firstNew))) {
       firstNew++;
     }
     if (firstNew < terms.size()) {
       requireUncommitted(log, prevIndex + 1 + firstNew);
     }
-    long claim = prevIndex + terms.size();
-    long commit = Math.max(log.commitIndex(), Math.min(leaderCommit, claim));
-    return new AppendPlan(true, claim, firstNew, commit);
+    long lastSent = prevIndex + terms.size();
+    long commit = Math.max(log.commitIndex(), Math.min(leaderCommit, lastSent));
+    return new AppendPlan(true, lastSent, firstNew, commit);
   }
 
   /** Entries up to the base are committed, so they match every leader's. */
-  private static boolean holds(LogView log, long index, long term) {
+  private static boolean hasEntry(LogView log, long index, long term) {
     return index <= log.base() || log.termAt(index) == term;
   }
 
@@ -94,7 +95,7 @@ public class RaftRules {
    * voters. Each term begins with a list, so no entry of an older term is committed by counting
    * (figure 8 of the paper), and none by the acknowledgements of former voters.
    */
-  public boolean commits(long index, long newestList) {
+  public boolean mayCommit(long index, long newestList) {
     return index >= newestList;
   }
 
@@ -120,8 +121,8 @@ public class RaftRules {
   }
 
   /** Whether those named are a majority of the voters; each raft id counts once (R15). */
-  boolean isQuorum(Collection<String> voters, Collection<String> named) {
-    return voters.stream().filter(named::contains).count() >= majority(voters);
+  boolean isQuorum(Collection<String> voters, Collection<String> members) {
+    return voters.stream().filter(members::contains).count() >= majority(voters);
   }
 
   /** A candidate's term, and the end of its log. */
@@ -130,7 +131,7 @@ public class RaftRules {
   /**
    * What a voter knows when it is asked.
    *
-   * @param heardLeader whether it leads or had recent contact with its leader (R12)
+   * @param hasLeader whether it leads or had recent contact with its leader (R12)
    * @param barred whether it may not vote at all (R15)
    */
   record Voter(
@@ -138,33 +139,33 @@ public class RaftRules {
       Optional<String> vote,
       long lastTerm,
       long lastIndex,
-      boolean heardLeader,
+      boolean hasLeader,
       boolean barred) {}
 
   enum VoteReply {
     GRANT,
     REFUSE,
     /** The voter's log is newer, so it refuses and becomes a candidate itself. */
-    REFUSE_AND_STAND
+    REFUSE_AND_RUN
   }
 
   /** R3, R12: the paper's RequestVote, and its pre-vote, which binds nobody. */
-  VoteReply vote(Voter mine, Candidacy asked) {
-    if (mine.barred() || mine.heardLeader() || asked.term() < mine.term()) {
+  VoteReply vote(Voter self, Candidacy other) {
+    if (self.barred() || self.hasLeader() || other.term() < self.term()) {
       return VoteReply.REFUSE;
     }
-    if (isHigher(mine, asked)) {
-      return VoteReply.REFUSE_AND_STAND;
+    if (hasNewerLog(self, other)) {
+      return VoteReply.REFUSE_AND_RUN;
     }
     boolean votedForAnother =
-        asked.term() == mine.term()
-            && mine.vote().filter(v -> !v.equals(asked.raftId())).isPresent();
-    return votedForAnother && !asked.preVote() ? VoteReply.REFUSE : VoteReply.GRANT;
+        other.term() == self.term()
+            && self.vote().filter(v -> !v.equals(other.raftId())).isPresent();
+    return votedForAnother && !other.preVote() ? VoteReply.REFUSE : VoteReply.GRANT;
   }
 
-  private static boolean isHigher(Voter mine, Candidacy asked) {
-    return mine.lastTerm() > asked.lastTerm()
-        || (mine.lastTerm() == asked.lastTerm() && mine.lastIndex() > asked.lastIndex());
+  private static boolean hasNewerLog(Voter self, Candidacy other) {
+    return self.lastTerm() > other.lastTerm()
+        || (self.lastTerm() == other.lastTerm() && self.lastIndex() > other.lastIndex());
   }
 
   /** R4: a vote counts only for the round that requested it, and only if the term is unchanged. */
@@ -179,7 +180,7 @@ public class RaftRules {
    * removal is committed, since it may be needed for that commit. It then does not count its own
    * vote (4.2.2 of the paper).
    */
-  boolean mayStand(
+  boolean mayCampaign(
       String me, Collection<String> newest, Collection<String> committed, boolean barred) {
     return !barred && (newest.contains(me) || committed.contains(me));
   }
@@ -188,7 +189,7 @@ public class RaftRules {
    * R19: a candidate asks every voter, reachable or not. Two healthy followers may not be connected
    * when their leader fails; the answer makes them reachable.
    */
-  boolean asks(String voter, Collection<String> reachable) {
+  boolean requestsVoteFrom(String voter, Collection<String> reachable) {
     return true;
   }
 
@@ -196,7 +197,7 @@ public class RaftRules {
    * R7: a snapshot is not installed if it is older than the commit index, or if the log has its
    * last entry: later entries may have been acknowledged.
    */
-  public boolean installs(LogView log, long index, long term) {
+  public boolean needsSnapshot(LogView log, long index, long term) {
     return index > log.commitIndex() && log.termAt(index) != term;
   }
 
@@ -209,7 +210,7 @@ public class RaftRules {
   }
 
   /** R6: a proposal is appended by the leader of the term that it was made in, or not at all. */
-  boolean appends(long proposedIn, long term, boolean leads) {
+  boolean mayAppend(long proposedIn, long term, boolean leads) {
     return leads && proposedIn == term;
   }
 
@@ -225,18 +226,18 @@ public class RaftRules {
   }
 
   /** R12: a follower gives up its leader after this timeout without a message. */
-  boolean leaderSilent(long now, long heardAt, long silence, int place, long stagger) {
-    return now - heardAt > silence + place * stagger;
+  boolean leaderSilent(long now, long contactAt, long timeout, int rank, long stagger) {
+    return now - contactAt > timeout + rank * stagger;
   }
 
   /** R12: a leader stops leading when no majority, itself included, has answered for so long. */
   boolean lostMajority(
-      String me, Collection<String> voters, Map<String, Long> answeredAt, long now, long silence) {
-    List<String> heard =
+      String me, Collection<String> voters, Map<String, Long> answeredAt, long now, long timeout) {
+    List<String> responsive =
         voters.stream()
-            .filter(v -> v.equals(me) || isRecent(answeredAt.get(v), now, silence))
+            .filter(v -> v.equals(me) || isRecent(answeredAt.get(v), now, timeout))
             .toList();
-    return !isQuorum(voters, heard);
+    return !isQuorum(voters, responsive);
   }
 
   /**
@@ -254,11 +255,11 @@ public class RaftRules {
   }
 
   /** R14: a member votes as if it still had its lost record, which may be acknowledged. */
-  Voter votesWith(LostRecord lost, Voter mine) {
-    return lost.isBehind(mine.lastTerm(), mine.lastIndex())
+  Voter withLostRecord(LostRecord lost, Voter self) {
+    return lost.isAfter(self.lastTerm(), self.lastIndex())
         ? new Voter(
-            mine.term(), mine.vote(), lost.term(), lost.index(), mine.heardLeader(), mine.barred())
-        : mine;
+            self.term(), self.vote(), lost.term(), lost.index(), self.hasLeader(), self.barred())
+        : self;
   }
 
   /**
@@ -266,8 +267,8 @@ public class RaftRules {
    * either the log has reached the record's index again or the leader's term is later than the
    * record's. The log then contains everything that was acknowledged.
    */
-  boolean settlesLoss(LostRecord lost, long claimed, long termOfCommit, long leaderTerm) {
-    return termOfCommit == leaderTerm && (claimed >= lost.index() || leaderTerm > lost.term());
+  boolean settlesLoss(LostRecord lost, long matched, long termOfCommit, long leaderTerm) {
+    return termOfCommit == leaderTerm && (matched >= lost.index() || leaderTerm > lost.term());
   }
 
   /** R20: a record cut short by the end of the file or by zeros was never acknowledged. */
@@ -294,8 +295,8 @@ public class RaftRules {
    * R17: a member that sent a message within the timeout is reachable, even outside the view. Views
    * come from a coordinator, which may not reach a member that this one does.
    */
-  boolean reachable(long now, long heardAt, long silence) {
-    return isRecent(heardAt, now, silence);
+  boolean reachable(long now, long contactAt, long timeout) {
+    return isRecent(contactAt, now, timeout);
   }
 
   /**
@@ -304,8 +305,8 @@ public class RaftRules {
    *
    * @param answeredAt when the voter last answered this leader, if it ever did
    */
-  boolean cedes(long now, @Nullable Long answeredAt, long silence) {
-    return !isRecent(answeredAt, now, silence);
+  boolean shouldYield(long now, @Nullable Long answeredAt, long timeout) {
+    return !isRecent(answeredAt, now, timeout);
   }
 
   /**
@@ -313,13 +314,13 @@ public class RaftRules {
    * term for one timeout after the first, and becomes a candidate itself. Otherwise, with two
    * voters, each pause of a new and busy manager could change the leader.
    *
-   * @param firstAskedAt when the first pre-vote came since it stood down
+   * @param firstRequestAt when the first pre-vote came since it stood down
    */
-  boolean keepsOffice(long now, long firstAskedAt, long silence) {
-    return isRecent(firstAskedAt, now, silence);
+  boolean hasPriority(long now, long firstRequestAt, long timeout) {
+    return isRecent(firstRequestAt, now, timeout);
   }
 
-  private static boolean isRecent(@Nullable Long at, long now, long silence) {
-    return at != null && now - at <= silence;
+  private static boolean isRecent(@Nullable Long at, long now, long timeout) {
+    return at != null && now - at <= timeout;
   }
 }

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
  *
  * @param leader the raft id of the leader, also if it is this member
  * @param voters the newest configuration in the log, committed or not
- * @param seated the newest configuration that is known to be committed
+ * @param committedVoters the newest configuration that is known to be committed
  * @param reachable raft ids in the view, this member included
  * @param lastTerm of the last entry, committed or not
- * @param held on the leader: per other member the last index it holds
+ * @param matchIndexes on the leader: per other member the last index it holds
  * @param lost the {@code --accept-cut} value of each member known to have lost its last record
  * @param silenceLimit the current failure timeout
  * @param longestStall the longest time that one step of the log thread took so far
- * @param informedAt when it last had applied all that a leader had committed, in monotonic
+ * @param caughtUpAt when it last had applied all that a leader had committed, in monotonic
  *     milliseconds
  * @param failure why the group has stopped, empty while it runs
  */
@@ -33,13 +33,13 @@ public record RaftStatus(
     long lastIndex,
     long lastTerm,
     List<String> voters,
-    List<String> seated,
+    List<String> committedVoters,
     Set<String> reachable,
-    Map<String, Long> held,
+    Map<String, Long> matchIndexes,
     Map<String, String> lost,
     Duration silenceLimit,
     Duration longestStall,
-    OptionalLong informedAt,
+    OptionalLong caughtUpAt,
     Optional<String> failure) {
 
   public enum Role {
@@ -52,9 +52,9 @@ public record RaftStatus(
 
   public RaftStatus {
     voters = List.copyOf(voters);
-    seated = List.copyOf(seated);
+    committedVoters = List.copyOf(committedVoters);
     reachable = Set.copyOf(reachable);
-    held = Map.copyOf(held);
+    matchIndexes = Map.copyOf(matchIndexes);
     lost = Map.copyOf(lost);
   }
 
@@ -63,7 +63,9 @@ public record RaftStatus(
    * cannot be relied on for a quorum if another member fails.
    */
   public Set<String> reachableVoters() {
-    return seated.stream().filter(reachable::contains).collect(Collectors.toUnmodifiableSet());
+    return committedVoters.stream()
+        .filter(reachable::contains)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Whether enough voters are reachable to elect a leader. */

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  */
 final class ReadRounds {
   private List<Callback<Long>> waiting = new ArrayList<>();
-  private List<Callback<Long>> asked = List.of();
+  private List<Callback<Long>> inFlight = List.of();
   private long round;
   private long index;
 
@@ -22,34 +22,34 @@ final class ReadRounds {
 
   /** Starts a round if reads are waiting and no round is in flight. */
   void start(long commitIndex, LongSupplier newRound) {
-    if (waiting.isEmpty() || !asked.isEmpty()) {
+    if (waiting.isEmpty() || !inFlight.isEmpty()) {
       return;
     }
-    asked = waiting;
+    inFlight = waiting;
     waiting = new ArrayList<>();
     index = commitIndex;
     round = newRound.getAsLong();
   }
 
-  boolean onItsWay() {
-    return !asked.isEmpty();
+  boolean isInFlight() {
+    return !inFlight.isEmpty();
   }
 
   long round() {
     return round;
   }
 
-  void confirmed() {
-    List<Callback<Long>> answered = asked;
-    asked = List.of();
+  void onConfirmed() {
+    List<Callback<Long>> answered = inFlight;
+    inFlight = List.of();
     answered.forEach(read -> read.done(index));
   }
 
   void fail(Supplier<? extends RuntimeException> why) {
     List<Callback<Long>> all = new ArrayList<>(waiting);
-    all.addAll(asked);
+    all.addAll(inFlight);
     waiting = new ArrayList<>();
-    asked = List.of();
+    inFlight = List.of();
     all.forEach(read -> read.failed(why.get()));
   }
 }

@@ -61,7 +61,7 @@ public final class Replica {
     return rules.configuration(history, log.commitIndex());
   }
 
-  List<String> seated() {
+  List<String> committedVoters() {
     return history.at(log.commitIndex());
   }
 
@@ -84,7 +84,7 @@ public final class Replica {
         .ifPresent(
             snapshot -> {
               restore(snapshot);
-              snapshot.madeBy(machine.capture());
+              snapshot.setEncoder(machine.capture());
             });
     if (applied > log.lastAppended()) {
       throw new IllegalArgumentException(
@@ -95,12 +95,12 @@ public final class Replica {
 
   public void append(long first, List<LogEntry> entries) {
     log.append(first, entries);
-    history.appended(first, entries);
+    history.onAppend(first, entries);
   }
 
-  public void cutFrom(long index) {
-    log.cutFrom(index);
-    history.cutFrom(index);
+  public void truncateFrom(long index) {
+    log.truncateFrom(index);
+    history.truncateFrom(index);
   }
 
   /**
@@ -120,9 +120,9 @@ public final class Replica {
   }
 
   /** Stores the snapshot that was just restored, and restarts the log after it. */
-  public void keep(StoredSnapshot restored) {
+  public void storeSnapshot(StoredSnapshot restored) {
     log.install(restored);
-    restored.madeBy(machine.capture());
+    restored.setEncoder(machine.capture());
     history.load(log);
   }
 
@@ -133,7 +133,7 @@ public final class Replica {
 
   /** Whether as many entries were applied as the swarm's snapshot interval says. */
   public boolean hasEntriesForSnapshot() {
-    return behind() >= machine.snapshotInterval().orElse(member.tuning().snapshotEntries());
+    return sinceSnapshot() >= machine.snapshotInterval().orElse(member.tuning().snapshotEntries());
   }
 
   /**
@@ -142,23 +142,23 @@ public final class Replica {
    * @return whether it began one
    */
   public boolean beginSnapshot() {
-    boolean begins = !snapshots.isWriting() && behind() > 0;
+    boolean begins = !snapshots.isWriting() && sinceSnapshot() > 0;
     if (begins) {
       snapshots.begin(applied, history.at(applied), machine.capture());
     }
     return begins;
   }
 
-  /** Runs {@code written} when a snapshot of all that is applied now is on disk. */
-  void snapshot(Runnable written) {
+  /** Runs {@code onWritten} when a snapshot of all that is applied now is on disk. */
+  void snapshot(Runnable onWritten) {
     snapshots.whenIdle(
         () -> {
           beginSnapshot();
-          snapshots.whenIdle(written);
+          snapshots.whenIdle(onWritten);
         });
   }
 
-  private long behind() {
+  private long sinceSnapshot() {
     return applied - log.snapshotIndex();
   }
 }

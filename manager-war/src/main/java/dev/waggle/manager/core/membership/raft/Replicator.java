@@ -13,7 +13,7 @@ public interface Replicator {
   void load();
 
   /** Called when this member has won the current term. No member is reachable yet. */
-  void lead();
+  void becomeLeader();
 
   /** Stops leading. Also called after a failure, and on a member that does not lead. */
   void stepDown();
@@ -22,23 +22,23 @@ public interface Replicator {
   void setReachable(long now, Set<String> others);
 
   /** On the leader: sends, appends and fsyncs entries of its own term. */
-  void append(long now, List<LogEntry> own);
+  void append(long now, List<LogEntry> entries);
 
   /** On the leader: a reachable member has answered an append, a heartbeat or a snapshot. */
-  void answered(long now, String from, RaftMessage.AppendAnswer answer);
+  void onAnswer(long now, String from, RaftMessage.AppendAnswer answer);
 
   /** On the leader: sends again what was not acknowledged in time. */
   void resend(long now);
 
   /** On the leader: the last index that a member is known to hold. */
-  long held(String raftId);
+  long matchIndex(String raftId);
 
   /**
    * On a follower: writes and answers, then applies what is committed.
    *
    * @return whether the append was accepted
    */
-  boolean follow(String leader, RaftMessage.Append append);
+  boolean onAppend(String leader, RaftMessage.Append append);
 
   /** On a follower: installs the snapshot unless the log has its entries, and answers. */
   void install(String leader, StoredSnapshot snapshot);

@@ -20,7 +20,7 @@ final class SilenceMeter {
   }
 
   /** Starts a measurement, which ends with the next message from any of these members. */
-  void anyOf(Collection<String> members, long since) {
+  void start(Collection<String> members, long since) {
     members.forEach(id -> silentSince.put(id, since));
   }
 
@@ -28,7 +28,7 @@ final class SilenceMeter {
    * Cancels the measurement for a member that leaves the view well before the timeout. It has
    * closed its connection to restart, which must not count as a pause.
    */
-  void view(long time, Set<String> reachable) {
+  void onView(long time, Set<String> reachable) {
     for (String id : inView) {
       Long since = silentSince.get(id);
       if (since != null && !reachable.contains(id) && time - since < timeout.limit() * 2 / 3) {

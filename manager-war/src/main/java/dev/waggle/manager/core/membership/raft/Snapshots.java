@@ -14,14 +14,14 @@ final class Snapshots {
 
   private final RaftLog log;
   private final Background background;
-  private final int keep;
+  private final int maxTailEntries;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private boolean writing;
 
   Snapshots(RaftLog log, Background background, RaftTuning tuning) {
     this.log = log;
     this.background = background;
-    this.keep = tuning.slowFollowerEntries();
+    this.maxTailEntries = tuning.slowFollowerEntries();
   }
 
   boolean isWriting() {
@@ -43,15 +43,15 @@ final class Snapshots {
    */
   void begin(long index, List<String> voters, Supplier<byte[]> state) {
     writing = true;
-    StoredSnapshot own = new StoredSnapshot(index, log.termAt(index), voters, state);
-    background.run(() -> log.stage(own), () -> staged(own));
+    StoredSnapshot snapshot = new StoredSnapshot(index, log.termAt(index), voters, state);
+    background.run(() -> log.stage(snapshot), () -> onStaged(snapshot));
   }
 
-  private void staged(StoredSnapshot own) {
+  private void onStaged(StoredSnapshot snapshot) {
     writing = false;
     // A newer snapshot from the leader may have been installed meanwhile.
-    if (own.index() > log.snapshotIndex()) {
-      log.compact(own, tail(own.index()));
+    if (snapshot.index() > log.snapshotIndex()) {
+      log.compact(snapshot, newBase(snapshot.index()));
     }
     while (!writing && !waiting.isEmpty()) {
       waiting.remove().run();
@@ -59,12 +59,12 @@ final class Snapshots {
   }
 
   /** Returns the index to compact up to. Some entries stay, for members that lag only a little. */
-  private long tail(long index) {
+  private long newBase(long index) {
     long base = index;
-    long kept = 0;
-    while (base > log.base() && index - base < keep) {
-      kept += log.entry(base).length();
-      if (kept > MAX_TAIL_BYTES) {
+    long tailBytes = 0;
+    while (base > log.base() && index - base < maxTailEntries) {
+      tailBytes += log.entry(base).length();
+      if (tailBytes > MAX_TAIL_BYTES) {
         return base;
       }
       base--;

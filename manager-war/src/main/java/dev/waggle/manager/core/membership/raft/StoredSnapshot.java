@@ -52,8 +52,8 @@ public final class StoredSnapshot {
   }
 
   /** Frees the bytes once the state machine has the state and can encode it again. */
-  void madeBy(Supplier<byte[]> machine) {
-    state = machine;
+  void setEncoder(Supplier<byte[]> encoder) {
+    state = encoder;
   }
 
   @Override

@@ -19,10 +19,10 @@ public final class VoterHistory {
   private final TreeMap<Long, List<String>> byIndex = new TreeMap<>();
 
   /**
-   * @param given the voters from the identity file, used until the log has a configuration
+   * @param initial the voters from the identity file, used until the log has a configuration
    */
-  public VoterHistory(List<String> given) {
-    byIndex.put(0L, List.copyOf(given));
+  public VoterHistory(List<String> initial) {
+    byIndex.put(0L, List.copyOf(initial));
   }
 
   /** Reads all that a log holds: its snapshot's configuration and its internal entries. */
@@ -30,24 +30,24 @@ public final class VoterHistory {
     byIndex.tailMap(0L, false).clear();
     log.snapshot().ifPresent(s -> byIndex.put(s.index(), s.voters()));
     for (long index = log.base() + 1; index <= log.lastAppended(); index++) {
-      appended(index, log.entry(index));
+      onAppend(index, log.entry(index));
     }
   }
 
-  void appended(long index, LogEntry entry) {
+  void onAppend(long index, LogEntry entry) {
     if (entry.internal()) {
       byIndex.put(index, decode(entry));
     }
   }
 
-  void appended(long first, List<LogEntry> entries) {
+  void onAppend(long first, List<LogEntry> entries) {
     long index = first;
     for (LogEntry entry : entries) {
-      appended(index++, entry);
+      onAppend(index++, entry);
     }
   }
 
-  void cutFrom(long index) {
+  void truncateFrom(long index) {
     byIndex.tailMap(index, true).clear();
   }
 

@@ -66,11 +66,12 @@ public record NetworkView(
     }
     survey.nodes().forEach(node -> containers(id, node).forEach(all::add));
     Window.Page<Row> page =
-        Window.cut(
+        Window.paginate(
             query,
             all,
             row ->
-                query.finds(row.id(), row.name(), row.node().orElse(""), row.address().orElse("")),
+                query.matchesText(
+                    row.id(), row.name(), row.node().orElse(""), row.address().orElse("")),
             Comparator.comparingInt(row -> KINDS.indexOf(row.kind())));
     return new NetworkView(
         survey.index(),

@@ -25,7 +25,7 @@ import java.util.Optional;
 public record NetworksView(
     long index, Frame frame, List<OpenPort> ports, int morePorts, Window window, List<Row> rows)
     implements ViewAnswer {
-  private static final int PORTS = 100;
+  private static final int MAX_PORTS = 100;
 
   /**
    * One network.
@@ -57,13 +57,13 @@ public record NetworksView(
   static NetworksView of(Survey survey, ViewQuery query) {
     Optional<ServiceHealth> service = query.service().map(survey::service);
     Window.Page<NetworkUse> page =
-        Window.cut(
+        Window.paginate(
             query,
             survey.networks(),
             use ->
-                query.admits(use.health())
-                    && query.admitsStack(use.stack())
-                    && query.finds(use.network().key(), use.name())
+                query.matchesHealth(use.health())
+                    && query.matchesStack(use.stack())
+                    && query.matchesText(use.network().key(), use.name())
                     && service
                         .map(one -> ServiceDetail.isAmong(one.service(), use.services()))
                         .orElse(true),
@@ -82,10 +82,10 @@ public record NetworksView(
         survey.index(),
         survey.frame(),
         ports.stream()
-            .limit(PORTS)
+            .limit(MAX_PORTS)
             .map(one -> OpenPort.of(survey, one.service(), one.port()))
             .toList(),
-        Math.max(0, ports.size() - PORTS),
+        Math.max(0, ports.size() - MAX_PORTS),
         page.window(),
         page.rows(use -> row(survey.state(), use)));
   }

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 /** The nodes, with what is reserved on each. */
 public record NodesView(long index, Frame frame, String summary, Window window, List<Row> rows)
     implements ViewAnswer {
-  private static final int LABELS = 8;
-  private static final int PINS = 20;
+  private static final int MAX_LABELS = 8;
+  private static final int MAX_PINS = 20;
 
   /**
    * One node.
@@ -60,12 +60,12 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
     Optional<NodeId> only = query.node().map(survey::node);
     Optional<ServiceHealth> service = query.service().map(survey::service);
     Window.Page<NodeHealth> page =
-        Window.cut(
+        Window.paginate(
             query,
             survey.nodes(),
             node ->
-                query.finds(node)
-                    && query.admits(node.health())
+                query.matchesText(node)
+                    && query.matchesHealth(node.health())
                     && only.map(node.node().id()::equals).orElse(true)
                     && service.map(one -> survey.runsOn(one, node.node().id())).orElse(true),
             order(survey, query.sort()));
@@ -104,33 +104,33 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
             .collect(Collectors.joining());
   }
 
-  private static Row row(Survey survey, NodeHealth judged) {
-    Node node = judged.node();
+  private static Row row(Survey survey, NodeHealth status) {
+    Node node = status.node();
     List<String> pins = Labels.pins(node.spec());
     Platform platform = node.description().platform();
     return new Row(
         node.key(),
-        judged.name(),
+        status.name(),
         node.version().index(),
-        judged.health(),
-        judged.role(),
-        judged.state(),
+        status.health(),
+        status.role(),
+        status.state(),
         node.spec().availabilityOrDefault().apiName(),
-        judged.reachable(),
+        status.reachable(),
         node.status().addr(),
-        Amount.cpu(judged, survey.checks()),
-        Amount.memory(judged, survey.checks()),
+        Amount.cpu(status, survey.checks()),
+        Amount.memory(status, survey.checks()),
         survey.placedOn(node.id()).size(),
         waggle(survey, node),
         node.description().engine().engineVersion().map(Texts::cut),
         platform
             .os()
             .map(os -> Texts.cut(os + platform.architecture().map(kind -> "/" + kind).orElse(""))),
-        Texts.names(judged.labels(), LABELS),
-        Texts.names(pins.stream().map(key -> NodePins.data(node, key).source()), PINS),
-        Math.max(0, pins.size() - PINS),
-        judged.why(survey),
-        judged.since());
+        Texts.names(status.labels(), MAX_LABELS),
+        Texts.names(pins.stream().map(key -> NodePins.data(node, key).source()), MAX_PINS),
+        Math.max(0, pins.size() - MAX_PINS),
+        status.why(survey),
+        status.since());
   }
 
   private static Optional<String> waggle(Survey survey, Node node) {

@@ -15,12 +15,13 @@ public record OverviewView(
     Window window,
     List<TopologyView.Row> rows)
     implements ViewAnswer {
-  private static final int PROBLEMS = 20;
+  private static final int MAX_PROBLEMS = 20;
 
   static OverviewView of(Survey survey, ViewQuery query) {
     TopologyView topology = TopologyView.of(survey, query);
-    List<Problem.Found> all = Problem.all(survey);
-    List<Problem> shown = all.stream().limit(PROBLEMS).map(found -> found.worded().get()).toList();
+    List<Problem.Deferred> all = Problem.all(survey);
+    List<Problem> shown =
+        all.stream().limit(MAX_PROBLEMS).map(found -> found.problem().get()).toList();
     return new OverviewView(
         survey.index(),
         survey.frame(),

@@ -16,7 +16,7 @@ import java.util.Optional;
 /** The console's list of secrets or configs, with their users. It never contains their data. */
 public record PayloadsView(long index, Frame frame, Window window, List<Row> rows)
     implements ViewAnswer {
-  private static final int LABELS = 8;
+  private static final int MAX_LABELS = 8;
 
   /**
    * One secret or config.
@@ -42,13 +42,13 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
   static PayloadsView of(Survey survey, ViewQuery query, List<PayloadUse> all) {
     Optional<ServiceHealth> service = query.service().map(survey::service);
     Window.Page<PayloadUse> page =
-        Window.cut(
+        Window.paginate(
             query,
             all,
             use ->
-                query.admits(use.health())
-                    && query.admitsStack(use.stack())
-                    && query.finds(use.id(), use.name())
+                query.matchesHealth(use.health())
+                    && query.matchesStack(use.stack())
+                    && query.matchesText(use.id(), use.name())
                     && service
                         .map(one -> ServiceDetail.isAmong(one.service(), use.services()))
                         .orElse(true),
@@ -69,7 +69,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
         use.health(),
         Texts.names(
             use.labels().stream().filter(name -> !name.equals(Texts.STACK)).map(Texts::key),
-            LABELS),
+            MAX_LABELS),
         Some.of(use.services().stream().map(Service::name)),
         use.text(),
         use.bytes(),

@@ -62,12 +62,12 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
             .toList();
     String text = query.text();
     Window.Page<Row> page =
-        Window.cut(
+        Window.paginate(
             query,
             all,
             row ->
                 !text.isEmpty()
-                    && query.finds(text.length() < SHORTEST_ID ? "" : row.id(), row.name()),
+                    && query.matchesText(text.length() < SHORTEST_ID ? "" : row.id(), row.name()),
             Comparator.comparingInt(row -> rank(row.name().toLowerCase(Locale.ROOT), text)));
     return new SearchView(survey.index(), survey.frame(), page.window(), page.rows(row -> row));
   }

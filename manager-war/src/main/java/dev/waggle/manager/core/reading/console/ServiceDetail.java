@@ -52,9 +52,9 @@ public record ServiceDetail(
     List<OpenPort> ports,
     List<String> rollBackChanges,
     List<PolicyReport> policies) {
-  private static final int REFUSALS = 20;
-  private static final int MAX = 100;
-  private static final int PORTS = 20;
+  private static final int MAX_REFUSALS = 20;
+  private static final int MAX_ITEMS = 100;
+  private static final int MAX_PORTS = 20;
 
   /** Why a node takes no task of the service. */
   public record NodeRefusal(Ref node, String text) {}
@@ -62,25 +62,25 @@ public record ServiceDetail(
   /** One line of the spec summary, such as "Limits". */
   public record Fact(String name, String text) {}
 
-  static ServiceDetail of(Survey survey, ServiceHealth judged) {
-    Service service = judged.service();
+  static ServiceDetail of(Survey survey, ServiceHealth health) {
+    Service service = health.service();
     ContainerSpec container = service.spec().taskTemplateOrEmpty().containerOrEmpty();
-    Optional<Waiting> waiting = judged.waiting();
+    Optional<Waiting> waiting = health.waiting();
     List<NodeRefusal> refusals =
         waiting.stream()
             .flatMap(
                 why ->
                     why.refusals().stream()
-                        .limit(REFUSALS)
+                        .limit(MAX_REFUSALS)
                         .map(one -> new NodeRefusal(Ref.of(one.node()), one.text().get())))
             .toList();
     return new ServiceDetail(
-        judged.summary(),
-        judged.help(),
-        judged
+        health.summary(),
+        health.remedies(),
+        health
             .lastFailed()
             .filter(task -> task.state() != TaskState.REJECTED)
-            .map(task -> new Ref(task.key(), TasksView.name(survey, judged, task))),
+            .map(task -> new Ref(task.key(), TasksView.name(survey, health, task))),
         refusals,
         waiting.map(why -> why.refusals().size()).orElse(0) - refusals.size(),
         Texts.cut(container.imageOrEmpty()),
@@ -89,8 +89,8 @@ public record ServiceDetail(
         Texts.names(
             container.env().orElse(List.of()).stream()
                 .map(variable -> Texts.key(variable.split("=", 2)[0])),
-            MAX),
-        Texts.names(service.spec().labelsOrEmpty().keySet().stream().map(Texts::key), MAX),
+            MAX_ITEMS),
+        Texts.names(service.spec().labelsOrEmpty().keySet().stream().map(Texts::key), MAX_ITEMS),
         refs(
             survey.networks().stream()
                 .filter(one -> isAmong(service, one.services()))
@@ -98,8 +98,8 @@ public record ServiceDetail(
         payloads(service, survey.secrets()),
         payloads(service, survey.configs()),
         service.endpoint().portsOrEmpty().stream()
-            .limit(PORTS)
-            .map(port -> OpenPort.of(survey, judged, port))
+            .limit(MAX_PORTS)
+            .map(port -> OpenPort.of(survey, health, port))
             .toList(),
         PolicyRules.specAfterRollback(service)
             .map(previous -> changes(service.spec(), previous))
@@ -121,12 +121,12 @@ public record ServiceDetail(
   }
 
   private static List<Ref> refs(Stream<Ref> all) {
-    return all.limit(MAX).toList();
+    return all.limit(MAX_ITEMS).toList();
   }
 
   /** Describes the differences as the history does, without values that viewers must not see. */
-  private static List<String> changes(ServiceSpec now, ServiceSpec previous) {
-    return Stream.of(SpecWords.service(now, previous).split(", "))
+  private static List<String> changes(ServiceSpec current, ServiceSpec previous) {
+    return Stream.of(SpecWords.service(current, previous).split(", "))
         .filter(word -> !word.isEmpty())
         .map(Texts::cut)
         .toList();

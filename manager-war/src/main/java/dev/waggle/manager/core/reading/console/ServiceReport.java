@@ -36,8 +36,8 @@ public record ServiceReport(
     List<TasksView.Row> slots,
     int moreSlots,
     List<PolicyReport> policies) {
-  private static final int NODES = 200;
-  private static final int SLOTS = 50;
+  private static final int MAX_NODES = 200;
+  private static final int MAX_SLOTS = 50;
 
   /** Whether one node would take a task, with the reason. */
   public record NodeAnswer(Ref node, boolean accepts, String text) {}
@@ -45,7 +45,7 @@ public record ServiceReport(
   static ServiceReport of(Survey survey, ServiceHealth service) {
     NodeRefusals refusals = service.refusals();
     List<NodeAnswer> nodes =
-        survey.nodes().stream().limit(NODES).map(one -> answer(one.node(), refusals)).toList();
+        survey.nodes().stream().limit(MAX_NODES).map(one -> answer(one.node(), refusals)).toList();
     List<Attempt> notable =
         service.attempts().stream()
             .filter(
@@ -62,36 +62,36 @@ public record ServiceReport(
         service.summary(),
         service.why(),
         service.failing(),
-        service.help(),
+        service.remedies(),
         nodes,
         survey.nodes().size() - nodes.size(),
         notable.stream()
-            .limit(SLOTS)
+            .limit(MAX_SLOTS)
             .map(attempt -> TasksView.row(survey, service, attempt))
             .toList(),
-        Math.max(0, notable.size() - SLOTS),
+        Math.max(0, notable.size() - MAX_SLOTS),
         PolicyReport.of(survey.state(), service.service(), survey::takesTasks));
   }
 
   /** Adds the current usage to the autoscaling report. */
-  public ServiceReport withFigures(ClusterState state, Figures known) {
-    List<PolicyReport> told =
+  public ServiceReport withUsage(ClusterState state, Figures usage) {
+    List<PolicyReport> reports =
         state
             .services()
             .get(new ServiceId(service.id()))
             .map(
                 stored ->
                     policies.stream()
-                        .map(one -> AutoscaleReport.withFigures(one, state, stored, known))
+                        .map(one -> AutoscaleReport.withUsage(one, state, stored, usage))
                         .toList())
             .orElse(policies);
     return new ServiceReport(
         index, service, health, summary, why, failing, help, nodes, moreNodes, slots, moreSlots,
-        told);
+        reports);
   }
 
   private static NodeAnswer answer(Node node, NodeRefusals refusals) {
-    Optional<String> refusal = refusals.by(node).map(one -> one.text().get());
+    Optional<String> refusal = refusals.refusalOf(node).map(one -> one.text().get());
     return new NodeAnswer(Ref.of(node), refusal.isEmpty(), refusal.orElse("has room for a task"));
   }
 }

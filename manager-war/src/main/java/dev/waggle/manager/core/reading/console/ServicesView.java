@@ -28,8 +28,8 @@ import java.util.Optional;
 public record ServicesView(
     long index, Frame frame, List<String> stacks, Window window, List<Row> rows)
     implements ViewAnswer {
-  private static final int STACKS = 100;
-  private static final int PORTS = 4;
+  private static final int MAX_STACKS = 100;
+  private static final int MAX_PORTS = 4;
 
   /**
    * One service.
@@ -61,19 +61,19 @@ public record ServicesView(
   static ServicesView of(Survey survey, ViewQuery query) {
     Optional<NodeId> node = query.node().map(survey::node);
     Window.Page<ServiceHealth> page =
-        Window.cut(
+        Window.paginate(
             query,
             survey.services(),
             service ->
-                query.admits(service.health())
-                    && query.admitsStack(service.stack())
-                    && query.finds(service.service().key(), service.name(), service.image())
+                query.matchesHealth(service.health())
+                    && query.matchesStack(service.stack())
+                    && query.matchesText(service.service().key(), service.name(), service.image())
                     && node.map(id -> survey.runsOn(service, id)).orElse(true),
             order(query.sort()));
     return new ServicesView(
         survey.index(),
         survey.frame(),
-        survey.stacks().stream().limit(STACKS).map(StackHealth::name).toList(),
+        survey.stacks().stream().limit(MAX_STACKS).map(StackHealth::name).toList(),
         page.window(),
         page.rows(service -> row(survey, service)));
   }
@@ -89,37 +89,37 @@ public record ServicesView(
     };
   }
 
-  static Row row(Survey survey, ServiceHealth judged) {
-    Service service = judged.service();
+  static Row row(Survey survey, ServiceHealth status) {
+    Service service = status.service();
     ServiceSpec spec = service.spec();
     return new Row(
         service.key(),
-        judged.name(),
+        status.name(),
         service.version().index(),
-        judged.stack(),
-        (Place.isOnNodes(service) ? "global" : "replicated") + (spec.isJob() ? "-job" : ""),
-        judged.health(),
-        judged.running(),
-        judged.wanted(),
+        status.stack(),
+        (Place.isGlobal(service) ? "global" : "replicated") + (spec.isJob() ? "-job" : ""),
+        status.health(),
+        status.running(),
+        status.wanted(),
         spec.isReplicated() ? Optional.of(spec.replicas()) : Optional.empty(),
-        judged.count(),
-        judged.image(),
-        judged.why(),
-        judged.failing(),
-        UpdateProgress.of(survey.state(), judged),
+        status.countText(),
+        status.image(),
+        status.why(),
+        status.failing(),
+        UpdateProgress.of(survey.state(), status),
         service.cron().flatMap(CronState::next),
         PolicyRules.specAfterRollback(service).map(previous -> rollBackTo(spec, previous)),
-        service.endpoint().portsOrEmpty().stream().limit(PORTS).map(OpenPort::brief).toList(),
+        service.endpoint().portsOrEmpty().stream().limit(MAX_PORTS).map(OpenPort::brief).toList(),
         service.updatedAt(),
         survey.facts().authors().of(survey.state(), service.id()));
   }
 
-  private static String rollBackTo(ServiceSpec now, ServiceSpec previous) {
+  private static String rollBackTo(ServiceSpec current, ServiceSpec previous) {
     String image = Texts.image(previous.taskTemplateOrEmpty());
-    if (!image.equals(Texts.image(now.taskTemplateOrEmpty()))) {
+    if (!image.equals(Texts.image(current.taskTemplateOrEmpty()))) {
       return image;
     }
-    return previous.isReplicated() && previous.replicas() != now.replicas()
+    return previous.isReplicated() && previous.replicas() != current.replicas()
         ? Words.count(previous.replicas(), "replica")
         : "the previous definition";
   }

@@ -40,13 +40,13 @@ public record StacksView(long index, Frame frame, Window window, List<Row> rows)
 
   static StacksView of(Survey survey, ViewQuery query) {
     Window.Page<StackHealth> page =
-        Window.cut(
+        Window.paginate(
             query,
             survey.stacks(),
             stack ->
-                query.admits(stack.health())
-                    && query.admitsStack(Optional.of(stack.name()))
-                    && query.finds("", stack.name()),
+                query.matchesHealth(stack.health())
+                    && query.matchesStack(Optional.of(stack.name()))
+                    && query.matchesText("", stack.name()),
             query.sort().equals("state")
                 ? Comparator.comparing(StackHealth::health)
                 : Comparator.comparing(StackHealth::name));
@@ -55,7 +55,7 @@ public record StacksView(long index, Frame frame, Window window, List<Row> rows)
   }
 
   private static Row row(StackHealth stack) {
-    List<ServiceHealth> lasting =
+    List<ServiceHealth> nonJobs =
         stack.services().stream().filter(one -> !one.service().spec().isJob()).toList();
     List<PayloadUse> payloads =
         Stream.concat(stack.secrets().stream(), stack.configs().stream()).toList();
@@ -64,8 +64,8 @@ public record StacksView(long index, Frame frame, Window window, List<Row> rows)
         stack.name(),
         stack.health(),
         stack.text(),
-        lasting.stream().mapToLong(ServiceHealth::running).sum(),
-        lasting.stream().mapToLong(ServiceHealth::wanted).sum(),
+        nonJobs.stream().mapToLong(ServiceHealth::running).sum(),
+        nonJobs.stream().mapToLong(ServiceHealth::wanted).sum(),
         Some.of(stack.services().stream().map(ServiceHealth::name)),
         Some.of(stack.networks().stream().map(NetworkUse::name)),
         Some.of(stack.secrets().stream().map(PayloadUse::name)),

@@ -61,7 +61,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
       }
     }
     Window.Page<Survey.Placed> page =
-        Window.cut(
+        Window.paginate(
             query, all, one -> matches(survey, query, node, one), order(survey, query.sort()));
     return new TasksView(
         survey.index(),
@@ -73,12 +73,13 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
   private static boolean matches(
       Survey survey, ViewQuery query, Optional<NodeId> node, Survey.Placed one) {
     Task task = one.attempt().task();
-    return query.admits(one.attempt().health())
+    return query.matchesHealth(one.attempt().health())
         && (node.isEmpty() || node.equals(task.nodeId()))
         && (query.slot().isEmpty() || query.slot().get() == task.slot())
-        && (query.stack().isEmpty() || query.admitsStack(one.service().stack()))
+        && (query.stack().isEmpty() || query.matchesStack(one.service().stack()))
         && (query.text().isEmpty()
-            || query.finds(task.key(), name(survey, one.service(), task), nodeName(survey, task)));
+            || query.matchesText(
+                task.key(), name(survey, one.service(), task), nodeName(survey, task)));
   }
 
   private static Comparator<Survey.Placed> order(Survey survey, String key) {
@@ -106,9 +107,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
   static String name(Survey survey, ServiceHealth service, Task task) {
     return service.name()
         + "."
-        + (Place.isOnNodes(service.service())
-            ? nodeName(survey, task)
-            : Long.toString(task.slot()));
+        + (Place.isGlobal(service.service()) ? nodeName(survey, task) : Long.toString(task.slot()));
   }
 
   static Row row(Survey survey, ServiceHealth service, Attempt attempt) {
@@ -159,7 +158,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
     return switch (attempt.phase()) {
       case RUNS ->
           attempt
-              .loop()
+              .crashLoop()
               .map(loop -> "runs again after " + loop.count() + " failures")
               .or(() -> move(survey, task));
       case WAITS -> Optional.of(service.waiting(task).of(task));

@@ -21,12 +21,12 @@ import java.util.function.Predicate;
 public record TopologyView(
     long index, Frame frame, List<String> services, Window window, List<Row> rows)
     implements ViewAnswer {
-  private static final int CHOICES = 200;
+  private static final int MAX_CHOICES = 200;
 
   /** The chip budget of a page, divided among its rows to keep the response small. */
-  private static final int CHIPS = 360;
+  private static final int PAGE_CHIPS = 360;
 
-  private static final int FEWEST_CHIPS = 3;
+  private static final int MIN_CHIPS = 3;
   private static final int MAX_CHIPS = 40;
 
   public record Row(
@@ -54,24 +54,24 @@ public record TopologyView(
     Predicate<ServiceHealth> chosen =
         service ->
             named.filter(service::equals).isPresent()
-                || (query.stack().isPresent() && query.admitsStack(service.stack()));
+                || (query.stack().isPresent() && query.matchesStack(service.stack()));
     Window.Page<NodeHealth> page =
-        Window.cut(
+        Window.paginate(
             query,
             survey.nodes(),
             node ->
-                query.finds(node)
-                    && query.admits(node.health())
+                query.matchesText(node)
+                    && query.matchesHealth(node.health())
                     && only.map(node.node().id()::equals).orElse(true),
             query.sort().equals("name")
                 ? Comparator.comparing(NodeHealth::name)
                 : Comparator.comparing(NodeHealth::health));
     int max =
-        Math.max(FEWEST_CHIPS, Math.min(MAX_CHIPS, CHIPS / Math.max(1, page.elements().size())));
+        Math.max(MIN_CHIPS, Math.min(MAX_CHIPS, PAGE_CHIPS / Math.max(1, page.elements().size())));
     return new TopologyView(
         survey.index(),
         survey.frame(),
-        survey.services().stream().limit(CHOICES).map(ServiceHealth::name).toList(),
+        survey.services().stream().limit(MAX_CHOICES).map(ServiceHealth::name).toList(),
         page.window(),
         page.rows(node -> row(survey, node, chips(survey, node, chosen), max)));
   }

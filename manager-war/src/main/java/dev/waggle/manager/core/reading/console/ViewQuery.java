@@ -53,7 +53,7 @@ public record ViewQuery(
     String[] parts = path.split("/", 2);
     String id = parts.length > 1 ? parts[1] : "";
     ViewKind kind = kind(id.isEmpty() ? parts[0] : parts[0] + "/{id}", path);
-    Map<String, String> given = single(parameters);
+    Map<String, String> given = singleValues(parameters);
     String sort = given.getOrDefault("sort", kind.sorts().stream().findFirst().orElse(""));
     String key = sort.startsWith("-") ? sort.substring(1) : sort;
     if (!kind.sorts().isEmpty() && !kind.sorts().contains(key)) {
@@ -83,7 +83,7 @@ public record ViewQuery(
         .orElseThrow(() -> new RejectedException(Rejection.notFound("view", Texts.cut(path))));
   }
 
-  private static Map<String, String> single(Map<String, List<String>> parameters) {
+  private static Map<String, String> singleValues(Map<String, List<String>> parameters) {
     Map<String, String> given = new HashMap<>();
     new TreeMap<>(parameters)
         .forEach(
@@ -146,22 +146,22 @@ public record ViewQuery(
   }
 
   /** Whether the text begins the id or is in one of the names. */
-  boolean finds(String objectId, String... names) {
+  boolean matchesText(String objectId, String... names) {
     return text.isEmpty()
         || objectId.startsWith(text)
         || Stream.of(names).anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(text));
   }
 
-  boolean finds(NodeHealth node) {
-    return finds(node.node().key(), node.name(), node.node().status().addr().orElse(""))
-        || node.labels().anyMatch(label -> finds("", label));
+  boolean matchesText(NodeHealth node) {
+    return matchesText(node.node().key(), node.name(), node.node().status().addr().orElse(""))
+        || node.labels().anyMatch(label -> matchesText("", label));
   }
 
-  boolean admits(Health health) {
+  boolean matchesHealth(Health health) {
     return states.contains(health);
   }
 
-  boolean admitsStack(Optional<String> ofRow) {
+  boolean matchesStack(Optional<String> ofRow) {
     return stack.isEmpty() || stack.equals(ofRow);
   }
 }

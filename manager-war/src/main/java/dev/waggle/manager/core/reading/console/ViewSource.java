@@ -18,7 +18,7 @@ public interface ViewSource {
   Moment now();
 
   /** Returns the leader's live node statuses, also on a follower. May block briefly. */
-  default Map<NodeId, ShownStatus> shown() {
+  default Map<NodeId, ShownStatus> liveStatuses() {
     return Map.of();
   }
 

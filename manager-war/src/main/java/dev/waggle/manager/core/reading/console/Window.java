@@ -25,7 +25,8 @@ public record Window(int total, int all, int page, int pages, int limit, int fro
    *
    * @param all the elements, in the order that breaks ties
    */
-  static <T> Page<T> cut(ViewQuery query, List<T> all, Predicate<T> matches, Comparator<T> order) {
+  static <T> Page<T> paginate(
+      ViewQuery query, List<T> all, Predicate<T> matches, Comparator<T> order) {
     List<T> found =
         all.stream().filter(matches).sorted(query.reversed() ? order.reversed() : order).toList();
     int limit = query.limit();

@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
 public record EventQuery(
     Optional<Instant> since, Optional<Instant> until, Map<String, List<String>> filters) {
   private static final Pattern SECONDS = Pattern.compile("([+-]?\\d{1,18})(?:\\.(\\d{1,18}))?");
-  private static final long FARTHEST_SECOND = 253_402_300_800L;
+  private static final long MAX_SECONDS = 253_402_300_800L;
 
   /** Go's zero time, which clients send to mean "not set". */
   private static final Instant NO_TIME = Instant.parse("0001-01-01T00:00:00Z");
 
-  private static final Set<String> ONLY_OF_A_SWARM = Set.of("service", "node", "secret", "config");
+  private static final Set<String> SWARM_TYPES = Set.of("service", "node", "secret", "config");
 
   /** Docker matches these filters against the id and the name, whatever the event's type. */
   private static final List<String> OBJECT_KEYS =
@@ -59,8 +59,8 @@ public record EventQuery(
     if (text.isEmpty()) {
       return Optional.empty();
     }
-    Matcher form = SECONDS.matcher(text);
-    if (!form.matches()) {
+    Matcher match = SECONDS.matcher(text);
+    if (!match.matches()) {
       throw new RejectedException(
           Rejection.badParameter(
               "invalid value for '"
@@ -69,9 +69,8 @@ public record EventQuery(
                   + text
                   + "\": invalid syntax"));
     }
-    long seconds =
-        Math.max(-FARTHEST_SECOND, Math.min(FARTHEST_SECOND, Long.parseLong(form.group(1))));
-    String fraction = (form.group(2) == null ? "" : form.group(2)) + "000000000";
+    long seconds = Math.max(-MAX_SECONDS, Math.min(MAX_SECONDS, Long.parseLong(match.group(1))));
+    String fraction = (match.group(2) == null ? "" : match.group(2)) + "000000000";
     return Optional.of(Instant.ofEpochSecond(seconds, Long.parseLong(fraction.substring(0, 9))))
         .filter(time -> !time.equals(NO_TIME));
   }
@@ -89,15 +88,15 @@ public record EventQuery(
   }
 
   /** Whether an event of the host's engine can pass the filters. */
-  public boolean concernsEngine() {
-    return any("scope", "local"::equals) && any("type", type -> !ONLY_OF_A_SWARM.contains(type));
+  public boolean includesEngine() {
+    return passes("scope", "local"::equals) && passes("type", type -> !SWARM_TYPES.contains(type));
   }
 
   public boolean matches(SwarmEvent event) {
-    return any("scope", "swarm"::equals)
-        && any("type", event.type()::equals)
-        && any("event", event.action()::equals)
-        && any("image", event.id()::equals)
+    return passes("scope", "swarm"::equals)
+        && passes("type", event.type()::equals)
+        && passes("event", event.action()::equals)
+        && passes("image", event.id()::equals)
         && matchesActor(event.id(), event.attributes());
   }
 
@@ -105,18 +104,18 @@ public record EventQuery(
   public boolean matchesActor(String id, Map<String, String> attributes) {
     String name = attributes.getOrDefault("name", "");
     return OBJECT_KEYS.stream()
-            .allMatch(key -> any(key, start -> id.startsWith(start) || name.startsWith(start)))
+            .allMatch(key -> passes(key, start -> id.startsWith(start) || name.startsWith(start)))
         && filters.getOrDefault("label", List.of()).stream()
-            .allMatch(label -> has(attributes, label));
+            .allMatch(label -> hasLabel(attributes, label));
   }
 
-  private static boolean has(Map<String, String> attributes, String label) {
+  private static boolean hasLabel(Map<String, String> attributes, String label) {
     String[] pair = label.split("=", 2);
     String value = attributes.get(pair[0]);
     return value != null && (pair.length == 1 || pair[1].equals(value));
   }
 
-  private boolean any(String key, Predicate<String> test) {
+  private boolean passes(String key, Predicate<String> test) {
     List<String> values = filters.getOrDefault(key, List.of());
     return values.isEmpty() || values.stream().anyMatch(test);
   }

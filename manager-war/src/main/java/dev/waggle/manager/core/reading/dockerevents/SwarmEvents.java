@@ -38,27 +38,27 @@ public final class SwarmEvents {
    * @param seenAt the time for an entry that does not say when it was decided
    */
   public static List<SwarmEvent> of(Applied entry, Instant seenAt) {
-    SwarmEvents made = new SwarmEvents(entry.decidedAt().orElse(seenAt));
-    entry.events().forEach(e -> made.changed(e.before(), e.after(), e.isAsked()));
-    return made.events;
+    SwarmEvents collector = new SwarmEvents(entry.decidedAt().orElse(seenAt));
+    entry.events().forEach(e -> collector.addChange(e.before(), e.after(), e.isRequested()));
+    return collector.events;
   }
 
   /** Returns the events between two states, for changes that arrived as a snapshot. */
   public static List<SwarmEvent> between(ClusterState before, ClusterState after, Instant seenAt) {
-    SwarmEvents made = new SwarmEvents(seenAt);
+    SwarmEvents collector = new SwarmEvents(seenAt);
     Map<String, StoredObject> old = objects(before);
-    Map<String, StoredObject> now = objects(after);
+    Map<String, StoredObject> next = objects(after);
     // Removals come first: a new object may have taken the name.
     old.forEach(
         (key, object) -> {
-          if (!now.containsKey(key)) {
-            made.add(object, "remove", Map.of());
+          if (!next.containsKey(key)) {
+            collector.add(object, "remove", Map.of());
           }
         });
-    now.forEach(
+    next.forEach(
         (key, object) ->
-            made.changed(Optional.ofNullable(old.get(key)), Optional.of(object), false));
-    return made.events;
+            collector.addChange(Optional.ofNullable(old.get(key)), Optional.of(object), false));
+    return collector.events;
   }
 
   private static Map<String, StoredObject> objects(ClusterState state) {
@@ -72,7 +72,8 @@ public final class SwarmEvents {
     return all;
   }
 
-  private void changed(Optional<StoredObject> before, Optional<StoredObject> after, boolean asked) {
+  private void addChange(
+      Optional<StoredObject> before, Optional<StoredObject> after, boolean byClient) {
     if (after.isEmpty()) {
       before.ifPresent(object -> add(object, "remove", Map.of()));
     } else if (before.isEmpty()) {
@@ -81,10 +82,10 @@ public final class SwarmEvents {
         // Docker allocates in a second step, and clients wait for it.
         add(after.get(), UPDATE, Map.of());
       }
-    } else if (before.get() instanceof Service old && after.get() instanceof Service now) {
-      service(old, now, asked);
-    } else if (before.get() instanceof Node old && after.get() instanceof Node now) {
-      node(old, now, asked);
+    } else if (before.get() instanceof Service old && after.get() instanceof Service next) {
+      addService(old, next, byClient);
+    } else if (before.get() instanceof Node old && after.get() instanceof Node next) {
+      addNode(old, next, byClient);
     } else if (!before.equals(after)) {
       add(after.get(), UPDATE, Map.of());
     }
@@ -96,20 +97,21 @@ public final class SwarmEvents {
         : object instanceof Network network && network.driverState().isPresent();
   }
 
-  private void service(Service old, Service now, boolean asked) {
+  private void addService(Service old, Service next, boolean byClient) {
     Map<String, String> changes = new TreeMap<>();
-    pair(changes, "image", image(old), image(now));
+    putDiff(changes, "image", image(old), image(next));
     if (old.spec().modeOrDefault() instanceof ServiceMode.Replicated from
-        && now.spec().modeOrDefault() instanceof ServiceMode.Replicated to) {
-      pair(changes, "replicas", Long.toString(from.wantedTasks()), Long.toString(to.wantedTasks()));
+        && next.spec().modeOrDefault() instanceof ServiceMode.Replicated to) {
+      putDiff(
+          changes, "replicas", Long.toString(from.wantedTasks()), Long.toString(to.wantedTasks()));
     }
-    boolean newSpec = asked || !old.spec().equals(now.spec());
-    Optional<UpdateState> state = now.updateStatus().map(UpdateStatus::state);
-    boolean moved = !old.updateStatus().equals(now.updateStatus());
-    if (newSpec && moved && state.equals(Optional.of(UpdateState.UPDATING))) {
+    boolean newSpec = byClient || !old.spec().equals(next.spec());
+    Optional<UpdateState> state = next.updateStatus().map(UpdateStatus::state);
+    boolean statusChanged = !old.updateStatus().equals(next.updateStatus());
+    if (newSpec && statusChanged && state.equals(Optional.of(UpdateState.UPDATING))) {
       // Docker stores the spec without a status, and begins the update in a second step.
-      add(now, UPDATE, changes);
-      add(now, UPDATE, Map.of("updatestate.new", UpdateState.UPDATING.apiName()));
+      add(next, UPDATE, changes);
+      add(next, UPDATE, Map.of("updatestate.new", UpdateState.UPDATING.apiName()));
       return;
     }
     Optional<UpdateState> oldState = old.updateStatus().map(UpdateStatus::state);
@@ -117,8 +119,8 @@ public final class SwarmEvents {
       oldState.ifPresent(was -> changes.put("updatestate.old", was.apiName()));
       changes.put("updatestate.new", state.get().apiName());
     }
-    if (newSpec || moved || !old.endpoint().equals(now.endpoint())) {
-      add(now, UPDATE, changes);
+    if (newSpec || statusChanged || !old.endpoint().equals(next.endpoint())) {
+      add(next, UPDATE, changes);
     }
   }
 
@@ -126,17 +128,17 @@ public final class SwarmEvents {
     return service.spec().taskTemplateOrEmpty().containerOrEmpty().image().orElse("");
   }
 
-  private void node(Node old, Node now, boolean asked) {
+  private void addNode(Node old, Node next, boolean byClient) {
     Map<String, String> changes = new TreeMap<>();
-    pair(changes, "availability", availability(old), availability(now));
-    pair(changes, "role", old.role().apiName(), now.role().apiName());
-    pair(changes, "state", old.status().state().apiName(), now.status().state().apiName());
-    if (asked
+    putDiff(changes, "availability", availability(old), availability(next));
+    putDiff(changes, "role", old.role().apiName(), next.role().apiName());
+    putDiff(changes, "state", old.status().state().apiName(), next.status().state().apiName());
+    if (byClient
         || !changes.isEmpty()
-        || !old.spec().equals(now.spec())
-        || !old.status().equals(now.status())
-        || !old.description().equals(now.description())) {
-      add(now, UPDATE, changes);
+        || !old.spec().equals(next.spec())
+        || !old.status().equals(next.status())
+        || !old.description().equals(next.description())) {
+      add(next, UPDATE, changes);
     }
   }
 
@@ -144,10 +146,10 @@ public final class SwarmEvents {
     return node.spec().availabilityOrDefault().apiName();
   }
 
-  private static void pair(Map<String, String> changes, String name, String old, String now) {
-    if (!old.equals(now)) {
+  private static void putDiff(Map<String, String> changes, String name, String old, String next) {
+    if (!old.equals(next)) {
       changes.put(name + ".old", old);
-      changes.put(name + ".new", now);
+      changes.put(name + ".new", next);
     }
   }
 

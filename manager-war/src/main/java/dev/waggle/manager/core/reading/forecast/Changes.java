@@ -65,41 +65,41 @@ public final class Changes {
    *
    * @param apiName the API's name of a record component
    */
-  public static Changes in(Draft draft, UnaryOperator<String> apiName) {
+  public static Changes collect(Draft draft, UnaryOperator<String> apiName) {
     Changes changes = new Changes(apiName);
     for (Change change : draft.toTransaction(0, 0).changes()) {
       Optional<StoredObject> before = draft.base().find(change.ref());
       Optional<StoredObject> after = draft.state().find(change.ref());
       if (before.isPresent()) {
-        Subject.of(before.get()).ifPresent(old -> changes.changed(before.get(), old, after));
+        Subject.of(before.get()).ifPresent(old -> changes.addChanged(before.get(), old, after));
       } else {
-        after.ifPresent(object -> changes.created(draft, object));
+        after.ifPresent(object -> changes.addCreated(draft, object));
       }
     }
     return changes;
   }
 
-  private void created(Draft draft, StoredObject object) {
+  private void addCreated(Draft draft, StoredObject object) {
     Optional<Subject> found = Subject.of(object);
     if (found.isEmpty()) {
       return;
     }
     Subject subject = found.get();
-    Optional<String> former = formerHolder(draft.base(), object).map(StoredObject::key);
+    Optional<String> former = predecessor(draft.base(), object).map(StoredObject::key);
     if (former.isPresent()) {
       replaced.add(subject.name());
-      updated(
+      addFieldRow(
           former.get(),
           subject,
           new SpecDifference.Field("Data", Optional.empty(), Optional.empty()));
     } else {
-      whole("", subject, CREATE, "created");
+      addObjectRow("", subject, CREATE, "created");
       titles.add("Create " + subject.name());
     }
   }
 
   /** The secret or config whose name a new one takes over. */
-  private static Optional<? extends StoredObject> formerHolder(
+  private static Optional<? extends StoredObject> predecessor(
       ClusterState before, StoredObject created) {
     if (created instanceof Secret secret) {
       return before.secretNamed(secret.name());
@@ -107,20 +107,20 @@ public final class Changes {
     return created instanceof Config config ? before.configNamed(config.name()) : Optional.empty();
   }
 
-  private void changed(StoredObject before, Subject old, Optional<StoredObject> after) {
+  private void addChanged(StoredObject before, Subject old, Optional<StoredObject> after) {
     versions.add(new ObjectVersion(old.type(), before.key(), old.name(), before.version().index()));
     Optional<Subject> next = after.flatMap(Subject::of);
     if (next.isEmpty()) {
       // Superseded versions of a secret or config share its name and go with it. List it once.
       boolean isPayload = before instanceof Secret || before instanceof Config;
       if (!isPayload || removed.add(old.type() + " " + old.name())) {
-        whole(before.key(), old, REMOVE, "removed");
+        addObjectRow(before.key(), old, REMOVE, "removed");
         titles.add("Remove " + old.name());
       }
       return;
     }
     List<SpecDifference.Field> fields = SpecDifference.of(old.spec(), next.get().spec(), apiName);
-    fields.forEach(field -> updated(before.key(), old, field));
+    fields.forEach(field -> addFieldRow(before.key(), old, field));
     if (!fields.isEmpty() || before instanceof Service) {
       titles.add(verb(after.orElseThrow(), fields) + " " + old.name());
     }
@@ -145,7 +145,7 @@ public final class Changes {
     };
   }
 
-  private void whole(String id, Subject subject, String action, String participle) {
+  private void addObjectRow(String id, Subject subject, String action, String participle) {
     rows.add(
         new PlannedChange(
             subject.type(),
@@ -158,7 +158,7 @@ public final class Changes {
             subject.type() + " " + subject.name() + " is " + participle));
   }
 
-  private void updated(String id, Subject subject, SpecDifference.Field field) {
+  private void addFieldRow(String id, Subject subject, SpecDifference.Field field) {
     rows.add(
         new PlannedChange(
             subject.type(),

@@ -35,7 +35,7 @@ import java.util.function.Predicate;
  * If unsure, it assumes that they could.
  */
 final class DeterminismCheck {
-  private final ClusterState first;
+  private final ClusterState initial;
   private final long beginMillis;
   private final Predicate<ServiceId> hasFailedLately;
 
@@ -49,19 +49,19 @@ final class DeterminismCheck {
 
   private int lostNodes;
   private boolean hasNewNode;
-  private boolean hasChoice;
+  private boolean hasNodeChoice;
   private boolean hasLateDecision;
   private boolean hasLateOutsideUpdate;
-  private boolean hasWaited;
+  private boolean hadPendingTask;
   private boolean hasOtherPendingTask;
   private boolean hasRemoval;
   private boolean hasFullNode;
   private boolean reservesResources;
   private boolean othersFreeResources;
 
-  DeterminismCheck(ClusterState first, long beginMillis, Predicate<ServiceId> hasFailedLately) {
+  DeterminismCheck(ClusterState initial, long beginMillis, Predicate<ServiceId> hasFailedLately) {
     this.hasFailedLately = hasFailedLately;
-    this.first = first;
+    this.initial = initial;
     this.beginMillis = beginMillis;
   }
 
@@ -77,10 +77,10 @@ final class DeterminismCheck {
         hasRemoval |= task.desiredState() == TaskState.REMOVE && IdealAgents.isStopping(task);
         reservesResources |= reservesResources(state, task);
         boolean wasUnbound =
-            !(event.before().orElse(null) instanceof Task old) || ServiceTrace.waits(old);
+            !(event.before().orElse(null) instanceof Task old) || ServiceTrace.isPending(old);
         // A held task waits for a dependency, not for resources.
         if (wasUnbound && DesiredState.isWanted(task) && !Scheduler.isHeld(task)) {
-          decided(state, task, nowMillis > beginMillis);
+          recordDecision(state, task, nowMillis > beginMillis);
           task.nodeId().ifPresent(filled::add);
         }
       } else if (after instanceof Task other) {
@@ -90,21 +90,21 @@ final class DeterminismCheck {
     fullNodes.add(() -> filled.stream().anyMatch(node -> isFull(state, node)));
   }
 
-  private void decided(ClusterState state, Task task, boolean isLate) {
+  private void recordDecision(ClusterState state, Task task, boolean isLate) {
     Optional<Service> service = task.serviceId().flatMap(state.services()::get);
     if (service.isEmpty()) {
       return;
     }
     scheduled.put(service.get().id(), service.get());
     reservations.add(service.get().spec().taskTemplateOrEmpty().reservations());
-    Task.Bookkeeping kept = task.bookkeeping();
-    if (ServiceTrace.waits(task)) {
-      hasWaited = true;
-      hasOtherPendingTask |= kept.trial().isEmpty() || kept.awaits().isEmpty();
+    Task.Bookkeeping internal = task.bookkeeping();
+    if (ServiceTrace.isPending(task)) {
+      hadPendingTask = true;
+      hasOtherPendingTask |= internal.trial().isEmpty() || internal.awaits().isEmpty();
     } else {
-      hasChoice |= !Place.isOnNodes(service.get());
+      hasNodeChoice |= !Place.isGlobal(service.get());
       hasLateDecision |= isLate;
-      hasLateOutsideUpdate |= isLate && kept.trial().isEmpty();
+      hasLateOutsideUpdate |= isLate && internal.trial().isEmpty();
     }
   }
 
@@ -134,7 +134,7 @@ final class DeterminismCheck {
             .specOf(task)
             .ifPresent(
                 spec ->
-                    free.take(
+                    free.reserve(
                         spec.taskTemplate().reservations(),
                         task.genericResources().orElse(List.of())));
       }
@@ -144,16 +144,16 @@ final class DeterminismCheck {
 
   /** Whether the numbers of started, stopped and pending tasks are deterministic. */
   boolean areCountsExact() {
-    return isOrderFixed() || !isTight();
+    return isOrderFixed() || !isRoomScarce();
   }
 
   /** Whether the task counts of each node are deterministic, too. */
   boolean areNodesExact() {
-    return hasChoice ? isOrderFixed() : areCountsExact();
+    return hasNodeChoice ? isOrderFixed() : areCountsExact();
   }
 
-  private boolean isTight() {
-    if (hasWaited && (reservesResources || hasChoice)) {
+  private boolean isRoomScarce() {
+    if (hadPendingTask && (reservesResources || hasNodeChoice)) {
       return true;
     }
     hasFullNode = hasFullNode || fullNodes.stream().anyMatch(BooleanSupplier::getAsBoolean);
@@ -166,24 +166,24 @@ final class DeterminismCheck {
         && !(othersFreeResources && reservesResources)
         && lostNodes <= 1 // lost nodes are detected in any order
         && scheduled.keySet().stream().noneMatch(hasFailedLately)
-        && (!hasLateDecision || isOneAfterTheOther());
+        && (!hasLateDecision || isSequential());
   }
 
   /** Ids break ties: between nodes, between services, and between tasks made for one node. */
   private boolean dependsOnIds() {
     boolean hasNewService =
-        scheduled.keySet().stream().anyMatch(id -> !first.services().contains(id));
-    long onNodes = scheduled.values().stream().filter(Place::isOnNodes).count();
-    return (hasNewNode && hasChoice)
+        scheduled.keySet().stream().anyMatch(id -> !initial.services().contains(id));
+    long globalServices = scheduled.values().stream().filter(Place::isGlobal).count();
+    return (hasNewNode && hasNodeChoice)
         || (hasNewService && scheduled.size() > 1)
-        || (onNodes > 1 && isTight());
+        || (globalServices > 1 && isRoomScarce());
   }
 
   /**
    * Whether all tasks scheduled after the first report belong to one update with parallelism 1, and
    * no stopping task can block them.
    */
-  private boolean isOneAfterTheOther() {
+  private boolean isSequential() {
     if (scheduled.size() != 1 || hasLateOutsideUpdate) {
       return false;
     }

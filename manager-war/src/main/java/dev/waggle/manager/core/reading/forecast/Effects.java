@@ -55,11 +55,12 @@ public final class Effects {
                         baseline,
                         waiting.getOrDefault(trace.service().id(), List.of()),
                         waitingAnyway.getOrDefault(trace.service().id(), List.of())))
-            .filter(effect -> effect.touchesTasks() || withRequest.names(effect.service().id()))
+            .filter(
+                effect -> effect.touchesTasks() || withRequest.isInRequest(effect.service().id()))
             .sorted(
                 Comparator.comparingInt((ServiceEffect effect) -> -effect.waiting().size())
-                    .thenComparingInt(effect -> -effect.lost(withRequest.last()))
-                    .thenComparingInt(effect -> effect.trace().fewest())
+                    .thenComparingInt(effect -> -effect.lostTasks(withRequest.latest()))
+                    .thenComparingInt(effect -> effect.trace().minRunning())
                     .thenComparing(effect -> effect.service().name()))
             .toList();
   }
@@ -68,68 +69,69 @@ public final class Effects {
    * Builds the plan.
    *
    * @param managers present only for a what-if, which cannot be applied
-   * @param answers whether the node's agent answers the leader
+   * @param isReachable whether the node's agent answers the leader
    */
   public Plan plan(
       Instant at,
       String title,
       Changes changes,
       Optional<ManagersLeft> managers,
-      Predicate<NodeId> answers) {
-    ClusterState first = withRequest.first();
+      Predicate<NodeId> isReachable) {
+    ClusterState initial = withRequest.initial();
     List<PlannedChange> rows = changes.rows();
-    List<PlannedService> serviceRows = services.stream().map(effect -> effect.row(first)).toList();
+    List<PlannedService> serviceRows =
+        services.stream().map(effect -> effect.row(initial)).toList();
     List<PlannedNode> nodes = nodes();
     boolean empty = rows.isEmpty() && services.stream().noneMatch(ServiceEffect::touchesTasks);
     Summary summary = new Summary(this, changes, managers);
     return new Plan(
-        first.appliedIndex(),
+        initial.appliedIndex(),
         at,
         title,
         summary.sentences(),
         empty || managers.isPresent() ? "" : summary.action(),
         changes.has(Changes.REMOVE)
-            || services.stream().anyMatch(s -> s.lost(withRequest.last()) > 0),
+            || services.stream().anyMatch(s -> s.lostTasks(withRequest.latest()) > 0),
         empty,
-        cut(rows),
+        truncate(rows),
         rows.size(),
-        start(),
-        stop(),
-        cut(serviceRows),
+        startCount(),
+        stopCount(),
+        truncate(serviceRows),
         serviceRows.size(),
-        cut(nodes),
+        truncate(nodes),
         nodes.size(),
-        cut(services.stream().flatMap(this::waits).toList()),
-        waiting(),
+        truncate(services.stream().flatMap(this::pendingRows).toList()),
+        pendingCount(),
         isExact(),
         isExact() && withRequest.determinism().areNodesExact(),
-        fewest(),
-        takes(),
+        minRunning(),
+        duration(),
         ending() == ForecastTrace.Ending.SETTLED,
-        Warnings.of(this, answers),
+        Warnings.of(this, isReachable),
         managers,
         changes.versions());
   }
 
-  private static <T> List<T> cut(List<T> rows) {
+  private static <T> List<T> truncate(List<T> rows) {
     return rows.subList(0, Math.min(rows.size(), Plan.MAX_ROWS));
   }
 
   private List<PlannedNode> nodes() {
-    Map<NodeId, Long> before = count(effect -> effect.trace().ranAtFirst().stream());
+    Map<NodeId, Long> before = count(effect -> effect.trace().initialNodes().stream());
     Map<NodeId, Long> after = count(effect -> effect.trace().running().stream());
     Map<NodeId, Long> start = count(effect -> effect.starts().map(Move::node));
     Map<NodeId, Long> stop = count(effect -> effect.stops().map(Move::node));
-    ClusterState first = withRequest.first();
-    return Stream.of(withRequest.namedNodes(), start.keySet(), stop.keySet())
+    ClusterState initial = withRequest.initial();
+    return Stream.of(withRequest.requestNodes(), start.keySet(), stop.keySet())
         .flatMap(Set::stream)
         .distinct()
         .map(
             id -> {
               int ran = before.getOrDefault(id, 0L).intValue();
-              int others = withRequest.namedNodes().contains(id) ? runningAtFirst(id) - ran : 0;
+              int others = withRequest.requestNodes().contains(id) ? runningAtFirst(id) - ran : 0;
               return new PlannedNode(
-                  first.nodes().contains(id) ? id.value() : "",
+                  initial.nodes().contains(id) ? id.value() : "",
                   nameOf(id),
                   others + ran,
                   others + after.getOrDefault(id, 0L).intValue(),
@@ -145,7 +147,7 @@ public final class Effects {
   }
 
   private boolean isNamed(PlannedNode row) {
-    return row.id().isEmpty() || withRequest.namedNodes().contains(new NodeId(row.id()));
+    return row.id().isEmpty() || withRequest.requestNodes().contains(new NodeId(row.id()));
   }
 
   private Map<NodeId, Long> count(Function<ServiceEffect, Stream<NodeId>> nodes) {
@@ -155,28 +157,29 @@ public final class Effects {
   }
 
   private int runningAtFirst(NodeId node) {
-    ClusterState first = withRequest.first();
-    return (int) first.tasksOn(node).stream().filter(t -> ServiceTrace.runs(first, t)).count();
+    ClusterState initial = withRequest.initial();
+    return (int)
+        initial.tasksOn(node).stream().filter(t -> ServiceTrace.isRunning(initial, t)).count();
   }
 
   private String fateOf(NodeId node) {
-    if (!withRequest.first().nodes().contains(node)) {
+    if (!withRequest.initial().nodes().contains(node)) {
       return "added";
     }
-    return NodeStanding.isLost(withRequest.last(), node) ? "lost" : "stays";
+    return NodeStanding.isLost(withRequest.latest(), node) ? "lost" : "stays";
   }
 
   String nameOf(NodeId id) {
     return withRequest
-        .first()
+        .initial()
         .nodes()
         .get(id)
-        .or(() -> withRequest.last().nodes().get(id))
+        .or(() -> withRequest.latest().nodes().get(id))
         .map(Node::displayName)
         .orElse(id.value());
   }
 
-  private Stream<PlannedWait> waits(ServiceEffect effect) {
+  private Stream<PlannedWait> pendingRows(ServiceEffect effect) {
     Service service = effect.service();
     Map<String, List<Task>> byReason =
         effect.waiting().stream()
@@ -212,24 +215,24 @@ public final class Effects {
     return services;
   }
 
-  int start() {
+  int startCount() {
     return (int) services.stream().flatMap(ServiceEffect::starts).count();
   }
 
-  int stop() {
+  int stopCount() {
     return (int) services.stream().flatMap(ServiceEffect::stops).count();
   }
 
-  int waiting() {
+  int pendingCount() {
     return services.stream().mapToInt(effect -> effect.waiting().size()).sum();
   }
 
   /** Returns a lower bound of running tasks: all services may reach their minimum at once. */
-  int fewest() {
-    return services.stream().mapToInt(effect -> effect.trace().fewest()).sum();
+  int minRunning() {
+    return services.stream().mapToInt(effect -> effect.trace().minRunning()).sum();
   }
 
-  Duration takes() {
+  Duration duration() {
     long last =
         services.stream()
             .flatMap(effect -> Stream.concat(effect.starts(), effect.stops()))
@@ -245,13 +248,13 @@ public final class Effects {
     return Collections.max(List.of(withRequest.ending(), baseline.ending()));
   }
 
-  boolean isBusy() {
+  boolean hasBaselineActivity() {
     return baseline.services().stream().anyMatch(trace -> !trace.moves().isEmpty());
   }
 
   private boolean isExact() {
     return ending() == ForecastTrace.Ending.SETTLED
-        && !isBusy()
+        && !hasBaselineActivity()
         && withRequest.determinism().areCountsExact();
   }
 }

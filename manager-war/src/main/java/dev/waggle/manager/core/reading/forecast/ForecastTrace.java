@@ -48,8 +48,8 @@ public final class ForecastTrace {
   private final ClusterState first;
   private final long beginMillis;
   private final SortedMap<ServiceId, ServiceTrace> services = new TreeMap<>();
-  private final SortedSet<NodeId> namedNodes = new TreeSet<>();
-  private final Set<ServiceId> namedServices = new HashSet<>();
+  private final SortedSet<NodeId> requestNodes = new TreeSet<>();
+  private final Set<ServiceId> requestServices = new HashSet<>();
   private final DeterminismCheck determinism;
   private ClusterState last;
   private Ending ending = Ending.SETTLED;
@@ -76,9 +76,9 @@ public final class ForecastTrace {
   public void recordRequest(Draft draft) {
     for (Change change : draft.toTransaction(0, 0).changes()) {
       if (change.ref().kind() == ObjectKind.NODE) {
-        namedNodes.add(new NodeId(change.ref().key()));
+        requestNodes.add(new NodeId(change.ref().key()));
       } else if (change.ref().kind() == ObjectKind.SERVICE) {
-        namedServices.add(new ServiceId(change.ref().key()));
+        requestServices.add(new ServiceId(change.ref().key()));
       }
     }
   }
@@ -86,37 +86,38 @@ public final class ForecastTrace {
   /** Records a transaction. Returns the services that are newly tracked because of it. */
   public List<ServiceId> observe(Applied entry, long nowMillis) {
     last = entry.state();
-    List<ServiceId> entered = new ArrayList<>();
+    List<ServiceId> newlyTracked = new ArrayList<>();
     Set<ServiceTrace> touched = new HashSet<>();
-    List<Task> seen = new ArrayList<>();
+    List<Task> changedTasks = new ArrayList<>();
     for (ClusterEvent event : entry.events()) {
       StoredObject object = event.after().or(event::before).orElseThrow();
       if (object instanceof Service service) {
-        track(service.id(), entered);
-        of(service.id()).ifPresent(trace -> trace.changed(service));
+        track(service.id(), newlyTracked);
+        of(service.id()).ifPresent(trace -> trace.onChanged(service));
       } else if (object instanceof Node node && NodeStanding.isLost(last, node.id())) {
         for (Task task : last.tasksOn(node.id())) {
-          if (ServiceTrace.runs(first, task)) {
-            task.serviceId().ifPresent(id -> track(id, entered));
-            seen.add(task);
+          if (ServiceTrace.isRunning(first, task)) {
+            task.serviceId().ifPresent(id -> track(id, newlyTracked));
+            changedTasks.add(task);
           }
         }
       } else if (object instanceof Task task) {
         if (startsTracking(event.before(), task)) {
-          task.serviceId().ifPresent(id -> track(id, entered));
+          task.serviceId().ifPresent(id -> track(id, newlyTracked));
         }
         // A task that is shut down and deleted in one round still has its old desired state.
-        seen.add(event.after().isPresent() ? task : task.withDesiredState(TaskState.REMOVE));
+        changedTasks.add(
+            event.after().isPresent() ? task : task.withDesiredState(TaskState.REMOVE));
       }
     }
-    for (Task task : seen) {
+    for (Task task : changedTasks) {
       Optional<ServiceTrace> trace = task.serviceId().flatMap(this::of);
       trace.ifPresent(found -> found.observe(last, task, nowMillis));
       trace.ifPresent(touched::add);
     }
-    touched.forEach(ServiceTrace::settled);
+    touched.forEach(ServiceTrace::updateMinimum);
     determinism.observe(entry, this::isTracked, nowMillis);
-    return entered;
+    return newlyTracked;
   }
 
   private static boolean startsTracking(Optional<StoredObject> before, Task task) {
@@ -125,19 +126,19 @@ public final class ForecastTrace {
         || (old.state() != task.state() && DesiredState.isWanted(task));
   }
 
-  private void track(ServiceId id, List<ServiceId> entered) {
-    int from = entered.size();
+  private void track(ServiceId id, List<ServiceId> newlyTracked) {
+    int from = newlyTracked.size();
     if (track(id)) {
-      entered.add(id);
+      newlyTracked.add(id);
     }
     // Simulate a service's dependencies too, or it would wait forever.
-    for (int next = from; next < entered.size(); next++) {
-      last.services().get(entered.get(next)).stream()
+    for (int next = from; next < newlyTracked.size(); next++) {
+      last.services().get(newlyTracked.get(next)).stream()
           .flatMap(service -> service.policies().dependsOn().stream())
           .flatMap(name -> last.serviceNamed(name).stream())
           .map(Service::id)
           .filter(this::track)
-          .forEach(entered::add);
+          .forEach(newlyTracked::add);
     }
   }
 
@@ -160,8 +161,8 @@ public final class ForecastTrace {
   }
 
   /** Whether all tracked services were stable when the simulation began. */
-  public boolean beganAtRest() {
-    return services.values().stream().allMatch(ServiceTrace::beganAtRest);
+  public boolean beganStable() {
+    return services.values().stream().allMatch(ServiceTrace::beganStable);
   }
 
   /** Whether the pace of rolling updates is known, and too many steps remain to simulate. */
@@ -176,10 +177,10 @@ public final class ForecastTrace {
   }
 
   /** Returns the ending to report if the simulation's budget runs out now. */
-  public Ending cutShort() {
-    boolean hasShownPace = services.values().stream().anyMatch(trace -> trace.stepsToRepeat(1) > 0);
+  public Ending endingAtBudget() {
+    boolean isPaceKnown = services.values().stream().anyMatch(trace -> trace.stepsToRepeat(1) > 0);
     boolean hasJob = services.values().stream().anyMatch(trace -> trace.service().spec().isJob());
-    return hasShownPace && !hasJob ? Ending.REPEATING : Ending.OUT_OF_BUDGET;
+    return isPaceKnown && !hasJob ? Ending.REPEATING : Ending.OUT_OF_BUDGET;
   }
 
   /** Returns the tasks that are pending at the end, by service, including untracked services. */
@@ -187,7 +188,7 @@ public final class ForecastTrace {
     Map<ServiceId, List<Task>> waiting = new HashMap<>();
     for (Task task : last.unassignedTasks()) {
       task.serviceId()
-          .filter(id -> ServiceTrace.waits(task))
+          .filter(id -> ServiceTrace.isPending(task))
           .filter(id -> of(id).filter(trace -> trace.countsAsRunning(task)).isEmpty())
           .ifPresent(id -> waiting.computeIfAbsent(id, first -> new ArrayList<>()).add(task));
     }
@@ -210,19 +211,19 @@ public final class ForecastTrace {
     return Collections.unmodifiableCollection(services.values());
   }
 
-  boolean names(ServiceId id) {
-    return namedServices.contains(id);
+  boolean isInRequest(ServiceId id) {
+    return requestServices.contains(id);
   }
 
-  Set<NodeId> namedNodes() {
-    return Collections.unmodifiableSet(namedNodes);
+  Set<NodeId> requestNodes() {
+    return Collections.unmodifiableSet(requestNodes);
   }
 
-  ClusterState first() {
+  ClusterState initial() {
     return first;
   }
 
-  ClusterState last() {
+  ClusterState latest() {
     return last;
   }
 

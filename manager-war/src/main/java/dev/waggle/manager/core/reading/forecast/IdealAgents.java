@@ -30,7 +30,7 @@ public final class IdealAgents {
   static final long STOP_MILLIS = 1_000;
   static final long JOB_MILLIS = 2_000;
 
-  private final Predicate<NodeId> answers;
+  private final Predicate<NodeId> isReachable;
   private final TreeMap<Long, List<Step>> steps = new TreeMap<>();
   private final Set<Step> begun = new HashSet<>();
 
@@ -39,35 +39,38 @@ public final class IdealAgents {
   /**
    * Creates idle agents.
    *
-   * @param answers whether the node's agent responds; those of Down nodes never do
+   * @param isReachable whether the node's agent responds; those of Down nodes never do
    */
-  public IdealAgents(Predicate<NodeId> answers) {
-    this.answers = answers;
+  public IdealAgents(Predicate<NodeId> isReachable) {
+    this.isReachable = isReachable;
   }
 
   /** Whether the task should stop, and its node has not yet confirmed that it stopped. */
   public static boolean isStopping(Task task) {
     return !DesiredState.isWanted(task)
         && !task.state().isBefore(TaskState.ASSIGNED)
-        && (!task.state().isTerminal() || RestartRule.isEndAwaited(task));
+        && (!task.state().isTerminal() || RestartRule.isStopUnconfirmed(task));
   }
 
   /** Begins the task's next step, if it has one that was not begun before. */
-  public void assigned(ClusterState state, Task task, long nowMillis) {
-    Optional<Step> step = next(task).filter(any -> isServed(state, task)).filter(begun::add);
+  public void onAssigned(ClusterState state, Task task, long nowMillis) {
+    Optional<Step> step = next(task).filter(any -> hasLiveAgent(state, task)).filter(begun::add);
     if (step.isPresent()) {
-      long takes =
+      long duration =
           switch (step.get().to()) {
             case RUNNING -> START_MILLIS;
             case COMPLETE -> JOB_MILLIS;
             default -> STOP_MILLIS;
           };
-      steps.computeIfAbsent(nowMillis + takes, at -> new ArrayList<>()).add(step.get());
+      steps.computeIfAbsent(nowMillis + duration, at -> new ArrayList<>()).add(step.get());
     }
   }
 
-  private boolean isServed(ClusterState state, Task task) {
-    return task.nodeId().filter(answers).filter(n -> !NodeStanding.isLost(state, n)).isPresent();
+  private boolean hasLiveAgent(ClusterState state, Task task) {
+    return task.nodeId()
+        .filter(isReachable)
+        .filter(n -> !NodeStanding.isLost(state, n))
+        .isPresent();
   }
 
   private static Optional<Step> next(Task task) {
@@ -97,16 +100,16 @@ public final class IdealAgents {
           .state()
           .tasks()
           .get(step.task())
-          .filter(task -> next(task).equals(Optional.of(step)) && isServed(draft.state(), task))
-          .ifPresent(task -> reported.add(after(step, task, context)));
+          .filter(task -> next(task).equals(Optional.of(step)) && hasLiveAgent(draft.state(), task))
+          .ifPresent(task -> reported.add(applyStep(step, task, context)));
     }
     ended.clear();
     draft.putTasks(reported);
   }
 
-  private static Task after(Step step, Task task, DecisionContext context) {
+  private static Task applyStep(Step step, Task task, DecisionContext context) {
     return task.state().isTerminal()
-        ? RestartRule.ended(task, context.clusterMillis())
+        ? RestartRule.confirmStop(task, context.clusterMillis())
         : Stamps.observed(
             task, TaskStatus.of(context.wallClock(), step.to(), step.to().apiName()), context);
   }

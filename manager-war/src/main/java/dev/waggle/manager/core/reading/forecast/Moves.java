@@ -19,7 +19,7 @@ record Moves(List<Move> starts, List<Move> stops) {
   }
 
   /** Whether both start and stop the same spec versions, regardless of node and time. */
-  boolean areLike(Moves other) {
+  boolean haveSameSpecs(Moves other) {
     return specs(starts).equals(specs(other.starts)) && specs(stops).equals(specs(other.stops));
   }
 

@@ -50,9 +50,9 @@ record ServiceEffect(
               boolean isVacated =
                   own.stops().stream()
                       .map(Move::node)
-                      .filter(withRequest.namedNodes()::contains)
-                      .anyMatch(node -> NodeStanding.losesTasks(withRequest.last(), node));
-              if (isVacated || !own.areLike(otherMoves.getOrDefault(place, Moves.none()))) {
+                      .filter(withRequest.requestNodes()::contains)
+                      .anyMatch(node -> NodeStanding.losesTasks(withRequest.latest(), node));
+              if (isVacated || !own.haveSameSpecs(otherMoves.getOrDefault(place, Moves.none()))) {
                 moves.add(own);
               }
             });
@@ -79,33 +79,35 @@ record ServiceEffect(
     return !waiting.isEmpty() || starts().findAny().isPresent() || stops().findAny().isPresent();
   }
 
-  int before() {
-    return trace.ranAtFirst().size();
+  int runningBefore() {
+    return trace.initialNodes().size();
   }
 
-  int after() {
+  int runningAfter() {
     return trace.running().size();
   }
 
   /** How many tasks that ran, and that the service still wants, do not run in the end. */
-  int lost(ClusterState last) {
+  int lostTasks(ClusterState last) {
     if (!last.services().contains(service().id()) || service().spec().isJob()) {
       return 0;
     }
     long wanted =
-        service().spec().isReplicated() ? service().spec().replicas() : after() + waiting.size();
-    return (int) Math.max(0, Math.min(before(), wanted) - after());
+        service().spec().isReplicated()
+            ? service().spec().replicas()
+            : runningAfter() + waiting.size();
+    return (int) Math.max(0, Math.min(runningBefore(), wanted) - runningAfter());
   }
 
   PlannedService row(ClusterState first) {
     return new PlannedService(
         first.services().contains(service().id()) ? service().id().value() : "",
         service().name(),
-        before(),
-        after(),
+        runningBefore(),
+        runningAfter(),
         (int) starts().count(),
         (int) stops().count(),
         waiting.size(),
-        trace.fewest());
+        trace.minRunning());
   }
 }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.forecast;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
@@ -29,57 +29,57 @@ import java.util.Set;
  */
 final class ServiceTrace {
   private final Map<TaskId, NodeId> running = new HashMap<>();
-  private final List<NodeId> ranAtFirst;
-  private final boolean beganAtRest;
+  private final List<NodeId> initialNodes;
+  private final boolean beganStable;
   private final boolean hasFailedLately;
   private final Map<Place, Moves> moves = new HashMap<>();
 
   /** Running tasks of new slots. Nothing waits for their start, so the lower bound omits them. */
-  private final Set<TaskId> extra = new HashSet<>();
+  private final Set<TaskId> newSlotTasks = new HashSet<>();
 
   private Service service;
-  private int fewest;
+  private int minRunning;
   private int starts;
   private long parallelism;
 
-  ServiceTrace(ClusterState first, Service service, long beginMillis) {
+  ServiceTrace(ClusterState initial, Service service, long beginMillis) {
     this.service = service;
-    List<Task> tasks = first.tasksOf(service.id());
+    List<Task> tasks = initial.tasksOf(service.id());
     tasks.stream()
-        .filter(task -> runs(first, task))
+        .filter(task -> isRunning(initial, task))
         .forEach(task -> running.put(task.id(), task.nodeId().orElseThrow()));
-    beganAtRest =
+    beganStable =
         service.bookkeeping().updateRun().isEmpty()
             && service.hold().isEmpty()
-            && tasks.stream().allMatch(ServiceTrace::isAtRest);
-    long lately = beginMillis - Scheduler.FAILURE_WINDOW.toMillis();
+            && tasks.stream().allMatch(ServiceTrace::isStable);
+    long windowStart = beginMillis - Scheduler.FAILURE_WINDOW.toMillis();
     hasFailedLately =
         tasks.stream()
             .filter(task -> task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED)
-            .anyMatch(task -> task.bookkeeping().statusAppliedAtMillis() > lately);
-    ranAtFirst = List.copyOf(running.values());
-    fewest = running.size();
+            .anyMatch(task -> task.bookkeeping().statusAppliedAtMillis() > windowStart);
+    initialNodes = List.copyOf(running.values());
+    minRunning = running.size();
     parallelism = UpdateRules.of(service).parallelism();
   }
 
-  static boolean runs(ClusterState state, Task task) {
+  static boolean isRunning(ClusterState state, Task task) {
     return task.state() == TaskState.RUNNING
         && DesiredState.isWanted(task)
         && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
   }
 
   /** Whether the task should run, but is not assigned to a node. */
-  static boolean waits(Task task) {
+  static boolean isPending(Task task) {
     return task.state().isBefore(TaskState.ASSIGNED) && DesiredState.isWanted(task);
   }
 
-  private static boolean isAtRest(Task task) {
+  private static boolean isStable(Task task) {
     return !DesiredState.isWanted(task)
         || (task.state() == DesiredState.of(task) && task.openMove().isEmpty())
-        || (waits(task) && task.status().err().isPresent());
+        || (isPending(task) && task.status().err().isPresent());
   }
 
-  void changed(Service next) {
+  void onChanged(Service next) {
     service = next;
     if (next.bookkeeping().updateRun().isPresent()) {
       parallelism = UpdateRules.of(next).parallelism();
@@ -88,20 +88,20 @@ final class ServiceTrace {
 
   /** Records a change of the task or its node. */
   void observe(ClusterState state, Task task, long nowMillis) {
-    boolean runs = runs(state, task);
-    if (runs == running.containsKey(task.id())) {
+    boolean isRunning = isRunning(state, task);
+    if (isRunning == running.containsKey(task.id())) {
       return;
     }
-    if (runs) {
+    if (isRunning) {
       boolean isAwaited =
           task.bookkeeping().trial().isPresent()
               || task.bookkeeping().move().isPresent()
-              || !at(task).stops().isEmpty();
+              || !movesOf(task).stops().isEmpty();
       if (!isAwaited) {
-        extra.add(task.id());
+        newSlotTasks.add(task.id());
       }
       start(task, task.nodeId().orElseThrow(), nowMillis);
-    } else if (DesiredState.isReached(task)) {
+    } else if (DesiredState.isJobDone(task)) {
       running.remove(task.id());
     } else {
       stop(task, nowMillis + IdealAgents.STOP_MILLIS);
@@ -110,31 +110,32 @@ final class ServiceTrace {
 
   private void start(Task task, NodeId node, long doneMillis) {
     running.put(task.id(), node);
-    at(task).starts().add(new Move(node, task.bookkeeping().specVersion(), doneMillis));
+    movesOf(task).starts().add(new Move(node, task.bookkeeping().specVersion(), doneMillis));
     starts++;
   }
 
   private void stop(Task task, long doneMillis) {
     running.remove(task.id());
-    extra.remove(task.id());
-    at(task)
+    newSlotTasks.remove(task.id());
+    movesOf(task)
         .stops()
         .add(new Move(task.nodeId().orElseThrow(), task.bookkeeping().specVersion(), doneMillis));
   }
 
-  private Moves at(Task task) {
+  private Moves movesOf(Task task) {
     return moves.computeIfAbsent(Place.of(service, task), place -> Moves.none());
   }
 
   /** Called after the last change of a transaction. */
-  void settled() {
-    fewest = service.spec().isJob() ? 0 : Math.min(fewest, running.size() - extra.size());
+  void updateMinimum() {
+    minRunning =
+        service.spec().isJob() ? 0 : Math.min(minRunning, running.size() - newSlotTasks.size());
   }
 
-  /** Returns the update's remaining steps, or 0 until {@code shown} steps were simulated. */
-  long stepsToRepeat(int shown) {
+  /** Returns the update's remaining steps, or 0 until {@code minSteps} steps were simulated. */
+  long stepsToRepeat(int minSteps) {
     long slots = service.bookkeeping().updateRun().map(run -> run.slots().orElse(0)).orElse(0L);
-    return starts / parallelism >= shown ? Math.max(0, slots - starts) / parallelism : 0;
+    return starts / parallelism >= minSteps ? Math.max(0, slots - starts) / parallelism : 0;
   }
 
   /**
@@ -149,7 +150,7 @@ final class ServiceTrace {
     Set<Place> updatable =
         isUpdating ? UpdatableSlots.of(state, service, nowMillis).keySet() : Set.of();
     UpdateRules rules = UpdateRules.of(service);
-    long takes = IdealAgents.START_MILLIS + (rules.isStartFirst() ? 0 : IdealAgents.STOP_MILLIS);
+    long duration = IdealAgents.START_MILLIS + (rules.isStartFirst() ? 0 : IdealAgents.STOP_MILLIS);
     long delay = Math.min(rules.delayMillis(), ForecastTrace.HORIZON_MILLIS);
     long replaced = 0;
     for (Map.Entry<Place, List<Task>> place : Place.group(state, service.id()).entrySet()) {
@@ -160,16 +161,17 @@ final class ServiceTrace {
       List<Task> outdated =
           wanted.stream()
               .filter(task -> updatable.contains(place.getKey()) && running.containsKey(task.id()))
-              .filter(task -> TaskDirt.isDirty(state, service, task))
+              .filter(task -> TaskStaleness.isDirty(state, service, task))
               .toList();
       if (outdated.isEmpty() || outdated.size() < wanted.size()) {
-        outdated.forEach(task -> stop(task, nowMillis + takes));
+        outdated.forEach(task -> stop(task, nowMillis + duration));
         wanted.stream()
             .filter(task -> task.state() != TaskState.RUNNING)
-            .forEach(task -> nodeFor(task).ifPresent(node -> start(task, node, nowMillis + takes)));
+            .forEach(
+                task -> nodeFor(task).ifPresent(node -> start(task, node, nowMillis + duration)));
       } else {
         long step = 1 + replaced++ / rules.parallelism();
-        long done = nowMillis + Math.min(step * (takes + delay), ForecastTrace.HORIZON_MILLIS);
+        long done = nowMillis + Math.min(step * (duration + delay), ForecastTrace.HORIZON_MILLIS);
         Task old = outdated.get(0);
         outdated.forEach(task -> stop(task, done));
         Task.Bookkeeping fresh = Task.Bookkeeping.of(service.bookkeeping().specVersion(), done);
@@ -180,11 +182,11 @@ final class ServiceTrace {
 
   /** Returns the task's node. For a pending replacement, returns the node of the old task. */
   private Optional<NodeId> nodeFor(Task task) {
-    if (!waits(task)) {
+    if (!isPending(task)) {
       return task.nodeId();
     }
     return task.bookkeeping().trial().isPresent()
-        ? at(task).stops().stream().map(Move::node).findFirst()
+        ? movesOf(task).stops().stream().map(Move::node).findFirst()
         : Optional.empty();
   }
 
@@ -193,8 +195,8 @@ final class ServiceTrace {
     return running.containsKey(task.id());
   }
 
-  boolean beganAtRest() {
-    return beganAtRest;
+  boolean beganStable() {
+    return beganStable;
   }
 
   /**
@@ -210,8 +212,8 @@ final class ServiceTrace {
   }
 
   /** The node of each task that ran at first. */
-  List<NodeId> ranAtFirst() {
-    return ranAtFirst;
+  List<NodeId> initialNodes() {
+    return initialNodes;
   }
 
   /** The node of each task that runs now. */
@@ -228,7 +230,7 @@ final class ServiceTrace {
     return parallelism;
   }
 
-  int fewest() {
-    return fewest;
+  int minRunning() {
+    return minRunning;
   }
 }

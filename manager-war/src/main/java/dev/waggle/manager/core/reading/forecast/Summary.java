@@ -23,15 +23,16 @@ final class Summary {
     this.effects = effects;
     this.changes = changes;
     this.managers = managers;
-    start = effects.start();
-    stop = effects.stop();
+    start = effects.startCount();
+    stop = effects.stopCount();
     replaced =
         effects.services().stream()
             .flatMap(effect -> effect.moves().stream())
             .mapToInt(place -> Math.min(place.starts().size(), place.stops().size()))
             .sum();
     isMove =
-        effects.services().stream().noneMatch(e -> effects.withRequest().names(e.service().id()));
+        effects.services().stream()
+            .noneMatch(e -> effects.withRequest().isInRequest(e.service().id()));
   }
 
   List<String> sentences() {
@@ -42,25 +43,26 @@ final class Summary {
           Words.count(stop, "task", "stops", "stop") + ". Tasks on other nodes keep running.");
       return sentences;
     }
-    tasks(sentences);
+    addTaskCounts(sentences);
     if (start > 0) {
-      sentences.add(time());
+      sentences.add(durationSentence());
     }
-    if (replaced > 0 && effects.fewest() > 0) {
-      int before = effects.services().stream().mapToInt(ServiceEffect::before).sum();
+    if (replaced > 0 && effects.minRunning() > 0) {
+      int before = effects.services().stream().mapToInt(ServiceEffect::runningBefore).sum();
       sentences.add(
           "Never fewer than %s of %s %s."
-              .formatted(effects.fewest(), before, Words.form(effects.fewest(), "runs", "run")));
+              .formatted(
+                  effects.minRunning(), before, Words.form(effects.minRunning(), "runs", "run")));
     }
     return sentences;
   }
 
-  private void tasks(List<String> sentences) {
+  private void addTaskCounts(List<String> sentences) {
     if (replaced > 0) {
       sentences.add(
           isMove
               ? Words.count(replaced, "task", "moves to another node.", "move to other nodes.")
-              : Words.count(replaced, "task", "is", "are") + " replaced" + pace() + ".");
+              : Words.count(replaced, "task", "is", "are") + " replaced" + paceText() + ".");
     }
     String more = replaced > 0 ? "more task" : "task";
     if (start > replaced) {
@@ -72,36 +74,38 @@ final class Summary {
     if (start == 0 && stop == 0 && effects.ending() == ForecastTrace.Ending.OUT_OF_BUDGET) {
       sentences.add("There was no time to find out which tasks start or stop.");
     } else if (start == 0 && stop == 0) {
-      boolean isNothing = managers.isEmpty() && changes.rows().isEmpty() && effects.waiting() == 0;
+      boolean isNothing =
+          managers.isEmpty() && changes.rows().isEmpty() && effects.pendingCount() == 0;
       sentences.add(isNothing ? "Nothing changes." : "No task starts or stops.");
     }
-    if (effects.waiting() > 0) {
+    if (effects.pendingCount() > 0) {
       boolean held =
           effects.services().stream()
               .flatMap(effect -> effect.waiting().stream())
               .anyMatch(Scheduler::isHeld);
       sentences.add(
-          Words.count(effects.waiting(), "task")
+          Words.count(effects.pendingCount(), "task")
               + (held ? " would be pending." : " would be pending, without a node."));
     }
-    long still = stillWaiting();
-    if (still > 0) {
+    long pendingAnyway = stillWaiting();
+    if (pendingAnyway > 0) {
       sentences.add(
-          Words.count(still, "task", "that is", "that are") + " pending now would stay so.");
+          Words.count(pendingAnyway, "task", "that is", "that are")
+              + " pending now would stay so.");
     }
   }
 
   /** Counts the tasks that stay pending. If nodes are added, all services are counted. */
   private long stillWaiting() {
-    ForecastTrace asked = effects.withRequest();
-    boolean addsNodes = asked.last().nodes().size() > asked.first().nodes().size();
+    ForecastTrace requested = effects.withRequest();
+    boolean addsNodes = requested.latest().nodes().size() > requested.initial().nodes().size();
     return addsNodes
-        ? asked.last().unassignedTasks().stream().filter(ServiceTrace::waits).count()
-            - effects.waiting()
+        ? requested.latest().unassignedTasks().stream().filter(ServiceTrace::isPending).count()
+            - effects.pendingCount()
         : effects.services().stream().mapToLong(ServiceEffect::waitingAnyway).sum();
   }
 
-  private String pace() {
+  private String paceText() {
     List<ServiceEffect> rolling =
         effects.services().stream()
             .filter(effect -> effect.moves().stream().anyMatch(Moves::isReplacement))
@@ -116,36 +120,38 @@ final class Summary {
     return ", " + (atOnce == 1 ? "one" : atOnce) + " at a time";
   }
 
-  private String time() {
+  private String durationSentence() {
     boolean hasJob =
         effects.services().stream()
             .anyMatch(e -> e.service().spec().isJob() && e.starts().findAny().isPresent());
     boolean hasLoss =
         managers.isPresent()
-            && effects.withRequest().namedNodes().stream()
-                .anyMatch(node -> NodeStanding.isLost(effects.withRequest().last(), node));
+            && effects.withRequest().requestNodes().stream()
+                .anyMatch(node -> NodeStanding.isLost(effects.withRequest().latest(), node));
     return "%s about %s if each task starts in %s s%s."
         .formatted(
             hasLoss ? "Once the leader has noticed the loss, it takes" : "It takes",
-            Words.roughly(effects.takes()),
+            Words.roughly(effects.duration()),
             IdealAgents.START_MILLIS / 1_000,
             hasJob ? " and a job's task is done in " + IdealAgents.JOB_MILLIS / 1_000 + " s" : "");
   }
 
   /** Returns the button's label: "Start 3 tasks" if one verb covers the plan, else the title. */
   String action() {
-    String asked = changes.isSingle() ? changes.title() : "Apply " + changes.title();
+    String requested = changes.isSingle() ? changes.title() : "Apply " + changes.title();
     if (changes.has(Changes.REMOVE)
         || changes.has(Changes.CREATE)
-        || effects.waiting() > 0
+        || effects.pendingCount() > 0
         || effects.ending() == ForecastTrace.Ending.OUT_OF_BUDGET) {
-      return asked;
+      return requested;
     }
     if (replaced > 0) {
-      return start == stop ? (isMove ? "Move " : "Replace ") + Words.count(start, "task") : asked;
+      return start == stop
+          ? (isMove ? "Move " : "Replace ") + Words.count(start, "task")
+          : requested;
     }
     if (isMove || (start > 0) == (stop > 0)) {
-      return asked;
+      return requested;
     }
     return (start > 0 ? "Start " : "Stop ") + Words.count(start + stop, "task");
   }

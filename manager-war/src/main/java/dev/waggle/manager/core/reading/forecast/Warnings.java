@@ -24,14 +24,14 @@ final class Warnings {
   /**
    * Returns the plan's general warnings, then each service's, most affected service first.
    *
-   * @param answers whether the node's agent answers the leader
+   * @param isReachable whether the node's agent answers the leader
    */
-  static List<String> of(Effects effects, Predicate<NodeId> answers) {
+  static List<String> of(Effects effects, Predicate<NodeId> isReachable) {
     List<String> all = new ArrayList<>();
-    limits(effects).ifPresent(all::add);
-    silentNodes(effects, answers).ifPresent(all::add);
-    VolumePins pins = VolumePins.of(effects.withRequest().last());
-    effects.services().forEach(effect -> ofService(effects, pins, effect, all));
+    accuracyWarning(effects).ifPresent(all::add);
+    silentNodes(effects, isReachable).ifPresent(all::add);
+    VolumePins pins = VolumePins.of(effects.withRequest().latest());
+    effects.services().forEach(effect -> addServiceWarnings(effects, pins, effect, all));
     if (all.size() <= MAX) {
       return all;
     }
@@ -40,7 +40,7 @@ final class Warnings {
     return first;
   }
 
-  private static Optional<String> limits(Effects effects) {
+  private static Optional<String> accuracyWarning(Effects effects) {
     return switch (effects.ending()) {
       case REPEATING ->
           Optional.of(
@@ -59,14 +59,14 @@ final class Warnings {
     };
   }
 
-  private static Optional<String> silentNodes(Effects effects, Predicate<NodeId> answers) {
+  private static Optional<String> silentNodes(Effects effects, Predicate<NodeId> isReachable) {
     List<String> names =
         effects.services().stream()
             .flatMap(ServiceEffect::stops)
             .map(Move::node)
             .distinct()
-            .filter(node -> !answers.test(node))
-            .filter(node -> !NodeStanding.isLost(effects.withRequest().last(), node))
+            .filter(node -> !isReachable.test(node))
+            .filter(node -> !NodeStanding.isLost(effects.withRequest().latest(), node))
             .map(effects::nameOf)
             .sorted()
             .toList();
@@ -78,32 +78,32 @@ final class Warnings {
                 + ". Tasks there may keep running after they were told to stop.");
   }
 
-  private static void ofService(
+  private static void addServiceWarnings(
       Effects effects, VolumePins pins, ServiceEffect effect, List<String> all) {
-    ClusterState last = effects.withRequest().last();
+    ClusterState last = effects.withRequest().latest();
     Service service = effect.service();
     String name = service.name();
     if (!last.services().contains(service.id())) {
       return;
     }
     boolean stops = effect.stops().findAny().isPresent();
-    int lost = effect.lost(last);
-    if (stops && effect.before() > 0 && !service.spec().isJob()) {
-      if (effect.after() == 0) {
+    int lost = effect.lostTasks(last);
+    if (stops && effect.runningBefore() > 0 && !service.spec().isJob()) {
+      if (effect.runningAfter() == 0) {
         all.add("No task of " + name + " runs afterwards.");
       } else if (lost > 0) {
         all.add(
             "Only %s of %s afterwards, instead of %s."
                 .formatted(
-                    Words.count(effect.after(), "task"),
-                    name + Words.form(effect.after(), " runs", " run"),
-                    effect.after() + lost));
-      } else if (effect.trace().fewest() == 0) {
+                    Words.count(effect.runningAfter(), "task"),
+                    name + Words.form(effect.runningAfter(), " runs", " run"),
+                    effect.runningAfter() + lost));
+      } else if (effect.trace().minRunning() == 0) {
         all.add("No task of " + name + " runs for a while.");
       }
     }
     if (effects.ending() == ForecastTrace.Ending.SETTLED
-        && effects.withRequest().names(service.id())
+        && effects.withRequest().isInRequest(service.id())
         && last.updatingServices().contains(service.id())) {
       all.add(
           "The update of "

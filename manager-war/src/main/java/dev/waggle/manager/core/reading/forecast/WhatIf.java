@@ -55,7 +55,7 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
     /** Marks the lost nodes Down and adds the new ones. The draft must never be proposed. */
     @Override
     public Verdict<Integer> decide(Draft draft, DecisionContext context) {
-      lost.forEach(node -> NodeDeparture.down(draft, node.id(), "heartbeat failure", context));
+      lost.forEach(node -> NodeDeparture.markDown(draft, node.id(), "heartbeat failure", context));
       for (int i = 0; i < models.size(); i++) {
         draft.put(like(models.get(i), "new-" + (i + 1), context));
       }
@@ -64,7 +64,10 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
 
     private static Node like(Node model, String hostname, DecisionContext context) {
       Optional<NodeNetwork> network =
-          model.bookkeeping().network().map(has -> new NodeNetwork(has.reported(), 0, Map.of()));
+          model
+              .bookkeeping()
+              .network()
+              .map(source -> new NodeNetwork(source.reported(), 0, Map.of()));
       return new Node(
           new NodeId(context.freshId()),
           Version.NONE,
@@ -100,7 +103,7 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
    *
    * @throws RejectedException if a node is unknown, or the request is empty or too large
    */
-  public Nodes in(ClusterState state) {
+  public Nodes resolve(ClusterState state) {
     List<String> references = lose.orElse(List.of());
     List<MoreNodes> more = add.orElse(List.of());
     require(
@@ -123,9 +126,9 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
         models);
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new RejectedException(Rejection.badParameter(otherwise));
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new RejectedException(Rejection.badParameter(message));
     }
   }
 }

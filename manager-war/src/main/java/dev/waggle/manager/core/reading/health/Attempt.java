@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 /**
  * A task, classified for display in the context of its slot.
  *
- * @param before the slot's earlier tasks, newest first
- * @param loop present while its slot keeps failing, also if it runs at the moment
+ * @param earlier the slot's earlier tasks, newest first
+ * @param crashLoop present while its slot keeps failing, also if it runs at the moment
  */
-public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failures> loop) {
+public record Attempt(Task task, Phase phase, List<Task> earlier, Optional<Failures> crashLoop) {
   /** The task's situation, simplified for users. */
   public enum Phase {
     RUNS(Health.OK),
@@ -82,32 +82,36 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
     List<Attempt> attempts = new ArrayList<>(sorted.size());
     for (int i = 0; i < sorted.size(); i++) {
       Task task = sorted.get(i);
-      List<Task> before = sorted.subList(i + 1, sorted.size());
+      List<Task> earlier = sorted.subList(i + 1, sorted.size());
       Phase phase =
           DesiredState.isOfThisRun(service, task) && DesiredState.isWanted(task)
-              ? wanted(state, task, before, blocked)
-              : unwanted(
+              ? phaseOfWanted(state, task, earlier, blocked)
+              : phaseOfUnwanted(
                   state,
                   task,
                   i == 0
                       && DesiredState.isOfThisRun(service, task)
-                      && !isWithdrawn(service, task, before)
+                      && !isWithdrawn(service, task, earlier)
                       && needed.getAsBoolean());
-      boolean isTried =
+      boolean mayRetry =
           DesiredState.isOfThisRun(service, task) && phase != Phase.GAVE_UP && phase != Phase.DONE;
       attempts.add(
-          new Attempt(task, phase, before, isTried ? CrashLoop.of(state, task) : Optional.empty()));
+          new Attempt(
+              task, phase, earlier, mayRetry ? CrashLoop.of(state, task) : Optional.empty()));
     }
     return attempts;
   }
 
   /** Whether an earlier task still serves, and this task is not a failure of the current spec. */
-  private static boolean isWithdrawn(Service service, Task task, List<Task> before) {
-    boolean isPresent = task.bookkeeping().specVersion() == service.bookkeeping().specVersion();
-    return before.stream().anyMatch(DesiredState::isWanted) && !(isPresent && hasFailed(task));
+  private static boolean isWithdrawn(Service service, Task task, List<Task> earlier) {
+    boolean hasCurrentSpec =
+        task.bookkeeping().specVersion() == service.bookkeeping().specVersion();
+    return earlier.stream().anyMatch(DesiredState::isWanted)
+        && !(hasCurrentSpec && hasFailed(task));
   }
 
-  private static Phase wanted(ClusterState state, Task task, List<Task> before, boolean blocked) {
+  private static Phase phaseOfWanted(
+      ClusterState state, Task task, List<Task> earlier, boolean blocked) {
     boolean followsFailure =
         task.bookkeeping().failures().filter(row -> !row.recovered()).isPresent();
     if (followsFailure && task.state().isTerminal() && task.desiredState() == TaskState.READY) {
@@ -133,13 +137,13 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
       return Phase.STUCK;
     }
     boolean failedBefore =
-        !before.isEmpty()
-            && hasFailed(before.get(0))
-            && before.get(0).bookkeeping().specVersion() == task.bookkeeping().specVersion();
-    return (followsFailure || failedBefore) && !takesOver(task) ? Phase.RETRIES : Phase.STARTS;
+        !earlier.isEmpty()
+            && hasFailed(earlier.get(0))
+            && earlier.get(0).bookkeeping().specVersion() == task.bookkeeping().specVersion();
+    return (followsFailure || failedBefore) && !isMoveTarget(task) ? Phase.RETRIES : Phase.STARTS;
   }
 
-  private static Phase unwanted(ClusterState state, Task task, boolean last) {
+  private static Phase phaseOfUnwanted(ClusterState state, Task task, boolean last) {
     boolean isPlaced = !task.state().isBefore(TaskState.ASSIGNED);
     if (isPlaced && !task.state().isTerminal() && !isLost(state, task)) {
       return Phase.STOPS;
@@ -157,7 +161,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
   }
 
   private static boolean isDone(ClusterState state, Task task) {
-    return DesiredState.isReached(task) || RestartRule.hasCompletedAsIntended(state, task);
+    return DesiredState.isJobDone(task) || RestartRule.hasCompletedAsIntended(state, task);
   }
 
   public static boolean isLost(ClusterState state, Task task) {
@@ -165,7 +169,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
   }
 
   /** Whether the task replaces one that is being moved to another node. */
-  static boolean takesOver(Task task) {
+  static boolean isMoveTarget(Task task) {
     return task.bookkeeping().move().filter(TaskMove::open).isPresent();
   }
 
@@ -188,15 +192,15 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
   }
 
   public Health health() {
-    return loop.isPresent() ? Health.WARN : phase.health;
+    return crashLoop.isPresent() ? Health.WARN : phase.health;
   }
 
   /** Returns the slot's latest failed task, if the slot is failing and that task still exists. */
   Optional<Task> lastFailed() {
-    if (loop.isEmpty() && phase != Phase.RETRIES && phase != Phase.GAVE_UP) {
+    if (crashLoop.isEmpty() && phase != Phase.RETRIES && phase != Phase.GAVE_UP) {
       return Optional.empty();
     }
-    return Stream.concat(Stream.of(task), before.stream())
+    return Stream.concat(Stream.of(task), earlier.stream())
         .filter(one -> hasFailed(one) || RestartRule.hasEndedByItself(one))
         .findFirst();
   }

@@ -53,19 +53,19 @@ public record Frame(
     Optional<Facts.Managers> managers = survey.facts().managers();
     Optional<NoLeader> leaderless =
         managers.filter(all -> all.leader().isEmpty()).map(all -> noLeader(survey, all));
-    List<Problem.Found> problems = Problem.all(survey);
+    List<Problem.Deferred> problems = Problem.all(survey);
     return new Frame(
         survey.state().cluster().flatMap(swarm -> swarm.spec().name()).orElse(""),
         managers.map(all -> survey.nameOf(all.self())),
         managers.flatMap(Facts.Managers::leader).map(survey::nameOf),
         leaderless.isPresent()
             ? Health.BAD
-            : problems.stream().map(Problem.Found::health).findFirst().orElse(Health.OK),
+            : problems.stream().map(Problem.Deferred::health).findFirst().orElse(Health.OK),
         headline(survey, leaderless.isPresent()),
         new Counts(
             survey.services().size(),
             survey.services().stream()
-                .mapToLong(one -> one.attempts().size() - one.in(Attempt.Phase.OVER).size())
+                .mapToLong(one -> one.attempts().size() - one.inPhase(Attempt.Phase.OVER).size())
                 .sum(),
             survey.nodes().size(),
             survey.stacks().size(),
@@ -79,15 +79,15 @@ public record Frame(
 
   private static String services(Survey survey) {
     int all = survey.services().size();
-    long well = survey.services().stream().filter(one -> one.health().isAsWanted()).count();
+    long healthy = survey.services().stream().filter(one -> one.health().isAsWanted()).count();
     long busy = survey.services().stream().filter(one -> one.health() == Health.BUSY).count();
     if (all == 0) {
       return "There are no services yet.";
     }
-    if (well == all) {
+    if (healthy == all) {
       return all == 1 ? "1 service runs as wanted." : "All " + all + " services run as wanted.";
     }
-    return Words.of(well, all, "service", "runs as wanted", "run as wanted")
+    return Words.of(healthy, all, "service", "runs as wanted", "run as wanted")
         + (busy == 0 ? "." : ", " + busy + Words.form(busy, " is changing.", " are changing."));
   }
 
@@ -121,11 +121,11 @@ public record Frame(
       return "The swarm has no leader.";
     }
     int spare = managers.answering().size() - managers.quorum();
-    String who =
+    String subject =
         managers.answering().size() == managers.voters().size()
             ? Words.count(managers.voters().size(), "manager")
             : answering(managers);
-    return who
+    return subject
         + ": "
         + (spare <= 0 ? "none" : spare == 1 ? "one" : Integer.toString(spare))
         + " may fail.";

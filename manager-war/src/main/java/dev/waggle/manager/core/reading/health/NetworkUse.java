@@ -50,7 +50,7 @@ public record NetworkUse(
   /** Returns the ids of the service's networks, including ingress if it publishes a port. */
   static Stream<String> targets(Service service) {
     return Stream.concat(
-            service.spec().networksInForce().stream().flatMap(on -> on.target().stream()),
+            service.spec().taskNetworks().stream().flatMap(on -> on.target().stream()),
             service.endpoint().virtualIpsOrEmpty().stream().map(VirtualIp::networkId))
         .distinct();
   }

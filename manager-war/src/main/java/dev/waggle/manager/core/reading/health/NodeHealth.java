@@ -41,7 +41,7 @@ public record NodeHealth(
 
   static NodeHealth of(Node node, Facts facts) {
     Optional<ShownStatus> shown = Optional.ofNullable(facts.shown().get(node.id()));
-    NodeStatus status = shown.map(over -> over.over(node.status())).orElse(node.status());
+    NodeStatus status = shown.map(live -> live.applyTo(node.status())).orElse(node.status());
     Optional<Boolean> reachable =
         facts
             .managers()
@@ -49,7 +49,7 @@ public record NodeHealth(
             .map(all -> all.answering().contains(node.id()));
     boolean leads =
         facts.managers().flatMap(Facts.Managers::leader).filter(node.id()::equals).isPresent();
-    boolean silent = !reachable.orElse(true);
+    boolean unreachable = !reachable.orElse(true);
     Availability availability = node.spec().availabilityOrDefault();
     Health health;
     if (status.state() == NodeState.DOWN) {
@@ -59,8 +59,8 @@ public record NodeHealth(
               || status.message().filter(NodeStanding.LEFT::equals).isPresent();
       health = retired && node.role() == Role.WORKER ? Health.IDLE : Health.BAD;
     } else if (status.state() != NodeState.READY
-        || silent
-        || shown.filter(ShownStatus::isTrouble).isPresent()) {
+        || unreachable
+        || shown.filter(ShownStatus::isProblem).isPresent()) {
       health = Health.WARN;
     } else {
       health = availability == Availability.ACTIVE ? Health.OK : Health.IDLE;
@@ -70,7 +70,7 @@ public record NodeHealth(
         Texts.name(node),
         health,
         leads ? "leader" : node.role().apiName(),
-        word(status.state(), silent, availability),
+        stateLabel(status.state(), unreachable, availability),
         reachable,
         status
             .message()
@@ -79,12 +79,13 @@ public record NodeHealth(
             .map(Texts::cut));
   }
 
-  private static String word(NodeState state, boolean silent, Availability availability) {
+  private static String stateLabel(
+      NodeState state, boolean unreachable, Availability availability) {
     if (state != NodeState.READY) {
       return state.apiName().substring(0, 1).toUpperCase(Locale.ROOT)
           + state.apiName().substring(1);
     }
-    if (silent) {
+    if (unreachable) {
       return UNREACHABLE;
     }
     return switch (availability) {
@@ -115,15 +116,15 @@ public record NodeHealth(
       sentences.add("Its certificate has expired");
     }
     if (isDown()) {
-      moved(survey).ifPresent(sentences::add);
+      relocationText(survey).ifPresent(sentences::add);
     }
     return Optional.of(sentences.stream().map(Texts::sentence).collect(Collectors.joining(" ")))
         .filter(text -> !text.isEmpty());
   }
 
   /** Says how many of a Down node's tasks run elsewhere. Its tasks keep their last state. */
-  private Optional<String> moved(Survey survey) {
-    long had = 0;
+  private Optional<String> relocationText(Survey survey) {
+    long total = 0;
     long elsewhere = 0;
     for (Task task : survey.state().tasksOn(node.id())) {
       Optional<ServiceHealth> service =
@@ -131,16 +132,16 @@ public record NodeHealth(
       if (service.isPresent()
           && !task.state().isTerminal()
           && task.desiredState() != TaskState.REMOVE) {
-        had++;
+        total++;
         elsewhere += service.get().runsInSlotOf(task) ? 1 : 0;
       }
     }
-    if (had == 0) {
+    if (total == 0) {
       return Optional.empty();
     }
-    String verb = elsewhere == 1 || had == 1 ? " runs elsewhere" : " run elsewhere";
+    String verb = elsewhere == 1 || total == 1 ? " runs elsewhere" : " run elsewhere";
     return Optional.of(
-        (elsewhere == had ? "Its " : elsewhere + " of its ") + Words.count(had, "task") + verb);
+        (elsewhere == total ? "Its " : elsewhere + " of its ") + Words.count(total, "task") + verb);
   }
 
   public Stream<String> labels() {

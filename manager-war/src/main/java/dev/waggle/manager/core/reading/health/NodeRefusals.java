@@ -40,7 +40,7 @@ public final class NodeRefusals {
     }
 
     /** Returns a text such as "host4: Down". */
-    String named() {
+    String withNodeName() {
       return name() + ": " + text.get();
     }
 
@@ -59,7 +59,7 @@ public final class NodeRefusals {
   }
 
   /** Returns the node's refusal, or empty if it would take a task. */
-  public Optional<Refusal> by(Node node) {
+  public Optional<Refusal> refusalOf(Node node) {
     Optional<String> pin =
         pinned.isEmpty() ? Optional.empty() : survey.pins().refusal(pinned, node);
     return pin.map(why -> new Refusal(node, NodeChecks.Cause.OTHER, false, () -> Texts.cut(why)))
@@ -86,11 +86,11 @@ public final class NodeRefusals {
   }
 
   private String text(NodeChecks.Refused refused) {
-    List<Scarce> scarce = scarce(refused.node());
-    return scarce.isEmpty()
+    List<ResourceKind> shortages = shortages(refused.node());
+    return shortages.isEmpty()
         ? Texts.cut(refused.detail().get())
-        : scarce.stream()
-            .map(one -> one.lack(free(refused.node()), needed()))
+        : shortages.stream()
+            .map(one -> one.shortageText(free(refused.node()), needed()))
             .collect(Collectors.joining("; "));
   }
 
@@ -108,9 +108,9 @@ public final class NodeRefusals {
   }
 
   /** The refusals of these nodes; the node that is nearest to taking a task comes first. */
-  List<Refusal> by(List<Node> nodes) {
+  List<Refusal> refusalOf(List<Node> nodes) {
     return nodes.stream()
-        .flatMap(node -> by(node).stream())
+        .flatMap(node -> refusalOf(node).stream())
         .map(refusal -> Map.entry(distance(refusal), refusal))
         .sorted(Map.Entry.comparingByKey())
         .map(Map.Entry::getValue)
@@ -123,12 +123,13 @@ public final class NodeRefusals {
       return 3 + (refusal.eligible() ? 0 : 2) + (refusal.isUnavailable() ? 1 : 0);
     }
     Resources free = free(refusal.node());
-    return Scarce.MEMORY.shortfall(free, needed()) + Scarce.CPU.shortfall(free, needed());
+    return ResourceKind.MEMORY.shortfall(free, needed())
+        + ResourceKind.CPU.shortfall(free, needed());
   }
 
   /** Returns the resources of which the node has too little. */
-  List<Scarce> scarce(Node node) {
-    return Stream.of(Scarce.values())
+  List<ResourceKind> shortages(Node node) {
+    return Stream.of(ResourceKind.values())
         .filter(one -> one.shortfall(free(node), needed()) > 0)
         .toList();
   }

@@ -43,12 +43,14 @@ public record PayloadUse(
     boolean ofVolume) {
 
   static List<PayloadUse> secrets(ClusterState state) {
-    Map<SecretId, List<Service>> pulling = new HashMap<>();
+    Map<SecretId, List<Service>> registryUsers = new HashMap<>();
     for (Service service : state.services()) {
       RegistrySecrets.of(state, service.spec().taskTemplateOrEmpty())
           .ifPresent(
               secret ->
-                  pulling.computeIfAbsent(secret.id(), first -> new ArrayList<>()).add(service));
+                  registryUsers
+                      .computeIfAbsent(secret.id(), first -> new ArrayList<>())
+                      .add(service));
     }
     Set<String> ofVolumes =
         state.volumes().stream()
@@ -59,7 +61,7 @@ public record PayloadUse(
         secret ->
             Stream.concat(
                     state.servicesUsing(secret.id()).stream(),
-                    pulling.getOrDefault(secret.id(), List.of()).stream())
+                    registryUsers.getOrDefault(secret.id(), List.of()).stream())
                 .toList(),
         (secret, users) ->
             of(
@@ -88,12 +90,12 @@ public record PayloadUse(
   /** Lists the current versions by name, each including the users of its superseded versions. */
   private static <T extends PayloadObject<T>> List<PayloadUse> byName(
       Collection<T> all,
-      Function<T, List<Service>> using,
+      Function<T, List<Service>> usersOf,
       BiFunction<T, List<Service>, PayloadUse> use) {
     Map<String, Map<ServiceId, Service>> users = new HashMap<>();
     for (T one : all) {
       Map<ServiceId, Service> ofName = users.computeIfAbsent(one.name(), first -> new TreeMap<>());
-      using.apply(one).forEach(service -> ofName.put(service.id(), service));
+      usersOf.apply(one).forEach(service -> ofName.put(service.id(), service));
     }
     return all.stream()
         .filter(one -> !one.isSuperseded())

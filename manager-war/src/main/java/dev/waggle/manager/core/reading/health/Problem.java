@@ -16,30 +16,30 @@ import java.util.stream.Stream;
 public record Problem(
     String id, String kind, String name, Health health, String text, Optional<Instant> since) {
   /** A problem whose text is built lazily, because most problems are only counted. */
-  public record Found(Health health, Supplier<Problem> worded) {}
+  public record Deferred(Health health, Supplier<Problem> problem) {}
 
   /**
    * Worst first. Among equals, nodes that are not Ready come first: they cause the others. Remarks
    * on Ready nodes come last: all nodes may have the same one.
    */
-  public static List<Found> all(Survey survey) {
+  public static List<Deferred> all(Survey survey) {
     return Stream.of(
             nodes(survey, false),
             survey.services().stream()
-                .map(service -> new Found(service.health(), () -> of(service))),
+                .map(service -> new Deferred(service.health(), () -> of(service))),
             survey.networks().stream()
-                .map(network -> new Found(network.health(), () -> of(network))),
+                .map(network -> new Deferred(network.health(), () -> of(network))),
             nodes(survey, true))
         .flatMap(Function.identity())
         .filter(found -> !found.health().isAsWanted())
-        .sorted(Comparator.comparing(Found::health))
+        .sorted(Comparator.comparing(Deferred::health))
         .toList();
   }
 
-  private static Stream<Found> nodes(Survey survey, boolean ready) {
+  private static Stream<Deferred> nodes(Survey survey, boolean ready) {
     return survey.nodes().stream()
         .filter(node -> node.state().equals(NodeHealth.READY) == ready)
-        .map(node -> new Found(node.health(), () -> of(survey, node)));
+        .map(node -> new Deferred(node.health(), () -> of(survey, node)));
   }
 
   private static Problem of(Survey survey, NodeHealth node) {

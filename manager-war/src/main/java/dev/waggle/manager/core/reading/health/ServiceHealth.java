@@ -49,8 +49,8 @@ public final class ServiceHealth {
     this.survey = survey;
     this.service = service;
     ClusterState state = survey.state();
-    Once<Set<Place>> held =
-        new Once<>(() -> UpdatableSlots.of(state, service, state.clusterMillis()).keySet());
+    Memo<Set<Place>> liveSlots =
+        new Memo<>(() -> UpdatableSlots.of(state, service, state.clusterMillis()).keySet());
     List<Task> tasks = state.tasksOf(service.id());
     this.dependency = DependencyWait.of(state, service, tasks);
     long places = 0;
@@ -58,7 +58,11 @@ public final class ServiceHealth {
       boolean counted = false;
       for (Attempt attempt :
           Attempt.ofSlot(
-              state, service, slot.getValue(), () -> isNeeded(slot.getKey(), held), isBlocked())) {
+              state,
+              service,
+              slot.getValue(),
+              () -> isNeeded(slot.getKey(), liveSlots),
+              isBlocked())) {
         attempts.add(attempt);
         byPhase.computeIfAbsent(attempt.phase(), first -> new ArrayList<>()).add(attempt);
         counted |= attempt.isCurrent() && attempt.phase() != Attempt.Phase.STOPS;
@@ -72,18 +76,18 @@ public final class ServiceHealth {
     this.failing =
         Failing.of(
             attempts.stream()
-                .map(Attempt::loop)
+                .map(Attempt::crashLoop)
                 .filter(Optional::isPresent)
                 .map(Optional::get)
                 .toList());
-    this.health = judge();
+    this.health = computeHealth();
   }
 
   /** Whether a slot without a wanted task still counts, by the orchestrators' own rule. */
-  private boolean isNeeded(Place place, Once<Set<Place>> held) {
+  private boolean isNeeded(Place place, Memo<Set<Place>> liveSlots) {
     return service.spec().isJob()
         ? place.node().filter(node -> NodeStanding.losesTasks(survey.state(), node)).isEmpty()
-        : held.get().contains(place);
+        : liveSlots.get().contains(place);
   }
 
   private static long wanted(Service service, long places) {
@@ -93,7 +97,7 @@ public final class ServiceHealth {
     return service.spec().isReplicated() ? service.spec().replicas() : places;
   }
 
-  private Health judge() {
+  private Health computeHealth() {
     if (runFailure().isPresent()) {
       return Health.BAD;
     }
@@ -102,7 +106,7 @@ public final class ServiceHealth {
     }
     if (failing.isPresent()) {
       // A task that runs between two failures must not make the colour flicker.
-      return attempts.stream().anyMatch(one -> one.isRunning() && one.loop().isEmpty())
+      return attempts.stream().anyMatch(one -> one.isRunning() && one.crashLoop().isEmpty())
           ? Health.WARN
           : Health.BAD;
     }
@@ -117,9 +121,9 @@ public final class ServiceHealth {
       return Health.BUSY;
     }
     if (service.spec().isJob()) {
-      return done() >= wanted ? Health.IDLE : Health.OK;
+      return completed() >= wanted ? Health.IDLE : Health.OK;
     }
-    if (isUpdating() || running() + done() != wanted) {
+    if (isUpdating() || running() + completed() != wanted) {
       return Health.BUSY;
     }
     return running() == 0 ? Health.IDLE : Health.OK;
@@ -165,7 +169,7 @@ public final class ServiceHealth {
     return attempts;
   }
 
-  List<Attempt> in(Attempt.Phase phase) {
+  List<Attempt> inPhase(Attempt.Phase phase) {
     return byPhase.getOrDefault(phase, List.of());
   }
 
@@ -183,8 +187,8 @@ public final class ServiceHealth {
     return wanted;
   }
 
-  long done() {
-    return in(Attempt.Phase.DONE).size();
+  long completed() {
+    return inPhase(Attempt.Phase.DONE).size();
   }
 
   Optional<DependencyWait> dependency() {
@@ -244,12 +248,12 @@ public final class ServiceHealth {
   }
 
   /** Returns a text such as "3 of 5". */
-  public String count() {
+  public String countText() {
     if (isBetweenRuns()) {
       return "–";
     }
     return service.spec().isJob()
-        ? done() + " of " + wanted + " done"
+        ? completed() + " of " + wanted + " done"
         : running() + " of " + wanted;
   }
 
@@ -259,7 +263,7 @@ public final class ServiceHealth {
       return "No run is under way";
     }
     if (service.spec().isJob()) {
-      return Words.of(done(), wanted, "task", "has completed", "have completed");
+      return Words.of(completed(), wanted, "task", "has completed", "have completed");
     }
     return wanted == 0 && running() == 0
         ? "No tasks are wanted"
@@ -268,7 +272,7 @@ public final class ServiceHealth {
 
   /** Explains why the task is pending. Cached for tasks with the same spec and pinned data. */
   public Waiting waiting(Task task) {
-    List<LocalData> pinned = survey.pins().ties(task);
+    List<LocalData> pinned = survey.pins().tiedData(task);
     return waiting.computeIfAbsent(
         Map.entry(task.bookkeeping().specVersion(), pinned),
         key -> new Waiting(survey, this, task, pinned));
@@ -277,43 +281,43 @@ public final class ServiceHealth {
   /** Returns the nodes' refusals for a task in the first pending slot, or else in a new slot. */
   public NodeRefusals refusals() {
     long slot =
-        in(Attempt.Phase.WAITS).stream()
+        inPhase(Attempt.Phase.WAITS).stream()
             .findFirst()
             .map(first -> first.task().slot())
             .orElse(wanted + 1);
     return new NodeRefusals(
-        survey, TaskFactory.retainedSpec(service), survey.pins().ties(service, slot));
+        survey, TaskFactory.retainedSpec(service), survey.pins().tiedData(service, slot));
   }
 
   /** Explains why the first pending task is pending. */
   public Optional<Waiting> waiting() {
-    return in(Attempt.Phase.WAITS).stream().findFirst().map(first -> waiting(first.task()));
+    return inPhase(Attempt.Phase.WAITS).stream().findFirst().map(first -> waiting(first.task()));
   }
 
   /** Returns when the service's oldest current problem began. */
   Optional<Instant> troubledSince() {
     return attempts.stream()
         .filter(attempt -> attempt.health().isProblem())
-        .map(attempt -> attempt.loop().map(Failures::since).orElseGet(attempt::since))
+        .map(attempt -> attempt.crashLoop().map(Failures::since).orElseGet(attempt::since))
         .min(Comparator.naturalOrder())
         .or(() -> failedRun().map(CronState.Past::endedAt));
   }
 
-  public List<String> help() {
+  public List<String> remedies() {
     if (runFailure().isPresent()) {
       return List.of(
           "Look for the cause: docker service logs " + name(),
           "Run it again: docker service update --force " + name());
     }
     return Stream.of(
-            failing.flatMap(any -> whereToLook()).stream(),
+            failing.flatMap(any -> logHint()).stream(),
             dependency.flatMap(DependencyWait::remedy).stream(),
-            waiting().stream().flatMap(why -> why.help().stream()))
+            waiting().stream().flatMap(why -> why.remedies().stream()))
         .flatMap(Function.identity())
         .toList();
   }
 
-  private Optional<String> whereToLook() {
+  private Optional<String> logHint() {
     if (lastFailed().isEmpty()) {
       return Optional.of(
           "Keep failed tasks and their logs: docker swarm update --task-history-limit 5");

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Why a service does not run as wanted, in two sentences at most: the worst causes first. */
 final class ServiceReasons {
-  private static final int SENTENCES = 2;
+  private static final int MAX_SENTENCES = 2;
 
   private final Survey survey;
   private final ServiceHealth service;
@@ -32,16 +32,16 @@ final class ServiceReasons {
           Texts.sentence("The last run failed: " + ExitMessages.plain(failed.get())));
     }
     if (!service.health().isProblem()) {
-      return Stream.of(reasons.rolledBack(), reasons.held().or(reasons::harmless))
+      return Stream.of(reasons.rollbackText(), reasons.dependencyText().or(reasons::progressText))
           .flatMap(Optional::stream)
           .map(Texts::sentence)
           .reduce((one, other) -> one + " " + other);
     }
     return Optional.of(
         Stream.of(
-                reasons.paused(),
-                reasons.failing(),
-                reasons.held(),
+                reasons.pauseText(),
+                reasons.crashLoopText(),
+                reasons.dependencyText(),
                 reasons.tasks(
                     Attempt.Phase.GAVE_UP,
                     "failed and is not restarted",
@@ -56,14 +56,14 @@ final class ServiceReasons {
                 reasons.tasks(Attempt.Phase.STUCK, "cannot start", "cannot start"),
                 reasons.tasks(
                     Attempt.Phase.LOST, "is on a node that is Down", "are on nodes that are Down"),
-                reasons.rolledBack())
+                reasons.rollbackText())
             .flatMap(Optional::stream)
-            .limit(SENTENCES)
+            .limit(MAX_SENTENCES)
             .map(Texts::sentence)
             .collect(Collectors.joining(" ")));
   }
 
-  private Optional<String> failing() {
+  private Optional<String> crashLoopText() {
     return service
         .failing()
         .map(
@@ -71,22 +71,23 @@ final class ServiceReasons {
                 failing.text(
                     service.wanted(),
                     service.attempts().stream()
-                        .filter(one -> one.loop().isPresent())
+                        .filter(one -> one.crashLoop().isPresent())
                         .max(
                             Comparator.comparingLong(
                                 one -> one.task().bookkeeping().createdAtMillis()))
                         .flatMap(newest -> newest.lastError(survey.state()))));
   }
 
-  private Optional<String> held() {
+  private Optional<String> dependencyText() {
     boolean ofTasks = service.attempts().stream().anyMatch(Attempt::isWaiting);
     return service
         .dependency()
         .map(wait -> (ofTasks ? "It " : "The update ") + ExitMessages.plain(wait.text()));
   }
 
-  private Optional<String> moving() {
-    long moves = service.attempts().stream().filter(one -> Attempt.takesOver(one.task())).count();
+  private Optional<String> moveText() {
+    long moves =
+        service.attempts().stream().filter(one -> Attempt.isMoveTarget(one.task())).count();
     return moves == 0
         ? Optional.empty()
         : Optional.of(
@@ -94,7 +95,7 @@ final class ServiceReasons {
                 moves, service.wanted(), "task", "moves to another node", "move to other nodes"));
   }
 
-  private Optional<String> paused() {
+  private Optional<String> pauseText() {
     if (service.isUpdate(UpdateState.PAUSED)) {
       return Optional.of(becauseOfTask("The update is paused") + " Roll back, or update again");
     }
@@ -111,7 +112,7 @@ final class ServiceReasons {
     return Texts.sentence(what + " because a task failed" + reason);
   }
 
-  private Optional<String> rolledBack() {
+  private Optional<String> rollbackText() {
     return UpdateFailure.reasonOf(service.service())
         .filter(any -> UpdateFailure.wasRolledBack(service.service()))
         .map(
@@ -123,15 +124,20 @@ final class ServiceReasons {
   }
 
   private Optional<String> tasks(Attempt.Phase phase, String one, String many) {
-    List<Attempt> those =
-        service.in(phase).stream()
-            .filter(attempt -> phase != Attempt.Phase.RETRIES || attempt.loop().isEmpty())
+    List<Attempt> matching =
+        service.inPhase(phase).stream()
+            .filter(attempt -> phase != Attempt.Phase.RETRIES || attempt.crashLoop().isEmpty())
             .toList();
-    return those.stream()
+    return matching.stream()
         .findFirst()
         .map(
             first ->
-                Words.of(those.size(), Math.max(those.size(), service.wanted()), "task", one, many)
+                Words.of(
+                        matching.size(),
+                        Math.max(matching.size(), service.wanted()),
+                        "task",
+                        one,
+                        many)
                     + cause(first).map(cause -> ": " + cause).orElse(""));
   }
 
@@ -144,7 +150,7 @@ final class ServiceReasons {
     };
   }
 
-  private Optional<String> harmless() {
+  private Optional<String> progressText() {
     if (service.service().spec().isJob()) {
       return Optional.empty();
     }
@@ -154,7 +160,7 @@ final class ServiceReasons {
               update ->
                   (service.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());
     }
-    long missing = service.wanted() - service.running() - service.done();
+    long missing = service.wanted() - service.running() - service.completed();
     if (missing > 0) {
       return Optional.of(
           Words.of(missing, service.wanted(), "task", "is starting", "are starting"));
@@ -169,6 +175,6 @@ final class ServiceReasons {
                 Attempt.Phase.DONE,
                 "has completed and is not restarted",
                 "have completed and are not restarted")
-            .or(this::moving);
+            .or(this::moveText);
   }
 }

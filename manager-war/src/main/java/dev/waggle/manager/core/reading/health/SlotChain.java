@@ -12,21 +12,22 @@ import java.util.Optional;
 
 /** Describes the failed attempts that preceded a slot's task, as far as they are stored. */
 public final class SlotChain {
-  private static final int STEPS = 3;
-  private static final int ERROR = 40;
+  private static final int MAX_STEPS = 3;
+  private static final int MAX_ERROR_LENGTH = 40;
 
   private SlotChain() {}
 
   /** The tasks right before this one that failed or lost their node, newest first. */
   public static List<Task> earlierFailures(ClusterState state, Attempt attempt) {
-    return attempt.before().stream()
+    return attempt.earlier().stream()
         .takeWhile(task -> Attempt.hasFailed(task) || lostItsNode(state, task))
         .toList();
   }
 
   /** Returns the attempt number. A crash loop's count may exceed the stored task history. */
   public static long tries(Attempt attempt, List<Task> earlierFailures) {
-    return 1 + Math.max(earlierFailures.size(), attempt.loop().map(Failures::count).orElse(0L));
+    return 1
+        + Math.max(earlierFailures.size(), attempt.crashLoop().map(Failures::count).orElse(0L));
   }
 
   private static boolean lostItsNode(ClusterState state, Task task) {
@@ -40,7 +41,7 @@ public final class SlotChain {
       return Optional.empty();
     }
     List<String> steps = new ArrayList<>();
-    earlierFailures.stream().limit(STEPS).forEach(task -> steps.add(0, step(survey, task)));
+    earlierFailures.stream().limit(MAX_STEPS).forEach(task -> steps.add(0, step(survey, task)));
     if (tries(attempt, earlierFailures) - 1 > steps.size()) {
       steps.add(0, "…");
     }
@@ -55,7 +56,7 @@ public final class SlotChain {
             + " on "
             + node
             + Texts.error(survey.state(), task)
-                .map(error -> " (" + Printable.cut(error, ERROR) + ")")
+                .map(error -> " (" + Printable.cut(error, MAX_ERROR_LENGTH) + ")")
                 .orElse("")
         : node + " went Down";
   }

@@ -17,19 +17,20 @@ public record StackHealth(
   /** Returns the stacks sorted by name. A stack is listed while any object has its label. */
   static List<StackHealth> all(Survey survey) {
     Map<String, StackHealth> stacks = new TreeMap<>();
-    Function<String, StackHealth> named = name -> stacks.computeIfAbsent(name, StackHealth::empty);
+    Function<String, StackHealth> stackOf =
+        name -> stacks.computeIfAbsent(name, StackHealth::empty);
     survey
         .services()
-        .forEach(one -> one.stack().map(named).ifPresent(stack -> stack.services.add(one)));
+        .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.services.add(one)));
     survey
         .networks()
-        .forEach(one -> one.stack().map(named).ifPresent(stack -> stack.networks.add(one)));
+        .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.networks.add(one)));
     survey
         .secrets()
-        .forEach(one -> one.stack().map(named).ifPresent(stack -> stack.secrets.add(one)));
+        .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.secrets.add(one)));
     survey
         .configs()
-        .forEach(one -> one.stack().map(named).ifPresent(stack -> stack.configs.add(one)));
+        .forEach(one -> one.stack().map(stackOf).ifPresent(stack -> stack.configs.add(one)));
     return List.copyOf(stacks.values());
   }
 
@@ -43,9 +44,9 @@ public record StackHealth(
   }
 
   public String text() {
-    long well = services.stream().filter(service -> service.health().isAsWanted()).count();
+    long healthy = services.stream().filter(service -> service.health().isAsWanted()).count();
     return services.isEmpty()
         ? "No services"
-        : Words.of(well, services.size(), "service", "runs as wanted", "run as wanted");
+        : Words.of(healthy, services.size(), "service", "runs as wanted", "run as wanted");
   }
 }

@@ -23,18 +23,18 @@ public final class Survey {
   private final ClusterState state;
   private final Facts facts;
   private final NodeChecks checks;
-  private final Map<ServiceId, ServiceHealth> judged = new HashMap<>();
-  private final Once<List<ServiceHealth>> services = new Once<>(this::judgeServices);
-  private final Once<List<NodeHealth>> nodes = new Once<>(this::judgeNodes);
-  private final Once<List<NetworkUse>> networks = new Once<>(() -> NetworkUse.all(state()));
-  private final Once<List<PayloadUse>> secrets = new Once<>(() -> PayloadUse.secrets(state()));
-  private final Once<List<PayloadUse>> configs = new Once<>(() -> PayloadUse.configs(state()));
-  private final Once<List<StackHealth>> stacks = new Once<>(() -> StackHealth.all(this));
-  private final Once<Frame> frame = new Once<>(() -> Frame.of(this));
-  private final Once<Map<NodeId, List<Placed>>> placed = new Once<>(this::place);
-  private final Once<Some> meshNodes = new Once<>(this::findMeshNodes);
+  private final Map<ServiceId, ServiceHealth> healthById = new HashMap<>();
+  private final Memo<List<ServiceHealth>> services = new Memo<>(this::computeServices);
+  private final Memo<List<NodeHealth>> nodes = new Memo<>(this::computeNodes);
+  private final Memo<List<NetworkUse>> networks = new Memo<>(() -> NetworkUse.all(state()));
+  private final Memo<List<PayloadUse>> secrets = new Memo<>(() -> PayloadUse.secrets(state()));
+  private final Memo<List<PayloadUse>> configs = new Memo<>(() -> PayloadUse.configs(state()));
+  private final Memo<List<StackHealth>> stacks = new Memo<>(() -> StackHealth.all(this));
+  private final Memo<Frame> frame = new Memo<>(() -> Frame.of(this));
+  private final Memo<Map<NodeId, List<Placed>>> placed = new Memo<>(this::groupByNode);
+  private final Memo<Some> meshNodes = new Memo<>(this::findMeshNodes);
 
-  private final Once<VolumePins> pins = new Once<>(() -> VolumePins.of(state()));
+  private final Memo<VolumePins> pins = new Memo<>(() -> VolumePins.of(state()));
 
   /** A task with its service. */
   public record Placed(ServiceHealth service, Attempt attempt) {}
@@ -128,17 +128,17 @@ public final class Survey {
   }
 
   private ServiceHealth of(Service service) {
-    return judged.computeIfAbsent(service.id(), id -> new ServiceHealth(this, service));
+    return healthById.computeIfAbsent(service.id(), id -> new ServiceHealth(this, service));
   }
 
-  private List<ServiceHealth> judgeServices() {
+  private List<ServiceHealth> computeServices() {
     return state.services().stream()
         .sorted(Comparator.comparing(Service::name))
         .map(this::of)
         .toList();
   }
 
-  private Map<NodeId, List<Placed>> place() {
+  private Map<NodeId, List<Placed>> groupByNode() {
     Map<NodeId, List<Placed>> byNode = new HashMap<>();
     for (ServiceHealth service : services()) {
       for (Attempt attempt : service.attempts()) {
@@ -171,7 +171,7 @@ public final class Survey {
             .map(NodeHealth::name));
   }
 
-  private List<NodeHealth> judgeNodes() {
+  private List<NodeHealth> computeNodes() {
     return state.nodes().stream()
         .map(node -> NodeHealth.of(node, facts))
         .sorted(Comparator.comparing(NodeHealth::name))

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.object.Service;
@@ -31,7 +31,7 @@ public record UpdateProgress(
     long done =
         Math.min(
             total,
-            service.in(Attempt.Phase.RUNS).stream()
+            service.inPhase(Attempt.Phase.RUNS).stream()
                 .filter(attempt -> isUpToDate(state, service.service(), attempt.task()))
                 .map(attempt -> Place.of(service.service(), attempt.task()))
                 .distinct()
@@ -50,6 +50,6 @@ public record UpdateProgress(
   }
 
   private static boolean isUpToDate(ClusterState state, Service service, Task task) {
-    return !TaskDirt.isDirty(state, service, task);
+    return !TaskStaleness.isDirty(state, service, task);
   }
 }

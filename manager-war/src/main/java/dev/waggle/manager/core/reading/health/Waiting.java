@@ -42,7 +42,7 @@ public final class Waiting {
   private final Optional<LocalData> pin;
 
   private final Map<NodeId, NodeRefusals.Refusal> byNode = new LinkedHashMap<>();
-  private final Once<String> firstAnswers = new Once<>(this::firstAnswers);
+  private final Memo<String> refusalSummary = new Memo<>(this::refusalSummary);
 
   /** Empty if the task's own error is more useful: it awaits allocation, or a node now fits. */
   private final Optional<NodeRefusals> refusals;
@@ -55,27 +55,28 @@ public final class Waiting {
         pinned.stream().filter(volume -> survey.pins().holder(volume).isPresent()).findFirst();
     this.startsFirst =
         UpdateRules.of(service.service()).isStartFirst() && service.runsInSlotOf(task);
-    List<Node> asked = asked(survey, service);
-    Optional<NodeRefusals> known =
+    List<Node> nodesToCheck = nodesToCheck(survey, service);
+    Optional<NodeRefusals> available =
         survey
             .state()
             .specOf(task)
             .filter(any -> task.state() == TaskState.PENDING)
             .filter(any -> DataSearch.whyWaits(survey.state(), survey.pins(), task).isEmpty())
             .map(spec -> new NodeRefusals(survey, spec, pinned));
-    List<NodeRefusals.Refusal> all = known.map(of -> of.by(asked)).orElse(List.of());
-    this.refusals = known.filter(any -> !all.isEmpty() && all.size() == asked.size());
+    List<NodeRefusals.Refusal> all =
+        available.map(checks -> checks.refusalOf(nodesToCheck)).orElse(List.of());
+    this.refusals = available.filter(any -> !all.isEmpty() && all.size() == nodesToCheck.size());
     if (refusals.isPresent()) {
       all.forEach(one -> byNode.put(one.node().id(), one));
     }
   }
 
-  private static List<Node> asked(Survey survey, ServiceHealth service) {
+  private static List<Node> nodesToCheck(Survey survey, ServiceHealth service) {
     Set<NodeId> bound = new HashSet<>();
-    service.in(Attempt.Phase.WAITS).forEach(one -> one.task().nodeId().ifPresent(bound::add));
+    service.inPhase(Attempt.Phase.WAITS).forEach(one -> one.task().nodeId().ifPresent(bound::add));
     return survey.nodes().stream()
         .map(NodeHealth::node)
-        .filter(node -> !Place.isOnNodes(service.service()) || bound.contains(node.id()))
+        .filter(node -> !Place.isGlobal(service.service()) || bound.contains(node.id()))
         .toList();
   }
 
@@ -92,16 +93,16 @@ public final class Waiting {
     return waiting
         .nodeId()
         .map(byNode::get)
-        .map(NodeRefusals.Refusal::named)
-        .orElseGet(firstAnswers::get);
+        .map(NodeRefusals.Refusal::withNodeName)
+        .orElseGet(refusalSummary::get);
   }
 
-  private String firstAnswers() {
+  private String refusalSummary() {
     int more = byNode.size() - NAMED_NODES;
     return Texts.cut(
             refusals().stream()
                 .limit(NAMED_NODES)
-                .map(NodeRefusals.Refusal::named)
+                .map(NodeRefusals.Refusal::withNodeName)
                 .collect(Collectors.joining(" · ")))
         + (more > 0 ? " · " + Words.count(more, "more node") : "");
   }
@@ -111,52 +112,59 @@ public final class Waiting {
     if (refusals.isEmpty() || pin.isPresent() || task.nodeId().isPresent()) {
       return of(task);
     }
-    NodeRefusals of = refusals.get();
+    NodeRefusals checks = refusals.get();
     NodeRefusals.Refusal nearest = nearest();
-    boolean allCount = refusals().stream().allMatch(one -> one.eligible() && !one.isUnavailable());
-    String node = allCount ? "node" : "eligible node";
+    boolean allEligible =
+        refusals().stream().allMatch(one -> one.eligible() && !one.isUnavailable());
+    String node = allEligible ? "node" : "eligible node";
     if (!nearest.eligible()) {
-      return "no node meets " + unmet(of);
+      return "no node meets " + unmet(checks);
     }
     return switch (nearest.cause()) {
       case UNAVAILABLE ->
           refusals().stream().filter(NodeRefusals.Refusal::eligible).count() == 1
               ? "only %s is eligible, and it is %s".formatted(nearest.name(), nearest.text().get())
               : "no eligible node is Ready and active";
-      case RESOURCES -> shortage(of, node);
+      case RESOURCES -> shortage(checks, node);
       case MAX_REPLICAS ->
           "each "
               + node
               + " has the limit of "
-              + Words.count(of.placement().maxReplicasOrZero(), "replica");
+              + Words.count(checks.placement().maxReplicasOrZero(), "replica");
       case HOST_PORT -> "its host port is taken on each " + node;
-      case CONSTRAINTS, PLATFORM, OTHER -> "no node takes it; " + nearest.named();
+      case CONSTRAINTS, PLATFORM, OTHER -> "no node takes it; " + nearest.withNodeName();
     };
   }
 
   /** Names a single resource only if every eligible node lacks it. */
-  private String shortage(NodeRefusals of, String node) {
+  private String shortage(NodeRefusals checks, String node) {
     List<NodeRefusals.Refusal> candidates =
         refusals().stream().filter(one -> one.eligible() && !one.isUnavailable()).toList();
-    for (Scarce scarce : Scarce.values()) {
-      NodeRefusals.Refusal max =
+    for (ResourceKind scarce : ResourceKind.values()) {
+      NodeRefusals.Refusal roomiest =
           Collections.min(
               candidates,
               Comparator.comparingDouble(
-                  one -> scarce.shortfall(of.free(one.node()), of.needed())));
-      if (of.scarce(max.node()).contains(scarce)) {
+                  one -> scarce.shortfall(checks.free(one.node()), checks.needed())));
+      if (checks.shortages(roomiest.node()).contains(scarce)) {
         return "no %s has %s free; the most is %s on %s"
             .formatted(
-                node, scarce.need(of.needed()), scarce.free(of.free(max.node())), max.name());
+                node,
+                scarce.neededText(checks.needed()),
+                scarce.freeText(checks.free(roomiest.node())),
+                roomiest.name());
       }
     }
-    return "no " + node + " has room; " + nearest().named();
+    return "no " + node + " has room; " + nearest().withNodeName();
   }
 
-  List<String> help() {
+  List<String> remedies() {
     return refusals
         .map(
-            of -> Stream.of(stopFirst(), comebacks(of), changes(of)).flatMap(some -> some).toList())
+            checks ->
+                Stream.of(stopFirst(), nodeRemedies(checks), specRemedies(checks))
+                    .flatMap(some -> some)
+                    .toList())
         .orElse(List.of());
   }
 
@@ -173,9 +181,9 @@ public final class Waiting {
         : Stream.empty();
   }
 
-  private Stream<String> comebacks(NodeRefusals of) {
+  private Stream<String> nodeRemedies(NodeRefusals checks) {
     return refusals().stream()
-        .filter(one -> one.isUnavailable() && one.eligible() && isLargeEnough(of, one))
+        .filter(one -> one.isUnavailable() && one.eligible() && isLargeEnough(checks, one))
         .limit(NAMED_NODES)
         .map(
             one ->
@@ -184,11 +192,11 @@ public final class Waiting {
                     : "Set " + one.name() + " to active.");
   }
 
-  private Stream<String> changes(NodeRefusals of) {
+  private Stream<String> specRemedies(NodeRefusals checks) {
     NodeRefusals.Refusal nearest = nearest();
     if (pin.isPresent()) {
       return Stream.concat(
-          reserveLess(of, nearest)
+          reserveLess(checks, nearest)
               .filter(any -> nearest.cause() == NodeChecks.Cause.RESOURCES)
               .stream(),
           survey
@@ -198,10 +206,11 @@ public final class Waiting {
               .stream());
     }
     return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {
-      case RESOURCES -> Stream.concat(reserveLess(of, nearest).stream(), Stream.of(moreRoom(of)));
+      case RESOURCES ->
+          Stream.concat(reserveLess(checks, nearest).stream(), Stream.of(moreRoom(checks)));
       case CONSTRAINTS ->
           Stream.of(
-              "Label or add a node so that it meets " + unmet(of) + ".",
+              "Label or add a node so that it meets " + unmet(checks) + ".",
               "Change the constraints of " + service + ".");
       case MAX_REPLICAS -> Stream.of("Raise --replicas-max-per-node.", "Add a node.");
       case HOST_PORT -> Stream.of("Publish the port in ingress mode.", "Add a node.");
@@ -210,10 +219,10 @@ public final class Waiting {
     };
   }
 
-  private Optional<String> reserveLess(NodeRefusals of, NodeRefusals.Refusal nearest) {
+  private Optional<String> reserveLess(NodeRefusals checks, NodeRefusals.Refusal nearest) {
     String less =
-        of.scarce(nearest.node()).stream()
-            .map(scarce -> scarce.less(of.free(nearest.node()), of.needed()))
+        checks.shortages(nearest.node()).stream()
+            .map(scarce -> scarce.reductionText(checks.free(nearest.node()), checks.needed()))
             .collect(Collectors.joining(" and "));
     return less.isEmpty()
         ? Optional.empty()
@@ -222,10 +231,10 @@ public final class Waiting {
                 .formatted(less, service, nearest.name()));
   }
 
-  private String moreRoom(NodeRefusals of) {
+  private String moreRoom(NodeRefusals checks) {
     Optional<NodeRefusals.Refusal> large =
         refusals().stream()
-            .filter(one -> one.cause() == NodeChecks.Cause.RESOURCES && isLargeEnough(of, one))
+            .filter(one -> one.cause() == NodeChecks.Cause.RESOURCES && isLargeEnough(checks, one))
             .findFirst();
     if (task.nodeId().isPresent()) {
       return large
@@ -235,12 +244,12 @@ public final class Waiting {
     return large.map(one -> "Add a node like " + one.name() + ".").orElse("Add a larger node.");
   }
 
-  private static boolean isLargeEnough(NodeRefusals of, NodeRefusals.Refusal refusal) {
-    return FreeResources.of(refusal.node().description().resources()).has(of.needed());
+  private static boolean isLargeEnough(NodeRefusals checks, NodeRefusals.Refusal refusal) {
+    return FreeResources.of(refusal.node().description().resources()).has(checks.needed());
   }
 
-  private String unmet(NodeRefusals of) {
-    return of.unmetBy(refusals().stream().map(NodeRefusals.Refusal::node).toList());
+  private String unmet(NodeRefusals checks) {
+    return checks.unmetBy(refusals().stream().map(NodeRefusals.Refusal::node).toList());
   }
 
   private NodeRefusals.Refusal nearest() {

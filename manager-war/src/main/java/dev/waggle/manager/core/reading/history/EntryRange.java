@@ -14,7 +14,7 @@ public record EntryRange(long first, long last) {
     return last < first;
   }
 
-  public EntryRange within(EntryRange other) {
+  public EntryRange intersect(EntryRange other) {
     return new EntryRange(Math.max(first, other.first), Math.min(last, other.last));
   }
 

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** A position in the history of one swarm. As text it is {@code count-nonce.index.position}. */
 public record HistoryCursor(Epoch epoch, long index, int position) {
-  private static final Pattern FORM =
+  private static final Pattern PATTERN =
       Pattern.compile("([1-9]\\d{0,17})-(\\w{1,64})\\.(\\d{1,18})\\.(\\d{1,9})");
 
   public String text() {
@@ -16,13 +16,13 @@ public record HistoryCursor(Epoch epoch, long index, int position) {
 
   /** Parses the format of {@link #text}. Returns empty for any other text. */
   public static Optional<HistoryCursor> parse(String text) {
-    Matcher form = FORM.matcher(text);
-    return form.matches()
+    Matcher match = PATTERN.matcher(text);
+    return match.matches()
         ? Optional.of(
             new HistoryCursor(
-                new Epoch(Long.parseLong(form.group(1)), form.group(2)),
-                Long.parseLong(form.group(3)),
-                Integer.parseInt(form.group(4))))
+                new Epoch(Long.parseLong(match.group(1)), match.group(2)),
+                Long.parseLong(match.group(3)),
+                Integer.parseInt(match.group(4))))
         : Optional.empty();
   }
 }

@@ -29,13 +29,13 @@ public record HistoryFacts(
     Optional<String> changed,
     Optional<String> message)
     implements HistoryFactsBuilder.With {
-  public static final int LONGEST = 1_000;
+  public static final int MAX_LENGTH = 1_000;
 
   public HistoryFacts {
-    name = cut(name);
-    image = cut(image);
-    changed = cut(changed);
-    message = cut(message);
+    name = truncate(name);
+    image = truncate(image);
+    changed = truncate(changed);
+    message = truncate(message);
   }
 
   public static final HistoryFacts NONE = HistoryFactsBuilder.builder().build();
@@ -68,7 +68,7 @@ public record HistoryFacts(
     return withMessage(Optional.of(message).filter(text -> !text.isEmpty()));
   }
 
-  private static Optional<String> cut(Optional<String> text) {
-    return text.map(t -> Printable.cut(t, LONGEST));
+  private static Optional<String> truncate(Optional<String> text) {
+    return text.map(t -> Printable.cut(t, MAX_LENGTH));
   }
 }

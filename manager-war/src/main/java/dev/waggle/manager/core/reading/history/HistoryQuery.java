@@ -32,7 +32,7 @@ public record HistoryQuery(
     }
   }
 
-  public static HistoryQuery allBefore(String swarm, HistoryCursor place) {
+  public static HistoryQuery allBefore(String swarm, HistoryCursor cursor) {
     return new HistoryQuery(
         Optional.of(swarm),
         Optional.empty(),
@@ -42,7 +42,7 @@ public record HistoryQuery(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.of(place),
+        Optional.of(cursor),
         DEFAULT_LIMIT);
   }
 

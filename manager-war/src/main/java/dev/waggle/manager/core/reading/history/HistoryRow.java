@@ -66,8 +66,8 @@ public record HistoryRow(
   }
 
   /** Returns this row without the values that its message may quote from a spec. */
-  public HistoryRow unquoted() {
+  public HistoryRow redacted() {
     return withFacts(
-        facts.withMessage(facts.message().map(text -> TaskErrors.unquoted(type(), text))));
+        facts.withMessage(facts.message().map(text -> TaskErrors.redactAll(type(), text))));
   }
 }

@@ -114,11 +114,11 @@ public final class HistoryRows {
   }
 
   private Optional<HistoryFacts> facts(ClusterEvent event) {
-    Optional<StoredObject> shown = event.after().or(event::before);
-    if (shown.isEmpty()) {
+    Optional<StoredObject> subject = event.after().or(event::before);
+    if (subject.isEmpty()) {
       return Optional.empty();
     }
-    StoredObject object = shown.get();
+    StoredObject object = subject.get();
     if (object instanceof Task task) {
       return task(task, before(event, Task.class));
     } else if (object instanceof Service service) {
@@ -145,18 +145,21 @@ public final class HistoryRows {
     } else if (object instanceof Volume volume) {
       return Optional.of(volume(volume))
           .filter(
-              now ->
-                  !before(event, Volume.class).map(HistoryRows::volume).equals(Optional.of(now)));
+              current ->
+                  !before(event, Volume.class)
+                      .map(HistoryRows::volume)
+                      .equals(Optional.of(current)));
     } else if (object instanceof StackRevision revision) {
-      RevisionSummary made = revision.summary();
+      RevisionSummary summary = revision.summary();
       return Optional.of(
               HistoryFacts.named(revision.stack())
-                  .withState(made.origin().apiName())
+                  .withState(summary.origin().apiName())
                   .withMessage(
                       "revision "
-                          + made.number()
-                          + made.target().map(old -> ", as " + old + " was").orElse("")))
-          .filter(any -> event.before().isEmpty() && made.origin() != RevisionSummary.Origin.FOUND);
+                          + summary.number()
+                          + summary.target().map(old -> ", as " + old + " was").orElse("")))
+          .filter(
+              any -> event.before().isEmpty() && summary.origin() != RevisionSummary.Origin.FOUND);
     } else if (object instanceof ConsoleSession session) {
       return Optional.of(
           HistoryFacts.named(session.name())
@@ -195,10 +198,10 @@ public final class HistoryRows {
 
   private Optional<HistoryFacts> task(Task task, Optional<Task> before) {
     Optional<RetainedSpec> spec = specOf(task);
-    HistoryFacts now = taskFacts(task, spec);
-    boolean changed = before.isEmpty() || !taskFacts(before.get(), spec).equals(now);
-    boolean worthIt = before.isEmpty() || !isStarting(task) || isRedirected(before.get(), task);
-    return Optional.of(now).filter(facts -> changed && worthIt);
+    HistoryFacts current = taskFacts(task, spec);
+    boolean changed = before.isEmpty() || !taskFacts(before.get(), spec).equals(current);
+    boolean isNotable = before.isEmpty() || !isStarting(task) || hasNewTarget(before.get(), task);
+    return Optional.of(current).filter(facts -> changed && isNotable);
   }
 
   /**
@@ -211,7 +214,7 @@ public final class HistoryRows {
         && task.status().err().filter(text -> !text.isEmpty()).isEmpty();
   }
 
-  private static boolean isRedirected(Task before, Task task) {
+  private static boolean hasNewTarget(Task before, Task task) {
     return before.desiredState() != task.desiredState() || !before.nodeId().equals(task.nodeId());
   }
 
@@ -244,14 +247,14 @@ public final class HistoryRows {
     task.status()
         .err()
         .filter(text -> !text.isEmpty())
-        .map(CheckOutput::without)
-        .map(text -> spec.map(known -> TaskErrors.hidden(task, text, known)).orElse(text))
+        .map(CheckOutput::strip)
+        .map(text -> spec.map(known -> TaskErrors.redact(task, text, known)).orElse(text))
         .ifPresent(words::add);
     task.status()
         .containerStatus()
         .filter(container -> task.state().isTerminal() && container.exitCode() != 0)
         .ifPresent(container -> words.add("exit code " + container.exitCode()));
-    return TaskErrors.unquoted(String.join(": ", words));
+    return TaskErrors.redactAll(String.join(": ", words));
   }
 
   private static Optional<String> image(TaskSpec spec) {
@@ -271,24 +274,24 @@ public final class HistoryRows {
               .withState(update.get().state().apiName())
               .withMessage(TaskErrors.withoutTemplates(update.get().message()));
     }
-    List<String> acts = before.map(b -> PolicyActs.between(b, service)).orElse(List.of());
-    if (!acts.isEmpty()) {
-      facts = facts.withMessage(TaskErrors.withoutTemplates(String.join("; ", acts)));
+    List<String> actions = before.map(b -> PolicyActs.between(b, service)).orElse(List.of());
+    if (!actions.isEmpty()) {
+      facts = facts.withMessage(TaskErrors.withoutTemplates(String.join("; ", actions)));
     }
-    boolean seen =
+    boolean isVisible =
         before.isEmpty()
             || !changed.isEmpty()
-            || !acts.isEmpty()
+            || !actions.isEmpty()
             || !before.get().updateStatus().equals(service.updateStatus());
-    return Optional.of(facts).filter(f -> seen);
+    return Optional.of(facts).filter(f -> isVisible);
   }
 
   private static Optional<HistoryFacts> node(Node node, Optional<Node> before) {
     String changed = before.map(b -> SpecWords.node(b.spec(), node.spec())).orElse("");
-    Optional<String> sweep = before.flatMap(b -> PolicyActs.sweep(b, node));
-    boolean seen =
+    Optional<String> cleanup = before.flatMap(b -> PolicyActs.imageCleanup(b, node));
+    boolean isVisible =
         before.isEmpty()
-            || sweep.isPresent()
+            || cleanup.isPresent()
             || !changed.isEmpty()
             || !before.get().status().equals(node.status())
             || before.get().role() != node.role();
@@ -296,8 +299,8 @@ public final class HistoryRows {
             HistoryFacts.named(node.hostname())
                 .withState(node.status().state().apiName())
                 .withChanged(changed)
-                .withMessage(sweep.or(node.status()::message).orElse("")))
-        .filter(f -> seen);
+                .withMessage(cleanup.or(node.status()::message).orElse("")))
+        .filter(f -> isVisible);
   }
 
   private static Optional<HistoryFacts> cluster(Cluster cluster, Optional<Cluster> before) {
@@ -310,22 +313,23 @@ public final class HistoryRows {
     List<String> words = new ArrayList<>();
     words.add(SpecWords.cluster(before.spec(), after.spec()));
     Cluster.Bookkeeping old = before.bookkeeping();
-    Cluster.Bookkeeping now = after.bookkeeping();
-    words.add(old.workerToken().equals(now.workerToken()) ? "" : "worker join token");
-    words.add(old.managerToken().equals(now.managerToken()) ? "" : "manager join token");
-    words.add(old.unlockKey().equals(now.unlockKey()) ? "" : "unlock key");
-    words.add(old.caCertPem().equals(now.caCertPem()) ? "" : "CA certificate");
-    if (!old.signerCertPem().equals(now.signerCertPem())) {
+    Cluster.Bookkeeping current = after.bookkeeping();
+    words.add(old.workerToken().equals(current.workerToken()) ? "" : "worker join token");
+    words.add(old.managerToken().equals(current.managerToken()) ? "" : "manager join token");
+    words.add(old.unlockKey().equals(current.unlockKey()) ? "" : "unlock key");
+    words.add(old.caCertPem().equals(current.caCertPem()) ? "" : "CA certificate");
+    if (!old.signerCertPem().equals(current.signerCertPem())) {
       words.add("root rotation begun");
     } else if (before.rootRotationInProgress() && !after.rootRotationInProgress()) {
       words.add("root rotation ended");
     }
-    words.add(old.settings().equals(now.settings()) ? "" : "settings");
-    if (now.backedUpAt().isPresent() && !now.backedUpAt().equals(old.backedUpAt())) {
+    words.add(old.settings().equals(current.settings()) ? "" : "settings");
+    if (current.backedUpAt().isPresent() && !current.backedUpAt().equals(old.backedUpAt())) {
       words.add(BACKED_UP);
     }
     if (old.restoration().filter(begun -> begun.restoredAt().isEmpty()).isPresent()) {
-      now.restoration()
+      current
+          .restoration()
           .filter(done -> done.restoredAt().isPresent())
           .ifPresent(
               done ->
@@ -333,7 +337,7 @@ public final class HistoryRows {
                       RESTORED + done.takenAt() + (done.rehearsal() ? ", as a rehearsal" : "")));
     }
     List<RemoteClient> known = old.clients().stream().map(RemoteClient::withoutRoot).toList();
-    now.clients().stream()
+    current.clients().stream()
         .filter(client -> !known.contains(client.withoutRoot()))
         .forEach(
             client ->

@@ -17,36 +17,36 @@ public interface HistoryTail {
    * @param cursor selects the rows after this position
    * @param index without a cursor, selects the rows after this log entry
    * @param filter only its type, id, name, service, node and limit apply; gap rows always match
-   * @param reached the value from the previous read's result; false for the first read
+   * @param caughtUp the value from the previous read's result; false for the first read
    */
-  record Wanted(
-      Optional<HistoryCursor> cursor, OptionalLong index, HistoryQuery filter, boolean reached) {}
+  record ReadRequest(
+      Optional<HistoryCursor> cursor, OptionalLong index, HistoryQuery filter, boolean caughtUp) {}
 
   /** The result of a read. */
-  sealed interface Found {}
+  sealed interface ReadResult {}
 
   /**
    * Rows, oldest first and maybe none, and the cursor of the next read.
    *
-   * @param reached whether the history had caught up to {@code next}, so that this cursor cannot
+   * @param caughtUp whether the history had caught up to {@code next}, so that this cursor cannot
    *     lie in a gap that was not reported to the client
    */
-  record Rows(List<HistoryRow> rows, HistoryCursor next, boolean reached) implements Found {
+  record Rows(List<HistoryRow> rows, HistoryCursor next, boolean caughtUp) implements ReadResult {
     public Rows {
       rows = List.copyOf(rows);
     }
   }
 
   /** The rows after the requested position are no longer stored. */
-  record Gone(String why) implements Found {}
+  record Gone(String why) implements ReadResult {}
 
   /** The history cannot be read now. */
-  record Unreadable(String why) implements Found {}
+  record Unreadable(String why) implements ReadResult {}
 
   /**
    * Starts a read without blocking. The caller must limit the number of concurrent reads.
    *
    * @param answer called once, on any thread
    */
-  void read(Wanted wanted, Consumer<Found> answer);
+  void read(ReadRequest request, Consumer<ReadResult> answer);
 }

@@ -15,26 +15,27 @@ final class PolicyActs {
   private PolicyActs() {}
 
   static List<String> between(Service before, Service after) {
-    List<String> acts = new ArrayList<>();
+    List<String> messages = new ArrayList<>();
     after
         .cron()
         .ifPresent(
             cron -> {
               Schedule schedule = after.policies().cron().orElseThrow();
-              List<CronState.Past> known = before.cron().map(CronState::past).orElse(List.of());
+              List<CronState.Past> previous = before.cron().map(CronState::past).orElse(List.of());
               cron.past().stream()
-                  .filter(past -> !known.contains(past))
-                  .forEach(past -> acts.add(past.text(schedule)));
+                  .filter(past -> !previous.contains(past))
+                  .forEach(past -> messages.add(past.text(schedule)));
               cron.run()
                   .filter(any -> !before.jobStatus().equals(after.jobStatus()))
-                  .ifPresent(run -> acts.add("the run of " + schedule.show(run.due()) + " began"));
+                  .ifPresent(
+                      run -> messages.add("the run of " + schedule.show(run.due()) + " began"));
             });
     after.endedMoves().stream()
         .filter(move -> !before.endedMoves().contains(move))
-        .forEach(move -> acts.add(move.text()));
-    after.stepSince(before).ifPresent(step -> acts.add(step.text()));
+        .forEach(move -> messages.add(move.text()));
+    after.stepSince(before).ifPresent(step -> messages.add(step.text()));
     if (before.isBeyondMax() != after.isBeyondMax() && before.spec().equals(after.spec())) {
-      acts.add(
+      messages.add(
           after.isBeyondMax()
               ? "it needs more replicas than its maximum"
               : "its maximum of replicas is enough again");
@@ -42,23 +43,24 @@ final class PolicyActs {
     if (before.hold().isPresent()
         && after.hold().isEmpty()
         && before.spec().equals(after.spec())
-        && acts.isEmpty()) {
-      acts.add("its dependencies are ready");
+        && messages.isEmpty()) {
+      messages.add("its dependencies are ready");
     }
-    return acts;
+    return messages;
   }
 
-  static Optional<String> sweep(Node before, Node after) {
-    RemovedImages known = before.bookkeeping().removedImages().orElse(RemovedImages.NONE);
+  static Optional<String> imageCleanup(Node before, Node after) {
+    RemovedImages previous = before.bookkeeping().removedImages().orElse(RemovedImages.NONE);
     return after
         .bookkeeping()
         .removedImages()
-        .filter(total -> !total.equals(known))
-        .map(total -> total.since(known))
+        .filter(total -> !total.equals(previous))
+        .map(total -> total.since(previous))
         .map(
-            sweep ->
+            imageCleanup ->
                 "removed %s (%s)"
                     .formatted(
-                        Words.count(sweep.count(), "unused image"), Words.bytes(sweep.bytes())));
+                        Words.count(imageCleanup.count(), "unused image"),
+                        Words.bytes(imageCleanup.bytes())));
   }
 }

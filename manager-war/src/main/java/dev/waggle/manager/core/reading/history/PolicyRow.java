@@ -58,7 +58,7 @@ public record PolicyRow(HistoryRow row) {
   }
 
   /** Whether the row records only a volume pin or image clean-up, and the node is not Down. */
-  public boolean leavesNodeAsItWas() {
+  public boolean isPinOrCleanup() {
     return isByPolicy() && !row.facts().state().equals(Optional.of("down"));
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * replicas, image, role, availability, pinned volumes.
  */
 public final class SpecWords {
-  private static final int NAMED_PINS = 5;
+  private static final int MAX_PINS = 5;
 
   private final List<String> words = new ArrayList<>();
 
@@ -26,88 +26,88 @@ public final class SpecWords {
 
   public static String service(ServiceSpec before, ServiceSpec after) {
     SpecWords words = new SpecWords();
-    words.mode(before, after);
-    words.task(before.taskTemplateOrEmpty(), after.taskTemplateOrEmpty());
-    words.part("name", before, after, ServiceSpec::name);
-    words.part("labels", before, after, ServiceSpec::labels);
-    words.part("update config", before, after, ServiceSpec::updateConfig);
-    words.part("rollback config", before, after, ServiceSpec::rollbackConfig);
-    words.part("networks", before, after, ServiceSpec::networks);
-    words.part("endpoint", before, after, ServiceSpec::endpointSpec);
+    words.addMode(before, after);
+    words.addTask(before.taskTemplateOrEmpty(), after.taskTemplateOrEmpty());
+    words.addPart("name", before, after, ServiceSpec::name);
+    words.addPart("labels", before, after, ServiceSpec::labels);
+    words.addPart("update config", before, after, ServiceSpec::updateConfig);
+    words.addPart("rollback config", before, after, ServiceSpec::rollbackConfig);
+    words.addPart("networks", before, after, ServiceSpec::networks);
+    words.addPart("endpoint", before, after, ServiceSpec::endpointSpec);
     return words.text(before, after);
   }
 
-  private void mode(ServiceSpec before, ServiceSpec after) {
+  private void addMode(ServiceSpec before, ServiceSpec after) {
     if (before.isReplicated() && after.isReplicated()) {
-      value("replicas", Optional.of(before.replicas()), Optional.of(after.replicas()));
+      addValue("replicas", Optional.of(before.replicas()), Optional.of(after.replicas()));
     } else {
-      part("mode", before, after, ServiceSpec::modeOrDefault);
+      addPart("mode", before, after, ServiceSpec::modeOrDefault);
     }
   }
 
-  private void task(TaskSpec before, TaskSpec after) {
-    container(before.containerOrEmpty(), after.containerOrEmpty());
-    part("resources", before, after, TaskSpec::resources);
-    part("restart policy", before, after, TaskSpec::restartPolicy);
-    part("placement", before, after, TaskSpec::placement);
-    part("networks", before, after, TaskSpec::networks);
-    part("log driver", before, after, TaskSpec::logDriver);
-    part("force update", before, after, TaskSpec::forceUpdate);
+  private void addTask(TaskSpec before, TaskSpec after) {
+    addContainer(before.containerOrEmpty(), after.containerOrEmpty());
+    addPart("resources", before, after, TaskSpec::resources);
+    addPart("restart policy", before, after, TaskSpec::restartPolicy);
+    addPart("placement", before, after, TaskSpec::placement);
+    addPart("networks", before, after, TaskSpec::networks);
+    addPart("log driver", before, after, TaskSpec::logDriver);
+    addPart("force update", before, after, TaskSpec::forceUpdate);
   }
 
-  private void container(ContainerSpec before, ContainerSpec after) {
-    value("image", before.image(), after.image());
-    part("command", before, after, ContainerSpec::command);
-    part("args", before, after, ContainerSpec::args);
-    part("env", before, after, ContainerSpec::env);
-    part("container labels", before, after, ContainerSpec::labels);
-    part("user", before, after, ContainerSpec::user);
-    part("mounts", before, after, ContainerSpec::mounts);
-    part("healthcheck", before, after, ContainerSpec::healthcheck);
-    part("secrets", before, after, ContainerSpec::secrets);
-    part("configs", before, after, ContainerSpec::configs);
+  private void addContainer(ContainerSpec before, ContainerSpec after) {
+    addValue("image", before.image(), after.image());
+    addPart("command", before, after, ContainerSpec::command);
+    addPart("args", before, after, ContainerSpec::args);
+    addPart("env", before, after, ContainerSpec::env);
+    addPart("container labels", before, after, ContainerSpec::labels);
+    addPart("user", before, after, ContainerSpec::user);
+    addPart("mounts", before, after, ContainerSpec::mounts);
+    addPart("healthcheck", before, after, ContainerSpec::healthcheck);
+    addPart("secrets", before, after, ContainerSpec::secrets);
+    addPart("configs", before, after, ContainerSpec::configs);
   }
 
   static String node(NodeSpec before, NodeSpec after) {
     SpecWords words = new SpecWords();
-    words.value("role", before.role(), after.role());
-    words.value("availability", before.availability(), after.availability());
-    words.part("name", before, after, NodeSpec::name);
-    words.part("labels", before, after, NodeSpec::labels);
-    words.pins(ChangedPart.PINNED, after, before);
-    words.pins("un" + ChangedPart.PINNED, before, after);
+    words.addValue("role", before.role(), after.role());
+    words.addValue("availability", before.availability(), after.availability());
+    words.addPart("name", before, after, NodeSpec::name);
+    words.addPart("labels", before, after, NodeSpec::labels);
+    words.addPins(ChangedPart.PINNED, after, before);
+    words.addPins("un" + ChangedPart.PINNED, before, after);
     return words.text(before, after);
   }
 
-  private void pins(String verb, NodeSpec with, NodeSpec without) {
+  private void addPins(String verb, NodeSpec with, NodeSpec without) {
     Set<String> volumes = new TreeSet<>(Labels.pins(with));
     Labels.pins(without).forEach(volumes::remove);
-    volumes.stream().limit(NAMED_PINS).forEach(volume -> words.add(verb + volume));
+    volumes.stream().limit(MAX_PINS).forEach(volume -> words.add(verb + volume));
   }
 
   static String cluster(ClusterSpec before, ClusterSpec after) {
     SpecWords words = new SpecWords();
-    words.part("labels", before, after, ClusterSpec::labels);
-    words.part("orchestration", before, after, ClusterSpec::orchestration);
-    words.part("raft", before, after, ClusterSpec::raft);
-    words.part("dispatcher", before, after, ClusterSpec::dispatcher);
-    words.part("CA config", before, after, ClusterSpec::caConfig);
-    words.part("task defaults", before, after, ClusterSpec::taskDefaults);
-    words.part("encryption", before, after, ClusterSpec::encryptionConfig);
+    words.addPart("labels", before, after, ClusterSpec::labels);
+    words.addPart("orchestration", before, after, ClusterSpec::orchestration);
+    words.addPart("raft", before, after, ClusterSpec::raft);
+    words.addPart("dispatcher", before, after, ClusterSpec::dispatcher);
+    words.addPart("CA config", before, after, ClusterSpec::caConfig);
+    words.addPart("task defaults", before, after, ClusterSpec::taskDefaults);
+    words.addPart("encryption", before, after, ClusterSpec::encryptionConfig);
     return words.text(before, after);
   }
 
-  private void value(String name, Optional<?> before, Optional<?> after) {
+  private void addValue(String name, Optional<?> before, Optional<?> after) {
     if (!before.equals(after)) {
-      words.add(name + " " + shown(before) + " to " + shown(after));
+      words.add(name + " " + format(before) + " to " + format(after));
     }
   }
 
-  private static String shown(Optional<?> value) {
+  private static String format(Optional<?> value) {
     return value.map(String::valueOf).orElse("none");
   }
 
-  private <T> void part(String name, T before, T after, Function<T, Object> part) {
+  private <T> void addPart(String name, T before, T after, Function<T, Object> part) {
     if (!part.apply(before).equals(part.apply(after))) {
       words.add(name);
     }

@@ -33,10 +33,10 @@ public record TaskRow(HistoryRow row) {
 
   /** Parses {@link #failuresOf}. Ignores them after a long run, as old leaders log no recovery. */
   public Optional<Failures> failures(Instant at) {
-    Instant steady = row.at().plusMillis(Failures.LONGEST_STEADY_MILLIS);
+    Instant expiry = row.at().plusMillis(Failures.MAX_STEADY_MILLIS);
     return row.facts()
         .changed()
-        .filter(any -> state() != TaskState.RUNNING || at.isBefore(steady))
+        .filter(any -> state() != TaskState.RUNNING || at.isBefore(expiry))
         .map(FAILURES::matcher)
         .filter(Matcher::matches)
         .map(

@@ -23,7 +23,7 @@ public final class ConfigList {
         : Verdict.accepted(
             state.configs().stream()
                 .filter(config -> !config.isSuperseded())
-                .filter(config -> list.named(config.name(), config.id().value()))
+                .filter(config -> list.matchesNameOrId(config.name(), config.id().value()))
                 .filter(config -> list.labels("label", config.spec().labelsOrEmpty()))
                 .toList());
   }

@@ -29,7 +29,7 @@ final class FilteredList {
   }
 
   /** Returns a rejection if a value of {@code key} is not a known one. */
-  Optional<Rejection> unknownWord(String key, String description, Predicate<String> known) {
+  Optional<Rejection> unknownValue(String key, String description, Predicate<String> known) {
     return values(key).stream()
         .filter(known.negate())
         .findFirst()
@@ -70,7 +70,7 @@ final class FilteredList {
    * Whether the object matches any of the filters {@code names} (exact), {@code name} or {@code id}
    * (prefixes). True if none of them is set.
    */
-  boolean named(String name, String id) {
+  boolean matchesNameOrId(String name, String id) {
     boolean unfiltered = !isSet("names") && !isSet("name") && !isSet("id");
     return unfiltered
         || isSet("names") && any("names", name::equalsIgnoreCase)

@@ -26,10 +26,10 @@ public final class NodeList {
     FilteredList list = new FilteredList(filters);
     Optional<Rejection> refusal =
         list.unknownKey(KEYS)
-            .or(() -> list.unknownWord("role", "role", word -> Role.fromApi(word).isPresent()))
+            .or(() -> list.unknownValue("role", "role", word -> Role.fromApi(word).isPresent()))
             .or(
                 () ->
-                    list.unknownWord(
+                    list.unknownValue(
                         "membership",
                         "membership",
                         word -> MEMBERSHIPS.stream().anyMatch(word::equalsIgnoreCase)));

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** The filters of a prune: {@code label}, {@code label!} and {@code until}. */
 public final class PruneFilter {
   /** The filter key that excludes objects which have all of the given labels. */
-  public static final String SPARED = "label!";
+  public static final String EXCLUDE_KEY = "label!";
 
   private static final Pattern SPAN = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]*)?)(h|ms|m|s)");
   private static final Pattern EPOCH = Pattern.compile("[0-9]{1,12}(\\.[0-9]+)?");
@@ -35,9 +35,9 @@ public final class PruneFilter {
    *
    * @param now a duration counts back from it, and a time without a zone takes its offset
    */
-  public static Verdict<PruneFilter> of(Map<String, List<String>> asked, OffsetDateTime now) {
-    FilteredList filters = new FilteredList(asked);
-    Optional<Rejection> unknown = filters.unknownKey(Set.of("label", SPARED, "until"));
+  public static Verdict<PruneFilter> of(Map<String, List<String>> given, OffsetDateTime now) {
+    FilteredList filters = new FilteredList(given);
+    Optional<Rejection> unknown = filters.unknownKey(Set.of("label", EXCLUDE_KEY, "until"));
     if (unknown.isPresent()) {
       return Verdict.refused(unknown.get());
     }
@@ -54,10 +54,10 @@ public final class PruneFilter {
   }
 
   /** Whether an unused object with this creation time and these labels is pruned. */
-  public boolean takes(Instant created, Map<String, String> labels) {
+  public boolean prunes(Instant created, Map<String, String> labels) {
     return !created.isAfter(until)
         && filters.exactLabels("label", labels)
-        && !(filters.isSet(SPARED) && filters.exactLabels(SPARED, labels));
+        && !(filters.isSet(EXCLUDE_KEY) && filters.exactLabels(EXCLUDE_KEY, labels));
   }
 
   private static Optional<Instant> time(String text, OffsetDateTime now) {

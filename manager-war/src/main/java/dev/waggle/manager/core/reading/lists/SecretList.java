@@ -23,7 +23,7 @@ public final class SecretList {
         : Verdict.accepted(
             state.secrets().stream()
                 .filter(secret -> !secret.isSuperseded())
-                .filter(secret -> list.named(secret.name(), secret.id().value()))
+                .filter(secret -> list.matchesNameOrId(secret.name(), secret.id().value()))
                 .filter(secret -> list.labels("label", secret.spec().labelsOrEmpty()))
                 .toList());
   }

@@ -26,9 +26,9 @@ public final class ServiceStatusCounts {
     long running = 0;
     long completed = 0;
     for (Task task : state.tasksOf(service.id())) {
-      if (counts(service, task)) {
+      if (isCounted(service, task)) {
         tasks.add(task);
-        running += runs(state, task) ? 1 : 0;
+        running += isRunning(state, task) ? 1 : 0;
         completed += task.state() == TaskState.COMPLETE ? 1 : 0;
       }
     }
@@ -36,7 +36,7 @@ public final class ServiceStatusCounts {
         running, desired(service.spec(), tasks), service.spec().isJob() ? completed : 0);
   }
 
-  private static boolean counts(Service service, Task task) {
+  private static boolean isCounted(Service service, Task task) {
     return !service.spec().isJob()
         || task.jobIteration().equals(service.jobStatus().map(JobStatus::jobIteration));
   }
@@ -56,13 +56,13 @@ public final class ServiceStatusCounts {
         .count();
   }
 
-  private static boolean runs(ClusterState state, Task task) {
+  private static boolean isRunning(ClusterState state, Task task) {
     return task.state() == TaskState.RUNNING
         && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
   }
 
   /** Includes a READY replacement, so that a node between two tasks is still counted. */
   private static boolean isStillWanted(Task task) {
-    return DesiredState.isWanted(task) && !DesiredState.isReached(task);
+    return DesiredState.isWanted(task) && !DesiredState.isJobDone(task);
   }
 }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.lists;
 
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -37,18 +37,18 @@ public final class TaskList {
     FilteredList list = new FilteredList(filters);
     Optional<Rejection> refusal =
         list.unknownKey(KEYS)
-            .or(() -> list.unknownWord("desired-state", "desired-state", TaskList::isState));
+            .or(() -> list.unknownValue("desired-state", "desired-state", TaskList::isState));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    return all(list.values("service"), ref -> References.service(state, ref), Service::id)
+    return resolveAll(list.values("service"), ref -> References.service(state, ref), Service::id)
         .then(
             services ->
-                all(list.values("node"), ref -> References.node(state, ref), Node::id)
+                resolveAll(list.values("node"), ref -> References.node(state, ref), Node::id)
                     .then(nodes -> Verdict.accepted(tasks(state, list, services, nodes))));
   }
 
-  private static <T, K extends Comparable<K>> Verdict<Set<K>> all(
+  private static <T, K extends Comparable<K>> Verdict<Set<K>> resolveAll(
       List<String> references, Function<String, Verdict<T>> resolve, Function<T, K> id) {
     Set<K> found = new TreeSet<>();
     Verdict<Set<K>> result = Verdict.accepted(found);
@@ -107,7 +107,7 @@ public final class TaskList {
   private static boolean isUpToDate(ClusterState state, Task task) {
     return task.serviceId()
         .flatMap(state.services()::get)
-        .filter(service -> !TaskDirt.isDirty(state, service, task))
+        .filter(service -> !TaskStaleness.isDirty(state, service, task))
         .isPresent();
   }
 

@@ -27,11 +27,11 @@ public record LogCondition(
     long failedProposals,
     LogSpace space) {
   /** The Raft and control threads normally take a step at least once a second. */
-  private static final Duration HUNG = Duration.ofSeconds(30);
+  private static final Duration MAX_STALL = Duration.ofSeconds(30);
 
   /** Returns why the log is not running. A stall counts, since a hung fsync reports no error. */
   Optional<String> failure() {
-    if (status.failure().isEmpty() && stall.compareTo(HUNG) >= 0) {
+    if (status.failure().isEmpty() && stall.compareTo(MAX_STALL) >= 0) {
       return Optional.of(
           "the manager has made no progress for " + stall.toSeconds() + " s: check its disk");
     }
@@ -50,7 +50,7 @@ public record LogCondition(
 
   /** A manager that is being added neither raises the quorum nor counts for it. */
   int voters() {
-    return status.seated().size();
+    return status.committedVoters().size();
   }
 
   long quorumMargin() {

@@ -47,11 +47,11 @@ final class SwarmMetrics {
   private SwarmMetrics() {}
 
   /** Nodes and tasks by state. */
-  static List<Metric> counts(ClusterState state, Map<NodeId, ShownStatus> shown) {
+  static List<Metric> counts(ClusterState state, Map<NodeId, ShownStatus> statuses) {
     Map<NodeState, Integer> nodes = new EnumMap<>(NodeState.class);
     for (Node node : state.nodes()) {
-      ShownStatus instead = shown.get(node.id());
-      nodes.merge(instead == null ? node.status().state() : instead.state(), 1, Integer::sum);
+      ShownStatus live = statuses.get(node.id());
+      nodes.merge(live == null ? node.status().state() : live.state(), 1, Integer::sum);
     }
     Map<TaskState, Integer> tasks = new EnumMap<>(TaskState.class);
     state.tasks().forEach(task -> tasks.merge(task.status().state(), 1, Integer::sum));
@@ -72,8 +72,8 @@ final class SwarmMetrics {
   }
 
   /** Services, networks and the last backup. */
-  static List<Metric> details(ClusterState state, Map<NodeId, ShownStatus> shown) {
-    Survey survey = new Survey(state, new Facts(Optional.empty(), shown, Authors.NONE));
+  static List<Metric> details(ClusterState state, Map<NodeId, ShownStatus> statuses) {
+    Survey survey = new Survey(state, new Facts(Optional.empty(), statuses, Authors.NONE));
     List<Metric> metrics = new ArrayList<>(services(survey.services()));
     metrics.addAll(networks(survey));
     metrics.add(
@@ -97,9 +97,9 @@ final class SwarmMetrics {
     return metrics;
   }
 
-  private record Judged(ServiceHealth service, long lastFailure) {
-    static Judged of(ServiceHealth service) {
-      return new Judged(
+  private record ServiceStat(ServiceHealth service, long lastFailure) {
+    static ServiceStat of(ServiceHealth service) {
+      return new ServiceStat(
           service,
           service.attempts().stream()
               .map(Attempt::task)
@@ -119,17 +119,17 @@ final class SwarmMetrics {
   }
 
   private static List<Metric> services(List<ServiceHealth> all) {
-    List<Judged> named =
+    List<ServiceStat> labelled =
         all.stream()
-            .map(Judged::of)
+            .map(ServiceStat::of)
             .sorted(
-                Comparator.comparing(Judged::isAsWanted)
+                Comparator.comparing(ServiceStat::isAsWanted)
                     .thenComparing(one -> !one.wasRolledBack())
                     .thenComparingLong(one -> -one.lastFailure()))
             .limit(MAX_SERVICES)
             .toList();
-    List<Judged> lasting =
-        named.stream().filter(one -> !one.service().service().spec().isJob()).toList();
+    List<ServiceStat> nonJobs =
+        labelled.stream().filter(one -> !one.service().service().spec().isJob()).toList();
     return List.of(
         gauge("waggle_services", "Services and jobs.", all.size()),
         gauge(
@@ -139,46 +139,47 @@ final class SwarmMetrics {
         gauge(
             "waggle_service_as_wanted",
             "1 while the service runs as its spec says.",
-            each(named, one -> one.isAsWanted() ? 1 : 0)),
+            samples(labelled, one -> one.isAsWanted() ? 1 : 0)),
         gauge(
             "waggle_service_repeated_failures",
             "Failures in a row of the slots that keep failing; 0 once their tasks have run for a while.",
-            each(named, one -> one.service().failing().map(Failing::failures).orElse(0L))),
+            samples(labelled, one -> one.service().failing().map(Failing::failures).orElse(0L))),
         gauge(
             "waggle_service_updating",
             "1 during a rolling update or a rollback.",
-            each(named, one -> one.service().isUpdating() ? 1 : 0)),
+            samples(labelled, one -> one.service().isUpdating() ? 1 : 0)),
         gauge(
             "waggle_service_update_paused",
             "1 while an update or a rollback is paused because a task failed.",
-            each(named, one -> one.service().isUpdatePaused() ? 1 : 0)),
+            samples(labelled, one -> one.service().isUpdatePaused() ? 1 : 0)),
         gauge(
             "waggle_service_update_rolled_back",
             "1 from the automatic rollback of an update until the service is changed again.",
-            each(named, one -> one.wasRolledBack() ? 1 : 0)),
+            samples(labelled, one -> one.wasRolledBack() ? 1 : 0)),
         gauge(
             "waggle_service_replicas_desired",
             "Tasks that the service should have.",
-            each(lasting, one -> one.service().wanted())),
+            samples(nonJobs, one -> one.service().wanted())),
         gauge(
             "waggle_service_replicas_running",
             "Slots of the service in which a task runs.",
-            each(lasting, one -> one.service().running())),
+            samples(nonJobs, one -> one.service().running())),
         gauge(
             "waggle_service_last_failure_timestamp_seconds",
             "When a task of the service last failed; 0 if no failed task is kept.",
-            each(named, Judged::lastFailure)));
+            samples(labelled, ServiceStat::lastFailure)));
   }
 
-  private static List<Sample> each(List<Judged> services, ToLongFunction<Judged> value) {
+  private static List<Sample> samples(
+      List<ServiceStat> services, ToLongFunction<ServiceStat> value) {
     return services.stream()
         .map(one -> Sample.of("service", one.service().name(), (double) value.applyAsLong(one)))
         .toList();
   }
 
-  private record Room(String network, long size, long free) {
-    Room plus(Room other) {
-      return new Room(network, size + other.size, free + other.free);
+  private record AddressStock(String network, long size, long free) {
+    AddressStock plus(AddressStock other) {
+      return new AddressStock(network, size + other.size, free + other.free);
     }
   }
 
@@ -211,16 +212,17 @@ final class SwarmMetrics {
     Optional<String> ingress = state.holdings().ingress().map(Network::name);
     Set<String> extended =
         state.holdings().ingressNetworks().map(Network::name).collect(Collectors.toSet());
-    Map<String, Room> byName = new TreeMap<>();
+    Map<String, AddressStock> byName = new TreeMap<>();
     for (NetworkUse use : survey.networks()) {
       if (use.size() > 0) {
         String name = extended.contains(use.name()) ? ingress.orElse(use.name()) : use.name();
-        byName.merge(name, new Room(name, use.size(), free(state, use)), Room::plus);
+        byName.merge(
+            name, new AddressStock(name, use.size(), free(state, use)), AddressStock::plus);
       }
     }
-    List<Room> fullest =
+    List<AddressStock> fullest =
         byName.values().stream()
-            .sorted(Comparator.comparingDouble(room -> (double) room.free() / room.size()))
+            .sorted(Comparator.comparingDouble(stock -> (double) stock.free() / stock.size()))
             .limit(MAX_NETWORKS)
             .toList();
     return List.of(
@@ -228,13 +230,13 @@ final class SwarmMetrics {
             "waggle_network_addresses",
             "Addresses that the overlay network can hand out.",
             fullest.stream()
-                .map(room -> Sample.of("network", room.network(), (double) room.size()))
+                .map(stock -> Sample.of("network", stock.network(), (double) stock.size()))
                 .toList()),
         gauge(
             "waggle_network_addresses_free",
             "Addresses of the overlay network that are free.",
             fullest.stream()
-                .map(room -> Sample.of("network", room.network(), (double) room.free()))
+                .map(stock -> Sample.of("network", stock.network(), (double) stock.free()))
                 .toList()),
         gauge(
             "waggle_network_growable",

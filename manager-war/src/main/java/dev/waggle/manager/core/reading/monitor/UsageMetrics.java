@@ -22,11 +22,11 @@ public final class UsageMetrics {
 
   private UsageMetrics() {}
 
-  public static List<Metric> of(ClusterState state, Figures known) {
+  public static List<Metric> of(ClusterState state, Figures figures) {
     UsageAnswer usage =
         UsageView.of(
             state,
-            known,
+            figures,
             Instant.EPOCH,
             new UsageQuery(
                 List.of(),
@@ -34,7 +34,7 @@ public final class UsageMetrics {
                 "",
                 List.of("services", "nodes"),
                 Optional.of(Measure.MEMORY),
-                UsageBook.MAX_HOURS));
+                UsageBook.MAX_HISTORIES));
     Rows<UsageAnswer.ServiceUsage> services =
         new Rows<>(usage.services(), one -> Map.of("service", one.name()));
     // Two nodes may have one name.

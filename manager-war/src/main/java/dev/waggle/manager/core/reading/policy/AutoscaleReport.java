@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.policy;
 
 import dev.waggle.manager.core.deciders.policy.Autoscaler;
-import dev.waggle.manager.core.deciders.policy.Need;
+import dev.waggle.manager.core.deciders.policy.ReplicaNeed;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.usage.Figures;
 import dev.waggle.model.meta.Words;
@@ -32,7 +32,7 @@ public final class AutoscaleReport {
                 Words.roughly(policy.downAfter()));
     List<PolicyReport.PolicyFact> facts = new ArrayList<>();
     warning(state, service).ifPresent(text -> facts.add(PolicyReport.PolicyFact.of(text, true)));
-    if (state.tasksOf(service.id()).stream().anyMatch(Need::isUnplaced)) {
+    if (state.tasksOf(service.id()).stream().anyMatch(ReplicaNeed::isUnplaced)) {
       facts.add(PolicyReport.PolicyFact.of("it does not grow while a task has no node", true));
     }
     service
@@ -42,7 +42,7 @@ public final class AutoscaleReport {
                 facts.add(new PolicyReport.PolicyFact(step.text(), Optional.of(step.at()), false)));
     return new PolicyReport(
         Label.AUTOSCALE.key(),
-        Autoscaler.pause(state, service).map(why -> "takes no step while " + why).orElse(rule),
+        Autoscaler.whyPaused(state, service).map(why -> "takes no step while " + why).orElse(rule),
         Optional.empty(),
         facts);
   }
@@ -58,7 +58,7 @@ public final class AutoscaleReport {
     }
     if (service.bookkeeping().updateRun().isPresent()
         && service.hold().isEmpty()
-        && state.tasksOf(service.id()).stream().anyMatch(Need::isUnplaced)) {
+        && state.tasksOf(service.id()).stream().anyMatch(ReplicaNeed::isUnplaced)) {
       return Optional.of(
           "it does not autoscale while its update waits for a node. See \"waggle explain "
               + service.name()
@@ -74,25 +74,25 @@ public final class AutoscaleReport {
    * Adds the current usage, which only the leader has, to an autoscaling report. Returns other
    * reports unchanged.
    */
-  public static PolicyReport withFigures(
-      PolicyReport report, ClusterState state, Service service, Figures known) {
+  public static PolicyReport withUsage(
+      PolicyReport report, ClusterState state, Service service, Figures usage) {
     Autoscale policy = service.policies().autoscale().orElse(null);
     if (policy == null
         || !report.policy().equals(Label.AUTOSCALE.key())
-        || Autoscaler.pause(state, service).isPresent()) {
+        || Autoscaler.whyPaused(state, service).isPresent()) {
       return report;
     }
-    Need need = Need.of(state, service, policy, known);
-    long present = service.spec().replicas();
+    ReplicaNeed need = ReplicaNeed.of(state, service, policy, usage);
+    long current = service.spec().replicas();
     long next =
-        policy.within(
-            need.exceeds(present)
+        policy.clamp(
+            need.exceeds(current)
                 ? (long) Math.ceil(need.min())
-                : Math.min(present, (long) Math.ceil(need.max())));
+                : Math.min(current, (long) Math.ceil(need.max())));
     String now =
         "now "
             + need.figures()
-            + (next == present ? ": it stays at " : ": if that lasts, it scales to ")
+            + (next == current ? ": it stays at " : ": if that lasts, it scales to ")
             + next;
     return new PolicyReport(
         report.policy(),
@@ -103,11 +103,11 @@ public final class AutoscaleReport {
   }
 
   /** Warns if autoscaling ignored the sent replica count. A spec without one gets no warning. */
-  public static Optional<String> ofIgnoredCount(Service stored, ServiceSpec sent) {
+  public static Optional<String> ignoredCountWarning(Service stored, ServiceSpec sent) {
     long replicas = stored.spec().replicas();
     boolean differs =
-        sent.mode().orElse(null) instanceof ServiceMode.Replicated asked
-            && asked.replicas().filter(count -> count != 0 && count != replicas).isPresent();
+        sent.mode().orElse(null) instanceof ServiceMode.Replicated requested
+            && requested.replicas().filter(count -> count != 0 && count != replicas).isPresent();
     return stored
         .policies()
         .autoscale()

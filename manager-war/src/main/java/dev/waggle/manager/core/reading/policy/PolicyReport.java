@@ -61,11 +61,12 @@ public record PolicyReport(
     Policies policies = service.policies();
     service.cron().ifPresent(cron -> reports.add(cron(service, cron)));
     if (!policies.dependsOn().isEmpty()) {
-      reports.add(order(service, new Dependencies(state, takesTasks, state.clusterMillis())));
+      reports.add(
+          dependencyReport(service, new Dependencies(state, takesTasks, state.clusterMillis())));
     }
     pins(state, service).ifPresent(reports::add);
     if (service.spec().isReplicated()
-        && (policies.rebalance().isPresent() || Mobility.isOn(state))) {
+        && (policies.rebalance().isPresent() || Mobility.isOnForSwarm(state))) {
       reports.add(moves(state, service, takesTasks));
     }
     policies
@@ -93,14 +94,17 @@ public record PolicyReport(
                         Optional.of(run.endedAt()),
                         run.result() != CronState.Result.COMPLETED));
     return new PolicyReport(
-        Label.CRON.key(), CronRuns.next(job), cron.next(), Stream.concat(open, past).toList());
+        Label.CRON.key(),
+        CronRuns.nextRunText(job),
+        cron.next(),
+        Stream.concat(open, past).toList());
   }
 
-  private static PolicyReport order(Service service, Dependencies dependencies) {
+  private static PolicyReport dependencyReport(Service service, Dependencies dependencies) {
     String summary =
         service
             .hold()
-            .flatMap(any -> dependencies.ofHeld(service))
+            .flatMap(any -> dependencies.blockerOfHold(service))
             .map(Dependencies.Unready::text)
             .orElse("waits for nothing now");
     return of(
@@ -119,14 +123,16 @@ public record PolicyReport(
 
   /** Reports on the run options without quoting them, because viewers can read the report. */
   private static PolicyReport run(ClusterState state, Policies policies, RunOptions run) {
-    long fit =
+    long eligible =
         state.nodes().stream().filter(node -> RunFilter.refusal(node, policies).isEmpty()).count();
     return of(
         Label.RUN,
         "its options %s; %d of %s can take them"
             .formatted(
-                run.needConsent() ? "need the node label " + RunOptions.CONSENT : "need no consent",
-                fit,
+                run.needOptIn()
+                    ? "need the node label " + RunOptions.OPT_IN_LABEL
+                    : "need no consent",
+                eligible,
                 Words.count(state.nodes().size(), "node")),
         state.nodes().stream()
             .flatMap(
@@ -135,7 +141,7 @@ public record PolicyReport(
                         .map(
                             why ->
                                 PolicyFact.of(
-                                    "not on " + node.displayName() + ": " + why, fit == 0))
+                                    "not on " + node.displayName() + ": " + why, eligible == 0))
                         .stream()));
   }
 
@@ -156,19 +162,20 @@ public record PolicyReport(
     DataAdvice advice = new DataAdvice(state, pins, service);
     List<PolicyFact> facts = new ArrayList<>();
     advice.troubleOnNodes().ifPresent(text -> facts.add(PolicyFact.of(text, true)));
-    advice.ofSpec().forEach(text -> facts.add(PolicyFact.of(text, false)));
-    List<LocalData> ties = advice.ties();
-    for (LocalData data : ties) {
+    advice.specWarnings().forEach(text -> facts.add(PolicyFact.of(text, false)));
+    List<LocalData> pinnedData = advice.pinningData();
+    for (LocalData data : pinnedData) {
       facts.add(
           pins.holder(data)
               .map(
                   node ->
                       PolicyFact.of(
-                          VolumePins.has(node, data), NodeStanding.losesTasks(state, node.id())))
+                          VolumePins.describe(node, data),
+                          NodeStanding.losesTasks(state, node.id())))
               .orElse(PolicyFact.of(data.shown() + " is pinned when a task first starts", false)));
     }
     String summary =
-        ties.isEmpty()
+        pinnedData.isEmpty()
             ? "its tasks do not follow their volumes"
             : "its tasks run where their volumes are, or wait";
     return Optional.of(of(Label.VOLUMES, summary, facts.stream().distinct()))

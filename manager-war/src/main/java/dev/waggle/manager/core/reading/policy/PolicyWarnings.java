@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public final class PolicyWarnings {
   private static final int MAX = 10;
   private static final int SKIPPED_IN_A_ROW = 3;
-  private static final Duration MISSING = Duration.ofMinutes(1);
+  private static final Duration MISSING_GRACE = Duration.ofMinutes(1);
   private static final Duration LONG_WAIT = Duration.ofMinutes(10);
   private static final Duration WRONG_CLOCK = Duration.ofDays(1);
 
@@ -46,20 +46,21 @@ public final class PolicyWarnings {
                     .filter(service -> !pins.isEmpty())
                     .flatMap(
                         service ->
-                            named(
+                            prefixed(
                                 "Service",
                                 service.name(),
                                 new DataAdvice(state, pins, service).trouble().stream())),
                 state.servicesWithPolicies().stream()
                     .flatMap(
-                        service -> named("Service", service.name(), troubles(state, service, now))),
+                        service ->
+                            prefixed("Service", service.name(), troubles(state, service, now))),
                 state.services().stream()
                     .flatMap(
-                        service -> named("Service", service.name(), ofLabels(service).stream())),
+                        service -> prefixed("Service", service.name(), ofLabels(service).stream())),
                 state.nodes().stream()
                     .flatMap(
                         node ->
-                            named(
+                            prefixed(
                                 "Node",
                                 node.displayName(),
                                 labels(Labels.faults(node.spec()), node.spec().labelsOrEmpty()))),
@@ -67,7 +68,7 @@ public final class PolicyWarnings {
                 state.secrets().stream()
                     .flatMap(
                         secret ->
-                            named(
+                            prefixed(
                                 "Secret",
                                 secret.name(),
                                 RegistrySecrets.warning(state, secret).stream())),
@@ -84,14 +85,14 @@ public final class PolicyWarnings {
             .toList();
   }
 
-  private static Stream<String> named(String kind, String name, Stream<String> texts) {
+  private static Stream<String> prefixed(String kind, String name, Stream<String> texts) {
     return texts.map(text -> Printable.line("WARNING: " + kind + " " + name + ": " + text));
   }
 
   private static Stream<String> payload(String kind, PayloadObject<?> object) {
     return object.isSuperseded()
         ? Stream.empty()
-        : named(
+        : prefixed(
             kind,
             object.name(),
             labels(Labels.faults(object.spec()), object.spec().labelsOrEmpty()));
@@ -115,7 +116,7 @@ public final class PolicyWarnings {
             labels(Labels.faults(spec), spec.labelsOrEmpty()),
             Stream.of(
                     "an older version has stored its dev.waggle labels, and they have no effect. Upgrade all managers, then update the service")
-                .filter(any -> PolicyAdmission.isDormant(service)),
+                .filter(any -> PolicyAdmission.hasInactivePolicies(service)),
             ofRisk(service).stream(),
             ofHeldEndpoint(service).stream())
         .flatMap(some -> some)
@@ -124,14 +125,14 @@ public final class PolicyWarnings {
   }
 
   private static Optional<String> ofHeldEndpoint(Service service) {
-    ServiceSpec held = service.spec();
+    ServiceSpec pending = service.spec();
     return service
         .previousSpec()
         .filter(any -> service.previousSpecServes())
         .filter(
             serving ->
-                !SpecEquivalence.same(serving.endpointSpec(), held.endpointSpec())
-                    || !held.networksInForce().containsAll(serving.networksInForce()))
+                !SpecEquivalence.same(serving.endpointSpec(), pending.endpointSpec())
+                    || !pending.taskNetworks().containsAll(serving.taskNetworks()))
         .map(
             any ->
                 "its ports or networks have changed already, so its old tasks may be unreachable while the update waits for its dependencies");
@@ -148,7 +149,7 @@ public final class PolicyWarnings {
 
   private static Stream<String> troubles(ClusterState state, Service service, Instant now) {
     Stream<String> missing =
-        service.hold().filter(hold -> hold.since().plus(MISSING).isBefore(now)).stream()
+        service.hold().filter(hold -> hold.since().plus(MISSING_GRACE).isBefore(now)).stream()
             .flatMap(any -> service.policies().dependsOn().stream())
             .filter(name -> state.serviceNamed(name).isEmpty())
             .map(
@@ -164,7 +165,9 @@ public final class PolicyWarnings {
                 hold ->
                     UpdateFailure.hasPaused(service) || hold.since().plus(LONG_WAIT).isBefore(now))
             .flatMap(
-                any -> new Dependencies(state, node -> true, state.clusterMillis()).ofHeld(service))
+                any ->
+                    new Dependencies(state, node -> true, state.clusterMillis())
+                        .blockerOfHold(service))
             .filter(unready -> state.serviceNamed(unready.name()).isPresent())
             .map(unready -> "it " + unready.text())
             .stream();
@@ -172,11 +175,11 @@ public final class PolicyWarnings {
             missing,
             waits,
             AutoscaleReport.warning(state, service).stream(),
-            service.cron().stream().flatMap(cron -> runs(service, cron, now)))
+            service.cron().stream().flatMap(cron -> cronWarnings(service, cron, now)))
         .flatMap(some -> some);
   }
 
-  private static Stream<String> runs(Service job, CronState cron, Instant now) {
+  private static Stream<String> cronWarnings(Service job, CronState cron, Instant now) {
     Schedule schedule = CronRuns.schedule(job);
     List<String> found = new ArrayList<>();
     cron.last()
@@ -213,7 +216,7 @@ public final class PolicyWarnings {
                         + schedule.show(at)
                         + ", so runs may repeat. Check the clocks of all managers"));
     if (cron.next().isEmpty() && !schedule.isManual()) {
-      found.add(CronRuns.next(job));
+      found.add(CronRuns.nextRunText(job));
     }
     return found.stream();
   }

@@ -59,8 +59,8 @@ public record RebalanceReport(
       Mobility mobility = new Mobility(state, service);
       RetainedSpec spec = TaskFactory.retainedSpec(service);
       Set<NodeId> avoided = mobility.avoidedNodes(state.clusterMillis());
-      Optional<String> why = mobility.forbidden().or(mobility::busy);
-      Optional<Balance.Better> better =
+      Optional<String> why = mobility.whyForbidden().or(mobility::whyBusy);
+      Optional<Balance.Move> better =
           why.isPresent()
               ? Optional.empty()
               : balance.of(spec, any -> true, node -> !avoided.contains(node));
@@ -76,7 +76,7 @@ public record RebalanceReport(
           () ->
               staying.add(
                   new Staying(
-                      service.name(), why.orElseGet(() -> withoutTarget(balance, spec, avoided)))));
+                      service.name(), why.orElseGet(() -> whyNoTarget(balance, spec, avoided)))));
     }
     List<ListedMove> underWay =
         OpenMove.all(state).stream()
@@ -84,10 +84,10 @@ public record RebalanceReport(
             .map(move -> listed(state, move.service(), move.old(), move.next().nodeId(), true))
             .toList();
     return new RebalanceReport(
-        Mobility.isOn(state), underWay, next, staying, services.size() - listed);
+        Mobility.isOnForSwarm(state), underWay, next, staying, services.size() - listed);
   }
 
-  private static String withoutTarget(Balance balance, RetainedSpec spec, Set<NodeId> avoided) {
+  private static String whyNoTarget(Balance balance, RetainedSpec spec, Set<NodeId> avoided) {
     return Optional.of(spec)
         .filter(any -> !avoided.isEmpty())
         .flatMap(any -> balance.of(spec, task -> true, avoided::contains))
@@ -103,8 +103,8 @@ public record RebalanceReport(
     return new ListedMove(
         service.name(),
         old.slot(),
-        OpenMove.name(state, old.nodeId()),
-        OpenMove.name(state, target),
+        OpenMove.nodeName(state, old.nodeId()),
+        OpenMove.nodeName(state, target),
         asked);
   }
 }

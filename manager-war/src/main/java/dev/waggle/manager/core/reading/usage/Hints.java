@@ -31,10 +31,10 @@ record Hints(
     Service service,
     List<Task> tasks,
     Hour hour,
-    Figures known) {
-  private static final double RAISE = 1.5;
+    Figures usage) {
+  private static final double LIMIT_FACTOR = 1.5;
   private static final double MARGIN = 1.2;
-  private static final int FAR = 2;
+  private static final int MIN_RATIO = 2;
   private static final int STEPS_AT_LIMIT = 3;
   private static final int STEPS_FOR_RESERVATION = 20;
   private static final int MB_SHIFT = 20;
@@ -43,7 +43,7 @@ record Hints(
   private static final Use GRAIN = Use.of(10_000_000, 16L << MB_SHIFT);
 
   /** A smaller difference is not worth an update. */
-  private static final Use NOTABLE = Use.of(100_000_000, 64L << MB_SHIFT);
+  private static final Use MIN_DIFFERENCE = Use.of(100_000_000, 64L << MB_SHIFT);
 
   /** A task that uses at least this much should have a reservation. */
   private static final Use LARGE = Use.of(500_000_000, 256L << MB_SHIFT);
@@ -62,13 +62,13 @@ record Hints(
 
   private Optional<UsageHint> ofLimit(Measure measure) {
     long limit = measure.limit(service.spec().taskTemplateOrEmpty());
-    long used = measure == Measure.MEMORY ? known.summary(tasks, measure).getMax() : lastingCpu();
+    long used = measure == Measure.MEMORY ? usage.summary(tasks, measure).getMax() : sustainedCpu();
     long raised =
         limit == 0
             ? 0
             : Math.min(
-                rounded(measure, limit * RAISE),
-                min((node, count) -> measure.of(node.description().resources())));
+                rounded(measure, limit * LIMIT_FACTOR),
+                minOverNodes((node, count) -> measure.of(node.description().resources())));
     if (raised <= limit || used < limit * Measure.NEAR_LIMIT) {
       return Optional.empty();
     }
@@ -83,12 +83,13 @@ record Hints(
       text += "; a higher limit also raises the target of autoscaling";
     }
     return Optional.of(
-        new UsageHint(text, "--limit-" + measure.word(), typed(measure, raised), true));
+        new UsageHint(text, "--limit-" + measure.word(), flagValue(measure, raised), true));
   }
 
   /** Returns a task's sustained CPU use; 0 with too few samples, or if autoscaling can grow. */
-  private long lastingCpu() {
-    long[] recent = steps(Measure.CPU, known.nowMillis() - (STEPS_AT_LIMIT + 1) * Hour.STEP_MILLIS);
+  private long sustainedCpu() {
+    long[] recent =
+        samples(Measure.CPU, usage.nowMillis() - (STEPS_AT_LIMIT + 1) * Hour.STEP_MILLIS);
     boolean grows =
         scaledBy(Measure.CPU)
             .filter(policy -> service.spec().replicas() < policy.max())
@@ -98,39 +99,43 @@ record Hints(
 
   /** Suggests a reservation, unless autoscaling uses this measure: its target would change, too. */
   private Optional<UsageHint> ofReservation(Measure measure) {
-    long[] steps = steps(measure, 0);
-    if (steps.length < STEPS_FOR_RESERVATION || scaledBy(measure).isPresent()) {
+    long[] samples = samples(measure, 0);
+    if (samples.length < STEPS_FOR_RESERVATION || scaledBy(measure).isPresent()) {
       return Optional.empty();
     }
     TaskSpec task = service.spec().taskTemplateOrEmpty();
     // CPU can be shared in a burst, so take its 90th percentile. For memory take the peak.
-    long used = steps[measure == Measure.CPU ? (steps.length - 1) * 9 / 10 : steps.length - 1];
+    long used =
+        samples[measure == Measure.CPU ? (samples.length - 1) * 9 / 10 : samples.length - 1];
     long reserved = measure.reservation(task);
-    if (Math.max(used, reserved) / FAR < Math.min(used, reserved)
-        || Math.abs(used - reserved) < measure.of(reserved == 0 ? LARGE : NOTABLE).orElseThrow()) {
+    if (Math.max(used, reserved) / MIN_RATIO < Math.min(used, reserved)
+        || Math.abs(used - reserved)
+            < measure.of(reserved == 0 ? LARGE : MIN_DIFFERENCE).orElseThrow()) {
       return Optional.empty();
     }
     String text =
         "in the last %s a task has used %s %s, and it reserves %s"
             .formatted(
-                Words.roughly(Duration.ofMillis(steps.length * Hour.STEP_MILLIS)),
+                Words.roughly(Duration.ofMillis(samples.length * Hour.STEP_MILLIS)),
                 measure == Measure.CPU ? "about" : "up to",
                 measure.text(used),
                 reserved == 0 ? "nothing" : measure.text(reserved));
     long limit = measure.limit(task) == 0 ? Long.MAX_VALUE : measure.limit(task);
     // Stay within the free capacity, or the update would stop a task and not fit the new one.
-    long room = reserved + min((node, count) -> Math.max(0, measure.of(checks.free(node))) / count);
+    long room =
+        reserved
+            + minOverNodes((node, count) -> Math.max(0, measure.of(checks.free(node))) / count);
     long grain = measure.of(GRAIN).orElseThrow();
     long advised = Math.min(Math.min(limit, room) / grain * grain, rounded(measure, used * MARGIN));
     if (used > reserved && advised <= reserved) {
       return Optional.empty();
     }
     return Optional.of(
-        new UsageHint(text, "--reserve-" + measure.word(), typed(measure, advised), false));
+        new UsageHint(text, "--reserve-" + measure.word(), flagValue(measure, advised), false));
   }
 
   /** Returns the minimum of {@code amount(node, task count)} over the service's nodes. */
-  private long min(BiFunction<Node, Long, Long> amount) {
+  private long minOverNodes(BiFunction<Node, Long, Long> amount) {
     return tasks.stream()
         .flatMap(task -> task.nodeId().stream())
         .collect(Collectors.groupingBy(node -> node, Collectors.counting()))
@@ -146,7 +151,7 @@ record Hints(
   }
 
   /** Returns the per-task samples since that time and the last deploy, in ascending order. */
-  private long[] steps(Measure measure, long sinceMillis) {
+  private long[] samples(Measure measure, long sinceMillis) {
     return hour.points().stream()
         .filter(
             point ->
@@ -164,7 +169,7 @@ record Hints(
     return Math.max(1, (long) Math.ceil(amount / grain)) * grain;
   }
 
-  private static String typed(Measure measure, long amount) {
+  private static String flagValue(Measure measure, long amount) {
     return measure == Measure.CPU ? Words.cpus(amount) : (amount >> MB_SHIFT) + "M";
   }
 }

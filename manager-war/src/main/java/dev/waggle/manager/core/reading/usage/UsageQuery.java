@@ -25,7 +25,7 @@ public record UsageQuery(
     Optional<Measure> sort,
     int limit) {
   private static final int MAX_NAMES = 100;
-  private static final int ROWS = 100;
+  private static final int DEFAULT_ROWS = 100;
   private static final int MAX_ROWS = 500;
 
   /**
@@ -41,7 +41,8 @@ public record UsageQuery(
         "list any of services, nodes, tasks and charts");
     String sort = text.apply("sort").toLowerCase(Locale.ROOT);
     require(sort.matches("|cpu|memory|name"), "sort", "use cpu, memory or name");
-    String limit = text.apply("limit").isEmpty() ? Integer.toString(ROWS) : text.apply("limit");
+    String limit =
+        text.apply("limit").isEmpty() ? Integer.toString(DEFAULT_ROWS) : text.apply("limit");
     require(
         limit.matches("[1-9]\\d{0,2}") && Integer.parseInt(limit) <= MAX_ROWS,
         "limit",
@@ -66,8 +67,8 @@ public record UsageQuery(
     return words;
   }
 
-  private static void require(boolean right, String name, String advice) {
-    if (!right) {
+  private static void require(boolean condition, String name, String advice) {
+    if (!condition) {
       throw new RejectedException(Rejection.badParameter("invalid " + name + ": " + advice));
     }
   }

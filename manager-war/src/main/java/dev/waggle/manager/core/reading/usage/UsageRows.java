@@ -29,9 +29,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Builds the resource usage row of a service, node or task. */
-record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant now) {
+record UsageRows(ClusterState state, NodeChecks checks, Figures usage, Instant now) {
   UsageAnswer.ServiceUsage service(Service service, List<Task> tasks, boolean withChart) {
-    Hour hour = known.serviceHours().get(service.id()).orElse(Hour.EMPTY);
+    Hour hour = usage.serviceHours().get(service.id()).orElse(Hour.EMPTY);
     return new UsageAnswer.ServiceUsage(
         service.key(),
         service.name(),
@@ -46,21 +46,21 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
                 service,
                 Figures.running(state, state.tasksOf(service.id())),
                 hour,
-                known)
+                usage)
             .all(),
         chart(hour, withChart));
   }
 
   UsageAnswer.NodeUsage node(Node node, List<Task> tasks, boolean withChart) {
-    Optional<NodeSample> sample = known.newest(node.id());
+    Optional<NodeSample> sample = usage.newest(node.id());
     Function<Measure, UsageFigure> figure =
         measure ->
             new UsageFigure(
                 measure.of(machine(node)),
                 figure(tasks, measure).reserved(),
-                some(
+                ifPositive(
                     sample
-                        .map(told -> measure.of(told.size()).orElse(0))
+                        .map(report -> measure.of(report.size()).orElse(0))
                         .filter(size -> size > 0)
                         .orElse(measure.of(node.description().resources()))));
     return new UsageAnswer.NodeUsage(
@@ -73,7 +73,7 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
         sample.isPresent() && tasks.isEmpty() ? Use.of(0, 0) : sum(tasks),
         sample.flatMap(NodeSample::disk),
         machine(node).equals(Use.UNKNOWN) ? Optional.of(whyMissing(node)) : Optional.empty(),
-        chart(known.nodeHours().get(node.id()).orElse(Hour.EMPTY), withChart));
+        chart(usage.nodeHours().get(node.id()).orElse(Hour.EMPTY), withChart));
   }
 
   UsageAnswer.TaskUsage task(Task task) {
@@ -90,7 +90,7 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
   }
 
   Use machine(Node node) {
-    return known.newest(node.id()).map(NodeSample::machine).orElse(Use.UNKNOWN);
+    return usage.newest(node.id()).map(NodeSample::machine).orElse(Use.UNKNOWN);
   }
 
   Use sum(List<Task> tasks) {
@@ -98,7 +98,7 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
   }
 
   private OptionalLong used(List<Task> tasks, Measure measure) {
-    LongSummaryStatistics summary = known.summary(tasks, measure);
+    LongSummaryStatistics summary = usage.summary(tasks, measure);
     return summary.getCount() == 0 ? OptionalLong.empty() : OptionalLong.of(summary.getSum());
   }
 
@@ -106,7 +106,7 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
   private int measured(List<Task> tasks) {
     return (int)
         Stream.of(Measure.values())
-            .mapToLong(measure -> known.summary(tasks, measure).getCount())
+            .mapToLong(measure -> usage.summary(tasks, measure).getCount())
             .filter(count -> count > 0)
             .min()
             .orElse(0);
@@ -121,16 +121,16 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
     LongSummaryStatistics limits = specs.stream().mapToLong(measure::limit).summaryStatistics();
     return new UsageFigure(
         used(tasks, measure),
-        some(specs.stream().mapToLong(measure::reservation).sum()),
-        some(limits.getMin() > 0 ? limits.getSum() : 0));
+        ifPositive(specs.stream().mapToLong(measure::reservation).sum()),
+        ifPositive(limits.getMin() > 0 ? limits.getSum() : 0));
   }
 
-  private static OptionalLong some(long amount) {
+  private static OptionalLong ifPositive(long amount) {
     return amount > 0 ? OptionalLong.of(amount) : OptionalLong.empty();
   }
 
   private String whyMissing(Node node) {
-    if (known.newest(node.id()).isPresent()) {
+    if (usage.newest(node.id()).isPresent()) {
       return "it cannot measure its engine's machine";
     }
     if (node.status().state() == NodeState.DOWN) {
@@ -169,6 +169,6 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
   }
 
   private Instant instant(long clusterMillis) {
-    return now.minusMillis(known.nowMillis() - clusterMillis).truncatedTo(ChronoUnit.SECONDS);
+    return now.minusMillis(usage.nowMillis() - clusterMillis).truncatedTo(ChronoUnit.SECONDS);
   }
 }

@@ -38,23 +38,23 @@ public final class UsageView {
    * @param now the wall clock when the usage samples were read
    * @throws RejectedException 404 if none of the objects named in a parameter exists
    */
-  public static UsageAnswer of(ClusterState state, Figures known, Instant now, UsageQuery query) {
+  public static UsageAnswer of(ClusterState state, Figures usage, Instant now, UsageQuery query) {
     if (!query.stack().isEmpty() && !state.hasStack(query.stack())) {
       throw new RejectedException(Rejection.notFound("stack", query.stack()));
     }
-    UsageRows rows = new UsageRows(state, new NodeChecks(state, any -> true), known, now);
-    List<Node> chosen = named(query.nodes(), state.nodes(), name -> References.node(state, name));
-    Set<NodeId> on = chosen.stream().map(Node::id).collect(Collectors.toSet());
+    UsageRows rows = new UsageRows(state, new NodeChecks(state, any -> true), usage, now);
+    List<Node> chosen = resolve(query.nodes(), state.nodes(), name -> References.node(state, name));
+    Set<NodeId> nodeIds = chosen.stream().map(Node::id).collect(Collectors.toSet());
     List<Ranked<Service>> services = new ArrayList<>();
     List<Ranked<Task>> tasks = new ArrayList<>();
     for (Service service :
-        named(query.services(), state.services(), name -> References.service(state, name))) {
+        resolve(query.services(), state.services(), name -> References.service(state, name))) {
       if (!query.stack().isEmpty() && !service.stack().equals(Optional.of(query.stack()))) {
         continue;
       }
       List<Task> own =
           Figures.running(state, state.tasksOf(service.id())).stream()
-              .filter(task -> on.contains(task.nodeId().orElseThrow()))
+              .filter(task -> nodeIds.contains(task.nodeId().orElseThrow()))
               .toList();
       if (query.show().contains("services") && (query.nodes().isEmpty() || !own.isEmpty())) {
         services.add(new Ranked<>(service, service.name(), own, rank(query, rows.sum(own))));
@@ -66,7 +66,7 @@ public final class UsageView {
                 task ->
                     tasks.add(
                         new Ranked<>(
-                            task, service.name(), List.of(task), rank(query, known.use(task)))));
+                            task, service.name(), List.of(task), rank(query, usage.use(task)))));
       }
     }
     List<Ranked<Node>> nodes =
@@ -82,11 +82,11 @@ public final class UsageView {
             .toList();
     return new UsageAnswer(
         now,
-        first(services, query, (row, chart) -> rows.service(row.object(), row.tasks(), chart)),
+        topRows(services, query, (row, chart) -> rows.service(row.object(), row.tasks(), chart)),
         Math.max(0, services.size() - query.limit()),
-        first(nodes, query, (row, chart) -> rows.node(row.object(), row.tasks(), chart)),
+        topRows(nodes, query, (row, chart) -> rows.node(row.object(), row.tasks(), chart)),
         Math.max(0, nodes.size() - query.limit()),
-        first(tasks, query, (row, chart) -> rows.task(row.object())),
+        topRows(tasks, query, (row, chart) -> rows.task(row.object())),
         Math.max(0, tasks.size() - query.limit()));
   }
 
@@ -95,7 +95,7 @@ public final class UsageView {
   }
 
   /** Resolves the names. Skips unknown ones unless all are: a page may list a removed object. */
-  private static <T> List<T> named(
+  private static <T> List<T> resolve(
       List<String> names, Table<?, T> all, Function<String, Verdict<T>> find) {
     if (names.isEmpty()) {
       return all.stream().toList();
@@ -110,7 +110,7 @@ public final class UsageView {
     return found.isEmpty() ? List.of(find.apply(names.get(0)).orThrow()) : found;
   }
 
-  private static <T, R> List<R> first(
+  private static <T, R> List<R> topRows(
       List<Ranked<T>> all, UsageQuery query, BiFunction<Ranked<T>, Boolean, R> row) {
     List<Ranked<T>> shown =
         all.stream()

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.volumes;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Inventory;
-import dev.waggle.manager.core.deciders.data.Sightings;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.manager.core.state.slot.TaskData;
@@ -50,7 +50,7 @@ final class VolumeRows {
     List<DataPlace> places = new ArrayList<>(found);
     holder
         .filter(node -> found.stream().noneMatch(place -> place.isOn(node)))
-        .ifPresent(node -> places.add(unseen(data, node)));
+        .ifPresent(node -> places.add(pinWithoutCopy(data, node)));
     // A service without a container is listed where its next task may go.
     List<String> idle =
         services.stream()
@@ -59,18 +59,19 @@ final class VolumeRows {
             .toList();
     boolean hasSeveralCopies =
         found.stream().filter(place -> place.presence == Presence.PRESENT).count() > 1
-            && services.stream().anyMatch(VolumePins::follows);
+            && services.stream().anyMatch(VolumePins::followsData);
     List<Copy> rows = new ArrayList<>();
     for (DataPlace place : places) {
       Optional<Node> pin = holder.filter(place::isOn);
       Optional<Advice> advice;
       if (holder.isPresent() && pin.isEmpty()) {
-        advice = stray(place, holder.get(), services);
+        advice = strayCopyAdvice(place, holder.get(), services);
       } else {
         place.services.addAll(idle);
         advice =
-            pin.map(node -> ofPin(data, place, node))
-                .orElseGet(() -> hasSeveralCopies ? choice(data, place) : Optional.empty())
+            pin.map(node -> pinAdvice(data, place, node))
+                .orElseGet(
+                    () -> hasSeveralCopies ? chooseCopyAdvice(data, place) : Optional.empty())
                 .or(() -> trouble(data, services));
       }
       rows.add(
@@ -89,11 +90,13 @@ final class VolumeRows {
     return rows;
   }
 
-  private DataPlace unseen(LocalData data, Node node) {
+  private DataPlace pinWithoutCopy(LocalData data, Node node) {
     DataReport report = inventory.reports().get(node.id());
-    boolean asked = data.path().isPresent() || !LocalData.isKeyOfPath(data.key());
+    boolean wasQueried = data.path().isPresent() || !LocalData.isKeyOfPath(data.key());
     boolean lacks =
-        asked && report != null && Sightings.in(report, data).content() == Content.MISSING;
+        wasQueried
+            && report != null
+            && DataCopies.lookUp(report, data).content() == Content.MISSING;
     boolean written = NodePins.isWritten(node, data.key());
     DataPlace place =
         new DataPlace(!lacks ? Presence.UNKNOWN : written ? Presence.GONE : Presence.UNWRITTEN);
@@ -101,7 +104,7 @@ final class VolumeRows {
     return place;
   }
 
-  private Optional<Advice> ofPin(LocalData data, DataPlace place, Node node) {
+  private Optional<Advice> pinAdvice(LocalData data, DataPlace place, Node node) {
     if (place.presence == Presence.GONE) {
       return Optional.of(
           new Advice(
@@ -124,7 +127,7 @@ final class VolumeRows {
                         + " can write to it, too. Stop it, unless the data allows two writers"));
   }
 
-  private Optional<Advice> choice(LocalData data, DataPlace place) {
+  private Optional<Advice> chooseCopyAdvice(LocalData data, DataPlace place) {
     String command =
         NodePins.command(List.of(data)).replaceFirst("NODE$", nodeArgument(place.nodes.get(0)));
     return Optional.of(
@@ -137,7 +140,7 @@ final class VolumeRows {
    * Warns if a service uses another copy than the pinned one. Not if the pinned node gave no
    * answer, because both nodes might share one storage.
    */
-  private Optional<Advice> stray(DataPlace place, Node holder, List<Service> services) {
+  private Optional<Advice> strayCopyAdvice(DataPlace place, Node holder, List<Service> services) {
     return services.stream()
         .filter(
             service ->

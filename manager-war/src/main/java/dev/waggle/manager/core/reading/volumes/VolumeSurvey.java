@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.volumes;
 
+import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
-import dev.waggle.manager.core.deciders.data.Sightings;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.NodePins;
@@ -50,22 +50,23 @@ public final class VolumeSurvey {
   private final VolumePins pins;
 
   /** The data named by pins and specs, by key. */
-  private final Map<String, LocalData> known = new TreeMap<>();
+  private final Map<String, LocalData> dataByKey = new TreeMap<>();
 
-  private final Map<String, List<Service>> mounters = new HashMap<>();
+  private final Map<String, List<Service>> servicesByKey = new HashMap<>();
 
   public VolumeSurvey(ClusterState state) {
     this.state = state;
     pins = VolumePins.of(state);
     for (Node node : state.nodes()) {
-      Labels.pins(node.spec()).forEach(key -> known.put(key, NodePins.data(node, key)));
+      Labels.pins(node.spec()).forEach(key -> dataByKey.put(key, NodePins.data(node, key)));
     }
     for (Service service : state.services()) {
       for (LocalData data : DataClaims.mounted(service.spec())) {
         if (!data.isBind() || pins.isPinned(data)) {
           // A pin set by an operator does not record the path.
-          known.merge(data.key(), data, (first, next) -> first.path().isPresent() ? first : next);
-          mounters.computeIfAbsent(data.key(), any -> new ArrayList<>()).add(service);
+          dataByKey.merge(
+              data.key(), data, (first, next) -> first.path().isPresent() ? first : next);
+          servicesByKey.computeIfAbsent(data.key(), any -> new ArrayList<>()).add(service);
         }
       }
     }
@@ -80,7 +81,7 @@ public final class VolumeSurvey {
   }
 
   public DataQuery query() {
-    DataQuery named = DataSearch.queryFor(List.copyOf(known.values()));
+    DataQuery named = DataSearch.queryFor(List.copyOf(dataByKey.values()));
     // A remote volume is reported only if queried by name. Otherwise it would appear gone.
     return new DataQuery(
         Stream.concat(Stream.of(""), named.volumes().stream()).toList(),
@@ -91,10 +92,10 @@ public final class VolumeSurvey {
 
   public VolumeListing listing(Inventory inventory) {
     Map<String, Map<String, DataPlace>> places = new TreeMap<>();
-    known.keySet().forEach(key -> places.put(key, new LinkedHashMap<>()));
+    dataByKey.keySet().forEach(key -> places.put(key, new LinkedHashMap<>()));
     Set<LocalData> shared =
         paths()
-            .filter(data -> Sightings.of(state, inventory, data).shared())
+            .filter(data -> DataCopies.of(state, inventory, data).shared())
             .collect(Collectors.toSet());
     Set<String> anonymous = new HashSet<>();
     List<String> silent = new ArrayList<>();
@@ -110,17 +111,17 @@ public final class VolumeSurvey {
       }
     }
     List<Copy> rows = new ArrayList<>();
-    VolumeRows maker = new VolumeRows(state, pins, inventory);
+    VolumeRows rowBuilder = new VolumeRows(state, pins, inventory);
     int unused = 0;
     for (var entry : places.entrySet()) {
       String key = entry.getKey();
       Collection<DataPlace> found = entry.getValue().values();
       if (anonymous.contains(key)
-          && !known.containsKey(key)
+          && !dataByKey.containsKey(key)
           && found.stream().allMatch(DataPlace::isUnused)) {
         unused += found.size();
       } else {
-        rows.addAll(maker.of(data(key), found, servicesOf(key)));
+        rows.addAll(rowBuilder.of(data(key), found, servicesOf(key)));
       }
     }
     List<Copy> shown =
@@ -143,7 +144,7 @@ public final class VolumeSurvey {
       }
     }
     for (LocalData data : paths().toList()) {
-      HostPath seen = Sightings.in(report, data);
+      HostPath seen = DataCopies.lookUp(report, data);
       if (seen.content() != Content.MISSING && seen.content() != Content.UNKNOWN) {
         String storage = seen.network() || shared.contains(data) ? "shared" : seen.identity();
         DataPlace place = place(places, data.key(), storage, seen.content() == Content.EMPTY);
@@ -171,16 +172,16 @@ public final class VolumeSurvey {
   }
 
   private Stream<LocalData> paths() {
-    return known.values().stream().filter(data -> data.path().isPresent());
+    return dataByKey.values().stream().filter(data -> data.path().isPresent());
   }
 
   private LocalData data(String key) {
-    return known.getOrDefault(key, LocalData.volume(key));
+    return dataByKey.getOrDefault(key, LocalData.volume(key));
   }
 
   private List<Service> servicesOf(String key) {
     return Stream.concat(
-            mounters.getOrDefault(key, List.of()).stream(),
+            servicesByKey.getOrDefault(key, List.of()).stream(),
             AnonymousVolumes.serviceOf(key).flatMap(state::serviceNamed).stream())
         .toList();
   }

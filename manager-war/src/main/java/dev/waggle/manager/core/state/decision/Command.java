@@ -40,18 +40,18 @@ public interface Command<R> {
     };
   }
 
-  /** Returns this command with its changes attributed to the caller {@code who}. */
-  default Command<R> by(String who) {
-    Command<R> asked = this;
+  /** Returns this command with its changes attributed to the caller {@code caller}. */
+  default Command<R> by(String caller) {
+    Command<R> delegate = this;
     return new Command<>() {
       @Override
       public Verdict<R> decide(Draft draft, DecisionContext context) {
-        return draft.onBehalfOf(who, () -> asked.decide(draft, context));
+        return draft.onBehalfOf(caller, () -> delegate.decide(draft, context));
       }
 
       @Override
       public Optional<R> replayResult(String result) {
-        return asked.replayResult(result);
+        return delegate.replayResult(result);
       }
     };
   }

@@ -66,13 +66,13 @@ public final class Features {
     if (isEnabled(state, feature)) {
       return Optional.empty();
     }
-    List<Node> older =
+    List<Node> outdated =
         state.nodes().stream()
             .filter(node -> node.mayLead() && !node.supports(feature))
             .filter(node -> !node.id().value().equals(self))
             .toList();
-    if (!older.isEmpty()) {
-      return Optional.of(unsupportedBy(older, feature));
+    if (!outdated.isEmpty()) {
+      return Optional.of(unsupportedBy(outdated, feature));
     }
     // The step from format 1 creates the ingress network, and must not be skipped.
     return feature.hasFormat() && (state.cluster().isEmpty() || format(state) < BASE_FORMAT)
@@ -84,12 +84,12 @@ public final class Features {
   }
 
   /** The refusal that names the nodes whose version lacks the feature. */
-  public static Rejection unsupportedBy(List<Node> older, Feature feature) {
+  public static Rejection unsupportedBy(List<Node> outdated, Feature feature) {
     return Rejection.failedPrecondition(
         feature.subject()
             + " needs a version that supports it on every manager, and these nodes have"
             + " not reported such a version: "
-            + NodeNames.of(older)
+            + NodeNames.of(outdated)
             + "; upgrade and start them, or demote them");
   }
 }

@@ -28,7 +28,7 @@ public record ForwardedRequest(String id, boolean repeated) {
     return repeated ? id + REPEATED : id;
   }
 
-  public ForwardedRequest again() {
+  public ForwardedRequest asRetry() {
     return new ForwardedRequest(id, true);
   }
 

@@ -18,7 +18,7 @@ public final class SpecFaults {
    *
    * @throws RejectedException with the fault, if there is one
    */
-  public static void refuse(Optional<Violation> fault) {
+  public static void throwIfPresent(Optional<Violation> fault) {
     fault.ifPresent(
         found -> {
           throw new RejectedException(rejection(found));
@@ -41,11 +41,11 @@ public final class SpecFaults {
   }
 
   /** Refuses the first invalid label that is new. Older versions stored labels unchecked. */
-  public static Optional<Rejection> newLabel(
+  public static Optional<Rejection> newLabelFault(
       List<LabelFault> sent, Supplier<List<LabelFault>> stored) {
-    Set<LabelFault> known = sent.isEmpty() ? Set.of() : Set.copyOf(stored.get());
+    Set<LabelFault> existing = sent.isEmpty() ? Set.of() : Set.copyOf(stored.get());
     return sent.stream()
-        .filter(fault -> !known.contains(fault))
+        .filter(fault -> !existing.contains(fault))
         .findFirst()
         .map(SpecFaults::rejection);
   }

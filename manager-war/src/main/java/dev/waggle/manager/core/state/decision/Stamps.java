@@ -26,12 +26,12 @@ public final class Stamps {
 
   /** The task with this status, applied now. The status keeps the timestamp that it has. */
   public static Task observed(Task task, TaskStatus status, DecisionContext context) {
-    Task.Bookkeeping kept = task.bookkeeping();
+    Task.Bookkeeping book = task.bookkeeping();
     if (task.state() == TaskState.RUNNING) {
-      kept = kept.withStartedAtMillis(OptionalLong.of(kept.runningSinceMillis()));
+      book = book.withStartedAtMillis(OptionalLong.of(book.runningSinceMillis()));
     }
     return task.withStatus(status)
-        .withBookkeeping(kept.withStatusAppliedAtMillis(context.clusterMillis()))
+        .withBookkeeping(book.withStatusAppliedAtMillis(context.clusterMillis()))
         .withUpdatedAt(context.wallClock());
   }
 }

@@ -13,28 +13,28 @@ public final class Unchanged {
   /**
    * Returns a conflict if the object has changed since the version, if one is given.
    *
-   * @param what its kind and name, such as {@code service web}
+   * @param subject its kind and name, such as {@code service web}
    */
   public static Optional<Rejection> since(
-      Draft draft, StoredObject object, String what, Optional<Long> version) {
+      Draft draft, StoredObject object, String subject, Optional<Long> version) {
     return version
-        .filter(seen -> !draft.isCurrent(object, seen) && !onlyProgressed(draft, object, seen))
-        .map(seen -> changed(what, seen));
+        .filter(read -> !draft.isCurrent(object, read) && !onlyProgressed(draft, object, read))
+        .map(read -> changed(subject, read));
   }
 
-  public static Rejection changed(String what, long version) {
+  public static Rejection changed(String subject, long version) {
     return Rejection.conflict(
-        what + " has changed since version " + version + ": check it, then try again");
+        subject + " has changed since version " + version + ": check it, then try again");
   }
 
   /**
    * Ignores versions that only record a rolling update's progress, since users roll back just then.
    * All versions since the start of the update have the same spec.
    */
-  private static boolean onlyProgressed(Draft draft, StoredObject object, long seen) {
+  private static boolean onlyProgressed(Draft draft, StoredObject object, long read) {
     return object instanceof Service service
-        && !draft.changes(service)
-        && seen <= service.version().index()
-        && service.bookkeeping().updateRun().filter(run -> run.number() < seen).isPresent();
+        && !draft.hasChanged(service)
+        && read <= service.version().index()
+        && service.bookkeeping().updateRun().filter(run -> run.number() < read).isPresent();
   }
 }

@@ -32,8 +32,8 @@ public final class NetworkTargets {
   }
 
   private static List<NetworkAttachmentConfig> resolved(
-      ClusterState state, List<NetworkAttachmentConfig> named) {
-    return named.stream().map(config -> resolved(state, config)).toList();
+      ClusterState state, List<NetworkAttachmentConfig> configs) {
+    return configs.stream().map(config -> resolved(state, config)).toList();
   }
 
   private static NetworkAttachmentConfig resolved(
@@ -61,7 +61,7 @@ public final class NetworkTargets {
         spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent()
             && state.holdings().ingress().isEmpty()
             && Features.isEnabled(state, Feature.OVERLAY_NETWORKS);
-    return spec.networksInForce().stream()
+    return spec.taskNetworks().stream()
         .filter(config -> !isBuiltIn(config))
         .flatMap(config -> refusal(config.target().orElse(""), matches(state, config)).stream())
         .findFirst()
@@ -107,7 +107,7 @@ public final class NetworkTargets {
    * exists, once.
    */
   public static List<NetworkAttachment> attachments(
-      ClusterState state, List<NetworkAttachmentConfig> named, Optional<EndpointSpec> endpoint) {
+      ClusterState state, List<NetworkAttachmentConfig> configs, Optional<EndpointSpec> endpoint) {
     Map<NetworkId, NetworkAttachment> all = new LinkedHashMap<>();
     endpoint
         .filter(EndpointSpec::needsIngress)
@@ -117,7 +117,7 @@ public final class NetworkTargets {
                 all.put(
                     ingress.id(),
                     new NetworkAttachment(ingress, List.of(), Optional.empty(), Optional.empty())));
-    for (NetworkAttachmentConfig config : named) {
+    for (NetworkAttachmentConfig config : configs) {
       find(state, config)
           .ifPresent(
               network ->

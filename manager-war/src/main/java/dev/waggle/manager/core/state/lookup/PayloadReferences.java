@@ -46,15 +46,15 @@ public final class PayloadReferences {
   /** Drops the ids of the secrets and configs whose names do not match the predicates. */
   public static ServiceSpec withIdsOf(
       ServiceSpec spec, Predicate<String> secrets, Predicate<String> configs) {
-    return mapped(
+    return mapIds(
         spec,
         (id, name) -> id.filter(any -> secrets.test(name)),
         (id, name) -> id.filter(any -> configs.test(name)));
   }
 
-  /** Drops the ids of the references that have none in {@code model}. */
-  public static ServiceSpec withIdsAsIn(ServiceSpec model, ServiceSpec spec) {
-    ContainerSpec container = model.taskTemplateOrEmpty().containerOrEmpty();
+  /** Drops the ids of the references that have none in {@code template}. */
+  public static ServiceSpec withIdsAsIn(ServiceSpec template, ServiceSpec spec) {
+    ContainerSpec container = template.taskTemplateOrEmpty().containerOrEmpty();
     return withIdsOf(
         spec,
         name ->
@@ -72,7 +72,7 @@ public final class PayloadReferences {
 
   /** Fills in the current id of each reference that has only a name. */
   public static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
-    return mapped(
+    return mapIds(
         spec,
         orNamed(name -> state.secretNamed(name).map(Secret::key)),
         orNamed(name -> state.configNamed(name).map(Config::key)));
@@ -86,14 +86,15 @@ public final class PayloadReferences {
   }
 
   /** Replaces each of the {@code former} ids in the spec by {@code successor}. */
-  public static ServiceSpec moved(ServiceSpec spec, Set<String> former, String successor) {
+  public static ServiceSpec replaceIds(ServiceSpec spec, Set<String> former, String successor) {
     NewId next = (id, name) -> id.map(old -> former.contains(old) ? successor : old);
-    return changed(
-        mapped(spec, next, next),
-        container -> container.withPrivileges(container.privileges().map(p -> moved(p, next))));
+    return mapContainer(
+        mapIds(spec, next, next),
+        container ->
+            container.withPrivileges(container.privileges().map(p -> replaceIds(p, next))));
   }
 
-  private static Privileges moved(Privileges old, NewId next) {
+  private static Privileges replaceIds(Privileges old, NewId next) {
     return new Privileges(
         old.credentialSpec()
             .map(
@@ -106,32 +107,32 @@ public final class PayloadReferences {
         old.extra());
   }
 
-  private static ServiceSpec mapped(ServiceSpec spec, NewId secrets, NewId configs) {
-    return changed(
+  private static ServiceSpec mapIds(ServiceSpec spec, NewId secrets, NewId configs) {
+    return mapContainer(
         spec,
         container ->
             container
                 .withSecrets(
                     container
                         .secrets()
-                        .map(all -> all.stream().map(r -> with(r, secrets)).toList()))
+                        .map(all -> all.stream().map(r -> withId(r, secrets)).toList()))
                 .withConfigs(
                     container
                         .configs()
-                        .map(all -> all.stream().map(r -> with(r, configs)).toList())));
+                        .map(all -> all.stream().map(r -> withId(r, configs)).toList())));
   }
 
-  private static ServiceSpec changed(ServiceSpec spec, UnaryOperator<ContainerSpec> change) {
+  private static ServiceSpec mapContainer(ServiceSpec spec, UnaryOperator<ContainerSpec> change) {
     return spec.withTaskTemplate(
         spec.taskTemplate().map(task -> task.withContainerSpec(task.containerSpec().map(change))));
   }
 
-  private static SecretReference with(SecretReference old, NewId next) {
+  private static SecretReference withId(SecretReference old, NewId next) {
     Optional<String> id = next.of(old.secretId(), old.secretName().orElse(""));
     return new SecretReference(old.file(), id, old.secretName(), old.extra());
   }
 
-  private static ConfigReference with(ConfigReference old, NewId next) {
+  private static ConfigReference withId(ConfigReference old, NewId next) {
     Optional<String> id = next.of(old.configId(), old.configName().orElse(""));
     return new ConfigReference(old.file(), old.runtime(), id, old.configName(), old.extra());
   }

@@ -27,8 +27,8 @@ public final class StandaloneAttachments {
   public static List<NodeNetwork.StandaloneContainer> of(Node node) {
     return node.bookkeeping()
         .network()
-        .filter(part -> node.status().state() != NodeState.DOWN)
-        .map(part -> part.reported().guests())
+        .filter(nodeNet -> node.status().state() != NodeState.DOWN)
+        .map(nodeNet -> nodeNet.reported().guests())
         .orElse(List.of());
   }
 }

@@ -26,7 +26,7 @@ public final class UsedPayloads {
     return notFound(
             "secret",
             container.secretsOrEmpty().stream()
-                .filter(used -> !isCalled(secret(state, used), used.secretName()))
+                .filter(used -> !hasName(secret(state, used), used.secretName()))
                 .map(used -> used.secretName().orElse(""))
                 .toList())
         .or(
@@ -34,7 +34,7 @@ public final class UsedPayloads {
                 notFound(
                     "config",
                     container.configsOrEmpty().stream()
-                        .filter(used -> !isCalled(config(state, used), used.configName()))
+                        .filter(used -> !hasName(config(state, used), used.configName()))
                         .map(used -> used.configName().orElse(""))
                         .toList()));
   }
@@ -55,15 +55,15 @@ public final class UsedPayloads {
         .flatMap(id -> state.configs().get(new ConfigId(id)));
   }
 
-  private static boolean isCalled(
+  private static boolean hasName(
       Optional<? extends PayloadObject<?>> found, Optional<String> name) {
     return found.filter(object -> name.equals(Optional.of(object.name()))).isPresent();
   }
 
   private static Optional<Rejection> notFound(String kind, List<String> names) {
-    String what = Words.plural(names.size(), kind);
+    String noun = Words.plural(names.size(), kind);
     return names.isEmpty()
         ? Optional.empty()
-        : Optional.of(Rejection.invalidArgument(what + " not found: " + String.join(", ", names)));
+        : Optional.of(Rejection.invalidArgument(noun + " not found: " + String.join(", ", names)));
   }
 }

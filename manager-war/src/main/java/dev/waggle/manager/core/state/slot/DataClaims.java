@@ -58,9 +58,9 @@ public final class DataClaims {
 
   /** Returns the slots that mount distinct data. Usually that is only the first. */
   public static Stream<Long> slots(ServiceSpec spec) {
-    boolean alike = spec.replicas() <= 1 || mounted(spec, 1).equals(mounted(spec, 2));
+    boolean sameMounts = spec.replicas() <= 1 || mounted(spec, 1).equals(mounted(spec, 2));
     return LongStream.rangeClosed(
-            1, alike ? 1 : Math.min(spec.replicas(), VolumePins.MAX_ON_A_NODE))
+            1, sameMounts ? 1 : Math.min(spec.replicas(), VolumePins.MAX_ON_A_NODE))
         .boxed();
   }
 
@@ -73,17 +73,17 @@ public final class DataClaims {
   }
 
   /** The data of one task, and all that is connected to it through pinned services. */
-  public DataGroup groupOf(Optional<Service> service, List<LocalData> own) {
+  public DataGroup groupOf(Optional<Service> service, List<LocalData> taskData) {
     Map<String, LocalData> data = new LinkedHashMap<>();
     Map<String, Service> services = new TreeMap<>();
     service.ifPresent(first -> services.put(first.name(), first));
-    Deque<LocalData> open = new ArrayDeque<>(own);
-    while (!open.isEmpty()) {
-      LocalData next = open.remove();
+    Deque<LocalData> queue = new ArrayDeque<>(taskData);
+    while (!queue.isEmpty()) {
+      LocalData next = queue.remove();
       if (data.putIfAbsent(next.key(), next) == null) {
         for (Claim claim : overlapping(next.source())) {
           services.put(claim.service().name(), claim.service());
-          open.addAll(claim.data());
+          queue.addAll(claim.data());
         }
       }
     }

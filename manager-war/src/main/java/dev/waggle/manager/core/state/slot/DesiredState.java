@@ -25,7 +25,7 @@ public final class DesiredState {
   }
 
   /** Whether the task belongs to a job and has completed. Always false for other tasks. */
-  public static boolean isReached(Task task) {
+  public static boolean isJobDone(Task task) {
     return task.jobIteration().isPresent() && task.state() == TaskState.COMPLETE;
   }
 

@@ -19,7 +19,7 @@ public final class DirtyPlaces {
   /** Returns each dirty {@link Place} with all of its tasks, possibly none. */
   public static SortedMap<Place, List<Task>> of(Draft draft, Service service) {
     ClusterState state = draft.state();
-    if (draft.isWhollyDirty(service.id())) {
+    if (draft.allSlotsDirty(service.id())) {
       return Place.group(service, state.tasksOf(service.id()));
     }
     SortedMap<Place, List<Task>> places = new TreeMap<>();
@@ -51,7 +51,7 @@ public final class DirtyPlaces {
 
   private static List<Task> read(Draft draft, ServiceId id) {
     ClusterState state = draft.state();
-    if (draft.isWhollyDirty(id)) {
+    if (draft.allSlotsDirty(id)) {
       return state.tasksOf(id);
     }
     return state

@@ -61,29 +61,29 @@ public final class NodePins {
     }
     Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
     labels.putIfAbsent(Label.PIN.key() + key, "here");
-    return noted(node.withSpec(node.spec().withLabels(labels)), Map.of(key, note));
+    return withNotes(node.withSpec(node.spec().withLabels(labels)), Map.of(key, note));
   }
 
   public static Node without(Node node, String key) {
     Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
     labels.remove(Label.PIN.key() + key);
-    return noted(node.withSpec(node.spec().withLabels(labels)), Map.of());
+    return withNotes(node.withSpec(node.spec().withLabels(labels)), Map.of());
   }
 
   /**
    * Marks the pins that a client added as manual and unwritten, since the volume may not exist yet.
    * A pin for a service scaled to 0 counts as moved, so its data must already be there.
    */
-  public static Node relabelled(ClusterState state, Node before, Node after) {
-    return noted(
+  public static Node markManualPins(ClusterState state, Node before, Node after) {
+    return withNotes(
         after,
         Labels.pins(after.spec()).stream()
-            .filter(key -> !has(before, key) && !isOfStopped(state, key))
+            .filter(key -> !has(before, key) && !isOfScaledToZero(state, key))
             .collect(
                 Collectors.toMap(key -> key, key -> new PinNote(Optional.empty(), true, true))));
   }
 
-  private static boolean isOfStopped(ClusterState state, String key) {
+  private static boolean isOfScaledToZero(ClusterState state, String key) {
     return state.servicesWithPolicies().stream()
         .map(Service::spec)
         .filter(spec -> spec.isReplicated() && spec.replicas() == 0)
@@ -122,9 +122,9 @@ public final class NodePins {
     return node.bookkeeping().pins().orElse(Map.of());
   }
 
-  private static Node noted(Node node, Map<String, PinNote> more) {
+  private static Node withNotes(Node node, Map<String, PinNote> added) {
     Map<String, PinNote> notes = new TreeMap<>(notes(node));
-    notes.putAll(more);
+    notes.putAll(added);
     notes
         .entrySet()
         .removeIf(pin -> !has(node, pin.getKey()) || pin.getValue().equals(PinNote.NONE));

@@ -35,7 +35,7 @@ public final class NodeStanding {
   private NodeStanding() {}
 
   /** Whether the node must rejoin after a restore. It may have unknown tasks and addresses. */
-  public static boolean isAwaited(Node node) {
+  public static boolean mustRejoin(Node node) {
     return node.status().message().filter(AWAITED::equals).isPresent();
   }
 
@@ -45,9 +45,12 @@ public final class NodeStanding {
    */
   public static boolean missesRestore(ClusterState state, Node node) {
     Optional<Cluster.Bookkeeping> restored =
-        state.cluster().map(Cluster::bookkeeping).filter(kept -> kept.restoration().isPresent());
+        state
+            .cluster()
+            .map(Cluster::bookkeeping)
+            .filter(cluster -> cluster.restoration().isPresent());
     return restored.isPresent()
-        && (isAwaited(node)
+        && (mustRejoin(node)
             || node.status().state() == NodeState.DOWN
                 && !hasLeft(state, node.id())
                 && node.bookkeeping().certifiedEpoch().orElse(0) != restored.get().epoch());
@@ -101,7 +104,7 @@ public final class NodeStanding {
   /** Whether the task must be replaced because of its node. */
   public static boolean mustLeave(ClusterState state, Task task) {
     return task.nodeId().filter(node -> losesTasks(state, node)).isPresent()
-        || isHandedOver(state, task);
+        || movesForShutdown(state, task);
   }
 
   /**
@@ -109,13 +112,13 @@ public final class NodeStanding {
    * not: the machine may return before it is marked Down, as a sole manager does. A task that would
    * not be restarted stays, too.
    */
-  public static boolean isHandedOver(ClusterState state, Task task) {
+  public static boolean movesForShutdown(ClusterState state, Task task) {
     if (task.nodeId().filter(node -> shutsDown(state, node)).isEmpty()) {
       return false;
     }
     TaskData data = new TaskData(state, task);
     TaskSpec spec = state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
-    return data.service().filter(Place::isOnNodes).isEmpty()
+    return data.service().filter(Place::isGlobal).isEmpty()
         && spec.restartOrDefault().conditionOrDefault() != RestartCondition.NONE
         && !data.staysThroughShutdown();
   }

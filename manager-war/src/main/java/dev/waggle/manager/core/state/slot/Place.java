@@ -34,12 +34,12 @@ public record Place(long slot, Optional<NodeId> node) implements Comparable<Plac
   }
 
   /** Whether the service is a global service or a global job. */
-  public static boolean isOnNodes(Service service) {
+  public static boolean isGlobal(Service service) {
     return service.spec().modeOrDefault().runsOnEachNode();
   }
 
   public static Place of(Service service, Task task) {
-    return isOnNodes(service) ? new Place(0, task.nodeId()) : inSlot(task.slot());
+    return isGlobal(service) ? new Place(0, task.nodeId()) : inSlot(task.slot());
   }
 
   /** The tasks of one service by place. */

@@ -36,7 +36,7 @@ public record TaskData(ClusterState state, Task task) {
 
   /** Returns all mounted local data that outlives the task. */
   public List<LocalData> mounted() {
-    return Stream.concat(declared().stream(), kept().stream()).toList();
+    return Stream.concat(declared().stream(), keptVolumes().stream()).toList();
   }
 
   public boolean mounts(LocalData data) {
@@ -51,7 +51,7 @@ public record TaskData(ClusterState state, Task task) {
   }
 
   /** Returns the anonymous volumes that the slot keeps. Ignores reported names of other slots. */
-  public List<LocalData> kept() {
+  public List<LocalData> keptVolumes() {
     return task.anonymousVolumes().stream().filter(this::isOfSlot).map(LocalData::volume).toList();
   }
 
@@ -62,10 +62,10 @@ public record TaskData(ClusterState state, Task task) {
         .isPresent();
   }
 
-  boolean pinsKept() {
+  boolean pinsKeptVolumes() {
     return keepsAnonymous(policies(), false)
         && !policies().volumeRules().sharesAnonymous()
-        && service().map(VolumePins::follows).orElse(true);
+        && service().map(VolumePins::followsData).orElse(true);
   }
 
   /** Returns the data that the service's own labels pin to the node where the task starts. */
@@ -76,16 +76,16 @@ public record TaskData(ClusterState state, Task task) {
             policies.pinned()
                 ? declared().stream().filter(policies.volumeRules()::covers)
                 : Stream.empty(),
-            pinsKept() ? kept().stream() : Stream.<LocalData>empty())
+            pinsKeptVolumes() ? keptVolumes().stream() : Stream.<LocalData>empty())
         .toList();
   }
 
   /**
-   * @param unlabelled the result if the label is absent; a slot's pins must survive a rollback, or
-   *     a client that drops the label
+   * @param byDefault the result if the label is absent; a slot's pins must survive a rollback, or a
+   *     client that drops the label
    */
-  static boolean keepsAnonymous(Policies policies, boolean unlabelled) {
-    return !ignoresPins(policies) && policies.volumeRules().keepsAnonymous().orElse(unlabelled);
+  static boolean keepsAnonymous(Policies policies, boolean byDefault) {
+    return !ignoresPins(policies) && policies.volumeRules().keepsAnonymous().orElse(byDefault);
   }
 
   public static boolean ignoresPins(Policies policies) {
@@ -100,7 +100,7 @@ public record TaskData(ClusterState state, Task task) {
     }
     // Until the task runs, its node may not have reported the image's volumes.
     return (keepsAnonymous(policies, false) && task.state().isBefore(TaskState.RUNNING))
-        || (keepsAnonymous(policies, true) && !kept().isEmpty())
+        || (keepsAnonymous(policies, true) && !keptVolumes().isEmpty())
         || pinnedHere().anyMatch(LocalData::writable);
   }
 
@@ -149,7 +149,7 @@ public record TaskData(ClusterState state, Task task) {
   }
 
   /** Whether the task has more anonymous volumes than the spec, as from an image's VOLUME. */
-  public boolean hasVolumeBeyond(ServiceSpec spec) {
+  public boolean hasExtraVolumes(ServiceSpec spec) {
     return task.anonymousVolumes().size()
         > mountsOf(spec.taskTemplateOrEmpty()).filter(AnonymousVolumes::isAnonymous).count();
   }
@@ -157,7 +157,7 @@ public record TaskData(ClusterState state, Task task) {
   /** Whether data keeps the task on its node, including data that it is about to write and pin. */
   public boolean isTiedToNode(VolumePins pins) {
     boolean single = service().map(Service::spec).filter(VolumePins::isSingle).isPresent();
-    return !pins.ties(task).isEmpty()
+    return !pins.tiedData(task).isEmpty()
         || !claimed().isEmpty()
         || (single && task.dataHint().lastNode().equals(task.nodeId()));
   }
@@ -183,14 +183,14 @@ public record TaskData(ClusterState state, Task task) {
     String source = mount.source().orElse("");
     return mount.kind().equals(Optional.of(MountType.BIND))
         ? !mount.readOnly().orElse(false) && !source.endsWith(".sock")
-        : LocalVolumes.isOfPlugin(mount) || (LocalVolumes.isLocal(mount) && source.contains("{{"));
+        : LocalVolumes.usesPlugin(mount) || (LocalVolumes.isLocal(mount) && source.contains("{{"));
   }
 
   /** Why a task with these mounts could lose its data in a move. */
   public static Optional<String> riskOfMove(List<Mount> mounts) {
     if (mounts.stream().anyMatch(LocalVolumes::isLocal)) {
       return Optional.of("it has a volume on its node's disk");
-    } else if (mounts.stream().anyMatch(LocalVolumes::isOfPlugin)) {
+    } else if (mounts.stream().anyMatch(LocalVolumes::usesPlugin)) {
       return Optional.of("it has a plugin's volume, which may stay with its node");
     } else if (mounts.stream().anyMatch(Mount::isCluster)) {
       // The new task starts first: it would wait, or take another volume of the group.

@@ -39,10 +39,10 @@ public final class VolumePins {
 
   public static VolumePins of(ClusterState state) {
     VolumePins pins = new VolumePins(state, new DataClaims(state));
-    state.nodes().forEach(node -> Labels.pins(node.spec()).forEach(key -> pins.take(key, node)));
+    state.nodes().forEach(node -> Labels.pins(node.spec()).forEach(key -> pins.assign(key, node)));
     state.servicesWithPolicies().stream()
         .filter(service -> service.policies().pinned())
-        .forEach(service -> pins.takeTasksOf(service.id(), TaskData::claimed));
+        .forEach(service -> pins.assignTasksOf(service.id(), TaskData::claimed));
     return pins;
   }
 
@@ -53,14 +53,14 @@ public final class VolumePins {
         .filter(spec -> !spec.taskTemplate().containerOrEmpty().mountsOrEmpty().isEmpty())
         .map(RetainedSpec::serviceId)
         .distinct()
-        .filter(id -> state.services().get(id).map(VolumePins::follows).orElse(true))
-        .forEach(service -> pins.takeTasksOf(service, TaskData::mounted));
+        .filter(id -> state.services().get(id).map(VolumePins::followsData).orElse(true))
+        .forEach(service -> pins.assignTasksOf(service, TaskData::mounted));
     return pins;
   }
 
-  private void takeTasksOf(ServiceId service, Function<TaskData, List<LocalData>> which) {
+  private void assignTasksOf(ServiceId service, Function<TaskData, List<LocalData>> dataOf) {
     for (Task task : state.tasksOf(service)) {
-      boundTo(state, task).ifPresent(node -> take(which.apply(new TaskData(state, task)), node));
+      boundTo(state, task).ifPresent(node -> assign(dataOf.apply(new TaskData(state, task)), node));
     }
   }
 
@@ -76,7 +76,7 @@ public final class VolumePins {
   }
 
   /** Whether the service's tasks follow the pinned data that they mount, whoever pinned it. */
-  public static boolean follows(Service service) {
+  public static boolean followsData(Service service) {
     Policies policies = service.policies();
     return policies.pinned()
         || (!policies.volumeRules().perNode()
@@ -99,36 +99,36 @@ public final class VolumePins {
   }
 
   /** The data that ties the task to a node, or will once it has one. */
-  public List<LocalData> ties(Task task) {
-    TaskData own = new TaskData(state, task);
-    Stream<LocalData> handedOn =
+  public List<LocalData> tiedData(Task task) {
+    TaskData taskData = new TaskData(state, task);
+    Stream<LocalData> inherited =
         task.dataHint().kept().stream()
-            .filter(any -> task.state().isBefore(TaskState.ASSIGNED) && own.pinsKept())
+            .filter(any -> task.state().isBefore(TaskState.ASSIGNED) && taskData.pinsKeptVolumes())
             .map(LocalData::volume);
     return Stream.concat(
-            own
+            taskData
                 .service()
-                .map(service -> ties(service, own.declared(), task.slot()))
-                .orElseGet(own::claimed)
+                .map(service -> tiedData(service, taskData.declared(), task.slot()))
+                .orElseGet(taskData::claimed)
                 .stream(),
-            handedOn)
+            inherited)
         .distinct()
         .toList();
   }
 
   /** Returns the data that would tie a new task in this slot to a node. */
-  public List<LocalData> ties(Service service, long slot) {
-    return ties(service, DataClaims.mounted(service.spec(), slot), slot);
+  public List<LocalData> tiedData(Service service, long slot) {
+    return tiedData(service, DataClaims.mounted(service.spec(), slot), slot);
   }
 
-  private List<LocalData> ties(Service service, List<LocalData> mounted, long slot) {
+  private List<LocalData> tiedData(Service service, List<LocalData> mounted, long slot) {
     Policies policies = service.policies();
     String prefix = AnonymousVolumes.prefix(service.name(), slot);
     return Stream.concat(
             mounted.stream()
                 .filter(
                     data ->
-                        follows(service)
+                        followsData(service)
                             && ((isPinned(data) && !isUnrelatedPath(service.spec(), data))
                                 || (policies.pinned() && policies.volumeRules().covers(data)))),
             holders.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
@@ -152,11 +152,11 @@ public final class VolumePins {
   }
 
   /** Assigns the node to each item of data that has none yet. */
-  public void take(List<LocalData> data, Node node) {
-    data.forEach(one -> take(one.key(), node));
+  public void assign(List<LocalData> data, Node node) {
+    data.forEach(one -> assign(one.key(), node));
   }
 
-  private void take(String key, Node node) {
+  private void assign(String key, Node node) {
     if (holders.putIfAbsent(key, node) == null) {
       counts.merge(node.id(), 1, Integer::sum);
     }
@@ -172,14 +172,14 @@ public final class VolumePins {
 
   /** Why a task with this data may not run on the node. */
   public Optional<String> refusal(List<LocalData> data, Node node) {
-    int more = withoutNode(data).size();
-    boolean full = more > 0 && counts.getOrDefault(node.id(), 0) + more > MAX_ON_A_NODE;
+    int added = withoutNode(data).size();
+    boolean full = added > 0 && counts.getOrDefault(node.id(), 0) + added > MAX_ON_A_NODE;
     return data.stream()
         .flatMap(
             one ->
                 holder(one)
                     .filter(other -> !other.id().equals(node.id()))
-                    .map(other -> has(other, one))
+                    .map(other -> describe(other, one))
                     .stream())
         .findFirst()
         .or(
@@ -188,7 +188,7 @@ public final class VolumePins {
                     .filter(any -> full));
   }
 
-  public static String has(Node node, LocalData data) {
+  public static String describe(Node node, LocalData data) {
     return node.displayName() + " has " + data.shown();
   }
 }

@@ -20,7 +20,7 @@ record ChartEvent(ServiceId service, Optional<NodeId> node, Hour.Cause cause, St
     if (after instanceof Service service) {
       return before instanceof Service old
           ? changed(old, service)
-          : about(service, Hour.Cause.DEPLOY, "created");
+          : ofService(service, Hour.Cause.DEPLOY, "created");
     }
     return before instanceof Task old && after instanceof Task task
         ? ended(state, old, task)
@@ -30,13 +30,14 @@ record ChartEvent(ServiceId service, Optional<NodeId> node, Hour.Cause cause, St
   private static Optional<ChartEvent> changed(Service old, Service service) {
     if (old.bookkeeping().specVersion() != service.bookkeeping().specVersion()
         && !old.spec().taskTemplate().equals(service.spec().taskTemplate())) {
-      return about(service, Hour.Cause.DEPLOY, service.isRollingBack() ? "rolled back" : "updated");
+      return ofService(
+          service, Hour.Cause.DEPLOY, service.isRollingBack() ? "rolled back" : "updated");
     }
     long from = old.spec().replicas();
     long to = service.spec().replicas();
     return from == to
         ? Optional.empty()
-        : about(
+        : ofService(
             service,
             Hour.Cause.SCALE,
             service
@@ -45,7 +46,7 @@ record ChartEvent(ServiceId service, Optional<NodeId> node, Hour.Cause cause, St
                 .orElse("scaled from " + from + " to " + to));
   }
 
-  private static Optional<ChartEvent> about(Service service, Hour.Cause cause, String text) {
+  private static Optional<ChartEvent> ofService(Service service, Hour.Cause cause, String text) {
     return Optional.of(new ChartEvent(service.id(), Optional.empty(), cause, text));
   }
 

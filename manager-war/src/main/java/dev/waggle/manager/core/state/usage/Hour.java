@@ -57,11 +57,11 @@ public record Hour(List<Point> points, List<Mark> marks, long deployedMillis) {
           samples + 1);
     }
 
-    private float mean(float known, float next) {
+    private float mean(float average, float next) {
       if (Float.isNaN(next)) {
-        return known;
+        return average;
       }
-      return Float.isNaN(known) ? next : known + (next - known) / (samples + 1);
+      return Float.isNaN(average) ? next : average + (next - average) / (samples + 1);
     }
   }
 
@@ -91,17 +91,17 @@ public record Hour(List<Point> points, List<Mark> marks, long deployedMillis) {
     return new Hour(List.copyOf(all), marks, deployedMillis);
   }
 
-  Hour marked(long nowMillis, Cause cause, String text) {
+  Hour withMark(long nowMillis, Cause cause, String text) {
     List<Mark> all = new ArrayList<>(marks);
-    Optional<Mark> twin =
+    Optional<Mark> sameStep =
         all.stream()
             .filter(mark -> mark.cause() == cause && stepOf(mark.atMillis()) == stepOf(nowMillis))
             .findFirst();
-    twin.ifPresent(all::remove);
+    sameStep.ifPresent(all::remove);
     if (all.size() == MAX_MARKS) {
       all.remove(Collections.min(all, Comparator.comparing(Mark::cause)));
     }
-    all.add(new Mark(nowMillis, cause, text, twin.map(mark -> mark.more() + 1).orElse(0)));
+    all.add(new Mark(nowMillis, cause, text, sameStep.map(mark -> mark.more() + 1).orElse(0)));
     return new Hour(points, List.copyOf(all), cause == Cause.DEPLOY ? nowMillis : deployedMillis);
   }
 
@@ -109,7 +109,7 @@ public record Hour(List<Point> points, List<Mark> marks, long deployedMillis) {
     return new Hour(points, marks, millis);
   }
 
-  Hour until(long nowMillis) {
+  Hour trimmedAt(long nowMillis) {
     long oldest = nowMillis - KEPT_MILLIS;
     return new Hour(
         points.stream().dropWhile(point -> point.atMillis() <= oldest).toList(),

@@ -23,17 +23,17 @@ public record NodeSample(
   private static final long MAX = 1L << 44;
 
   static NodeSample of(ClusterState state, NodeId node, UsageReport report, long atMillis) {
-    Map<TaskId, Use> own = new HashMap<>();
+    Map<TaskId, Use> nodeTasks = new HashMap<>();
     for (Task task : state.tasksOn(node)) {
       Use use = report.tasks().get(task.id());
       if (use != null) {
-        own.put(task.id(), credible(use));
+        nodeTasks.put(task.id(), plausible(use));
       }
     }
     return new NodeSample(
         atMillis,
-        credible(report.machine()),
-        credible(report.size()),
+        plausible(report.machine()),
+        plausible(report.size()),
         report
             .disk()
             .filter(
@@ -41,10 +41,10 @@ public record NodeSample(
                     disk.usedBytes() >= 0
                         && disk.totalBytes() > 0
                         && disk.usedBytes() <= disk.totalBytes()),
-        Map.copyOf(own));
+        Map.copyOf(nodeTasks));
   }
 
-  private static Use credible(Use use) {
+  private static Use plausible(Use use) {
     return Use.by(
         measure -> {
           long amount = measure.of(use).orElse(-1);
@@ -53,9 +53,9 @@ public record NodeSample(
   }
 
   /** Keeps only autoscaled tasks, since only the autoscaler reads older samples. */
-  NodeSample aged(ClusterState state) {
-    Map<TaskId, Use> scaling = new HashMap<>(tasks);
-    scaling
+  NodeSample autoscaledOnly(ClusterState state) {
+    Map<TaskId, Use> autoscaled = new HashMap<>(tasks);
+    autoscaled
         .keySet()
         .removeIf(
             id ->
@@ -66,7 +66,7 @@ public record NodeSample(
                     .flatMap(state.servicesWithPolicies()::get)
                     .flatMap(service -> service.policies().autoscale())
                     .isEmpty());
-    return new NodeSample(atMillis, machine, size, disk, Map.copyOf(scaling));
+    return new NodeSample(atMillis, machine, size, disk, Map.copyOf(autoscaled));
   }
 
   Use use(Task task) {

@@ -21,13 +21,13 @@ import java.util.OptionalLong;
 /** Collects agents' usage samples and an hour of history. Confined to the control thread. */
 public final class UsageBook {
   /** The maximum number of services with a history, and likewise of nodes. */
-  public static final int MAX_HOURS = 1_000;
+  public static final int MAX_HISTORIES = 1_000;
 
   private static final long PERIOD_MILLIS = UsageReport.PERIOD.toMillis();
   private static final int KEPT_SAMPLES = 3;
 
   /** With more tasks than this, usage is summed only once per step of the history. */
-  private static final int FEW_TASKS = 5_000;
+  private static final int LARGE_SWARM_TASKS = 5_000;
 
   /** The share of tasks that a sum must cover. Less would look like a drop in load. */
   private static final double MIN_MEASURED = 0.9;
@@ -42,13 +42,13 @@ public final class UsageBook {
   }
 
   /** Stores a node's report. Reports that come too often are dropped. */
-  public void take(ClusterState state, NodeId node, UsageReport report, long nowMillis) {
+  public void record(ClusterState state, NodeId node, UsageReport report, long nowMillis) {
     List<NodeSample> all = new ArrayList<>(samples.get(node).orElse(List.of()));
     if (!all.isEmpty()) {
       if (nowMillis - all.get(0).atMillis() < PERIOD_MILLIS / 4) {
         return;
       }
-      all.set(0, all.get(0).aged(state));
+      all.set(0, all.get(0).autoscaledOnly(state));
     }
     all.add(0, NodeSample.of(state, node, report, nowMillis));
     samples = samples.with(node, all.stream().limit(KEPT_SAMPLES).toList());
@@ -62,85 +62,87 @@ public final class UsageBook {
     if (nowMillis < dueMillis || (samples.isEmpty() && services.isEmpty() && nodes.isEmpty())) {
       return;
     }
-    long period = state.tasks().size() > FEW_TASKS ? Hour.STEP_MILLIS : PERIOD_MILLIS;
+    long period = state.tasks().size() > LARGE_SWARM_TASKS ? Hour.STEP_MILLIS : PERIOD_MILLIS;
     dueMillis = nowMillis - nowMillis % period + period;
-    Figures known = at(nowMillis);
+    Figures usage = at(nowMillis);
     samples = Table.empty();
     services = Table.empty();
     nodes = Table.empty();
     for (Node node : state.nodes()) {
-      Hour hour = known.nodeHours().get(node.id()).orElse(Hour.EMPTY).until(nowMillis);
-      NodeSample sample = known.newest(node.id()).orElse(null);
+      Hour hour = usage.nodeHours().get(node.id()).orElse(Hour.EMPTY).trimmedAt(nowMillis);
+      NodeSample sample = usage.newest(node.id()).orElse(null);
       if (sample != null) {
-        samples = samples.with(node.id(), known.samples().get(node.id()).orElseThrow());
+        samples = samples.with(node.id(), usage.samples().get(node.id()).orElseThrow());
         hour = hour.plus(Hour.Point.of(nowMillis, sample.machine(), 0, sample.tasks().size()));
       }
       nodes = with(nodes, node.id(), hour);
     }
     for (Service service : state.services()) {
-      Hour hour = known.serviceHours().get(service.id()).orElse(Hour.EMPTY).until(nowMillis);
+      Hour hour = usage.serviceHours().get(service.id()).orElse(Hour.EMPTY).trimmedAt(nowMillis);
       // Without samples this manager may be a follower, which does not record deployments.
-      if (known.samples().isEmpty() || service.bookkeeping().updateRun().isPresent()) {
+      if (usage.samples().isEmpty() || service.bookkeeping().updateRun().isPresent()) {
         hour = hour.deployedAt(nowMillis + period);
       }
       services =
-          with(services, service.id(), point(state, service, known).map(hour::plus).orElse(hour));
+          with(services, service.id(), point(state, service, usage).map(hour::plus).orElse(hour));
     }
   }
 
-  private static Optional<Hour.Point> point(ClusterState state, Service service, Figures known) {
-    if (known.samples().isEmpty()) {
+  private static Optional<Hour.Point> point(ClusterState state, Service service, Figures usage) {
+    if (usage.samples().isEmpty()) {
       return Optional.empty();
     }
     List<Task> tasks = Figures.running(state, state.tasksOf(service.id()));
-    long due =
+    long expected =
         tasks.stream()
             .filter(
                 task ->
-                    known.nowMillis() - task.bookkeeping().runningSinceMillis()
+                    usage.nowMillis() - task.bookkeeping().runningSinceMillis()
                         > Figures.FRESH_MILLIS)
             .count();
-    LongSummaryStatistics cpu = known.summary(tasks, Measure.CPU);
-    LongSummaryStatistics memory = known.summary(tasks, Measure.MEMORY);
-    return Optional.of(new Use(whole(cpu, due), whole(memory, due)))
+    LongSummaryStatistics cpu = usage.summary(tasks, Measure.CPU);
+    LongSummaryStatistics memory = usage.summary(tasks, Measure.MEMORY);
+    return Optional.of(new Use(sumIfCovered(cpu, expected), sumIfCovered(memory, expected)))
         .filter(sum -> !sum.equals(Use.UNKNOWN))
         .map(
             sum ->
                 Hour.Point.of(
-                    known.nowMillis(),
+                    usage.nowMillis(),
                     sum,
                     Math.max(0, memory.getMax()),
                     (int) Math.max(cpu.getCount(), memory.getCount())));
   }
 
-  private static OptionalLong whole(LongSummaryStatistics measured, long due) {
-    return measured.getCount() > 0 && measured.getCount() >= due * MIN_MEASURED
+  private static OptionalLong sumIfCovered(LongSummaryStatistics measured, long expected) {
+    return measured.getCount() > 0 && measured.getCount() >= expected * MIN_MEASURED
         ? OptionalLong.of(measured.getSum())
         : OptionalLong.empty();
   }
 
   /** Adds chart marks for the deployments, scaling and restarts in a log entry. */
-  public void applied(Applied entry) {
+  public void onApplied(Applied entry) {
     long nowMillis = entry.state().clusterMillis();
     for (ClusterEvent event : entry.events()) {
       ChartEvent.of(entry.state(), event)
           .ifPresent(
-              seen -> {
-                services = marked(services, seen.service(), seen, nowMillis);
-                seen.node().ifPresent(node -> nodes = marked(nodes, node, seen, nowMillis));
+              mark -> {
+                services = withMark(services, mark.service(), mark, nowMillis);
+                mark.node().ifPresent(node -> nodes = withMark(nodes, node, mark, nowMillis));
               });
     }
   }
 
-  private static <K extends Comparable<K>> Table<K, Hour> marked(
-      Table<K, Hour> hours, K key, ChartEvent seen, long nowMillis) {
+  private static <K extends Comparable<K>> Table<K, Hour> withMark(
+      Table<K, Hour> hours, K key, ChartEvent mark, long nowMillis) {
     return with(
-        hours, key, hours.get(key).orElse(Hour.EMPTY).marked(nowMillis, seen.cause(), seen.text()));
+        hours,
+        key,
+        hours.get(key).orElse(Hour.EMPTY).withMark(nowMillis, mark.cause(), mark.text()));
   }
 
   private static <K extends Comparable<K>> Table<K, Hour> with(
       Table<K, Hour> hours, K key, Hour hour) {
-    return !hour.isEmpty() && (hours.size() < MAX_HOURS || hours.contains(key))
+    return !hour.isEmpty() && (hours.size() < MAX_HISTORIES || hours.contains(key))
         ? hours.with(key, hour)
         : hours;
   }

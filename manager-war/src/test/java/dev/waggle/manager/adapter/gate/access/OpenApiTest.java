@@ -113,7 +113,7 @@ class OpenApiTest {
         .filteredOn(
             row ->
                 described.keySet().stream()
-                    .noneMatch(request -> row.fits(method(request), segments(request))))
+                    .noneMatch(request -> row.matches(method(request), segments(request))))
         .extracting(row -> String.join("/", row.path()))
         .as("the page's files")
         .containsExactly("", "ui");

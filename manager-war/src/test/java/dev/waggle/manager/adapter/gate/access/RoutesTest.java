@@ -264,7 +264,8 @@ class RoutesTest {
                     Routes.TABLE.stream()
                         .filter(
                             row ->
-                                row.fits(line.get(0), RequestPath.ofRouted(line.get(1)).segments()))
+                                row.matches(
+                                    line.get(0), RequestPath.ofRouted(line.get(1)).segments()))
                         .findFirst()
                         .orElseThrow())
             .toList();
@@ -274,7 +275,7 @@ class RoutesTest {
   @Test
   void no_row_leads_a_person_to_the_engine_or_the_swarms_own_routes() {
     for (Routes.Row row : Routes.TABLE) {
-      String path = "/" + String.join("/", row.path()) + (row.below() ? "/x" : "");
+      String path = "/" + String.join("/", row.path()) + (row.isPrefix() ? "/x" : "");
       for (String method : List.of("GET", "HEAD", "POST", "PUT", "DELETE")) {
         assertThat(letter(person(ConsoleRole.ADMINISTRATOR), method, path))
             .as("%s %s", method, path)

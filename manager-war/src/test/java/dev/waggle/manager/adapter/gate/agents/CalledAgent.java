@@ -11,7 +11,7 @@ import java.io.IOException;
 /** A fake agent's end of the reverse connection that carries a container request. */
 record CalledAgent(Wire wire) implements AutoCloseable {
   ExecFrame.Open opened() throws IOException {
-    assertThat(wire.in.read()).isEqualTo(ExecFrame.PURPOSE);
+    assertThat(wire.in.read()).isEqualTo(ExecFrame.CALL_TYPE);
     return EngineJson.log().fromJson(next(ExecFrame.OPEN), ExecFrame.Open.class);
   }
 

@@ -79,7 +79,7 @@ class ContainerStreamTest {
   private void open(GateLimits limits) throws IOException {
     manager = new TestNode("m", limits);
     manager.tls = Optional.of(ca.manager("m"));
-    manager.gate.callNodesOf(() -> Optional.of(STATE));
+    manager.gate.setStateSource(() -> Optional.of(STATE));
     manager.engine.script(
         (head, wire) -> {
           wire.send("HTTP/1.1 404 No\r\nContent-Length: 3\r\n\r\nown");

@@ -63,7 +63,8 @@ class DataRoundTest {
   }
 
   private Inventory ask(List<Node> nodes, byte[] answer, Duration timeout) {
-    Inventory found = new DataRound(loop -> new Agents(loop, answer), QUERY).ask(nodes, timeout);
+    Inventory found =
+        new DataRound(loop -> new Agents(loop, answer), QUERY).collect(nodes, timeout);
     assertThat(open).isEmpty();
     assertThat(found.reports().size() + found.silent().size()).isEqualTo(nodes.size());
     return found;
@@ -140,7 +141,7 @@ class DataRoundTest {
             @Override
             public void read() {
               if (sent) {
-                hangUp();
+                close();
                 loop.execute(hearer::onClosed);
               } else {
                 loop.execute(() -> hearer.onData(Arrays.copyOfRange(answer, 2, answer.length)));
@@ -149,7 +150,7 @@ class DataRoundTest {
             }
 
             @Override
-            public void hangUp() {
+            public void close() {
               open.remove(node);
             }
           });

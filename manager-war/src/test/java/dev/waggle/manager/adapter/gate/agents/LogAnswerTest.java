@@ -67,7 +67,7 @@ class LogAnswerTest {
   private TestNode manager(String name) throws IOException {
     TestNode node = new TestNode(name, TestNode.LONG_TIMEOUTS);
     node.tls = Optional.of(ca.manager(name));
-    node.gate.callNodesOf(() -> Optional.of(STATE));
+    node.gate.setStateSource(() -> Optional.of(STATE));
     return node;
   }
 
@@ -127,7 +127,7 @@ class LogAnswerTest {
     Answer head = Answer.readHead(client.request("GET", LOGS + "?stdout=1", headers).in);
     assertThat(head.status()).isEqualTo(200);
     assertThat(head.header(Headers.LOGS)).isEmpty();
-    assertThat(agent.in.read()).isEqualTo(LogQuestion.PURPOSE);
+    assertThat(agent.in.read()).isEqualTo(LogQuestion.CALL_TYPE);
     assertThat(agent.in.readNBytes(LogQuestion.BYTES))
         .isEqualTo(new LogQuestion(taskId("t"), SELECTION).encoded());
   }

@@ -45,7 +45,7 @@ class NodeCallsTest {
   /** Opens calls until one is refused, and returns how many succeeded. */
   private int callsOf(Caller caller, IntFunction<NodeId> nodes) {
     for (int count = 0; ; count++) {
-      calls.keep(nodes.apply(count), standby());
+      calls.addIdle(nodes.apply(count), standby());
       Optional<NodeCall> call = calls.take(nodes.apply(count), caller);
       if (call.isEmpty()) {
         return count;
@@ -61,7 +61,7 @@ class NodeCallsTest {
     assertThat(callsOf(person(3, ADMINISTRATOR), EACH_NODE)).isEqualTo(63);
     assertThat(callsOf(SOCKET, EACH_NODE)).isEqualTo(62);
 
-    taken.forEach(NodeCall::hangUp);
+    taken.forEach(NodeCall::close);
 
     assertThat(callsOf(person(1, VIEWER), EACH_NODE)).isEqualTo(250);
   }

@@ -51,7 +51,7 @@ class HistoryEventsTest {
 
   @Test
   void clients_that_left_keep_their_places_until_their_reads_are_over() throws IOException {
-    List<Consumer<HistoryTail.Found>> reads = new CopyOnWriteArrayList<>();
+    List<Consumer<HistoryTail.ReadResult>> reads = new CopyOnWriteArrayList<>();
     try (TestNode node = new TestNode().openLocal();
         Wire client = node.connect()) {
       node.history = (wanted, answer) -> reads.add(answer);
@@ -60,7 +60,7 @@ class HistoryEventsTest {
       }
       Eventually.holds(() -> reads.size() == EventSources.MAX_FOLLOWERS);
       assertThat(client.get(PATH).status()).isEqualTo(503);
-      HistoryTail.Found gone = new HistoryTail.Gone("too old");
+      HistoryTail.ReadResult gone = new HistoryTail.Gone("too old");
       node.history = (wanted, answer) -> answer.accept(gone);
       reads.forEach(read -> read.accept(gone));
       Eventually.holds(() -> client.get(PATH).status() == 410);

@@ -52,7 +52,7 @@ class MergedEventsTest {
 
   private Applied create(String name) {
     Applied entry = log.put(service(name).build());
-    node.journal.applied(entry, true);
+    node.journal.onApplied(entry, true);
     return entry;
   }
 
@@ -123,15 +123,15 @@ class MergedEventsTest {
   @Test
   void a_log_that_opens_again_repeats_nothing_and_a_snapshot_tells_what_was_missed()
       throws IOException {
-    node.journal.opening("ours");
+    node.journal.onOpening("ours");
     follow(SWARM);
-    node.journal.applied(log.put(service("old").build()), false);
+    node.journal.onApplied(log.put(service("old").build()), false);
     Applied told = create("a");
-    node.journal.opening("ours");
-    node.journal.applied(told, true);
-    node.journal.restored(log.put(service("b").build()).state(), false);
-    node.journal.opening("another");
-    node.journal.applied(new EntryLog().put(service("c").build()), true);
+    node.journal.onOpening("ours");
+    node.journal.onApplied(told, true);
+    node.journal.onRestored(log.put(service("b").build()).state(), false);
+    node.journal.onOpening("another");
+    node.journal.onApplied(new EntryLog().put(service("c").build()), true);
     assertThat(next()).contains("\"a\"");
     assertThat(next()).contains("\"b\"");
     assertThat(next()).contains("\"c\"");
@@ -140,16 +140,16 @@ class MergedEventsTest {
   @Test
   void a_slow_client_gets_all_in_order_and_one_too_far_behind_a_broken_stream() throws IOException {
     follow(SWARM);
-    IntStream.range(0, EventJournal.KEPT).forEach(this::scale);
+    IntStream.range(0, EventJournal.CAPACITY).forEach(this::scale);
     next();
-    readScalings(1, EventJournal.KEPT);
-    IntStream.range(EventJournal.KEPT, 4 * EventJournal.KEPT).forEach(this::scale);
-    assertThatThrownBy(() -> readScalings(EventJournal.KEPT, 4 * EventJournal.KEPT))
+    readScalings(1, EventJournal.CAPACITY);
+    IntStream.range(EventJournal.CAPACITY, 4 * EventJournal.CAPACITY).forEach(this::scale);
+    assertThatThrownBy(() -> readScalings(EventJournal.CAPACITY, 4 * EventJournal.CAPACITY))
         .isInstanceOf(IOException.class);
   }
 
   private void scale(int replicas) {
-    node.journal.applied(log.put(service("web").replicas(replicas).build()), true);
+    node.journal.onApplied(log.put(service("web").replicas(replicas).build()), true);
   }
 
   private void readScalings(int from, int to) throws IOException {

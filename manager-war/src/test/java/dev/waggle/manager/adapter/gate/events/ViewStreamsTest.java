@@ -69,7 +69,7 @@ class ViewStreamsTest {
 
   private TestNode node(ViewSource source) throws IOException {
     TestNode node = new TestNode().openLocal();
-    node.gate.streamViewsOf(source, QUICK);
+    node.gate.setViewSource(source, QUICK);
     return node;
   }
 

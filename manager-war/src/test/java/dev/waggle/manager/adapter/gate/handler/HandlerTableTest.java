@@ -116,7 +116,7 @@ class HandlerTableTest {
           }
 
           @Override
-          public boolean hasLeft() {
+          public boolean isDisconnected() {
             return !ran.isEmpty();
           }
 

@@ -123,7 +123,7 @@ class MetricsListenerTest {
       wire.request("MINE", "/services").answer();
       wire.get("/images/json");
     }
-    assertThat(Exposition.of(node.gate.requests()))
+    assertThat(Exposition.of(node.gate.requestMetrics()))
         .contains(
             "waggle_http_requests_total{api=\"swarm\",code=\"200\",method=\"GET\"} 2\n",
             "method=\"other\"} 1\n",

@@ -87,7 +87,7 @@ class UnauthenticatedLimitTest {
   @Test
   void a_manager_gets_through_a_crowd_and_is_not_evicted_by_it() {
     UnauthenticatedLimit port = new UnauthenticatedLimit(20, 2);
-    port.favour("manager");
+    port.addManagerAddress("manager");
     for (int agent = 0; agent < 20; agent++) {
       port.enter(new EmbeddedChannel(), "agent" + agent, 0);
     }
@@ -104,7 +104,7 @@ class UnauthenticatedLimitTest {
   @Test
   void a_client_gets_no_more_places_by_changing_its_ipv6_address() {
     UnauthenticatedLimit port = new UnauthenticatedLimit(20, 2);
-    port.favour("fd00::9");
+    port.addManagerAddress("fd00::9");
     port.enter(first, "fd00::1", 0);
     port.enter(second, "fd00::2", 0);
 

@@ -17,7 +17,7 @@ class AddedDnsTest {
         "{'Dns':['10.0.4.1','192.0.2.1'],'DnsOptions':['attempts:2'],"
             + "'Binds':['/a:/a','/d/r.conf:/etc/resolv.conf:ro,z']}";
     Map<String, @Nullable Object> config = tree("{'Labels':{'a':'b'}}");
-    AddedDns.note(config, tree(asked), tree(filled));
+    AddedDns.addLabel(config, tree(asked), tree(filled));
     Map<String, @Nullable Object> inspected =
         tree("{'HostConfig':" + filled + ",'Mounts':[{'Source':'/d/r.conf'},{'Source':'/a'}]}");
     inspected.put("Config", config);

@@ -80,7 +80,7 @@ public final class FakeUpstreams implements Upstreams {
 
   static NetworkInspect ofSwarm(String name) {
     return new ListedNetwork(standIn(name))
-        .asOfSwarm()
+        .toInspect()
         .withLabels(Optional.of(Map.of("from", "swarm")));
   }
 

@@ -24,7 +24,7 @@ class LocalDriverNetworksTest {
   private final FakeUpstreams node = new FakeUpstreams();
   private final Network lan = macvlan();
   private final Map<String, Object> standIn =
-      FakeUpstreams.own(EngineNetworkNames.marked("lan", lan.key()), "f1");
+      FakeUpstreams.own(EngineNetworkNames.withId("lan", lan.key()), "f1");
   private Optional<String> refusal = Optional.empty();
 
   private static Network macvlan() {

@@ -24,9 +24,9 @@ class PairedAddressTest {
   @ParameterizedTest
   @CsvSource({"10.0.5.16, ''", "'', fd00:0::110", "10.0.5.16, fd00::110"})
   void either_address_brings_the_other_and_stays_the_users_choice(String ip, String ip6) {
-    Attachment.Place place =
-        new Attachment.Place(
-            STAND_IN, PairedAddress.wanted(STAND_IN.asOfSwarm(), endpoint(ip, ip6)));
+    Attachment.Binding place =
+        new Attachment.Binding(
+            STAND_IN, PairedAddress.requestedIpv4(STAND_IN.toInspect(), endpoint(ip, ip6)));
     assertThat(place.settings(endpoint(ip, ip6))).isEqualTo(endpoint("10.0.5.16", "fd00::110"));
   }
 
@@ -37,7 +37,7 @@ class PairedAddressTest {
     "10.0.4.10, fd00::10, goes with 10.0.4.16"
   })
   void any_other_is_refused(String ip, String ip6, String why) {
-    assertThatThrownBy(() -> PairedAddress.wanted(STAND_IN.asOfSwarm(), endpoint(ip, ip6)))
+    assertThatThrownBy(() -> PairedAddress.requestedIpv4(STAND_IN.toInspect(), endpoint(ip, ip6)))
         .satisfies(
             refusal ->
                 assertThat(NextHop.failed(refusal).answer().body()).asString().contains(why));

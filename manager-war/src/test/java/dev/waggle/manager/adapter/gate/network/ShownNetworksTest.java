@@ -148,7 +148,7 @@ class ShownNetworksTest {
                         new NetworkAttachment(
                             ingress, List.of(), Optional.empty(), Optional.empty()))));
     ClusterState state = ClusterState.of(new Snapshot(1, 1, 0, List.of(), List.of(task)));
-    node.gate.callNodesOf(() -> Optional.of(state));
+    node.gate.setStateSource(() -> Optional.of(state));
     String container =
         "[{'Labels':{'com.docker.swarm.task.id':'%s'},'HostConfig':{'NetworkMode':'%s'},"
             + "'NetworkSettings':{'Networks':{'%s':{'NetworkID':'%s'}}}}]";

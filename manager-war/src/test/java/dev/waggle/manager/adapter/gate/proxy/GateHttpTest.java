@@ -340,7 +340,7 @@ class GateHttpTest {
             10,
             10,
             10,
-            GateLimits.DEFAULTS.head(),
+            GateLimits.DEFAULTS.headTimeout(),
             8L << 20,
             Duration.ofMillis(300),
             8L << 20,

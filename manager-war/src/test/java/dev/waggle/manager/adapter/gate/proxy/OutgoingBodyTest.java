@@ -16,7 +16,7 @@ class OutgoingBodyTest {
   @Test
   void a_body_in_parts_of_one_byte_takes_about_its_size() {
     int size = 100_000;
-    body.gather(memory);
+    body.startMerging(memory);
     for (int i = 0; i < size; i++) {
       ByteBuf roomy = Unpooled.buffer(512).writeByte(i);
       body.add(new DefaultHttpContent(roomy));
@@ -34,7 +34,7 @@ class OutgoingBodyTest {
 
   @Test
   void a_body_that_does_not_come_to_its_end_is_given_back() {
-    body.gather(memory);
+    body.startMerging(memory);
     body.add(new DefaultHttpContent(Unpooled.wrappedBuffer(new byte[] {1})));
     body.release();
     assertThat(memory.metric().usedHeapMemory()).isZero();

@@ -37,12 +37,12 @@ class RequestDecoderTest {
       assertThat(channel.<Object>readInbound()).isInstanceOf(HttpRequest.class);
       assertThat(channel.<Object>readInbound()).isInstanceOf(LastHttpContent.class);
       assertThat(channel.<Object>readInbound()).isNull();
-      assertThat(decoder.holdsNext()).isTrue();
+      assertThat(decoder.hasPipelined()).isTrue();
       decoder.next();
       channel.writeInbound(Unpooled.EMPTY_BUFFER);
     }
     assertThat(channel.<Object>readInbound()).isNull();
-    assertThat(decoder.holdsNext()).as("half a head is not held back").isFalse();
+    assertThat(decoder.hasPipelined()).as("half a head is not held back").isFalse();
     channel.writeInbound(bytes(" HTTP/1.1\r\n\r\n"));
     assertThat(((HttpRequest) channel.readInbound()).uri()).isEqualTo("/half");
   }

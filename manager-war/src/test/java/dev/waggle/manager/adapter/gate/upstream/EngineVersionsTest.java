@@ -39,7 +39,7 @@ class EngineVersionsTest {
       String lowest, String highest, String asked, String sent) {
     EngineDialect dialect = new EngineDialect(new ApiVersion(lowest), new ApiVersion(highest));
     assertThat(dialect.target(asked)).isEqualTo(sent);
-    assertThat(dialect.tooNew(asked)).isEmpty();
+    assertThat(dialect.tooNewError(asked)).isEmpty();
   }
 
   @Test

@@ -65,6 +65,7 @@ class DirectoryFilesTest {
         .last()
         .asString()
         .startsWith("force snapshot");
-    assertThat(DiskWatch.during(dir, () -> files.adopt("snapshot"))).containsExactly("force .");
+    assertThat(DiskWatch.during(dir, () -> files.commitStaged("snapshot")))
+        .containsExactly("force .");
   }
 }

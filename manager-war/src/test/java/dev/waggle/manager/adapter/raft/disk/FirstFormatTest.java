@@ -62,7 +62,7 @@ class FirstFormatTest {
     assertThat(log.lastAppended()).isEqualTo(6);
     assertThat(log.commitIndex()).isEqualTo(5);
     assertThat(log.vote()).isPresent();
-    assertThat(log.lost()).isEmpty();
+    assertThat(log.lostRecord()).isEmpty();
     assertThat(log.entry(1).internal()).isTrue();
     List<Integer> lengths = List.of(log.entry(2).length(), log.entry(6).length());
     log.append(7, List.of(VoterHistory.entry(1, List.of("a.1"))));
@@ -90,7 +90,7 @@ class FirstFormatTest {
         }
         disk.powerBack();
         assertThat(open().lastAppended()).isEqualTo(6);
-        assertThat(open().lost().orElseThrow().index()).isEqualTo(7);
+        assertThat(open().lostRecord().orElseThrow().index()).isEqualTo(7);
       }
     }
   }
@@ -111,7 +111,7 @@ class FirstFormatTest {
         disk.put("entries", file);
         ChecksummedLog log = open();
         assertThat(log.lastAppended()).as("torn at %d", at).isEqualTo(5);
-        assertThat(log.lost()).as("torn at %d", at).isEmpty();
+        assertThat(log.lostRecord()).as("torn at %d", at).isEmpty();
       }
     }
   }
@@ -123,7 +123,7 @@ class FirstFormatTest {
     for (int at = length - LAST_RECORD; at < length; at++) {
       fill();
       disk.flip("entries", at);
-      LostRecord lost = open().lost().orElseThrow();
+      LostRecord lost = open().lostRecord().orElseThrow();
       assertThat(lost).isEqualTo(new LostRecord(6, LostRecord.UNKNOWN, true, lost.name()));
     }
     fill();
@@ -137,11 +137,11 @@ class FirstFormatTest {
     byte[] whole = disk.get("entries");
     disk.put("entries.prev", Arrays.copyOf(whole, whole.length + 40));
     marks(7);
-    assertThat(open().lost()).isEmpty();
+    assertThat(open().lostRecord()).isEmpty();
 
     fill();
     marks(7);
     disk.put("entries.prev", whole);
-    assertThat(open().lost()).as("nothing shows that it never was complete").isPresent();
+    assertThat(open().lostRecord()).as("nothing shows that it never was complete").isPresent();
   }
 }

@@ -170,12 +170,12 @@ class LogContractTest {
         try {
           ChecksummedLog opened = ChecksummedLog.open(hit, cipher, false);
           assertThat(opened.lastAppended()).as("%s, byte %d", name, at).isIn(9L, 10L);
-          assertThat(opened.lost().isPresent()).isEqualTo(opened.lastAppended() == 9);
+          assertThat(opened.lostRecord().isPresent()).isEqualTo(opened.lastAppended() == 9);
           for (long index = 5; index <= opened.lastAppended(); index++) {
             assertThat(text(opened, index)).isEqualTo(String.valueOf(index));
           }
           assertThat(opened.currentTerm()).isEqualTo(3);
-          lost += opened.lost().isPresent() ? 1 : 0;
+          lost += opened.lostRecord().isPresent() ? 1 : 0;
         } catch (DamagedLogException e) {
           refused++;
         }
@@ -216,7 +216,7 @@ class LogContractTest {
     log.commitIndex(12);
     append(3, "13");
     disk.put("entries", before);
-    disk.put("commit", LogLoader.commit(12).array());
+    disk.put("commit", LogLoader.encodeCommit(12).array());
     refuses("commit index 12");
   }
 
@@ -235,12 +235,12 @@ class LogContractTest {
     disk.powerBack(); // only the commit index inside the records remains
     ChecksummedLog again = reopened();
     assertThat(again.lastAppended()).isEqualTo(9);
-    LostRecord lost = again.lost().orElseThrow();
+    LostRecord lost = again.lostRecord().orElseThrow();
     assertThat(lost).isEqualTo(new LostRecord(10, 3, false, lost.name()));
     assertThat(lost.name()).matches("[a-z0-9]{4}");
-    assertThat(reopened().lost()).as("until it is settled").contains(lost);
-    again.lossSettled();
-    assertThat(reopened().lost()).isEmpty();
+    assertThat(reopened().lostRecord()).as("until it is settled").contains(lost);
+    again.clearLost();
+    assertThat(reopened().lostRecord()).isEmpty();
     assertThat(disk.get("entries.prev")).isNotNull();
   }
 
@@ -249,7 +249,7 @@ class LogContractTest {
     tenEntries();
     disk.powerBack();
     disk.flip("entries", -2);
-    assertThat(reopened().lost()).isPresent();
+    assertThat(reopened().lostRecord()).isPresent();
     disk.flip("entries", -2);
     refuses("entry 9 and the next are lost");
   }
@@ -269,7 +269,7 @@ class LogContractTest {
         torn.put("entries", before);
         tearsThree(torn, tear);
         ChecksummedLog opened = ChecksummedLog.open(torn, cipher);
-        assertThat(opened.lost()).as("torn at %d", at).isEmpty();
+        assertThat(opened.lostRecord()).as("torn at %d", at).isEmpty();
         ends.add(opened.lastAppended());
         opened.append(opened.lastAppended() + 1, List.of(entry(3, "next")));
         assertThat(ChecksummedLog.open(torn, cipher).lastAppended())
@@ -299,7 +299,7 @@ class LogContractTest {
     Arrays.fill(file, from, from + 60, (byte) 0);
     disk.put("entries", file);
     assertThat(reopened().lastAppended()).isEqualTo(10);
-    assertThat(reopened().lost()).isEmpty();
+    assertThat(reopened().lostRecord()).isEmpty();
 
     disk.put("entries", file);
     log = reopened();
@@ -319,7 +319,7 @@ class LogContractTest {
     disk.flip("entries", -2);
     disk.powerBack();
     disk.put("entries", Arrays.copyOf(disk.get("entries"), disk.get("entries").length + 200));
-    assertThat(reopened().lost().orElseThrow().index()).isEqualTo(10);
+    assertThat(reopened().lostRecord().orElseThrow().index()).isEqualTo(10);
   }
 
   @Test
@@ -335,7 +335,7 @@ class LogContractTest {
     log.vote(9, Optional.of("a.1"));
     append(5, "of an older term");
     assertThat(log.currentTerm()).isEqualTo(9);
-    log.cutFrom(1);
+    log.truncateFrom(1);
     assertThatThrownBy(() -> log.vote(8, Optional.empty())).isInstanceOf(AssertionError.class);
     assertThatThrownBy(() -> log.vote(9, Optional.of("b.1"))).isInstanceOf(AssertionError.class);
     assertThat(reopened().vote()).contains("a.1");
@@ -364,8 +364,8 @@ class LogContractTest {
   @Test
   void nothing_committed_is_ever_deleted() {
     tenEntries();
-    assertThatThrownBy(() -> log.cutFrom(8)).isInstanceOf(AssertionError.class);
-    log.cutFrom(9);
+    assertThatThrownBy(() -> log.truncateFrom(8)).isInstanceOf(AssertionError.class);
+    log.truncateFrom(9);
     assertThat(reopened().lastAppended()).isEqualTo(8);
   }
 
@@ -448,7 +448,7 @@ class LogContractTest {
       fresh.powerGoesAfter(writes);
       try {
         victim.vote(2, Optional.of("a.1"));
-        victim.cutFrom(3);
+        victim.truncateFrom(3);
         victim.commitIndex(2);
         compact(victim, new StoredSnapshot(2, 1, List.of("a.1"), new byte[9]), 1);
         victim.install(new StoredSnapshot(9, 2, List.of("a.1"), new byte[9]));

@@ -70,7 +70,7 @@ class ReserveRaftIT {
       append(100_000);
       log.vote(term, Optional.of("b.1"));
       if (term == 2) {
-        log.cutFrom(2);
+        log.truncateFrom(2);
         append(50_000);
       }
       reopen();
@@ -79,7 +79,7 @@ class ReserveRaftIT {
       assertThat(log.lastAppended()).isEqualTo(term);
     }
     assertThat(log.entry(2).length()).isEqualTo(50_000);
-    assertThat(log.lost()).isEmpty();
+    assertThat(log.lostRecord()).isEmpty();
   }
 
   @Test
@@ -122,7 +122,7 @@ class ReserveRaftIT {
     ChecksummedLog read = ChecksummedLog.open(older, CIPHER);
     assertThat(read.lastAppended()).isEqualTo(2);
     assertThat(read.vote()).contains("b.1");
-    assertThat(read.lost()).isEmpty();
+    assertThat(read.lostRecord()).isEmpty();
   }
 
   @Test
@@ -155,10 +155,10 @@ class ReserveRaftIT {
     Files.createLink(raft.resolve("entries.retired"), raft.resolve("entries"));
     reopen();
     disk.keepFull();
-    log.cutFrom(2);
+    log.truncateFrom(2);
     reopen();
     assertThat(log.lastAppended()).isEqualTo(1);
-    assertThat(log.lost()).isEmpty();
+    assertThat(log.lostRecord()).isEmpty();
   }
 
   @ParameterizedTest
@@ -187,7 +187,7 @@ class ReserveRaftIT {
           }
           case 2 -> {
             int kept = (int) Math.max(log.commitIndex(), acknowledged.size() - 2);
-            log.cutFrom(kept + 1);
+            log.truncateFrom(kept + 1);
             acknowledged.subList(kept, acknowledged.size()).clear();
           }
           case 3 -> compactAll();
@@ -208,7 +208,7 @@ class ReserveRaftIT {
         }
       }
       assertThat(log.currentTerm()).isEqualTo(term);
-      assertThat(log.lost()).isEmpty();
+      assertThat(log.lostRecord()).isEmpty();
       assertThat(log.lastAppended()).isEqualTo(acknowledged.size());
       for (long index = log.base() + 1; index <= log.lastAppended(); index++) {
         assertThat(Arrays.equals(log.entry(index).payload(), acknowledged.get((int) index - 1)))

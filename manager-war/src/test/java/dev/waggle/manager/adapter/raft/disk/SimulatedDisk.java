@@ -215,7 +215,7 @@ public final class SimulatedDisk implements LogFiles {
   }
 
   @Override
-  public void adopt(String name) throws IOException {
+  public void commitStaged(String name) throws IOException {
     write();
     files.put(name, files.remove(name + ".staged"));
   }

@@ -69,9 +69,9 @@ class RunningRaftTest {
             (work, then) -> {});
     RunningRaft raft = new RunningRaft(replica, (to, message) -> {}, false, failure::complete);
     raft.start();
-    raft.event(
+    raft.submit(
         (node, now) -> {
-          raft.event(new Next());
+          raft.submit(new Next());
           throw cause;
         });
     assertThat(fateOfNext).succeedsWithin(TIMEOUT);
@@ -80,12 +80,12 @@ class RunningRaftTest {
 
   private final class Next implements RunningRaft.Event {
     @Override
-    public void happen(RaftNode node, long now) {
+    public void run(RaftNode node, long now) {
       fateOfNext.complete("happened");
     }
 
     @Override
-    public void dropped() {
+    public void onDropped() {
       fateOfNext.complete("dropped");
     }
   }

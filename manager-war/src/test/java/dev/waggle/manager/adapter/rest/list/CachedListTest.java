@@ -122,7 +122,7 @@ class CachedListTest {
 
   @Test
   void a_large_element_is_not_cached() throws IOException {
-    String name = "x".repeat(3 * JsonCache.LARGEST);
+    String name = "x".repeat(3 * JsonCache.MAX_JSON_BYTES);
     misses(services, name);
 
     assertThat(misses(services, name)).isEqualTo(3);

@@ -46,7 +46,7 @@ class NetworkPoolsTest {
   }
 
   private NetworkInspect shown(String name) {
-    return NetworkForms.shown(swarm.network(name), ApiVersion.HIGHEST);
+    return NetworkForms.toApi(swarm.network(name), ApiVersion.HIGHEST);
   }
 
   private List<String> addressesOfTasks(int count) {

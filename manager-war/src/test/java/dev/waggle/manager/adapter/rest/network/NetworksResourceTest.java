@@ -37,7 +37,7 @@ class NetworksResourceTest {
 
   @Test
   void a_network_of_every_host_is_shown_as_a_real_swarm_shows_it() {
-    assertThat(EngineJson.api().toJson(NetworkForms.shown(HOST, new ApiVersion("1.41"))))
+    assertThat(EngineJson.api().toJson(NetworkForms.toApi(HOST, new ApiVersion("1.41"))))
         .isEqualTo(
             "{\"Name\":\"host\",\"Id\":\""
                 + HOST.id()
@@ -79,7 +79,7 @@ class NetworksResourceTest {
   }
 
   private String listed(String key, String value) {
-    return NetworksResource.listed(swarm.state(), Map.of(key, List.of(value)), ApiVersion.HIGHEST)
+    return NetworksResource.matching(swarm.state(), Map.of(key, List.of(value)), ApiVersion.HIGHEST)
         .stream()
         .map(NetworkInspect::name)
         .collect(Collectors.joining(" "));
@@ -100,7 +100,7 @@ class NetworksResourceTest {
     Network a = swarm.network("a");
     assertThat(
             new NetworkDetails(swarm.state(), a.id())
-                .withStatus(NetworkForms.shown(a, ApiVersion.HIGHEST))
+                .withStatus(NetworkForms.toApi(a, ApiVersion.HIGHEST))
                 .extra()
                 .fields()
                 .get("Status"))
@@ -112,7 +112,7 @@ class NetworksResourceTest {
     return EngineJson.api()
         .toJson(
             new NetworkDetails(swarm.state(), network.id())
-                .addedTo(NetworkForms.shown(network, ApiVersion.HIGHEST), verbose));
+                .addedTo(NetworkForms.toApi(network, ApiVersion.HIGHEST), verbose));
   }
 
   @Test

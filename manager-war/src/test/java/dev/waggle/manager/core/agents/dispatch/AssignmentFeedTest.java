@@ -66,7 +66,7 @@ class AssignmentFeedTest {
   }
 
   private static Set<NodeId> concerned(Task before, Task after, boolean logins) {
-    return AssignmentPlanner.concerned(
+    return AssignmentPlanner.affectedNodes(
         List.of(
             new ClusterEvent(
                 1, ObjectRef.of(after), Optional.of(before), Optional.of(after), Optional.empty())),
@@ -79,7 +79,7 @@ class AssignmentFeedTest {
     Task foreign = task("t3", "w2", TaskState.RUNNING);
     Task finished = task("t4", "w1", TaskState.SHUTDOWN);
     world.put(mine, pending, foreign, finished);
-    AssignmentSet set = feed.first(world.state).set();
+    AssignmentSet set = feed.completeSet(world.state).set();
 
     assertThat(set.tasks()).extracting(AssignedTask::id).containsExactly(mine.id(), finished.id());
     assertThat(set.tasks()).allMatch(told -> told.task().spec().isPresent());
@@ -94,9 +94,9 @@ class AssignmentFeedTest {
   @Test
   void a_new_life_of_the_swarm_begins_with_a_complete_set() {
     world.put(mine);
-    feed.first(world.state);
+    feed.completeSet(world.state);
     world.run(
-        RoleCommands.forced(
+        RoleCommands.forceNewEpoch(
             World.M1, 7, "m1:2377", new RaftSeat.Voter(World.M1 + ".1", "m1:2378")));
     AssignmentSet set = ((Complete) feed.next(world.state).orElseThrow()).set();
     assertThat(set.fence().epoch()).isEqualTo(7);
@@ -108,19 +108,21 @@ class AssignmentFeedTest {
   @Test
   void of_the_nodes_beside_it_those_that_were_removed_are_told_once() {
     List<NodeId> beside = List.of(node("w1"), node("w2"), node("stranger"));
-    feed.first(world.state);
-    assertThat(feed.gone(world.state, beside)).as("all are part of it, or of no concern").isEmpty();
+    feed.completeSet(world.state);
+    assertThat(feed.removalNotice(world.state, beside))
+        .as("all are part of it, or of no concern")
+        .isEmpty();
     world.run(NodeCommands.remove(node("w2").value(), true));
-    NodesGone told = (NodesGone) feed.gone(world.state, beside).orElseThrow();
+    NodesGone told = (NodesGone) feed.removalNotice(world.state, beside).orElseThrow();
     assertThat(told.nodes()).containsExactly(node("w2"));
     assertThat(told.fence().term()).isEqualTo(TERM);
     assertThat(told.fence().index()).isEqualTo(world.state.appliedIndex());
-    assertThat(feed.gone(world.state, beside)).isEmpty();
+    assertThat(feed.removalNotice(world.state, beside)).isEmpty();
   }
 
   @Test
   void later_messages_say_what_changed_and_count_on() {
-    feed.first(world.state);
+    feed.completeSet(world.state);
     world.put(mine);
     AssignmentChange added = change();
     assertThat(added.tasks()).extracting(AssignedTask::id).containsExactly(mine.id());
@@ -142,7 +144,7 @@ class AssignmentFeedTest {
   @Test
   void what_the_agent_reported_itself_and_what_concerns_others_is_not_told() {
     world.put(mine);
-    feed.first(world.state);
+    feed.completeSet(world.state);
     Task stored = world.stored(mine);
     world.put(
         stored.withStatus(TaskStatus.of(stored.createdAt(), TaskState.RUNNING, "started")),
@@ -155,7 +157,7 @@ class AssignmentFeedTest {
   @Test
   void a_terminal_task_stays_in_the_set_until_it_is_deleted() {
     world.put(mine);
-    feed.first(world.state);
+    feed.completeSet(world.state);
     Task stored = world.stored(mine);
     world.put(stored.withStatus(TaskStatus.of(stored.createdAt(), TaskState.FAILED, "x")));
 
@@ -164,10 +166,10 @@ class AssignmentFeedTest {
 
   @Test
   void a_node_that_is_taken_out_of_the_swarm_is_told_so() {
-    feed.first(world.state);
+    feed.completeSet(world.state);
     world.run(NodeCommands.remove(node("w1").value(), true)).orThrow();
 
-    assertThat(feed.next(world.state)).contains(AssignmentPlanner.removed(world.state, TERM));
+    assertThat(feed.next(world.state)).contains(AssignmentPlanner.removalNotice(world.state, TERM));
   }
 
   private SecretId secret(String name) {
@@ -186,7 +188,7 @@ class AssignmentFeedTest {
     secret("other");
     ConfigId config = world.run(ConfigCommands.create(Payloads.config("c", "text"))).orThrow();
     world.put(use(used, config), mine, task("t3", "w2", TaskState.RUNNING));
-    AssignmentSet set = feed.first(world.state).set();
+    AssignmentSet set = feed.completeSet(world.state).set();
 
     assertThat(set.secrets()).extracting(Secret::id).containsExactly(used);
     assertThat(set.secrets().get(0).spec().data()).contains(Payloads.bytes("bytes of s"));
@@ -198,7 +200,7 @@ class AssignmentFeedTest {
     world.put(
         use(used, config),
         stored.withStatus(TaskStatus.of(stored.createdAt(), TaskState.FAILED, "x")));
-    AssignmentSet later = new AssignmentFeed(node("w1"), TERM).first(world.state).set();
+    AssignmentSet later = new AssignmentFeed(node("w1"), TERM).completeSet(world.state).set();
     assertThat(later.tasks()).hasSize(1);
     assertThat(later.secrets()).isEmpty();
     assertThat(later.configs()).isEmpty();
@@ -210,7 +212,7 @@ class AssignmentFeedTest {
     ConfigId config = world.run(ConfigCommands.create(Payloads.config("c", "text"))).orThrow();
     ContainerSpec container = use(used, config);
     Task second = task("t2", "w1", TaskState.ASSIGNED);
-    feed.first(world.state);
+    feed.completeSet(world.state);
     world.put(container, mine);
     AssignmentChange added = change();
     assertThat(added.secrets()).extracting(Secret::id).containsExactly(used);
@@ -235,7 +237,7 @@ class AssignmentFeedTest {
     SecretId used = secret("s");
     ConfigId config = world.run(ConfigCommands.create(Payloads.config("c", "text"))).orThrow();
     world.put(use(used, config), mine);
-    feed.first(world.state);
+    feed.completeSet(world.state);
     Task one = world.stored(mine);
     world.put(
         use(used, config), one.withStatus(TaskStatus.of(one.createdAt(), TaskState.FAILED, "x")));
@@ -251,10 +253,11 @@ class AssignmentFeedTest {
     SecretId used = secret("s");
     ConfigId config = world.run(ConfigCommands.create(Payloads.config("c", "text"))).orThrow();
     world.put(use(used, config), mine);
-    feed.first(world.state);
+    feed.completeSet(world.state);
     world.remove(world.state.secrets().get(used).orElseThrow());
 
     assertThat(change().removedSecrets()).containsExactly(used);
-    assertThat(new AssignmentFeed(node("w1"), TERM).first(world.state).set().secrets()).isEmpty();
+    assertThat(new AssignmentFeed(node("w1"), TERM).completeSet(world.state).set().secrets())
+        .isEmpty();
   }
 }

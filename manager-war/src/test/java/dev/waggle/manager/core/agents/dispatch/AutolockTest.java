@@ -82,7 +82,7 @@ class AutolockTest {
   }
 
   private String fetched(String key) {
-    world.run(Autolock.fetched(key)).orThrow();
+    world.run(Autolock.recordFetch(key)).orThrow();
     return key;
   }
 

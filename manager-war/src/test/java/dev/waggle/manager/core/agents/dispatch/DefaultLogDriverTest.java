@@ -33,7 +33,7 @@ class DefaultLogDriverTest {
             decoded(ClusterSpec.class, "TaskDefaults.LogDriver.Name", "'syslog'"),
             TokenRotation.NONE));
 
-    assertThat(AssignmentPlanner.complete(swarm.state(), Clusters.nodeId("n2"), 1, 1).tasks())
+    assertThat(AssignmentPlanner.completeSet(swarm.state(), Clusters.nodeId("n2"), 1, 1).tasks())
         .map(told -> told.task().spec().orElseThrow().logDriver().flatMap(Driver::name).orElse(""))
         .containsExactly(driver);
     assertThat(swarm.tasks("web")).as("no task is replaced for it").isEqualTo(before);

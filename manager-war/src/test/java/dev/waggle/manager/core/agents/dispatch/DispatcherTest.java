@@ -82,7 +82,7 @@ class DispatcherTest {
   @Test
   void such_a_session_concerns_the_deciders_only_if_the_last_table_of_its_node_is_sealed() {
     world.open(node("w1"));
-    assertThat(draftOfASession().concernsDeciders()).isFalse();
+    assertThat(draftOfASession().hasDirtyObjects()).isFalse();
     Node known = world.stored("w1");
     Impairment sealed =
         Impairment.NONE.withLastTable(Optional.of(new Impairment.LastTable(1, 0, true, Map.of())));
@@ -90,7 +90,7 @@ class DispatcherTest {
     away.put(known.withBookkeeping(known.bookkeeping().withImpairment(Optional.of(sealed))));
     world.commit(away);
 
-    assertThat(draftOfASession().concernsDeciders()).isTrue();
+    assertThat(draftOfASession().hasDirtyObjects()).isTrue();
   }
 
   private Draft draftOfASession() {
@@ -149,10 +149,10 @@ class DispatcherTest {
     assertThatThrownBy(() -> world.open(hello(node("w1"), "p2")))
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("another process has the session");
-    assertThat(world.dispatcher.shown(world.state).get(node("w1")).message())
+    assertThat(world.dispatcher.liveStatuses(world.state).get(node("w1")).message())
         .contains("was its disk copied?");
 
-    world.dispatcher.closed(node("w1"), session);
+    world.dispatcher.onDisconnect(node("w1"), session);
     world.open(hello(node("w1"), "p2"));
   }
 
@@ -178,7 +178,7 @@ class DispatcherTest {
     assertThatThrownBy(() -> world.open(node("nobody"))).hasMessageContaining("node not found");
 
     world.run(NodeCommands.remove(node("w1").value(), false)).orThrow();
-    world.dispatcher.inTerm(7);
+    world.dispatcher.setTerm(7);
     assertThat(world.run(world.dispatcher.open(hello(node("w1"), "p1"), "10.0.0.1")).orThrow())
         .isInstanceOfSatisfying(
             ManagerMessage.NodeRemoved.class,
@@ -260,7 +260,7 @@ class DispatcherTest {
         world.now);
 
     assertThat(world.dispatcher.takesTasks(node("w1"))).isFalse();
-    ShownStatus shown = world.dispatcher.shown(world.state).get(node("w1"));
+    ShownStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
     assertThat(shown.state()).isEqualTo(NodeState.UNKNOWN);
     assertThat(shown.message()).contains("/2/9/77");
   }
@@ -272,13 +272,13 @@ class DispatcherTest {
     Heartbeat beat =
         new Heartbeat(1, Optional.empty(), Optional.empty(), List.of(node("stranger"), node("w2")));
     world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
-    assertThat(world.dispatcher.shown(world.state)).as("both live").isEmpty();
+    assertThat(world.dispatcher.liveStatuses(world.state)).as("both live").isEmpty();
 
     while (world.stateOf("w2") != NodeState.DOWN) {
       world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
       world.pass(250);
     }
-    ShownStatus shown = world.dispatcher.shown(world.state).get(node("w1"));
+    ShownStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
     assertThat(shown.state()).isEqualTo(NodeState.READY);
     assertThat(shown.message()).contains(node("w2").value()).doesNotContain("stranger");
   }
@@ -290,7 +290,7 @@ class DispatcherTest {
         new Heartbeat(
             1, Optional.empty(), Optional.empty(), List.of(), Optional.of("it has failed once"));
     world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
-    assertThat(world.dispatcher.shown(world.state))
+    assertThat(world.dispatcher.liveStatuses(world.state))
         .containsExactly(
             Map.entry(node("w1"), new ShownStatus(NodeState.READY, "it has failed once")));
     assertThat(world.dispatcher.takesTasks(node("w1"))).isTrue();
@@ -305,8 +305,8 @@ class DispatcherTest {
             new Heartbeat(1, Optional.empty(), much, List.of()),
             new Heartbeat(1, Optional.empty(), Optional.empty(), List.of(), much))) {
       world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
-      assertThat(world.dispatcher.shown(world.state).get(node("w1")).message())
-          .hasSize(ReportLimits.TEXT);
+      assertThat(world.dispatcher.liveStatuses(world.state).get(node("w1")).message())
+          .hasSize(ReportLimits.MAX_TEXT);
     }
   }
 
@@ -320,7 +320,8 @@ class DispatcherTest {
           .isEqualTo(HeartbeatResult.ACCEPTED);
     }
 
-    assertThat(world.dispatcher.shown(world.state).get(node("w1")).message()).contains("/2/9/77");
+    assertThat(world.dispatcher.liveStatuses(world.state).get(node("w1")).message())
+        .contains("/2/9/77");
   }
 
   @Test
@@ -345,7 +346,7 @@ class DispatcherTest {
     SessionId lost = world.open(node("w2"));
     world.pass(250);
 
-    world.dispatcher.closed(node("w2"), lost);
+    world.dispatcher.onDisconnect(node("w2"), lost);
     assertThat(world.dispatcher.takesTasks(node("w2"))).isFalse();
     assertThat(world.dispatcher.isSettled(world.state)).isTrue();
   }
@@ -390,16 +391,16 @@ class DispatcherTest {
     long index = world.state.appliedIndex();
     world.dispatcher.newTerm(world.state, world.now);
     world.pass(1_750);
-    assertThat(world.dispatcher.shown(world.state)).isEmpty();
+    assertThat(world.dispatcher.liveStatuses(world.state)).isEmpty();
 
     world.pass(500);
-    ShownStatus shown = world.dispatcher.shown(world.state).get(node("w1"));
+    ShownStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
     assertThat(shown.state()).isEqualTo(NodeState.UNKNOWN);
     assertThat(shown.message()).contains("leadership change");
     assertThat(world.state.appliedIndex()).isEqualTo(index);
 
     world.open(node("w1"));
-    assertThat(world.dispatcher.shown(world.state)).isEmpty();
+    assertThat(world.dispatcher.liveStatuses(world.state)).isEmpty();
   }
 
   @Test
@@ -459,10 +460,10 @@ class DispatcherTest {
             Stamps.observed(task, rejected, world.context()), TaskState.SHUTDOWN, world.context());
     world.put(evicted);
     assertThat(world.report(node("w1"), session, task, TaskState.RUNNING).orThrow()).isZero();
-    assertThat(RestartRule.isEndAwaited(world.stored(task))).isTrue();
+    assertThat(RestartRule.isStopUnconfirmed(world.stored(task))).isTrue();
 
     assertThat(world.report(node("w1"), session, task, TaskState.SHUTDOWN).orThrow()).isEqualTo(1);
-    assertThat(RestartRule.isEndAwaited(world.stored(task))).isFalse();
+    assertThat(RestartRule.isStopUnconfirmed(world.stored(task))).isFalse();
     assertThat(world.stored(task).status()).isEqualTo(rejected);
     assertThat(world.report(node("w1"), session, task, TaskState.SHUTDOWN).orThrow()).isZero();
   }
@@ -508,7 +509,7 @@ class DispatcherTest {
         .isEqualTo(1);
     TaskStatus stored = world.stored(task).status();
     assertThat(stored.err().orElseThrow())
-        .hasSizeLessThanOrEqualTo(ReportLimits.TEXT)
+        .hasSizeLessThanOrEqualTo(ReportLimits.MAX_TEXT)
         .endsWith("\uD83D\uDC1D…");
     assertThat(stored.message()).isEqualTo(stored.err());
     assertThat(stored.containerStatus().orElseThrow().containerId()).hasSizeLessThan(3_000);
@@ -579,7 +580,9 @@ class DispatcherTest {
   void a_session_tells_the_managers_that_take_part_in_the_log() {
     world.withManagers("m2");
     world
-        .run(RoleCommands.forced(World.M1, 2, "m1:1", new RaftSeat.Voter(World.M1 + ".1", "m1:2")))
+        .run(
+            RoleCommands.forceNewEpoch(
+                World.M1, 2, "m1:1", new RaftSeat.Voter(World.M1 + ".1", "m1:2")))
         .orThrow();
     ManagerMessage.SessionStarted started =
         (ManagerMessage.SessionStarted)
@@ -594,14 +597,15 @@ class DispatcherTest {
   void a_node_that_follows_an_earlier_life_gets_no_session_and_is_not_down() {
     world.open(node("w1"));
     world.run(
-        RoleCommands.forced(World.M1, 2, "m1:1", new RaftSeat.Voter(World.M1 + ".1", "m1:2")));
+        RoleCommands.forceNewEpoch(
+            World.M1, 2, "m1:1", new RaftSeat.Voter(World.M1 + ".1", "m1:2")));
     world.dispatcher.newTerm(world.state, world.now);
     Hello hello = hello(node("w1"), "p1");
 
     for (int i = 0; i < 30; i++) {
       assertThat(
               world
-                  .run(world.dispatcher.open(hello.following(OptionalLong.of(1)), "10.0.0.1"))
+                  .run(world.dispatcher.open(hello.withEpoch(OptionalLong.of(1)), "10.0.0.1"))
                   .orThrow())
           .isEqualTo(new ManagerMessage.LaterLife(2));
       world.pass(2_000);

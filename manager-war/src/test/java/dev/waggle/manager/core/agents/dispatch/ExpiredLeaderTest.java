@@ -14,9 +14,9 @@ class ExpiredLeaderTest {
       world.probes.clear();
       world.pass(250);
       for (ProbeRequest probe : world.probes) {
-        world.dispatcher.probeResult(
+        world.dispatcher.onProbeResult(
             new ProbeResult(probe.node(), World.M1, answered, probe.sentAtMillis())
-                .ofExpiredLeader());
+                .withLeaderExpired());
       }
     }
   }
@@ -26,7 +26,7 @@ class ExpiredLeaderTest {
     world.ready("w1");
     expiredFor(700_000, true);
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.READY);
-    assertThat(world.dispatcher.shown(world.state).values())
+    assertThat(world.dispatcher.liveStatuses(world.state).values())
         .extracting(ShownStatus::message)
         .anyMatch(text -> text.contains("external CA"));
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.NetworkedSwarm.PlayedAgent;
-import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.leader.ControlLimits;
 import dev.waggle.manager.core.membership.cluster.NewCluster;
 import java.util.List;
@@ -41,16 +41,16 @@ class GatheringTest {
 
   @Test
   void a_large_swarm_is_told_of_a_round_once() {
-    assertThat(steps(Pace.FEW_NODES + 1, 50)).containsExactly(TASKS);
+    assertThat(steps(SwarmThrottle.SMALL_SWARM + 1, 50)).containsExactly(TASKS);
   }
 
   @Test
   void of_a_slow_round_it_is_told_every_two_seconds() {
-    assertThat(steps(Pace.FEW_NODES + 1, 500)).contains(4).allMatch(tasks -> tasks <= 4);
+    assertThat(steps(SwarmThrottle.SMALL_SWARM + 1, 500)).contains(4).allMatch(tasks -> tasks <= 4);
   }
 
   @Test
   void a_small_swarm_is_told_of_each_entry() {
-    assertThat(steps(Pace.FEW_NODES, 50)).hasSize(TASKS);
+    assertThat(steps(SwarmThrottle.SMALL_SWARM, 50)).hasSize(TASKS);
   }
 }

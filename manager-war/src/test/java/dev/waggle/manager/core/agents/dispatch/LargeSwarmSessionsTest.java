@@ -4,7 +4,7 @@ import static dev.waggle.manager.core.agents.dispatch.World.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult;
-import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.SessionId;
@@ -20,7 +20,7 @@ class LargeSwarmSessionsTest {
       new World()
           .withWorkers("late")
           .withWorkers(
-              IntStream.range(0, Pace.FEW_NODES)
+              IntStream.range(0, SwarmThrottle.SMALL_SWARM)
                   .mapToObj(n -> "o" + n + "x")
                   .toArray(String[]::new));
   private final SessionId session = known();

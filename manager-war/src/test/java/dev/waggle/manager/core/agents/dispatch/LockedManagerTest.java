@@ -18,8 +18,8 @@ class LockedManagerTest {
   private void locked(int seconds, String boot) {
     for (int i = 0; i < seconds; i++) {
       world.passWithProbes(1_000, true, "m1");
-      world.dispatcher.probeResult(
-          new ProbeResult(node("m2"), World.M1, true, world.now).locked(boot));
+      world.dispatcher.onProbeResult(
+          new ProbeResult(node("m2"), World.M1, true, world.now).withLocked(boot));
     }
   }
 
@@ -37,9 +37,10 @@ class LockedManagerTest {
     locked(600, "boot-1");
 
     assertThat(world.stateOf("m2")).isEqualTo(NodeState.DISCONNECTED);
-    assertThat(world.dispatcher.shown(world.state).get(node("m2")).message()).startsWith("locked");
+    assertThat(world.dispatcher.liveStatuses(world.state).get(node("m2")).message())
+        .startsWith("locked");
     world.open(node("m2"));
-    assertThat(world.dispatcher.shown(world.state)).doesNotContainKey(node("m2"));
+    assertThat(world.dispatcher.liveStatuses(world.state)).doesNotContainKey(node("m2"));
   }
 
   @Test

@@ -229,18 +229,18 @@ class NodeLivenessTest {
     SessionId session = world.open(node("w1"));
     world.step();
     world.silent("w1", "m1");
-    assertThat(world.dispatcher.shown(world.state)).as("one may be lost").isEmpty();
+    assertThat(world.dispatcher.liveStatuses(world.state)).as("one may be lost").isEmpty();
 
     world.beat(node("w1"), session);
     world.silent("w1", "m1");
-    ShownStatus shown = world.dispatcher.shown(world.state).get(node("w1"));
+    ShownStatus shown = world.dispatcher.liveStatuses(world.state).get(node("w1"));
     assertThat(shown).isNotNull();
     assertThat(shown.state()).isEqualTo(NodeState.READY);
     assertThat(shown.message())
         .contains("never answered a TCP probe", "rescheduled 15 s after", "TCP reset");
 
     world.answers("w1", "m1");
-    assertThat(world.dispatcher.shown(world.state)).isEmpty();
+    assertThat(world.dispatcher.liveStatuses(world.state)).isEmpty();
   }
 
   @Test
@@ -379,7 +379,7 @@ class NodeLivenessTest {
     world.dispatcher.newTerm(world.state, world.now);
     SessionId back = world.open(node("m2"));
     assertThat(world.stateOf("m2")).isEqualTo(NodeState.READY);
-    world.dispatcher.closed(node("m2"), back);
+    world.dispatcher.onDisconnect(node("m2"), back);
 
     world.dispatcher.newTerm(world.state, world.now);
     world.dispatcher.onRaftContact(node("m2"), world.now - 2_500);

@@ -12,16 +12,16 @@ class RaftContactsTest {
 
   @Test
   void silence_is_counted_from_when_a_manager_was_last_heard() {
-    hearing.polled(List.of(node("m1"), node("m2")), 0);
-    hearing.polled(List.of(node("m1")), 1_000);
-    hearing.polled(List.of(node("m1")), 2_000);
+    hearing.onPoll(List.of(node("m1"), node("m2")), 0);
+    hearing.onPoll(List.of(node("m1")), 1_000);
+    hearing.onPoll(List.of(node("m1")), 2_000);
     assertThat(hearing.silences(2_500)).isEqualTo(Map.of(node("m1"), 500L, node("m2"), 2_500L));
   }
 
   @Test
   void a_pause_of_its_own_is_nobodys_silence() {
-    hearing.polled(List.of(node("m1"), node("m2")), 0);
-    hearing.polled(List.of(node("m1")), 10_000);
+    hearing.onPoll(List.of(node("m1"), node("m2")), 0);
+    hearing.onPoll(List.of(node("m1")), 10_000);
     assertThat(hearing.silences(10_500)).isEqualTo(Map.of(node("m1"), 500L, node("m2"), 500L));
   }
 
@@ -37,11 +37,11 @@ class RaftContactsTest {
     world.ready("m2");
     RaftContacts hearing = new RaftContacts();
     for (long millis = 0; millis <= 9_000; millis += 1_000) {
-      hearing.polled(millis == 0 ? List.of(node("m1"), node("m2")) : List.of(node("m1")), millis);
+      hearing.onPoll(millis == 0 ? List.of(node("m1"), node("m2")) : List.of(node("m1")), millis);
     }
     world.dispatcher.newTerm(world.state, world.now);
     if (leading) {
-      hearing.leading();
+      hearing.onElected();
     }
     hearing.reportTo(world.dispatcher, 9_000, world.now);
     world.probes.clear();

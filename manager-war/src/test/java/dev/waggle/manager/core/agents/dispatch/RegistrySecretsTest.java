@@ -69,7 +69,7 @@ class RegistrySecretsTest {
     assertThat(runner.state().services().values())
         .containsExactlyElementsOf(before.services().values());
     List<AssignedTask> sent =
-        AssignmentPlanner.between(before, runner.state(), nodeId("n1"), 1, 2)
+        AssignmentPlanner.diff(before, runner.state(), nodeId("n1"), 1, 2)
             .map(AssignmentChange::tasks)
             .orElse(List.of());
     assertThat(sent).allMatch(one -> one.task().slot() == 1);

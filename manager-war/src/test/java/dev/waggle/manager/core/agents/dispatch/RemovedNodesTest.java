@@ -30,12 +30,12 @@ class RemovedNodesTest {
 
   @Test
   void the_claims_of_their_clones_are_forgotten() {
-    sessions.claimed(MEMBER, world.now);
-    REMOVED.forEach(node -> sessions.claimed(node, world.now));
+    sessions.onCloneAttempt(MEMBER, world.now);
+    REMOVED.forEach(node -> sessions.onCloneAttempt(node, world.now));
 
     sessions.forgetRemoved(world.state);
 
-    assertThat(REMOVED).allMatch(node -> sessions.claimedAt(node).isEmpty());
-    assertThat(sessions.claimedAt(MEMBER)).isPresent();
+    assertThat(REMOVED).allMatch(node -> sessions.cloneAttemptAt(node).isEmpty());
+    assertThat(sessions.cloneAttemptAt(MEMBER)).isPresent();
   }
 }

@@ -87,7 +87,7 @@ class ReportedTextsTest {
             new Heartbeat(1, Optional.empty(), some, List.of()),
             new Heartbeat(1, Optional.empty(), Optional.empty(), List.of(), some))) {
       world.dispatcher.heartbeat(node("w1"), session, beat, 1, world.now);
-      assertThat(world.dispatcher.shown(world.state).get(node("w1")).message())
+      assertThat(world.dispatcher.liveStatuses(world.state).get(node("w1")).message())
           .doesNotContainPattern(CONTROL)
           .containsPattern("a.b");
     }

@@ -20,13 +20,13 @@ class StartingNodeTest {
   private void says(int seconds, UnaryOperator<ProbeResult> word) {
     for (int i = 0; i < seconds; i++) {
       world.passWithProbes(1_000, true, "m1");
-      world.dispatcher.probeResult(
+      world.dispatcher.onProbeResult(
           word.apply(new ProbeResult(node("m2"), World.M1, true, world.now)));
     }
   }
 
   private void starting(int seconds) {
-    says(seconds, probe -> probe.starting("boot-1"));
+    says(seconds, probe -> probe.withStarting("boot-1"));
   }
 
   private void silent(int seconds) {
@@ -85,7 +85,7 @@ class StartingNodeTest {
   @Test
   void so_has_a_manager_that_was_locked_for_long_and_then_killed() {
     starting(10);
-    says(1_000, probe -> probe.locked("boot-1"));
+    says(1_000, probe -> probe.withLocked("boot-1"));
     silent(10);
 
     isDownAfter(300);
@@ -93,7 +93,7 @@ class StartingNodeTest {
 
   @Test
   void a_machine_that_was_rebooted_has_no_tasks_to_keep() {
-    says(31, probe -> probe.starting("boot-2"));
+    says(31, probe -> probe.withStarting("boot-2"));
 
     assertThat(world.stateOf("m2")).isEqualTo(NodeState.DOWN);
   }
@@ -111,7 +111,7 @@ class StartingNodeTest {
     silent(10);
     ProbeResult overtaken = new ProbeResult(node("m2"), World.M1, true, world.now);
     world.open(World.hello(node("m2"), "p2"));
-    world.dispatcher.probeResult(overtaken.starting("boot-1"));
+    world.dispatcher.onProbeResult(overtaken.withStarting("boot-1"));
     silent(31);
 
     assertThat(world.stateOf("m2")).isEqualTo(NodeState.DOWN);

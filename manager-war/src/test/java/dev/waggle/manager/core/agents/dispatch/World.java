@@ -64,7 +64,7 @@ final class World {
             NewCluster.Addresses.DEFAULT,
             new NewCluster.Authority("key", "cert", TlsInfo.EMPTY, new JoinTokens("w-1", "m-1")),
             joining(M1, Role.MANAGER));
-    run(ClusterCommands.found(founded));
+    run(ClusterCommands.create(founded));
     dispatcher.newTerm(state, now);
   }
 
@@ -155,11 +155,11 @@ final class World {
   }
 
   void answers(String name, String judge) {
-    dispatcher.probeResult(new ProbeResult(node(name), node(judge), true, now));
+    dispatcher.onProbeResult(new ProbeResult(node(name), node(judge), true, now));
   }
 
   void silent(String name, String judge) {
-    dispatcher.probeResult(new ProbeResult(node(name), node(judge), false, now));
+    dispatcher.onProbeResult(new ProbeResult(node(name), node(judge), false, now));
   }
 
   /** Advances time. The managers {@code judges} report each probe as answered or not. */
@@ -170,7 +170,7 @@ final class World {
       pass(250);
       for (ProbeRequest probe : probes) {
         for (String judge : judges) {
-          dispatcher.probeResult(
+          dispatcher.onProbeResult(
               new ProbeResult(probe.node(), node(judge), answered, probe.sentAtMillis()));
         }
       }

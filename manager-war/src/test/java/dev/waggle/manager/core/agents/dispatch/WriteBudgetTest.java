@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class WriteBudgetTest {
-  private static final Verdict<Integer> SPENT = Verdict.refused(WriteBudget.SPENT);
+  private static final Verdict<Integer> SPENT = Verdict.refused(WriteBudget.EXHAUSTED);
 
   private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1");
 

@@ -22,7 +22,9 @@ class LogDetailsTest {
             0,
             "PASSWORD=hunter2",
             StandardCharsets.UTF_8.encode("hello"));
-    return StandardCharsets.UTF_8.decode(new LogForm(order, idsOnly).line("n1", piece)).toString();
+    return StandardCharsets.UTF_8
+        .decode(new LogFormatter(order, idsOnly).line("n1", piece))
+        .toString();
   }
 
   @Test

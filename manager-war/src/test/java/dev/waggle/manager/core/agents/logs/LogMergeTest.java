@@ -74,7 +74,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     turn(1);
     assertThat(written.position()).isZero();
     assertThat(to("n2").reading).as("no more than its next line is read").isFalse();
-    assertThat(turn(NodeLogs.SILENCE_MILLIS)).isFalse();
+    assertThat(turn(NodeLogs.READ_TIMEOUT_MILLIS)).isFalse();
     says("n2", at(4, "b"), LogPiece.end(taskId("b"), ""));
     assertThat(turn(60_000)).isTrue();
 
@@ -160,7 +160,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     says("n1", line("a", FULL, 3));
     says("n2", at(8, "b"), LogPiece.end(taskId("b"), ""));
     turn(1);
-    turn(1 + NodeLogs.SILENCE_MILLIS);
+    turn(1 + NodeLogs.READ_TIMEOUT_MILLIS);
     assertThat(frames())
         .containsExactly(
             "1 " + FULL + "  \n", "1 8", "2 warning: incomplete logs: node n1 does not answer\n");
@@ -284,7 +284,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
   }
 
   private boolean turn(long millis) {
-    return merge.turn(state, millis);
+    return merge.pump(state, millis);
   }
 
   private static LogPiece line(String task, String text, int rest) {
@@ -361,7 +361,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     public void send(byte[] bytes) {
       ByteBuffer questions = ByteBuffer.wrap(bytes).position(asked.isEmpty() ? 1 : 0);
       while (questions.hasRemaining()) {
-        asked.add(LogQuestion.take(questions));
+        asked.add(LogQuestion.decode(questions));
       }
     }
 
@@ -371,7 +371,7 @@ class LogMergeTest implements Calls, LogMerge.Output {
     }
 
     @Override
-    public void hangUp() {
+    public void close() {
       hungUp = true;
     }
   }

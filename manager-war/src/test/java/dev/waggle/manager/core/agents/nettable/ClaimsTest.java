@@ -55,7 +55,7 @@ class ClaimsTest {
 
   private void goes(String name, String why) {
     swarm.agent(name).runs = false;
-    swarm.write(draft -> NodeDeparture.down(draft, nodeId(name), why, new TestContext(1_000)));
+    swarm.write(draft -> NodeDeparture.markDown(draft, nodeId(name), why, new TestContext(1_000)));
   }
 
   @Test

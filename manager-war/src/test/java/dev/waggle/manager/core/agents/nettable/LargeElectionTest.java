@@ -26,6 +26,6 @@ class LargeElectionTest {
   }
 
   private long doubted() {
-    return swarm.state().nodes().stream().filter(Impairments::isDoubted).count();
+    return swarm.state().nodes().stream().filter(Impairments::isLastResort).count();
   }
 }

@@ -101,10 +101,11 @@ class LargeServiceTest {
     SwarmTable table = new SwarmTable(first);
     NodeId node = Clusters.nodeId("n2");
     assertThat(table.build(first, Set.of(), 100)).isFalse();
-    assertThat(table.whole(table.networksOf(node), Set.of()).members()).hasSize(100);
+    assertThat(table.fullTable(table.networksOf(node), Set.of()).members()).hasSize(100);
 
     List<Task> tasks = first.tasks().stream().toList();
-    swarm.onApplied = entry -> entry.events().forEach(event -> table.applied(event, entry.state()));
+    swarm.onApplied =
+        entry -> entry.events().forEach(event -> table.onApplied(event, entry.state()));
     swarm.write(
         draft -> {
           Stream.of(0, 500).map(tasks::get).forEach(draft::remove);
@@ -112,7 +113,8 @@ class LargeServiceTest {
         });
 
     assertThat(table.build(swarm.state(), Set.of(), TASKS)).isTrue();
-    assertThat(table.whole(table.networksOf(node), Set.of())).isEqualTo(swarm.agent("n2").table);
+    assertThat(table.fullTable(table.networksOf(node), Set.of()))
+        .isEqualTo(swarm.agent("n2").table);
   }
 
   @Test
@@ -135,11 +137,11 @@ class LargeServiceTest {
     NodeId node = Clusters.nodeId("n1");
 
     NodeReports reports = new NodeReports();
-    reports.take(node, NetworkFixtures.report("n1"));
+    reports.onReport(node, NetworkFixtures.report("n1"));
     TableFeeds feeds =
         new TableFeeds(reports, new Impairments(new Unheard()), new Dispatcher(node));
     Fence fence = swarm.agent("n1").tableMessages.get(0).fence();
-    feeds.opened(node, Optional.empty());
+    feeds.onOpened(node, Optional.empty());
 
     assertThat(feeds.deliveries(swarm.state(), fence, 0)).isEmpty();
     assertThat(feeds.latestStepMillis()).isZero();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a swarm just large enough for the leader to rate-limit network table updates. */
 class PacedTablesTest {
   private static final List<String> NAMES =
-      IntStream.rangeClosed(1, Pace.FEW_NODES + 2)
+      IntStream.rangeClosed(1, SwarmThrottle.SMALL_SWARM + 2)
           .mapToObj(n -> n == 1 ? "n1" : "n" + n + "x")
           .toList();
 

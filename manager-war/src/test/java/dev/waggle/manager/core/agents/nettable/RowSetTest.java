@@ -50,7 +50,7 @@ class RowSetTest {
       change(40, 100);
       assertThat(digest())
           .isEqualTo(
-              TableDigest.of(NetworkTable.EMPTY.withMembers(rows.whole(Set.of(OWN), Set.of()))));
+              TableDigest.of(NetworkTable.EMPTY.withMembers(rows.rowsFor(Set.of(OWN), Set.of()))));
     }
   }
 
@@ -63,7 +63,7 @@ class RowSetTest {
 
     change(4, 2_000);
     assertThat(rows.changes(Set.of(OWN), Set.of(OWN), new ArrayList<>())).hasSizeLessThan(5);
-    assertThat(rows.whole(Set.of(OWN), Set.copyOf(digest().sameBuckets(held)))).isNotEmpty();
+    assertThat(rows.rowsFor(Set.of(OWN), Set.copyOf(digest().sameBuckets(held)))).isNotEmpty();
 
     assertThat(visits).isLessThan(100);
   }

@@ -14,7 +14,7 @@ public final class WholeTables {
   public static NetworkTable of(ClusterState state, NodeId node) {
     SwarmTable table = new SwarmTable(state);
     table.build(state, Set.of(), Integer.MAX_VALUE);
-    return table.whole(table.networksOf(node), Set.of());
+    return table.fullTable(table.networksOf(node), Set.of());
   }
 
   /** Replaces DRAINED, which is not part of the state, with LEAVING. */

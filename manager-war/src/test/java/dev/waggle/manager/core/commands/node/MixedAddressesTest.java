@@ -73,7 +73,7 @@ class MixedAddressesTest {
     ClusterState state = swarm(member("m", Role.MANAGER, manager, managerPath));
 
     assertThat(
-            MixedAddresses.ofJoin(state, role, source, advertised, Optional.ofNullable(path))
+            MixedAddresses.joinRefusal(state, role, source, advertised, Optional.ofNullable(path))
                 .map(why -> why.message().replaceFirst(".*: join with an ", "")))
         .isEqualTo(Optional.ofNullable(advice));
   }
@@ -83,7 +83,8 @@ class MixedAddressesTest {
     ClusterState state = swarm(member("m", Role.MANAGER, "10.0.0.1", "10.0.0.1"));
 
     assertThat(
-            MixedAddresses.ofJoin(state, Role.WORKER, "fd00::2", "[fd00::2]:2377", Optional.empty())
+            MixedAddresses.joinRefusal(
+                    state, Role.WORKER, "fd00::2", "[fd00::2]:2377", Optional.empty())
                 .filter(MixedAddresses::asksForIpv4))
         .isPresent();
   }
@@ -96,7 +97,8 @@ class MixedAddressesTest {
     ClusterState state = swarm(member("m", Role.MANAGER, "fd00::1", "fd00::1"), left);
 
     assertThat(
-            MixedAddresses.ofJoin(state, Role.WORKER, "fd00::2", "10.0.0.2:2377", Optional.empty()))
+            MixedAddresses.joinRefusal(
+                state, Role.WORKER, "fd00::2", "10.0.0.2:2377", Optional.empty()))
         .isPresent();
   }
 
@@ -106,9 +108,9 @@ class MixedAddressesTest {
     Node six = member("b", Role.WORKER, "fd00::3", "fd00::3");
     ClusterState state = swarm(member("m", Role.MANAGER, "fd00::1", "fd00::1"), four, six);
 
-    assertThat(MixedAddresses.ofPromotion(state, four, Role.MANAGER).orElseThrow().message())
+    assertThat(MixedAddresses.promotionRefusal(state, four, Role.MANAGER).orElseThrow().message())
         .contains("the managers advertise IPv6 addresses", "advertises 10.0.0.2:");
-    assertThat(MixedAddresses.ofPromotion(state, four, Role.WORKER)).isEmpty();
-    assertThat(MixedAddresses.ofPromotion(state, six, Role.MANAGER)).isEmpty();
+    assertThat(MixedAddresses.promotionRefusal(state, four, Role.WORKER)).isEmpty();
+    assertThat(MixedAddresses.promotionRefusal(state, six, Role.MANAGER)).isEmpty();
   }
 }

@@ -142,7 +142,7 @@ class NodeCommandsTest {
     assertThat(RoleStep.next(runner.state(), voters("m1", "m3").get(), id("m1") + ".1"))
         .contains(new RoleStep.Demoted(nodeId("m2")));
 
-    runner.done(RoleCommands.demoted(nodeId("m2")));
+    runner.done(RoleCommands.finishDemotion(nodeId("m2")));
     assertThat(stored(runner, "m2").role()).isEqualTo(Role.WORKER);
     assertThat(decided(new Promotion(), runner.state(), at(1)).isUnchanged()).isFalse();
   }
@@ -155,7 +155,7 @@ class NodeCommandsTest {
     runner.done(role(runner, "m2", "manager", THREE));
     runner.done(role(runner, "m2", "worker", THREE));
 
-    runner.done(RoleCommands.demoted(nodeId("m2")));
+    runner.done(RoleCommands.finishDemotion(nodeId("m2")));
     assertThat(decided(new Promotion(), runner.state(), at(1)).isUnchanged()).isTrue();
   }
 

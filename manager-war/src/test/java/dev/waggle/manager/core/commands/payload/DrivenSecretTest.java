@@ -94,7 +94,7 @@ class DrivenSecretTest {
               Driven.web("echo"),
               Driven.starting(1),
               task("web", 2).named("new").observed(TaskState.PENDING));
-      assertThat(new AssignmentFeed(nodeId("n1"), 1).first(state).set().secrets())
+      assertThat(new AssignmentFeed(nodeId("n1"), 1).completeSet(state).set().secrets())
           .hasSize(format == 5 ? 1 : 0);
       assertThat(
               PlacementReport.of(state, find(state, "new"), any -> true)

@@ -269,11 +269,11 @@ class ServiceCommandsTest {
     assertThat(stored(runner, id).bookkeeping().updateRun()).isEmpty();
     long version = stored(runner, id).version().index();
     update(runner, id, spec("web").withReplicas(2));
-    assertThat(stored(runner, id).bookkeeping().updateRun()).contains(UpdateRun.over(version));
+    assertThat(stored(runner, id).bookkeeping().updateRun()).contains(UpdateRun.pending(version));
 
     update(runner, id, spec("web").withReplicas(2));
     assertThat(stored(runner, id).bookkeeping().updateRun())
-        .contains(UpdateRun.over(stored(runner, id).version().index() - 1));
+        .contains(UpdateRun.pending(stored(runner, id).version().index() - 1));
   }
 
   @Test
@@ -358,7 +358,8 @@ class ServiceCommandsTest {
     assertThat(back.bookkeeping().specVersion()).isZero();
     assertThat(back.bookkeeping().previousSpecVersion()).isEqualTo(first);
     assertThat(back.bookkeeping().registryAuth()).contains("first");
-    assertThat(back.bookkeeping().updateRun()).contains(UpdateRun.over(updated.version().index()));
+    assertThat(back.bookkeeping().updateRun())
+        .contains(UpdateRun.pending(updated.version().index()));
     assertThat(back.updateStatus().orElseThrow().state()).isEqualTo(UpdateState.ROLLBACK_STARTED);
     assertThat(back.updateStatus().orElseThrow().message())
         .isEqualTo("manually requested rollback");

@@ -152,7 +152,7 @@ class SessionCommandsTest {
 
   @Test
   void the_number_is_limited_and_expired_ones_make_room() {
-    for (int i = 0; i < SessionCommands.MAX; i++) {
+    for (int i = 0; i < SessionCommands.MAX_SESSIONS; i++) {
       link("p" + i + "x", ConsoleRole.VIEWER, HOUR, ROOT);
     }
     assertThatThrownBy(() -> link("more", ConsoleRole.VIEWER, HOUR, ROOT))

@@ -65,7 +65,7 @@ class ReleasedStacksTest {
     UPGRADED.world.change(
         draft -> {
           stored.objects().forEach(draft::put);
-          draft.markEverything();
+          draft.requestFullCheck();
         });
     UPGRADED.world.pass(SETTLE_SECONDS);
   }

@@ -147,7 +147,7 @@ class ClusterVolumesTest {
                 .state()
                 .nodes()
                 .keys()
-                .filter(node -> VolumeOutcomes.hasNews(world.state(), node, late)))
+                .filter(node -> VolumeOutcomes.changesState(world.state(), node, late)))
         .containsExactly(first);
     down(first);
     world.pass(40);
@@ -205,7 +205,7 @@ class ClusterVolumesTest {
     settle();
     assertThatThrownBy(() -> run(VolumeCommands.remove("data")))
         .hasMessageContaining("still in use");
-    run(VolumeCommands.forget("data"));
+    run(VolumeCommands.forceRemove("data"));
     assertThatThrownBy(() -> create("data", "single", "none"))
         .hasMessageContaining("still uses a removed volume");
   }
@@ -217,7 +217,7 @@ class ClusterVolumesTest {
     service("db", 1, "group:g");
     settle();
     create("spare", "single", "none");
-    run(VolumeCommands.forget("data"));
+    run(VolumeCommands.forceRemove("data"));
     assertThatThrownBy(() -> create("data", "single", "none"))
         .hasMessageContaining("still uses a removed volume");
   }

@@ -96,8 +96,8 @@ class AllocatorPropertyTest {
   private static boolean onlyRewords(ClusterState state, Change change) {
     return change instanceof Change.Put put
         && put.object() instanceof Task task
-        && Allocator.holdsBack(task)
-        && Allocator.holdsBack(state.tasks().get(task.id()).orElseThrow());
+        && Allocator.awaitsAllocation(task)
+        && Allocator.awaitsAllocation(state.tasks().get(task.id()).orElseThrow());
   }
 
   private static void step(NetworkedSwarm swarm, Random random) {
@@ -141,7 +141,7 @@ class AllocatorPropertyTest {
               node,
               old ->
                   old.withGuests(
-                      swarm.state().holdings().everywhere().stream()
+                      swarm.state().holdings().onAllNodes().stream()
                           .filter(overlay -> random.nextBoolean())
                           .map(
                               overlay ->
@@ -171,7 +171,7 @@ class AllocatorPropertyTest {
             .toList();
     List<LeaseClaims.Request> requests = new ArrayList<>();
     List<NetworkId> returned = new ArrayList<>();
-    for (Overlay overlay : state.holdings().everywhere()) {
+    for (Overlay overlay : state.holdings().onAllNodes()) {
       for (int i = random.nextInt(8); i > 0; i--) {
         Optional<String> ip =
             Optional.of(Ipv4.text(overlay.subnet().first() + random.nextInt(34)))

@@ -179,12 +179,12 @@ class AllocatorTest {
     fillNetwork();
     swarm.agent("n2").runs = false;
     swarm.pass(100);
-    assertThat(swarm.tasks("web")).filteredOn(Allocator::holdsBack).hasSize(2);
+    assertThat(swarm.tasks("web")).filteredOn(Allocator::awaitsAllocation).hasSize(2);
 
     swarm.agent("n2").runs = true;
     swarm.beat();
     swarm.work();
-    assertThat(swarm.tasks("web")).noneMatch(Allocator::holdsBack);
+    assertThat(swarm.tasks("web")).noneMatch(Allocator::awaitsAllocation);
   }
 
   @Test
@@ -205,9 +205,9 @@ class AllocatorTest {
   @Test
   void each_network_of_a_task_counts_against_the_limit_of_objects() {
     swarm.create(overlay("app"));
-    long before = swarm.state().objectsWanted();
+    long before = swarm.state().desiredObjects();
     swarm.create(publishing(on("web", 10, "app"), 80, 80));
-    assertThat(swarm.state().objectsWanted() - before).isEqualTo(1 + 10 * 3);
+    assertThat(swarm.state().desiredObjects() - before).isEqualTo(1 + 10 * 3);
   }
 
   @Test

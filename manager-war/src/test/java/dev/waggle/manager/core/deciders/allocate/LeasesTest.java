@@ -188,7 +188,7 @@ class LeasesTest {
     claims("n1", List.of("10.5.0.50"), List.of());
     swarm.agent("n2").applies = false;
     claims("n1", List.of(), at("again", "10.5.0.50"));
-    assertThat(rows("n1")).singleElement().matches(row -> row.answers("again"));
+    assertThat(rows("n1")).singleElement().matches(row -> row.isLeaseFor("again"));
     assertThat(rows("n1")).map(MemberRow::duty).containsExactly(MemberRow.Duty.LEAVING);
     swarm.agent("n2").applies = true;
     swarm.beat();

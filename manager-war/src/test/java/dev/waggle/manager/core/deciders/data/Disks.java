@@ -105,7 +105,7 @@ public final class Disks implements NodeDisks {
       for (Optional<DataSearch> search :
           List.of(DataSearch.ofWaiting(world.state()), DataSearch.ofUnusedPins(world.state()))) {
         search
-            .flatMap(one -> one.conclusion(world.state(), ask(one.nodes(), one.query())))
+            .flatMap(one -> one.resultCommand(world.state(), ask(one.nodes(), one.query())))
             .ifPresent(world::submit);
       }
       world.pass(2);

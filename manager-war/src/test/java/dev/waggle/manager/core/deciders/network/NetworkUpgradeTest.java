@@ -92,7 +92,7 @@ class NetworkUpgradeTest {
                           .bookkeeping()
                           .withNetwork(nodes.get(2).bookkeeping().network())));
           draft.put(
-              swarm.service("other").withSpec(named).withEndpoint(Endpoint.EMPTY.changedTo(named)));
+              swarm.service("other").withSpec(named).withEndpoint(Endpoint.EMPTY.forSpec(named)));
           draft.put(swarm.service("web").withUpdatedAt(Instant.EPOCH));
         });
 

@@ -407,7 +407,7 @@ class ReplicatedOrchestratorTest {
     assertThat(created(draft, "web"))
         .extracting(Task::slot, task -> task.bookkeeping().trial())
         .containsExactly(
-            tuple(1L, Optional.of(Trial.in(4))),
+            tuple(1L, Optional.of(Trial.of(4))),
             tuple(2L, Optional.empty()),
             tuple(3L, Optional.empty()));
   }
@@ -415,9 +415,9 @@ class ReplicatedOrchestratorTest {
   @Test
   void a_round_for_which_commands_wait_makes_few_tasks() {
     Draft draft = Clusters.draftOf(clusterWith(service("web").replicas(4_500)));
-    draft.hurry();
+    draft.markBacklogged();
     orchestrator.decide(draft, at(NOW));
-    assertThat(created(draft, "web")).hasSize(ReplicatedOrchestrator.FEW_AT_ONCE);
+    assertThat(created(draft, "web")).hasSize(ReplicatedOrchestrator.MAX_WHEN_BUSY);
   }
 
   @Test
@@ -431,7 +431,7 @@ class ReplicatedOrchestratorTest {
                     .observed(TaskState.FAILED)
                     .desired(TaskState.SHUTDOWN)));
     draft.put(service("web").replicas(100).build());
-    draft.hurry();
+    draft.markBacklogged();
     orchestrator.decide(draft, at(NOW));
     assertThat(Clusters.find(draft.state(), "old").desiredState()).isEqualTo(TaskState.SHUTDOWN);
   }

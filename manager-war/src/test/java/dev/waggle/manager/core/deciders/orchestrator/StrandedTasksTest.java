@@ -103,7 +103,7 @@ class StrandedTasksTest {
     swarm.create(DATABASE.withLabels(Map.of("dev.waggle.volumes", "pinned")));
     swarm.done(
         (draft, context) -> {
-          DataSearch.assumed(node -> true).decide(draft, context);
+          DataSearch.simulated(node -> true).decide(draft, context);
           return Verdict.accepted("");
         });
     Task first = newest();

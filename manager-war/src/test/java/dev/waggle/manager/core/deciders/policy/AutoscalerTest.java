@@ -112,7 +112,7 @@ class AutoscalerTest {
   void a_manager_that_leads_again_has_not_watched_the_time_between() {
     load(8, 200);
     load(1, 280);
-    world.change(Draft::markEverything);
+    world.change(Draft::requestFullCheck);
     world.pass(280);
     assertThat(replicas()).isEqualTo(8);
     world.pass(40);
@@ -184,11 +184,11 @@ class AutoscalerTest {
     long version = world.stored("api").version().index();
     load(8, 120);
     world.submit(PolicyWorld.update(API.withReplicas(3), version));
-    assertThat(AutoscaleReport.ofIgnoredCount(world.stored("api"), API.withReplicas(3)))
+    assertThat(AutoscaleReport.ignoredCountWarning(world.stored("api"), API.withReplicas(3)))
         .get()
         .asString()
         .startsWith("api has 8 replicas, because it autoscales within 2-20");
-    assertThat(AutoscaleReport.ofIgnoredCount(world.stored("api"), API)).isEmpty();
+    assertThat(AutoscaleReport.ignoredCountWarning(world.stored("api"), API)).isEmpty();
     world.deploy(labelled("", "1-5"));
     assertThat(replicas()).isEqualTo(5);
     world.rollBack("api");
@@ -225,9 +225,9 @@ class AutoscalerTest {
 
   @Test
   void the_swarm_must_have_room_for_the_maximum() {
-    long wanted = world.state().objectsWanted();
+    long wanted = world.state().desiredObjects();
     world.deploy(labelled("", "2-120"));
-    assertThat(world.state().objectsWanted()).isEqualTo(wanted + 100);
+    assertThat(world.state().desiredObjects()).isEqualTo(wanted + 100);
   }
 
   @Test
@@ -236,7 +236,7 @@ class AutoscalerTest {
     String step = "autoscaled from 2 to 4: 2 tasks use 0.2 CPU, with a target of 0.05 CPU each";
     Service api = world.stored("api");
     assertThat(
-            AutoscaleReport.withFigures(
+            AutoscaleReport.withUsage(
                     PolicyReport.of(world.state(), api, any -> true).get(0),
                     world.state(),
                     api,

@@ -146,7 +146,7 @@ class CrashLoopTest {
     ClusterState state = world.state();
     long due = state.clusterMillis() + 30_000;
     Deadlines deadlines = new Deadlines();
-    deadlines.restored(state);
+    deadlines.rebuild(state);
     assertThat(deadlines.next(state, state.clusterMillis())).isEqualTo(due);
 
     Applied later =

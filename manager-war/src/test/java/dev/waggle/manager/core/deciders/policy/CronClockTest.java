@@ -179,7 +179,7 @@ class CronClockTest {
     world.deploy(job("cron=1,30 * * * *"));
     world.pass(62);
     world.setClock(Duration.ofMinutes(40));
-    world.change(draft -> CronRuns.restored(draft, world.now()));
+    world.change(draft -> CronRuns.afterRestore(draft, world.now()));
     world.end(world.running("job"), TaskState.FAILED);
     world.pass(60);
 

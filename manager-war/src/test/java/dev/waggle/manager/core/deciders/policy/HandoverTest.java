@@ -50,7 +50,7 @@ class HandoverTest {
 
     assertThat(state.tasks().values())
         .singleElement()
-        .matches(task -> NodeStanding.isHandedOver(state, task) == leaves);
+        .matches(task -> NodeStanding.movesForShutdown(state, task) == leaves);
   }
 
   @Test

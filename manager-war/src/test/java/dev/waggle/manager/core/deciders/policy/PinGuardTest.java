@@ -50,7 +50,8 @@ class PinGuardTest {
   }
 
   private List<String> advice(String name) {
-    return new DataAdvice(world.state(), VolumePins.of(world.state()), world.stored(name)).ofSpec();
+    return new DataAdvice(world.state(), VolumePins.of(world.state()), world.stored(name))
+        .specWarnings();
   }
 
   private List<String> expectedByNewest() {

@@ -126,7 +126,7 @@ public final class PolicyWorld {
   private List<Decider> newDeciders(UsageBook figures) {
     return Stream.of(
             Stream.of(new Autoscaler(figures)),
-            Deciders.ofTasks(new CronClock(true), new Allocator(), this::answers, any -> true)
+            Deciders.taskDeciders(new CronClock(true), new Allocator(), this::answers, any -> true)
                 .stream(),
             Stream.of(new StackKeeper(), new PayloadReaper()))
         .<Decider>flatMap(some -> some)
@@ -150,7 +150,7 @@ public final class PolicyWorld {
     skew = ahead;
     usage = new UsageBook();
     deciders = newDeciders(usage);
-    change(Draft::markEverything);
+    change(Draft::requestFullCheck);
   }
 
   /** Sets a wrapper around the deciders of each round. */
@@ -191,7 +191,7 @@ public final class PolicyWorld {
     incoming.accept(draft);
     unseen.forEach(draft::markDirty);
     unseen.clear();
-    deadlines.mark(draft, lastRoundMillis, context.clusterMillis());
+    deadlines.markDue(draft, lastRoundMillis, context.clusterMillis());
     lastRoundMillis = context.clusterMillis();
     around.accept(() -> deciders.forEach(decider -> decider.decide(draft, now())));
     if (!draft.isUnchanged()) {
@@ -200,9 +200,9 @@ public final class PolicyWorld {
               state, state.appliedIndex() + 1, 1, draft.toTransaction(1, lastRoundMillis));
       state = applied.state();
       entries.add(applied);
-      usage.applied(applied);
+      usage.onApplied(applied);
       unseen.addAll(applied.events());
-      deadlines.applied(applied.events());
+      deadlines.onApplied(applied.events());
     }
   }
 
@@ -220,7 +220,7 @@ public final class PolicyWorld {
       List<Task> reports = state.tasks().stream().flatMap(task -> step(task).stream()).toList();
       reports.stream()
           .filter(task -> task.state() == TaskState.RUNNING)
-          .map(task -> TaskAnswers.filled(state, task))
+          .map(task -> TaskAnswers.forApi(state, task))
           .forEach(started::add);
       if (!reports.isEmpty() || dueMillis() <= context.clusterMillis()) {
         change(draft -> draft.putTasks(reports));
@@ -247,7 +247,7 @@ public final class PolicyWorld {
         Map<TaskId, Use> tasks =
             Figures.running(state, state.tasksOn(node.id())).stream()
                 .collect(Collectors.toMap(Task::id, use));
-        usage.take(
+        usage.record(
             state,
             node.id(),
             new UsageReport(
@@ -374,7 +374,7 @@ public final class PolicyWorld {
 
   public List<String> nodesOf(String name) {
     return running(name).stream()
-        .map(task -> OpenMove.name(state, task.nodeId()))
+        .map(task -> OpenMove.nodeName(state, task.nodeId()))
         .sorted()
         .toList();
   }
@@ -412,7 +412,7 @@ public final class PolicyWorld {
   public Forecast forecast() {
     return new Forecast(
         state,
-        new Forecast.Surroundings(
+        new Forecast.Environment(
             now(),
             this::answers,
             ControlLimits.DEFAULT,

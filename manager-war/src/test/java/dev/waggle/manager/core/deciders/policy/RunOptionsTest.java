@@ -8,7 +8,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NodeFixture;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.agents.dispatch.AssignmentFeed;
-import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -105,12 +105,15 @@ class RunOptionsTest {
     assertThat(world.starts()).hasSize(1);
     deploy(spec(service("one"), "run=--shm-size 2g"));
     assertThat(world.starts()).hasSize(2);
-    assertThat(TaskDirt.isSameButForPlacement(first, world.stored("one"))).isFalse();
+    assertThat(TaskStaleness.isSameButForPlacement(first, world.stored("one"))).isFalse();
     world.rollBack("one");
     world.pass(30);
     Task task = world.running("one").get(0);
     assertThat(
-            new AssignmentFeed(task.nodeId().orElseThrow(), 1).first(world.state()).set().tasks())
+            new AssignmentFeed(task.nodeId().orElseThrow(), 1)
+                .completeSet(world.state())
+                .set()
+                .tasks())
         .filteredOn(sent -> sent.id().equals(task.id()))
         .extracting(sent -> sent.run().orElseThrow().shmBytes())
         .containsExactly(1L << 30);

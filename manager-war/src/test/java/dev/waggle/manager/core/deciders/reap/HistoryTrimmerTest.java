@@ -73,7 +73,7 @@ class HistoryTrimmerTest {
     Draft second = new Draft(applied.state());
     applied.events().forEach(second::markDirty);
     trimmer.decide(second, at(9_000));
-    assertThat(second.state().objectsHeld()).isEqualTo(9);
+    assertThat(second.state().objectCount()).isEqualTo(9);
   }
 
   @Test

@@ -145,7 +145,7 @@ class DelayedStartTest {
     assertThat(find(stopping, "next").desiredState()).isEqualTo(TaskState.READY);
 
     Draft reported = draftOf(stopping);
-    reported.put(RestartRule.ended(find(stopping, "old"), START + 1_000));
+    reported.put(RestartRule.confirmStop(find(stopping, "old"), START + 1_000));
     new DelayedStart().decide(reported, at(START + 1_000));
     assertThat(desired(reported)).isEqualTo(TaskState.RUNNING);
   }
@@ -170,7 +170,7 @@ class DelayedStartTest {
                   ? TaskState.RUNNING
                   : TaskState.READY);
       new DelayedStart().decide(draft, at(LIMIT));
-      assertThat(RestartRule.isEndAwaited(find(draft.state(), "old"))).isTrue();
+      assertThat(RestartRule.isStopUnconfirmed(find(draft.state(), "old"))).isTrue();
       assertThat(desired(draft)).isEqualTo(TaskState.RUNNING);
     }
   }

@@ -75,7 +75,7 @@ class TaskErrorsTest {
         "task: non-zero exit (1)|task: non-zero exit (1)"
       })
   void an_error_is_shown_without_values(String error, String shown) {
-    assertThat(TaskErrors.hidden(error, spec())).isEqualTo(shown);
+    assertThat(TaskErrors.redact(error, spec())).isEqualTo(shown);
   }
 
   /** These error texts were stored by released versions. */
@@ -89,38 +89,38 @@ class TaskErrorsTest {
         "cannot run set -e\nlogin hush: exec: \"set -e\nlogin hush\""
       })
   void nothing_of_a_template_or_a_script_is_shown(String error) {
-    String shown = TaskErrors.hidden(error, spec());
+    String shown = TaskErrors.redact(error, spec());
     assertThat(shown).doesNotContain("hush");
     if (error.contains("template")) {
-      String row = TaskErrors.unquoted("preparing: " + error);
+      String row = TaskErrors.redactAll("preparing: " + error);
       assertThat(row).startsWith("preparing: ").doesNotContain("hush");
-      assertThat(TaskErrors.unquoted(row)).isEqualTo(row).isEqualTo("preparing: " + shown);
+      assertThat(TaskErrors.redactAll(row)).isEqualTo(row).isEqualTo("preparing: " + shown);
     }
   }
 
   @Test
   void the_output_of_a_check_is_shown_unless_the_task_can_read_a_secret_or_config() {
-    String error = CheckOutput.appended("unhealthy", "refused");
-    assertThat(TaskErrors.hidden(error, spec())).isEqualTo(error);
+    String error = CheckOutput.append("unhealthy", "refused");
+    assertThat(TaskErrors.redact(error, spec())).isEqualTo(error);
 
     for (String json : List.of("{\"Secrets\":[{}]}", "{\"Configs\":[{}]}")) {
       RetainedSpec reading = spec(EngineJson.api().fromJson(json, ContainerSpec.class));
-      assertThat(TaskErrors.hidden(error, reading))
+      assertThat(TaskErrors.redact(error, reading))
           .startsWith("unhealthy")
           .doesNotContain("refused");
-      assertThat(TaskErrors.hidden("unhealthy", reading)).isEqualTo("unhealthy");
+      assertThat(TaskErrors.redact("unhealthy", reading)).isEqualTo("unhealthy");
     }
   }
 
   @Test
   void a_value_is_found_in_the_output_of_a_check_that_lost_its_beginning() {
-    assertThat(TaskErrors.hidden(CheckOutput.appended("unhealthy", "…h-argument is bad"), spec()))
-        .isEqualTo(CheckOutput.appended("unhealthy", "… is bad"));
+    assertThat(TaskErrors.redact(CheckOutput.append("unhealthy", "…h-argument is bad"), spec()))
+        .isEqualTo(CheckOutput.append("unhealthy", "… is bad"));
   }
 
   @Test
   void a_value_is_found_in_an_error_that_was_cut() {
-    assertThat(TaskErrors.hidden(ReportLimits.text("invalid " + LONG), spec()))
+    assertThat(TaskErrors.redact(ReportLimits.text("invalid " + LONG), spec()))
         .doesNotContain("hush");
   }
 
@@ -136,15 +136,15 @@ class TaskErrorsTest {
         "rpc error: code = Unknown desc = gone|rpc error: code = Unknown desc = gone"
       })
   void a_message_is_cleaned_without_its_spec_and_then_stays(String stored, String cleaned) {
-    assertThat(TaskErrors.unquoted(stored)).isEqualTo(cleaned);
-    assertThat(TaskErrors.unquoted(cleaned)).isEqualTo(cleaned);
+    assertThat(TaskErrors.redactAll(stored)).isEqualTo(cleaned);
+    assertThat(TaskErrors.redactAll(cleaned)).isEqualTo(cleaned);
   }
 
   @Test
   void the_words_of_a_secret_driver_are_neither_shown_nor_kept() {
     String error = "driver vault: " + SecretValue.refused("bad token hush").error();
-    String shown = TaskErrors.hidden(error, spec());
+    String shown = TaskErrors.redact(error, spec());
     assertThat(shown).startsWith("driver vault: ").doesNotContain("hush");
-    assertThat(TaskErrors.unquoted(error)).isEqualTo(TaskErrors.unquoted(shown)).isEqualTo(shown);
+    assertThat(TaskErrors.redactAll(error)).isEqualTo(TaskErrors.redactAll(shown)).isEqualTo(shown);
   }
 }

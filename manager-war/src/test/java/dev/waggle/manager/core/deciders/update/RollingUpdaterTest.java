@@ -117,7 +117,7 @@ class RollingUpdaterTest {
     assertThat(status(draft).message()).isEqualTo("update in progress");
     assertThat(status(draft).startedAt()).isPresent();
     assertThat(status(draft).completedAt()).isEmpty();
-    assertThat(run(draft)).contains(UpdateRun.over(RUN).begunWith(3, NOW));
+    assertThat(run(draft)).contains(UpdateRun.pending(RUN).begin(3, NOW));
     assertThat(replacedSlots(draft)).containsExactly(1L);
     assertThat(find(draft.state(), "old2").desiredState()).isEqualTo(TaskState.RUNNING);
   }
@@ -132,7 +132,7 @@ class RollingUpdaterTest {
     assertThat(created.bookkeeping().awaits()).contains(taskId("old1"));
     assertThat(created.bookkeeping().startAtMillis()).hasValue(NOW);
     assertThat(created.bookkeeping().specVersion()).isEqualTo(5);
-    assertThat(created.bookkeeping().trial()).contains(Trial.in(RUN));
+    assertThat(created.bookkeeping().trial()).contains(Trial.of(RUN));
   }
 
   @Test
@@ -222,7 +222,7 @@ class RollingUpdaterTest {
     assertThat(find(draft.state(), "stale").desiredState()).isEqualTo(TaskState.SHUTDOWN);
     assertThat(find(draft.state(), "new1").desiredState()).isEqualTo(TaskState.RUNNING);
     assertThat(status(draft).state()).isEqualTo(UpdateState.UPDATING);
-    assertThat(run(draft)).contains(UpdateRun.over(RUN).begunWith(1, NOW));
+    assertThat(run(draft)).contains(UpdateRun.pending(RUN).begin(1, NOW));
     assertThat(created(draft, "web")).isEmpty();
   }
 
@@ -234,7 +234,7 @@ class RollingUpdaterTest {
                 changed(1),
                 task("web", 1).named("serving").on("n1"),
                 task("web", 1).named("stale").on("n1").createdAt(9)));
-    assertThat(run(draft)).contains(UpdateRun.over(RUN).begunWith(1, NOW));
+    assertThat(run(draft)).contains(UpdateRun.pending(RUN).begin(1, NOW));
   }
 
   // ---- progress
@@ -254,7 +254,7 @@ class RollingUpdaterTest {
     Draft draft = decide(state(underWay(2, 2), fresh(1).inRun(RUN), task("web", 2).on("n1")));
 
     assertThat(find(draft.state(), "new1").bookkeeping().trial())
-        .contains(Trial.in(RUN).withRanAtMillis(NOW));
+        .contains(Trial.of(RUN).withRanAtMillis(NOW));
     assertThat(replacedSlots(draft)).containsExactly(2L);
   }
 
@@ -698,8 +698,8 @@ class RollingUpdaterTest {
                 task("web", 2).on("n1"),
                 task("web", 3).on("n1")));
     assertThat(created(draft, "web")).isEmpty();
-    assertThat(run(draft)).contains(UpdateRun.over(RUN).begunWith(3, NOW));
-    assertThat(find(draft.state(), "new1").bookkeeping().trial()).contains(Trial.in(RUN));
+    assertThat(run(draft)).contains(UpdateRun.pending(RUN).begin(3, NOW));
+    assertThat(find(draft.state(), "new1").bookkeeping().trial()).contains(Trial.of(RUN));
   }
 
   @Test
@@ -778,7 +778,7 @@ class RollingUpdaterTest {
   void a_global_service_is_updated_node_by_node_and_not_where_it_is_paused() {
     Draft draft =
         decide(onThreeNodes(changed(1).global(), onNode("n1"), onNode("n2"), onNode("n3")));
-    assertThat(run(draft)).contains(UpdateRun.over(RUN).begunWith(2, NOW));
+    assertThat(run(draft)).contains(UpdateRun.pending(RUN).begin(2, NOW));
     assertThat(created(draft, "web"))
         .extracting(Task::slot, Task::nodeId)
         .containsExactly(tuple(0L, Optional.of(nodeId("n1"))));

@@ -85,7 +85,7 @@ class UpdateFailureTest {
 
   @Test
   void it_has_nothing_that_a_viewer_may_not_read() {
-    assertThat(pausedBy(CheckOutput.appended("unhealthy", "user list"))).endsWith(": unhealthy");
+    assertThat(pausedBy(CheckOutput.append("unhealthy", "user list"))).endsWith(": unhealthy");
     assertThat(pausedBy("cannot use hunter22")).endsWith(": cannot use …");
   }
 

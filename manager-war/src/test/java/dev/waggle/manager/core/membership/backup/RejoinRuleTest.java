@@ -33,10 +33,10 @@ class RejoinRuleTest {
 
   @Test
   void a_node_whose_swarm_is_lost_accepts_only_a_later_epoch() {
-    assertThat(FRESH.screen(call(2, false), Outlived.NO, NOW).flatMap(Decision::rejection))
+    assertThat(FRESH.precheck(call(2, false), Outlived.NO, NOW).flatMap(Decision::rejection))
         .isPresent();
-    assertThat(FRESH.screen(call(9, false), Outlived.NO, NOW)).isEmpty();
-    assertThat(decide(FRESH, false, Sighting.NOBODY).called()).contains(call(9, false));
+    assertThat(FRESH.precheck(call(9, false), Outlived.NO, NOW)).isEmpty();
+    assertThat(decide(FRESH, false, Sighting.NONE).acceptedCall()).contains(call(9, false));
   }
 
   @Test
@@ -45,42 +45,42 @@ class RejoinRuleTest {
         new RejoinRule(2, Optional.empty(), decide(FRESH, false, LED).refused().orElseThrow());
     assertThat(rule.highestEpoch()).isEqualTo(9);
     assertThat(List.of(1L, 2L, 9L, 10L, 11L))
-        .filteredOn(epoch -> rule.countsBelow(11).test(epoch))
+        .filteredOn(epoch -> rule.ownEpochsBelow(11).test(epoch))
         .containsExactly(2L, 10L);
-    assertThat(rule.screen(call(9, false), Outlived.NO, NOW).flatMap(Decision::rejection))
+    assertThat(rule.precheck(call(9, false), Outlived.NO, NOW).flatMap(Decision::rejection))
         .isPresent();
-    assertThat(decide(rule, false, Sighting.NOBODY).rejection()).isPresent();
-    assertThat(rule.screen(call(9, true), Outlived.NO, NOW)).isEmpty();
+    assertThat(decide(rule, false, Sighting.NONE).rejection()).isPresent();
+    assertThat(rule.precheck(call(9, true), Outlived.NO, NOW)).isEmpty();
     assertThat(decide(rule, true, LED).rejection()).isPresent();
-    assertThat(decide(rule, true, Sighting.NOBODY))
+    assertThat(decide(rule, true, Sighting.NONE))
         .isEqualTo(
             new Decision(false, Optional.of(NONE), Optional.of(call(9, true)), Optional.empty()));
   }
 
   @Test
   void an_outlived_restore_is_refused_unless_the_operator_has_named_it() {
-    assertThat(FRESH.screen(call(9, false), Outlived.YES, NOW).flatMap(Decision::refused))
+    assertThat(FRESH.precheck(call(9, false), Outlived.YES, NOW).flatMap(Decision::refused))
         .isPresent();
     RejoinRule named = new RejoinRule(2, Optional.of(call(9, true)), NONE);
-    assertThat(named.screen(call(9, false), Outlived.YES, NOW)).contains(Decision.NOTHING);
+    assertThat(named.precheck(call(9, false), Outlived.YES, NOW)).contains(Decision.NOTHING);
   }
 
   @Test
   void a_locked_manager_or_an_unsure_clock_makes_the_node_wait() {
-    Sighting locked = Sighting.locked(OLD.addr(), Optional.empty(), FRESH.countsBelow(9));
-    Decision unsure = FRESH.decide(call(9, false), Outlived.UNSURE, Sighting.NOBODY, NOW);
+    Sighting locked = Sighting.ofLocked(OLD.addr(), Optional.empty(), FRESH.ownEpochsBelow(9));
+    Decision unsure = FRESH.decide(call(9, false), Outlived.UNSURE, Sighting.NONE, NOW);
     for (Decision waits : List.of(decide(FRESH, false, locked), unsure)) {
       assertThat(waits.forgetCall()).isTrue();
       assertThat(waits.refused()).isEmpty();
       assertThat(waits.rejection()).isPresent();
     }
-    assertThat(decide(FRESH, true, locked).called()).isPresent();
+    assertThat(decide(FRESH, true, locked).acceptedCall()).isPresent();
   }
 
   @Test
   void an_earlier_restore_does_not_displace_a_later_one() {
     RejoinRule rule = new RejoinRule(2, Optional.of(call(10, false)), NONE);
-    assertThat(decide(rule, false, Sighting.NOBODY).rejection()).isPresent();
+    assertThat(decide(rule, false, Sighting.NONE).rejection()).isPresent();
     assertThat(decide(rule, false, LED).forgetCall()).isFalse();
     assertThat(rule.check(call(10, false), LED, NOW).forgetCall()).isTrue();
   }

@@ -102,7 +102,7 @@ class RestoredSwarmTest {
     swarm.done(NodeCommands.remove(Clusters.id("n3"), false));
     swarm.pass(6);
     assertThat(state("n2")).isEqualTo(NodeState.READY);
-    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+    assertThat(RestoreHold.isActive(swarm.state())).isFalse();
   }
 
   @Test
@@ -133,7 +133,7 @@ class RestoredSwarmTest {
     n3.notReady = Optional.of("stopping containers");
     swarm.pass(10);
 
-    assertThat(RestoreHold.holds(swarm.state())).isTrue();
+    assertThat(RestoreHold.isActive(swarm.state())).isTrue();
   }
 
   @Test
@@ -141,9 +141,9 @@ class RestoredSwarmTest {
     n3.notReady = Optional.of("its disk is full");
     swarm.restore(backup);
     swarm.pass(55);
-    assertThat(RestoreHold.holds(swarm.state())).isTrue();
+    assertThat(RestoreHold.isActive(swarm.state())).isTrue();
     swarm.pass(10);
-    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+    assertThat(RestoreHold.isActive(swarm.state())).isFalse();
   }
 
   @Test
@@ -156,12 +156,12 @@ class RestoredSwarmTest {
     swarm.pass(18);
 
     assertThat(state("n4")).isEqualTo(NodeState.DOWN);
-    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+    assertThat(RestoreHold.isActive(swarm.state())).isFalse();
     swarm.done(NodeCommands.remove(Clusters.id("n4"), false));
   }
 
   private List<Node> called(Duration later) {
-    return CallList.absent(swarm.state(), Clusters.WALL_CLOCK.plus(later));
+    return CallList.nodesToCall(swarm.state(), Clusters.WALL_CLOCK.plus(later));
   }
 
   @Test
@@ -171,7 +171,7 @@ class RestoredSwarmTest {
     swarm.pass(320);
     assertThat(called(Duration.ZERO)).map(Node::hostname).containsExactly("n3");
 
-    swarm.done(BackupCommands.rivalSeen("old:2377"));
+    swarm.done(BackupCommands.recordOriginalRunning("old:2377"));
     swarm.newLeader();
     n3.runs = true;
     swarm.pass(20);
@@ -193,13 +193,13 @@ class RestoredSwarmTest {
     Instant earlier = Clusters.WALL_CLOCK.minus(Duration.ofDays(3));
     swarm.done(
         (draft, context) -> {
-          BackupCommands.change(draft, was -> was.withRestoredAt(Optional.of(earlier)));
-          return BackupCommands.rivalSeen("old:2377").decide(draft, context);
+          BackupCommands.updateRestoration(draft, was -> was.withRestoredAt(Optional.of(earlier)));
+          return BackupCommands.recordOriginalRunning("old:2377").decide(draft, context);
         });
     Node self = swarm.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
     long epoch = swarm.state().cluster().orElseThrow().bookkeeping().epoch() + 1;
     RaftSeat.Voter seat = new RaftSeat.Voter(self.bookkeeping().raftId().orElseThrow(), "n1:2");
-    swarm.done(RoleCommands.forced(self.id(), epoch, "n1:1", seat));
+    swarm.done(RoleCommands.forceNewEpoch(self.id(), epoch, "n1:1", seat));
 
     assertThat(CallList.restoration(swarm.state()).orElseThrow().restoredAt().orElseThrow())
         .isAfterOrEqualTo(Clusters.WALL_CLOCK);
@@ -213,7 +213,7 @@ class RestoredSwarmTest {
   void a_forgotten_restore_stops_calling_after_a_week() {
     n3.runs = false;
     swarm.restore(backup);
-    swarm.done(BackupCommands.restored());
+    swarm.done(BackupCommands.recordRestore());
     swarm.pass(320);
 
     assertThat(called(Duration.ofDays(6))).hasSize(1);
@@ -229,9 +229,9 @@ class RestoredSwarmTest {
     Set<NodeId> reached = new HashSet<>();
     for (int round = 0; round < 3; round++) {
       for (Node node : list.order(absent).subList(0, 480)) {
-        list.calling(node.id());
+        list.onCallStarted(node.id());
         if (reached.add(node.id()) && reached.size() % 2 == 0) { // the others never answer
-          list.replied(node.id(), new CallList.Reply(CallList.Outcome.ACCEPTED, ""));
+          list.onReply(node.id(), new CallList.Reply(CallList.Outcome.ACCEPTED, ""));
         }
       }
     }
@@ -248,7 +248,7 @@ class RestoredSwarmTest {
     swarm.pass(6);
 
     ShownStatus shown = new ShownStatus(NodeState.READY, swarm.remark("n3"));
-    assertThat(RefusedCalls.reported(Map.of(id, shown)).orElseThrow())
+    assertThat(RefusedCalls.firstWarning(Map.of(id, shown)).orElseThrow())
         .contains(id.value(), "[fd00::9]:2377")
         .doesNotContain("disk");
   }
@@ -274,35 +274,37 @@ class RestoredSwarmTest {
 
   @Test
   void the_history_says_who_took_a_backup_and_who_restored_it() {
-    assertThat(rowOf(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), false))))
+    assertThat(
+            rowOf(
+                BackupCommands.recordBackup(new BackupRequest(Optional.of("long enough"), false))))
         .isEqualTo("uid 0: backup taken");
     swarm.restore(backup);
-    assertThat(rowOf(BackupCommands.restored()))
+    assertThat(rowOf(BackupCommands.recordRestore()))
         .startsWith("uid 0: restored from the backup of 2026-");
   }
 
   @Test
   void a_backup_counts_when_its_client_has_written_it() {
     BackupRequest request = new BackupRequest(Optional.of("long enough"), true);
-    assertThat(rowOf(BackupCommands.taken(request))).isEqualTo("uid 0: backup taken");
-    swarm.done(BackupCommands.taken(request));
-    swarm.done(BackupCommands.taken(request));
+    assertThat(rowOf(BackupCommands.recordBackup(request))).isEqualTo("uid 0: backup taken");
+    swarm.done(BackupCommands.recordBackup(request));
+    swarm.done(BackupCommands.recordBackup(request));
     ClusterState inFile = swarm.state();
     assertThat(lastBackup()).isEqualTo(Instant.EPOCH);
 
-    swarm.done(BackupCommands.written());
+    swarm.done(BackupCommands.confirmWritten());
     Instant written = lastBackup();
     assertThat(written).isAfter(Instant.EPOCH);
 
     swarm.restore(inFile);
-    swarm.done(BackupCommands.restored());
+    swarm.done(BackupCommands.recordRestore());
     assertThat(lastBackup()).isEqualTo(written);
   }
 
   @Test
   void the_backup_of_a_client_that_does_not_confirm_counts_at_once() {
-    swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), true)));
-    swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), false)));
+    swarm.done(BackupCommands.recordBackup(new BackupRequest(Optional.of("long enough"), true)));
+    swarm.done(BackupCommands.recordBackup(new BackupRequest(Optional.of("long enough"), false)));
     assertThat(lastBackup()).isAfter(Instant.EPOCH);
   }
 
@@ -326,16 +328,18 @@ class RestoredSwarmTest {
   void no_backup_is_encrypted_with_a_weak_passphrase_or_a_key_that_nobody_has() {
     BackupRequest byKey = new BackupRequest(Optional.empty(), false);
     assertThatThrownBy(
-            () -> swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("short"), false))))
+            () ->
+                swarm.done(
+                    BackupCommands.recordBackup(new BackupRequest(Optional.of("short"), false))))
         .hasMessageContaining("8 to 1024");
-    assertThatThrownBy(() -> swarm.done(BackupCommands.taken(byKey)))
+    assertThatThrownBy(() -> swarm.done(BackupCommands.recordBackup(byKey)))
         .hasMessageContaining("autolock is off");
     swarm.done(Autolock.switchOn("key"));
-    assertThatThrownBy(() -> swarm.done(BackupCommands.taken(byKey)))
+    assertThatThrownBy(() -> swarm.done(BackupCommands.recordBackup(byKey)))
         .hasMessageContaining("not been fetched");
     assertThat(swarm.state().cluster().orElseThrow().bookkeeping().backedUpAt()).isEmpty();
 
-    swarm.done(Autolock.fetched("key"));
+    swarm.done(Autolock.recordFetch("key"));
     assertThat(BackupCommands.secret(byKey, swarm.state()).orThrow()).isEqualTo("key");
   }
 }

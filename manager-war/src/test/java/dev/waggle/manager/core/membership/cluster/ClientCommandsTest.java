@@ -106,7 +106,7 @@ class ClientCommandsTest {
     runner.done(add("during", "k"));
     assertThat(refusal("before", "k", 0)).isEmpty();
     String first = cluster().bookkeeping().caCertPem();
-    managerReports(Optional.of(cluster().bookkeeping().trust()));
+    managerReports(Optional.of(cluster().bookkeeping().trustMark()));
     runner.done(
         (draft, context) -> {
           new RootRotator().decide(draft, context);

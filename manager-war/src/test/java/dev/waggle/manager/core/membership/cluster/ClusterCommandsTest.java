@@ -67,7 +67,7 @@ class ClusterCommandsTest {
 
   static CommandRunner founded() {
     CommandRunner runner = new CommandRunner();
-    runner.done(ClusterCommands.found(founding(Optional.empty())));
+    runner.done(ClusterCommands.create(founding(Optional.empty())));
     return runner;
   }
 
@@ -97,7 +97,7 @@ class ClusterCommandsTest {
     Rejection refused =
         catchThrowableOfType(
                 RejectedException.class,
-                () -> ClusterCommands.found(founding(Optional.of(hurried))))
+                () -> ClusterCommands.create(founding(Optional.of(hurried))))
             .rejection();
     assertThat(refused)
         .isEqualTo(
@@ -158,7 +158,7 @@ class ClusterCommandsTest {
             Optional.empty(),
             Optional.empty(),
             Extra.NONE);
-    runner.done(ClusterCommands.found(founding(Optional.of(sent))));
+    runner.done(ClusterCommands.create(founding(Optional.of(sent))));
 
     ClusterSpec spec = cluster(runner).spec();
     assertThat(spec.name()).contains("default");
@@ -173,7 +173,7 @@ class ClusterCommandsTest {
   void founding_again_changes_nothing_and_another_swarm_is_refused() {
     CommandRunner runner = founded();
     Cluster before = cluster(runner);
-    runner.done(ClusterCommands.found(founding(Optional.empty())));
+    runner.done(ClusterCommands.create(founding(Optional.empty())));
     assertThat(cluster(runner)).isEqualTo(before);
 
     NewCluster other =
@@ -183,7 +183,7 @@ class ClusterCommandsTest {
             Addresses.DEFAULT,
             founding(Optional.empty()).authority(),
             joining("m1", Role.MANAGER));
-    assertThat(runner.refused(() -> ClusterCommands.found(other))).contains(id("c1"));
+    assertThat(runner.refused(() -> ClusterCommands.create(other))).contains(id("c1"));
   }
 
   @Test
@@ -233,8 +233,8 @@ class ClusterCommandsTest {
     CommandRunner runner = founded();
     runner.done(ClusterCommands.admit(joining("m2", Role.MANAGER)));
     runner.done(ClusterCommands.admit(joining("w1", Role.WORKER)));
-    runner.done(ClusterCommands.renewed(nodeId("m2"), "newer", Optional.of("a:2")));
-    runner.done(ClusterCommands.renewed(nodeId("w1"), "newest", Optional.of("b:2")));
+    runner.done(ClusterCommands.recordRenewal(nodeId("m2"), "newer", Optional.of("a:2")));
+    runner.done(ClusterCommands.recordRenewal(nodeId("w1"), "newest", Optional.of("b:2")));
 
     assertThat(node(runner, "m2").bookkeeping().certificatePem()).contains("newer");
     assertThat(node(runner, "m2").bookkeeping().raftAddr()).contains("a:2");

@@ -23,7 +23,7 @@ class ClusterSpecsTest {
     ClusterSpec sent =
         EngineJson.api().fromJson("{\"" + part + "\":{\"Future\":1}}", ClusterSpec.class);
 
-    assertThat(List.of(ClusterSpecs.initial(Optional.of(sent)), ClusterSpecs.updated(sent)))
+    assertThat(List.of(ClusterSpecs.forInit(Optional.of(sent)), ClusterSpecs.forUpdate(sent)))
         .map(stored -> EngineJson.api().toJson(stored).contains("\"Future\":1"))
         .containsOnly(survives);
   }

@@ -60,23 +60,25 @@ class EpochRuleTest {
 
   @Test
   void who_has_no_leader_gives_way_to_a_later_life_only() {
-    assertThat(LEADERLESS.superseded(List.of(told(LATER, true))).orElseThrow())
+    assertThat(LEADERLESS.supersededReason(List.of(told(LATER, true))).orElseThrow())
         .contains("m2:2377", "recreated with --force-new-cluster without this manager");
-    assertThat(LEADERLESS.superseded(List.of(told(EARLIER, true)))).isEmpty();
-    assertThat(LEADERLESS.superseded(List.of(told(TWIN, true)))).as("neither gives way").isEmpty();
-    assertThat(LEADERLESS.foreign(List.of(told(LATER, true)))).isEmpty();
+    assertThat(LEADERLESS.supersededReason(List.of(told(EARLIER, true)))).isEmpty();
+    assertThat(LEADERLESS.supersededReason(List.of(told(TWIN, true))))
+        .as("neither gives way")
+        .isEmpty();
+    assertThat(LEADERLESS.foreignEpochs(List.of(told(LATER, true)))).isEmpty();
   }
 
   /** The writes acknowledged by that leader exist in no other epoch. */
   @Test
   void who_has_a_leader_goes_on_and_remembers_that_the_other_life_is_not_its_own() {
-    assertThat(LED.superseded(List.of(told(LATER, true)))).isEmpty();
-    List<Epoch> apart = LED.foreign(List.of(told(LATER, true), told(EARLIER, true)));
+    assertThat(LED.supersededReason(List.of(told(LATER, true)))).isEmpty();
+    List<Epoch> apart = LED.foreignEpochs(List.of(told(LATER, true), told(EARLIER, true)));
     assertThat(apart).containsExactly(LATER);
 
     EpochRule restarted = new EpochRule(MINE, apart, EpochRule.Leader.NONE);
-    assertThat(restarted.superseded(List.of(told(LATER, true)))).isEmpty();
-    assertThat(restarted.superseded(List.of(told(new Epoch(4, "cc"), true)))).isPresent();
+    assertThat(restarted.supersededReason(List.of(told(LATER, true)))).isEmpty();
+    assertThat(restarted.supersededReason(List.of(told(new Epoch(4, "cc"), true)))).isPresent();
   }
 
   /** Managers that just lost their leader continue in their epoch if they elect another. */
@@ -85,14 +87,14 @@ class EpochRuleTest {
     EpochRule between = new EpochRule(MINE, List.of(), EpochRule.Leader.JUST_LOST);
     List<PeerStatus> mended = List.of(told(LATER, true), told(MINE, false));
 
-    assertThat(between.superseded(mended)).isEmpty();
-    assertThat(between.foreign(mended)).as("nothing is certain yet").isEmpty();
-    assertThat(between.superseded(List.of(removedBy(MINE)))).contains(EpochRule.REMOVED);
+    assertThat(between.supersededReason(mended)).isEmpty();
+    assertThat(between.foreignEpochs(mended)).as("nothing is certain yet").isEmpty();
+    assertThat(between.supersededReason(List.of(removedBy(MINE)))).contains(EpochRule.REMOVED);
   }
 
   @Test
   void who_was_left_behind_is_told_both_ways_out() {
-    assertThat(LEADERLESS.superseded(List.of(told(LATER, true))).orElseThrow())
+    assertThat(LEADERLESS.supersededReason(List.of(told(LATER, true))).orElseThrow())
         .contains(
             "docker swarm leave --force",
             "newer data that you need, stop the managers of the new swarm");
@@ -104,43 +106,46 @@ class EpochRuleTest {
     List<PeerStatus> led = List.of(told(LATER, true), told(MINE, true));
     List<PeerStatus> warned = List.of(told(LATER, true), told(MINE, false, LATER));
     for (List<PeerStatus> told : List.of(led, warned)) {
-      assertThat(LEADERLESS.superseded(told)).isEmpty();
-      assertThat(LEADERLESS.foreign(told)).containsExactly(LATER);
+      assertThat(LEADERLESS.supersededReason(told)).isEmpty();
+      assertThat(LEADERLESS.foreignEpochs(told)).containsExactly(LATER);
     }
-    assertThat(LEADERLESS.superseded(List.of(told(LATER, true), told(MINE, false)))).isPresent();
+    assertThat(LEADERLESS.supersededReason(List.of(told(LATER, true), told(MINE, false))))
+        .isPresent();
   }
 
   @Test
   void who_was_removed_while_it_was_off_is_told_so() {
-    assertThat(LEADERLESS.superseded(List.of(removedBy(MINE)))).contains(EpochRule.REMOVED);
-    assertThat(LEADERLESS.superseded(List.of(removedBy(LATER)))).contains(EpochRule.REMOVED);
-    assertThat(LEADERLESS.superseded(List.of(removedBy(EARLIER)))).isEmpty();
-    assertThat(LED.superseded(List.of(removedBy(LATER)))).as("by another swarm").isEmpty();
+    assertThat(LEADERLESS.supersededReason(List.of(removedBy(MINE)))).contains(EpochRule.REMOVED);
+    assertThat(LEADERLESS.supersededReason(List.of(removedBy(LATER)))).contains(EpochRule.REMOVED);
+    assertThat(LEADERLESS.supersededReason(List.of(removedBy(EARLIER)))).isEmpty();
+    assertThat(LED.supersededReason(List.of(removedBy(LATER)))).as("by another swarm").isEmpty();
     assertThat(
             new EpochRule(MINE, List.of(LATER), EpochRule.Leader.NONE)
-                .superseded(List.of(removedBy(LATER))))
+                .supersededReason(List.of(removedBy(LATER))))
         .isEmpty();
   }
 
   @Test
   void both_sides_say_that_there_are_two_swarms() {
     for (Epoch other : List.of(EARLIER, TWIN, LATER)) {
-      assertThat(LED.twoSwarms(List.of(told(other, true))).orElseThrow())
+      assertThat(LED.splitBrainWarning(List.of(told(other, true))).orElseThrow())
           .contains("split in two", "m2:2377", "docker swarm leave --force");
     }
-    assertThat(LED.twoSwarms(List.of(told(EARLIER, false)))).as("it was left behind").isEmpty();
-    assertThat(LED.twoSwarms(List.of(told(MINE, true)))).isEmpty();
+    assertThat(LED.splitBrainWarning(List.of(told(EARLIER, false))))
+        .as("it was left behind")
+        .isEmpty();
+    assertThat(LED.splitBrainWarning(List.of(told(MINE, true)))).isEmpty();
   }
 
   @Test
   void nobody_forces_while_another_manager_has_a_leader_or_newer_data() {
-    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, true)), 9, 900).orElseThrow())
+    assertThat(LEADERLESS.forceRefusal(List.of(told(MINE, true)), 9, 900).orElseThrow())
         .contains("m2:2377", "has a leader");
-    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 5, 99).orElseThrow())
+    assertThat(LEADERLESS.forceRefusal(List.of(told(MINE, false)), 5, 99).orElseThrow())
         .contains("m2:2377", "newer data");
-    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 4, 900)).isPresent();
-    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 5, 100)).isEmpty();
-    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 6, 1)).isEmpty();
+    assertThat(LEADERLESS.forceRefusal(List.of(told(MINE, false)), 4, 900)).isPresent();
+    assertThat(LEADERLESS.forceRefusal(List.of(told(MINE, false)), 5, 100)).isEmpty();
+    assertThat(LEADERLESS.forceRefusal(List.of(told(MINE, false)), 6, 1)).isEmpty();
   }
 
   /** An older version reports only its epoch, not whether it has a leader. */
@@ -153,18 +158,18 @@ class EpochRuleTest {
                 EpochStatus.class);
     List<PeerStatus> told = List.of(new PeerStatus("m2:2377", older));
 
-    assertThat(LEADERLESS.forbidForce(told, 9, 900).orElseThrow())
+    assertThat(LEADERLESS.forceRefusal(told, 9, 900).orElseThrow())
         .contains("m2:2377", "upgrade or stop that manager first");
-    assertThat(new EpochRule(LATER, List.of(), EpochRule.Leader.NONE).forbidForce(told, 9, 900))
+    assertThat(new EpochRule(LATER, List.of(), EpochRule.Leader.NONE).forceRefusal(told, 9, 900))
         .isEmpty();
   }
 
   @Test
   void another_swarm_does_not_keep_one_from_forcing() {
-    assertThat(LEADERLESS.forbidForce(List.of(told(LATER, true)), 9, 900)).isPresent();
+    assertThat(LEADERLESS.forceRefusal(List.of(told(LATER, true)), 9, 900)).isPresent();
     assertThat(
             new EpochRule(MINE, List.of(LATER), EpochRule.Leader.NONE)
-                .forbidForce(List.of(told(LATER, true), told(EARLIER, true)), 9, 900))
+                .forceRefusal(List.of(told(LATER, true), told(EARLIER, true)), 9, 900))
         .isEmpty();
   }
 }

@@ -44,7 +44,7 @@ class FeaturesTest {
   }
 
   private static Command<Admitted> join(String name, Role role, OptionalLong reads) {
-    return OlderNodes.admitting(
+    return OlderNodes.withFormatCheck(
         role,
         reads,
         ClusterCommands.admit(

@@ -60,7 +60,7 @@ class FormerManagersTest {
             withM2(Role.MANAGER, Role.MANAGER, Optional.of(M2)),
             withM2(Role.MANAGER, Role.MANAGER, Optional.empty()),
             BEING_DEMOTED)) {
-      assertThat(FormerManagers.include(state, nodeId("m2"))).isFalse();
+      assertThat(FormerManagers.contains(state, nodeId("m2"))).isFalse();
       assertThat(keptOut(state, M1)).isFalse();
     }
   }
@@ -69,7 +69,7 @@ class FormerManagersTest {
   void a_demoted_manager_and_a_worker_that_waits_for_its_promotion_are_no_managers() {
     for (ClusterState state :
         List.of(DEMOTED, withM2(Role.MANAGER, Role.WORKER, Optional.empty()))) {
-      assertThat(FormerManagers.include(state, nodeId("m2"))).isTrue();
+      assertThat(FormerManagers.contains(state, nodeId("m2"))).isTrue();
       assertThat(keptOut(state, M1)).isTrue();
     }
   }
@@ -78,7 +78,7 @@ class FormerManagersTest {
   void a_removed_node_is_no_manager() {
     ClusterState without = state(node("w2"));
 
-    assertThat(FormerManagers.include(without, nodeId("m2"))).isTrue();
+    assertThat(FormerManagers.contains(without, nodeId("m2"))).isTrue();
     assertThat(keptOut(without, M1)).isTrue();
   }
 
@@ -98,7 +98,7 @@ class FormerManagersTest {
 
   @Test
   void a_state_that_holds_no_swarm_yet_speaks_against_nobody() {
-    assertThat(FormerManagers.include(ClusterState.empty(), nodeId("m2"))).isFalse();
+    assertThat(FormerManagers.contains(ClusterState.empty(), nodeId("m2"))).isFalse();
     assertThat(keptOut(ClusterState.empty(), M1)).isFalse();
   }
 }

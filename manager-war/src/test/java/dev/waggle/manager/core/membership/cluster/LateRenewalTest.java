@@ -37,12 +37,12 @@ class LateRenewalTest {
 
   @Test
   void a_node_is_waited_for_until_the_swarm_has_run_for_30_more_days() {
-    done(10 * DAY, LateRenewal.note(Set.of(LATE)));
+    done(10 * DAY, LateRenewal.recordExpired(Set.of(LATE)));
     // Downtime of the whole swarm does not count, since cluster time stops.
-    done(39 * DAY, ClusterCommands.renewed(nodeId("n2"), "pem", Optional.empty()));
+    done(39 * DAY, ClusterCommands.recordRenewal(nodeId("n2"), "pem", Optional.empty()));
     assertThat(isOver(LATE)).isFalse();
 
-    done(41 * DAY, ClusterCommands.renewed(nodeId("n2"), "pem", Optional.empty()));
+    done(41 * DAY, ClusterCommands.recordRenewal(nodeId("n2"), "pem", Optional.empty()));
     assertThat(isOver(LATE)).isTrue();
     assertThat(isOver(nodeId("n2"))).isFalse();
   }
@@ -50,7 +50,7 @@ class LateRenewalTest {
   /** If the other managers are lost, this one must be able to renew after forcing a new cluster. */
   @Test
   void a_member_of_the_log_is_never_too_late() {
-    done(1, ClusterCommands.renewed(LATE, "pem", Optional.empty()));
+    done(1, ClusterCommands.recordRenewal(LATE, "pem", Optional.empty()));
     done(
         2,
         (draft, context) -> {
@@ -60,44 +60,44 @@ class LateRenewalTest {
                   member.bookkeeping().withRaft(Optional.of(LATE + ".1"), Optional.empty())));
           return Verdict.accepted(LATE);
         });
-    done(10 * DAY, LateRenewal.note(Set.of(LATE)));
-    done(99 * DAY, ClusterCommands.renewed(nodeId("n2"), "pem", Optional.empty()));
+    done(10 * DAY, LateRenewal.recordExpired(Set.of(LATE)));
+    done(99 * DAY, ClusterCommands.recordRenewal(nodeId("n2"), "pem", Optional.empty()));
     assertThat(isOver(LATE)).isFalse();
   }
 
   @Test
   void the_end_is_written_down_once() {
-    done(10 * DAY, LateRenewal.note(Set.of(LATE)));
-    assertThat(LateRenewal.isNoted(state, Set.of(LATE))).isTrue();
-    assertThat(LateRenewal.isNoted(state, Set.of())).isFalse();
+    done(10 * DAY, LateRenewal.recordExpired(Set.of(LATE)));
+    assertThat(LateRenewal.isRecorded(state, Set.of(LATE))).isTrue();
+    assertThat(LateRenewal.isRecorded(state, Set.of())).isFalse();
 
-    done(41 * DAY, LateRenewal.note(Set.of(LATE, nodeId("n2"))));
+    done(41 * DAY, LateRenewal.recordExpired(Set.of(LATE, nodeId("n2"))));
     assertThat(isOver(LATE)).as("said again it is no younger").isTrue();
     assertThat(isOver(nodeId("n2"))).isFalse();
   }
 
   @Test
   void what_a_wrong_clock_said_and_what_was_renewed_is_forgotten() {
-    done(10 * DAY, LateRenewal.note(Set.of(LATE, nodeId("n2"))));
-    done(50 * DAY, ClusterCommands.renewed(LATE, "pem", Optional.empty()));
+    done(10 * DAY, LateRenewal.recordExpired(Set.of(LATE, nodeId("n2"))));
+    done(50 * DAY, ClusterCommands.recordRenewal(LATE, "pem", Optional.empty()));
     assertThat(isOver(LATE)).isFalse();
     assertThat(isOver(nodeId("n2"))).isTrue();
 
-    done(51 * DAY, LateRenewal.note(Set.of()));
+    done(51 * DAY, LateRenewal.recordExpired(Set.of()));
     assertThat(isOver(nodeId("n2"))).isFalse();
   }
 
   @Test
   void the_days_count_from_the_return_of_the_ca_but_not_for_a_node_that_was_too_late() {
-    done(DAY, LateRenewal.note(Set.of(LATE)));
-    done(32 * DAY, LateRenewal.note(LateRenewal.late(state, any -> true, false)));
-    done(33 * DAY, LateRenewal.note(LateRenewal.late(state, any -> true, true)));
-    done(99 * DAY, LateRenewal.note(LateRenewal.late(state, any -> true, false)));
+    done(DAY, LateRenewal.recordExpired(Set.of(LATE)));
+    done(32 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, any -> true, false)));
+    done(33 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, any -> true, true)));
+    done(99 * DAY, LateRenewal.recordExpired(LateRenewal.expiredNodes(state, any -> true, false)));
     assertThat(isOver(LATE)).isTrue();
 
-    done(128 * DAY, ClusterCommands.renewed(LATE, "pem", Optional.empty()));
+    done(128 * DAY, ClusterCommands.recordRenewal(LATE, "pem", Optional.empty()));
     assertThat(isOver(nodeId("n2"))).isFalse();
-    done(130 * DAY, ClusterCommands.renewed(LATE, "next", Optional.empty()));
+    done(130 * DAY, ClusterCommands.recordRenewal(LATE, "next", Optional.empty()));
     assertThat(isOver(nodeId("n2"))).isTrue();
   }
 }

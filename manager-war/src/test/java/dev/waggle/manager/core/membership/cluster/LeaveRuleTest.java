@@ -2,11 +2,11 @@ package dev.waggle.manager.core.membership.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.membership.cluster.LeaveRule.LeaverState;
 import dev.waggle.manager.core.membership.cluster.LeaveRule.Locked;
 import dev.waggle.manager.core.membership.cluster.LeaveRule.Manager;
 import dev.waggle.manager.core.membership.cluster.LeaveRule.Managers;
 import dev.waggle.manager.core.membership.cluster.LeaveRule.Outside;
-import dev.waggle.manager.core.membership.cluster.LeaveRule.Standing;
 import dev.waggle.manager.core.membership.cluster.LeaveRule.Worker;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,7 +82,7 @@ class LeaveRuleTest {
 
   @Test
   void a_manager_that_is_counted_unreachable_itself_takes_nothing_from_the_quorum() {
-    Standing cutOff = new Manager(true, Optional.of(new Managers(2, 1, false)));
+    LeaverState cutOff = new Manager(true, Optional.of(new Managers(2, 1, false)));
     assertThat(LeaveRule.refusal(cutOff, false)).contains(START + END);
   }
 
@@ -92,11 +92,11 @@ class LeaveRuleTest {
         .contains(START + "Doing so may lose the consensus of your cluster. " + END);
   }
 
-  private static Standing manager(int reachable, int unreachable) {
+  private static LeaverState manager(int reachable, int unreachable) {
     return new Manager(true, Optional.of(new Managers(reachable, unreachable, true)));
   }
 
-  private static Standing idle() {
+  private static LeaverState idle() {
     return new Manager(false, Optional.empty());
   }
 }

@@ -4,9 +4,9 @@ import static dev.waggle.manager.core.Clusters.id;
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.membership.cluster.RoleChange.Becomes;
 import dev.waggle.manager.core.membership.cluster.RoleChange.Foreign;
-import dev.waggle.manager.core.membership.cluster.RoleChange.Keeps;
+import dev.waggle.manager.core.membership.cluster.RoleChange.NewRole;
+import dev.waggle.manager.core.membership.cluster.RoleChange.SameRole;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
@@ -56,9 +56,9 @@ class RoleChangeTest {
   @Test
   void the_same_role_keeps_all_but_the_certificate() {
     assertThat(RoleChange.of(WORKER, grant(Role.WORKER, Optional.empty(), FIRST)))
-        .isEqualTo(new Keeps(WORKER.withManagers(MANAGERS)));
+        .isEqualTo(new SameRole(WORKER.withManagers(MANAGERS)));
     assertThat(RoleChange.of(MANAGER, grant(Role.MANAGER, seat(2), FIRST)))
-        .isEqualTo(new Keeps(MANAGER));
+        .isEqualTo(new SameRole(MANAGER));
   }
 
   @Test
@@ -92,7 +92,7 @@ class RoleChangeTest {
   @Test
   void a_manager_of_an_earlier_life_keeps_its_log_until_it_is_demoted() {
     assertThat(RoleChange.of(MANAGER, grant(Role.MANAGER, Optional.empty(), SECOND)))
-        .isEqualTo(new Keeps(MANAGER));
+        .isEqualTo(new SameRole(MANAGER));
     NodeIdentity next = became(MANAGER, grant(Role.WORKER, Optional.empty(), SECOND));
     assertThat(next.epoch()).isEqualTo(SECOND);
     assertThat(next.seat()).isEmpty();
@@ -136,7 +136,7 @@ class RoleChangeTest {
 
   private static NodeIdentity became(NodeIdentity self, RenewGrant grant) {
     RoleChange change = RoleChange.of(self, grant);
-    assertThat(change).isInstanceOf(Becomes.class);
-    return ((Becomes) change).next();
+    assertThat(change).isInstanceOf(NewRole.class);
+    return ((NewRole) change).next();
   }
 }

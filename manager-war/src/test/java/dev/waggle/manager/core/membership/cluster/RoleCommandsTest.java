@@ -43,7 +43,8 @@ class RoleCommandsTest {
   }
 
   private static Command<NodeId> forced() {
-    return RoleCommands.forced(nodeId("m1"), 2, "m1:2377", new RaftSeat.Voter(SEAT, "m1:2378"));
+    return RoleCommands.forceNewEpoch(
+        nodeId("m1"), 2, "m1:2377", new RaftSeat.Voter(SEAT, "m1:2378"));
   }
 
   private static Node stored(CommandRunner runner, String name) {
@@ -78,7 +79,7 @@ class RoleCommandsTest {
   void no_console_session_outlasts_a_forced_swarm() {
     ConsoleSession session =
         new LinkTerms("anna", ConsoleRole.VIEWER, Duration.ofDays(1))
-            .link(new ConsoleSessionId(id("anna")), "hash", "uid 0", Clusters.WALL_CLOCK, 0);
+            .newLink(new ConsoleSessionId(id("anna")), "hash", "uid 0", Clusters.WALL_CLOCK, 0);
     CommandRunner runner = new CommandRunner(cluster(), node("m1"), () -> Stream.of(session));
 
     runner.done(forced());
@@ -102,14 +103,15 @@ class RoleCommandsTest {
             manager("m1", Role.MANAGER, Role.MANAGER, Optional.of(SEAT)),
             manager("w1", Role.WORKER, Role.WORKER, Optional.empty()));
 
-    runner.done(RoleCommands.moved(nodeId("m1"), "10.0.0.9", "10.0.0.9:2377", "10.0.0.9:2378"));
+    runner.done(
+        RoleCommands.updateAddresses(nodeId("m1"), "10.0.0.9", "10.0.0.9:2377", "10.0.0.9:2378"));
 
     Node self = stored(runner, "m1");
     assertThat(self.bookkeeping().raftId()).contains(SEAT);
     assertThat(self.bookkeeping().raftAddr()).contains("10.0.0.9:2378");
     assertThat(self.bookkeeping().clusterAddr()).contains("10.0.0.9:2377");
     assertThat(self.status().addr()).contains("10.0.0.9");
-    assertThat(runner.refused(() -> RoleCommands.moved(nodeId("w1"), "a", "a:1", "a:2")))
+    assertThat(runner.refused(() -> RoleCommands.updateAddresses(nodeId("w1"), "a", "a:1", "a:2")))
         .contains("is not a manager");
   }
 }

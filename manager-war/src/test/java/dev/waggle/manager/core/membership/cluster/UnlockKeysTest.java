@@ -15,7 +15,7 @@ class UnlockKeysTest {
         List.of(
             "lrwjjn9965cz43onfqu11c87g", "icedun6lk1vi53yvy0pota56d", "thewvm7iouc8w1zwbxzfaps26");
 
-    byte[] key = UnlockKeys.parse(UnlockKeys.fresh(ids.iterator()::next)).orElseThrow();
+    byte[] key = UnlockKeys.parse(UnlockKeys.generate(ids.iterator()::next)).orElseThrow();
 
     assertThat(new BigInteger(1, key))
         .isEqualTo(new BigInteger(String.join("", ids), 36).mod(BigInteger.TWO.pow(256)));

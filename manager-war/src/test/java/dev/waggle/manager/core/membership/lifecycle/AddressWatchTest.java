@@ -9,9 +9,9 @@ import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.OpenClusterPort;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AddressCheck;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Listeners;
 import java.util.Optional;
@@ -38,7 +38,7 @@ class AddressWatchTest {
     NodeHarness node = new NodeHarness(self);
     node.on(
         MachineAddresses.class,
-        ask -> new Whereabouts(machine, !ask.self().listeners().equals(machine)));
+        ask -> new AddressCheck(machine, !ask.self().listeners().equals(machine)));
     return node;
   }
 

@@ -78,7 +78,7 @@ class AgentWaitsTest {
     Path tasks = Files.createDirectories(agent.resolve(AgentDirectory.TASKS));
     Path task = Files.createFile(tasks.resolve("a.json"));
     Files.createFile(tasks.resolve("b.json.damaged"));
-    node.on(AgentHoldsAnything.class, ask -> new AgentDirectory(data).holdsAnything());
+    node.on(AgentHoldsAnything.class, ask -> new AgentDirectory(data).hasLeftovers());
     Client client = leave();
     client.assertWaits();
 

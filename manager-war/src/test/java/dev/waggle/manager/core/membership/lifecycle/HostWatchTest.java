@@ -3,8 +3,8 @@ package dev.waggle.manager.core.membership.lifecycle;
 import static dev.waggle.manager.core.membership.lifecycle.Members.MANAGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ class HostWatchTest {
 
   private List<String> warnings(boolean unlisted) {
     node.on(
-        AgentNews.class,
+        ReadAgentReport.class,
         ask ->
             new AgentReport(
                 Optional.empty(), List.of(), Optional.empty(), List.of(), false, unlisted));

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Epoch;
@@ -47,7 +47,7 @@ class LearnerPromotionTest {
   void it_learns_of_its_demotion_also_from_a_manager_that_only_its_agent_knows() {
     ManagerAddress later = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
     node.on(
-        AgentNews.class,
+        ReadAgentReport.class,
         ask ->
             new AgentReport(
                 Optional.empty(), List.of(later), Optional.empty(), List.of(), false, false));

@@ -62,7 +62,7 @@ final class Members {
         (draft, context) -> {
           throw new AssertionError("only a real log decides");
         };
-    return new NodeRequest.Found(
+    return new NodeRequest.CreateSwarm(
         new Install(self.withStage(Stage.ISSUED), credentials, LockSetting.NONE),
         Optional.empty(),
         List.of(first));

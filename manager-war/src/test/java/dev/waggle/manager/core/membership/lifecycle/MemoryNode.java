@@ -15,24 +15,24 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.SetLogAside;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StopLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AddressCheck;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentHoldsAnything;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.HeldCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SigningRequest;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.NodeCredentials;
@@ -113,15 +113,15 @@ public final class MemoryNode implements NodeFacts {
 
   /** Returns the default answer: nothing has changed, and no certificate or id is granted. */
   public Object answer(NodeQuery<?> query) {
-    if (query instanceof HeldCertificate) {
+    if (query instanceof ReadCertificate) {
       return Members.validity(credentials);
     } else if (query instanceof MachineAddresses ask) {
-      return new Whereabouts(ask.self().listeners(), false);
+      return new AddressCheck(ask.self().listeners(), false);
     } else if (query instanceof AskToJoin) {
       return new JoinAnswer.Unanswered("not now", false);
     } else if (query instanceof NextKey) {
       return new SigningRequest("key", "request");
-    } else if (query instanceof AgentNews) {
+    } else if (query instanceof ReadAgentReport) {
       return new AgentReport(
           Optional.empty(), List.of(), Optional.empty(), List.of(), false, false);
     } else if (query instanceof Epochs || query instanceof LockedManagers) {
@@ -151,7 +151,7 @@ public final class MemoryNode implements NodeFacts {
   }
 
   @Override
-  public double chance() {
+  public double random() {
     return 0.5;
   }
 

@@ -15,13 +15,13 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeHarness.Client;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentRole;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the rules of {@link Flows}, and requests that arrive during another flow. */
 class NodeStepperTest {
-  private static final NodeRequest SEAL = new NodeRequest.Seal();
+  private static final NodeRequest SEAL = new NodeRequest.ApplyAutolock();
 
   private NodeHarness node = new NodeHarness();
 
@@ -117,11 +117,11 @@ class NodeStepperTest {
 
   private boolean startsOverAs(NodeIdentity next) {
     start(MANAGER);
-    node.hold(AgentNews.class);
+    node.hold(ReadAgentReport.class);
     node.pass(5);
     node.request(new NodeRequest.GoBack(MANAGER, next)).assertSucceeded();
-    return node.wasCancelled(AgentNews.class)
-        && node.jobs(AgentNews.class).contains(new AgentNews(next));
+    return node.wasCancelled(ReadAgentReport.class)
+        && node.jobs(ReadAgentReport.class).contains(new ReadAgentReport(next));
   }
 
   @Test
@@ -206,7 +206,7 @@ class NodeStepperTest {
   void a_forced_epoch_skips_the_number_of_a_restore_that_the_node_has_refused() {
     NodeHarness manager = new NodeHarness(Members.MANAGER);
     manager.on(
-        AgentNews.class,
+        ReadAgentReport.class,
         ask ->
             new AgentReport(
                 Members.fence(1), List.of(), Optional.empty(), List.of(2L), false, false));
@@ -222,7 +222,7 @@ class NodeStepperTest {
     NodeHarness manager = new NodeHarness(Members.MANAGER);
     manager.fail(StartLog.class::isInstance);
     manager.start();
-    manager.hold(AgentNews.class);
+    manager.hold(ReadAgentReport.class);
     manager.request(Members.FORCE);
     manager.forget();
 

@@ -6,9 +6,9 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.protocol.Epoch;
 import java.time.Duration;
@@ -132,7 +132,7 @@ class RenewalClocksTest {
   void but_not_to_a_restore_that_it_has_refused() {
     node.on(AgentFence.class, ask -> Members.fence(1));
     node.on(
-        AgentNews.class,
+        ReadAgentReport.class,
         ask ->
             new AgentReport(
                 Members.fence(1), List.of(), Optional.empty(), List.of(2L), false, false));

@@ -13,10 +13,10 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
-import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentRole;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReadAgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
@@ -102,7 +102,7 @@ class RenewalTest {
     NodeHarness node = new NodeHarness(WORKER);
     ManagerAddress today = new ManagerAddress(new NodeId("c".repeat(25)), "192.0.2.3:2377");
     node.on(
-        AgentNews.class,
+        ReadAgentReport.class,
         ask ->
             new AgentReport(
                 Optional.empty(), List.of(today), Optional.empty(), List.of(), false, false));
@@ -170,7 +170,7 @@ class RenewalTest {
     demoted.on(
         AgentRole.class, ask -> Optional.of(new RoleHint(Role.WORKER, Optional.empty(), "1")));
     demoted.on(
-        AgentNews.class,
+        ReadAgentReport.class,
         ask ->
             new AgentReport(
                 Optional.empty(), List.of(later), Optional.empty(), List.of(), false, false));

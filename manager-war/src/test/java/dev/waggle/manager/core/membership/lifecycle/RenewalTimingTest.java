@@ -19,7 +19,7 @@ class RenewalTimingTest {
 
   @Test
   void it_is_due_when_its_part_of_the_life_is_over_and_not_before() {
-    timing.certified(START, Duration.ofDays(60));
+    timing.onCertificate(START, Duration.ofDays(60));
 
     assertThat(isDueAfter(Duration.ofDays(60).toSeconds() - 1)).isFalse();
     assertThat(isDueAfter(Duration.ofDays(60).toSeconds())).isTrue();
@@ -27,10 +27,10 @@ class RenewalTimingTest {
 
   @Test
   void failures_put_it_off_from_five_seconds_to_an_hour() {
-    timing.certified(START, Duration.ZERO);
+    timing.onCertificate(START, Duration.ZERO);
     long at = 0;
     for (long pause : new long[] {5, 10, 20, 40, 80, 160, 320, 640, 1280, 2560, 3600, 3600}) {
-      timing.failed(START + at * SECOND);
+      timing.onFailure(START + at * SECOND);
       assertThat(isDueAfter(at + pause - 1)).as("after %d s", pause).isFalse();
       assertThat(isDueAfter(at + pause)).isTrue();
       at += pause;
@@ -39,72 +39,72 @@ class RenewalTimingTest {
 
   @Test
   void another_role_is_due_at_once_and_put_off_five_seconds_at_most() {
-    timing.certified(START, Duration.ofDays(60));
-    timing.urgent(START);
+    timing.onCertificate(START, Duration.ofDays(60));
+    timing.markUrgent(START);
     assertThat(isDueAfter(0)).isTrue();
     for (int i = 0; i < 20; i++) {
-      timing.failed(START);
-      timing.urgent(START);
+      timing.onFailure(START);
+      timing.markUrgent(START);
       assertThat(isDueAfter(0)).as("said again it changes nothing").isFalse();
       assertThat(isDueAfter(5)).isTrue();
     }
-    timing.certified(START, Duration.ofDays(60));
+    timing.onCertificate(START, Duration.ofDays(60));
     assertThat(isDueAfter(5)).isFalse();
   }
 
   @Test
   void without_a_certificate_nothing_is_due() {
-    timing.urgent(START);
-    timing.none();
+    timing.markUrgent(START);
+    timing.cancel();
 
     assertThat(isDueAfter(10)).isFalse();
   }
 
   @Test
   void the_wall_clock_is_heard_once_an_hour() {
-    timing.certified(START, Duration.ofDays(60));
-    timing.overdue(START, Overdue.OLD);
+    timing.onCertificate(START, Duration.ofDays(60));
+    timing.onOverdue(START, Overdue.OLD);
     assertThat(isDueAfter(0)).isTrue();
 
-    timing.certified(START, Duration.ofDays(60));
-    timing.overdue(START + 3599 * SECOND, Overdue.OLD);
+    timing.onCertificate(START, Duration.ofDays(60));
+    timing.onOverdue(START + 3599 * SECOND, Overdue.OLD);
     assertThat(isDueAfter(3599)).as("it said so of the one before, too: it may be wrong").isFalse();
-    timing.overdue(START + 3600 * SECOND, Overdue.OLD);
+    timing.onOverdue(START + 3600 * SECOND, Overdue.OLD);
     assertThat(isDueAfter(3600)).isTrue();
   }
 
   @Test
   void a_clock_that_jumped_ahead_and_back_is_heard_both_times() {
-    timing.overdue(START, Overdue.ENDED);
-    timing.certified(START, Duration.ofDays(60));
-    timing.overdue(START + SECOND, Overdue.FROM_THE_FUTURE);
+    timing.onOverdue(START, Overdue.EXPIRED);
+    timing.onCertificate(START, Duration.ofDays(60));
+    timing.onOverdue(START + SECOND, Overdue.NOT_YET_VALID);
     assertThat(isDueAfter(1)).isTrue();
   }
 
   @Test
   void a_node_that_is_cut_off_by_its_certificate_asks_every_five_seconds_at_least() {
-    timing.certified(START, Duration.ZERO);
-    timing.overdue(START, Overdue.ENDED);
+    timing.onCertificate(START, Duration.ZERO);
+    timing.onOverdue(START, Overdue.EXPIRED);
     for (int i = 0; i < 20; i++) {
-      timing.failed(START);
+      timing.onFailure(START);
       assertThat(isDueAfter(5)).isTrue();
     }
-    timing.notTaken(START);
+    timing.onUnusable(START);
     assertThat(isDueAfter(5)).as("one check of the new certificate may have timed out").isTrue();
     for (int i = 0; i < 20; i++) {
-      timing.notTaken(START);
+      timing.onUnusable(START);
     }
     assertThat(isDueAfter(3599)).as("what cannot be used costs the managers a write").isFalse();
   }
 
   @Test
   void who_hears_of_another_life_only_waits_a_minute_for_its_own() {
-    timing.certified(START, Duration.ZERO);
+    timing.onCertificate(START, Duration.ZERO);
     assertThat(timing.onlyOtherEpochAnswers(START)).isFalse();
     assertThat(timing.onlyOtherEpochAnswers(START + 59 * SECOND)).isFalse();
     assertThat(timing.onlyOtherEpochAnswers(START + 60 * SECOND)).isTrue();
 
-    timing.certified(START, Duration.ZERO);
+    timing.onCertificate(START, Duration.ZERO);
     assertThat(timing.onlyOtherEpochAnswers(START + 60 * SECOND)).isFalse();
   }
 }

@@ -17,13 +17,13 @@ class RosterTest {
 
   @Test
   void a_demoted_manager_stays_among_the_voters_on_its_disk() {
-    assertThat(seating("b.2", "c.3").changed(Members.MANAGER)).isEmpty();
-    assertThat(seating("a.1", "c.3").changed(Members.MANAGER)).isPresent();
+    assertThat(seating("b.2", "c.3").applyTo(Members.MANAGER)).isEmpty();
+    assertThat(seating("a.1", "c.3").applyTo(Members.MANAGER)).isPresent();
   }
 
   @Test
   void a_manager_that_is_left_alone_before_its_join_has_ended_is_not_taken_for_a_founder() {
-    assertThat(seating("a.1").changed(Members.MANAGER.withStage(Stage.ISSUED))).isEmpty();
-    assertThat(seating("a.1").changed(Members.MANAGER)).isPresent();
+    assertThat(seating("a.1").applyTo(Members.MANAGER.withStage(Stage.ISSUED))).isEmpty();
+    assertThat(seating("a.1").applyTo(Members.MANAGER)).isPresent();
   }
 }

@@ -37,12 +37,12 @@ class AdaptiveTimeoutTest {
 
   @Test
   void an_expected_pause_is_usual_without_having_happened() {
-    timeout.expect(400);
+    timeout.setExpectedPause(400);
     assertThat(timeout.limit()).isEqualTo(MIN);
-    timeout.expect(2_000);
+    timeout.setExpectedPause(2_000);
     timeout.onOwnPause(60_000, 45);
     assertThat(timeout.limit()).isEqualTo(6_000);
-    timeout.expect(0);
+    timeout.setExpectedPause(0);
     assertThat(timeout.limit()).isEqualTo(MIN);
   }
 

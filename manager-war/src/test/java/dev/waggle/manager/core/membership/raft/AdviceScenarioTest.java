@@ -178,7 +178,7 @@ class AdviceScenarioTest {
           life(
               log.termAt(log.lastAppended()),
               log.lastAppended(),
-              log.lost()
+              log.lostRecord()
                   .map(lost -> new LostEntry(lost.name(), lost.term(), lost.index()))
                   .map(lost -> new LogFault(false, Optional.of(lost)))));
     }
@@ -219,7 +219,7 @@ class AdviceScenarioTest {
       SimulatedGroup.Member member = group.members.get(id);
       group.crash(member);
       RaftLog log = ChecksummedLog.open(member.disk, SimulatedDisk.CIPHER);
-      assertThat(advice).contains("--accept-cut=" + log.lost().orElseThrow().name() + ".");
+      assertThat(advice).contains("--accept-cut=" + log.lostRecord().orElseThrow().name() + ".");
       log.abandonLost("accepted");
       open(id);
     }
@@ -235,12 +235,12 @@ class AdviceScenarioTest {
       assertThat(closed).as("refused: %s", story).doesNotContainValue(Condition.LOCKED);
       assertThat(
               new EpochRule(EPOCH, List.of(), EpochRule.Leader.NONE)
-                  .forbidForce(told, own.lastTerm(), own.lastIndex()))
+                  .forceRefusal(told, own.lastTerm(), own.lastIndex()))
           .as("refused: %s", story)
           .isEmpty();
       group.all().forEach(group::crash);
       group.start(member);
-      member.node.forceAlone();
+      member.node.forceSoleVoter();
       group.run(Duration.ofSeconds(2));
       assertThat(group.leader()).as("%s", story).contains(member);
     }

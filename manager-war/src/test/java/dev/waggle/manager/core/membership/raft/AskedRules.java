@@ -25,9 +25,9 @@ public final class AskedRules extends RaftRules {
   }
 
   @Override
-  public boolean installs(LogView log, long index, long term) {
+  public boolean needsSnapshot(LogView log, long index, long term) {
     note("install");
-    return super.installs(log, index, term);
+    return super.needsSnapshot(log, index, term);
   }
 
   public Set<String> asked() {

@@ -399,7 +399,7 @@ class BusyMembersTest {
           assertThat(leader.leads()).isFalse();
           assertThat(group.counts).doesNotContainKey("read");
           assertThat(group.acknowledged).hasSize(acknowledged);
-          assertThat(leader.node.status(Duration.ZERO, Optional.empty()).informedAt().orElse(0))
+          assertThat(leader.node.status(Duration.ZERO, Optional.empty()).caughtUpAt().orElse(0))
               .isLessThanOrEqualTo(pausedAt);
         });
   }

@@ -9,18 +9,18 @@ class CutOffVotersTest {
 
   @Test
   void who_asks_again_and_again_seeks_a_leader() {
-    assertThat(voters.asked(1_000, "c.1")).isFalse();
-    assertThat(voters.asked(1_300, "c.1")).isFalse();
-    assertThat(voters.asked(3_200, "c.1")).isFalse();
-    assertThat(voters.asked(4_500, "c.1")).isTrue();
-    assertThat(voters.asked(5_000, "c.1")).as("a while later").isFalse();
+    assertThat(voters.onVoteRequest(1_000, "c.1")).isFalse();
+    assertThat(voters.onVoteRequest(1_300, "c.1")).isFalse();
+    assertThat(voters.onVoteRequest(3_200, "c.1")).isFalse();
+    assertThat(voters.onVoteRequest(4_500, "c.1")).isTrue();
+    assertThat(voters.onVoteRequest(5_000, "c.1")).as("a while later").isFalse();
   }
 
   @Test
   void so_does_one_on_a_busy_machine_whose_rounds_are_long() {
-    assertThat(voters.asked(0, "c.1")).isFalse();
-    assertThat(voters.asked(18_000, "c.1")).isFalse();
-    assertThat(voters.asked(36_000, "c.1")).isFalse();
-    assertThat(voters.asked(54_000, "c.1")).isTrue();
+    assertThat(voters.onVoteRequest(0, "c.1")).isFalse();
+    assertThat(voters.onVoteRequest(18_000, "c.1")).isFalse();
+    assertThat(voters.onVoteRequest(36_000, "c.1")).isFalse();
+    assertThat(voters.onVoteRequest(54_000, "c.1")).isTrue();
   }
 }

@@ -13,8 +13,8 @@ class ElectionTimerTest {
 
   @Test
   void the_first_in_order_stands_at_once_and_then_later_and_later() {
-    clock.leaderGone(10_000, 0);
-    assertThat(clock.standsNow(10_000)).isTrue();
+    clock.onLeaderLost(10_000, 0);
+    assertThat(clock.isCampaignDue(10_000)).isTrue();
     List<Long> rounds = rounds(10_000, 7);
     assertThat(rounds.get(0)).isEqualTo(300);
     assertThat(rounds.get(1)).isBetween(600L, 750L);
@@ -24,11 +24,11 @@ class ElectionTimerTest {
 
   @Test
   void whoever_becomes_reachable_is_asked_at_once() {
-    clock.leaderGone(0, 0);
+    clock.onLeaderLost(0, 0);
     long now = rounds(0, 6).stream().mapToLong(r -> r).sum();
     clock.roundStarted(now, 0);
-    clock.othersFound(now + 10, 1);
-    assertThat(clock.standsNow(now + 10 + ElectionTimer.STAGGER)).isTrue();
+    clock.onMoreReachable(now + 10, 1);
+    assertThat(clock.isCampaignDue(now + 10 + ElectionTimer.STAGGER)).isTrue();
     assertThat(rounds(now, 1)).containsExactly(300L);
   }
 
@@ -37,7 +37,7 @@ class ElectionTimerTest {
     for (long now = 1_000; now <= 3_000; now += 1_000) {
       timeout.onOwnPause(now, 1_000);
     }
-    clock.leaderGone(3_000, 0);
+    clock.onLeaderLost(3_000, 0);
     assertThat(rounds(3_000, 1)).containsExactly(600L);
   }
 
@@ -47,7 +47,7 @@ class ElectionTimerTest {
     for (int i = 0; i < count; i++) {
       clock.roundStarted(now, 0);
       long began = now;
-      while (!clock.standsNow(now)) {
+      while (!clock.isCampaignDue(now)) {
         now++;
       }
       rounds.add(now - began);

@@ -87,7 +87,7 @@ class RaftNodeTest {
   /** Returns a leader elected by b, with c also reachable. Its first entry is uncommitted. */
   private RaftNode elected() {
     RaftNode node = node();
-    node.view(now, Set.of("b.1", "c.1"), false);
+    node.onView(now, Set.of("b.1", "c.1"), false);
     pass(node, Duration.ofMillis(100));
     long term = node.term() + 1;
     receive(node, "b.1", new VoteAnswer(node.term(), term, true, true));
@@ -121,9 +121,9 @@ class RaftNodeTest {
     node.receive(now, "b.1", beat);
     node.tick(now);
     node.receive(now + 10, "b.1", beat);
-    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).isEmpty();
+    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).isEmpty();
     node.receive(now + 1_000, "b.1", beat);
-    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).hasValue(now + 1_000);
+    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).hasValue(now + 1_000);
   }
 
   @Test
@@ -132,7 +132,7 @@ class RaftNodeTest {
     RaftNode node = leading();
     long answered = now;
     pass(node, Duration.ofMillis(500));
-    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).hasValue(answered);
+    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).hasValue(answered);
   }
 
   @Test
@@ -140,10 +140,10 @@ class RaftNodeTest {
     holds(1);
     RaftNode node = node();
     node.receive(now, "b.1", new RaftMessage.Append(1, 2, 1, List.of(), 3, 0));
-    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).isEmpty();
+    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).isEmpty();
     node.receive(now + 5, "b.1", new RaftMessage.Append(1, 2, 1, entries(1), 3, 0));
     node.tick(now + 50);
-    assertThat(node.status(Duration.ZERO, Optional.empty()).informedAt()).hasValue(now + 5);
+    assertThat(node.status(Duration.ZERO, Optional.empty()).caughtUpAt()).hasValue(now + 5);
   }
 
   @Test
@@ -183,7 +183,7 @@ class RaftNodeTest {
   void a_member_with_the_higher_log_refuses_and_stands_itself() {
     holds(1, 1);
     RaftNode node = node();
-    node.view(now, Set.of("b.1", "c.1"), false);
+    node.onView(now, Set.of("b.1", "c.1"), false);
     receive(node, "b.1", new VoteRequest(2, 1, 2, true));
     assertThat(lastSent(VoteAnswer.class).granted()).isFalse();
     assertThat(lastSent(VoteRequest.class)).isEqualTo(new VoteRequest(2, 1, 3, true));
@@ -241,7 +241,7 @@ class RaftNodeTest {
   private RaftNode leadingWith(List<String> voters) {
     log.append(1, List.of(VoterHistory.entry(1, voters)));
     RaftNode node = node();
-    node.view(now, Set.of("b.1"), false);
+    node.onView(now, Set.of("b.1"), false);
     pass(node, Duration.ofMillis(100));
     receive(node, "b.1", new VoteAnswer(1, 2, true, true));
     receive(node, "b.1", new VoteAnswer(2, 2, true, false));
@@ -255,7 +255,7 @@ class RaftNodeTest {
   void a_new_voter_stands_for_the_others_only_when_its_seat_is_committed() {
     holds();
     RaftNode node = leading();
-    node.view(now, Set.of("b.1", "c.1", "d.1"), false);
+    node.onView(now, Set.of("b.1", "c.1", "d.1"), false);
     receive(node, "d.1", new AppendAnswer(node.term(), true, log.lastAppended(), 0));
     FutureCallback<CommittedEntry> asked = new FutureCallback<>();
     FutureCallback<CommittedEntry> askedAgain = new FutureCallback<>();
@@ -268,7 +268,7 @@ class RaftNodeTest {
     receive(node, "b.1", new AppendAnswer(node.term(), true, log.lastAppended(), 0));
     receive(node, "c.1", new AppendAnswer(node.term(), true, log.lastAppended(), 0));
     assertThat(standing(node)).containsExactlyInAnyOrder("a.1", "b.1", "c.1", "d.1");
-    node.view(now, Set.of("b.1"), false);
+    node.onView(now, Set.of("b.1"), false);
     assertThat(standing(node)).containsExactlyInAnyOrder("a.1", "b.1");
   }
 
@@ -348,7 +348,7 @@ class RaftNodeTest {
   void a_late_vote_of_an_earlier_round_elects_nobody() {
     holds();
     RaftNode node = node();
-    node.view(now, Set.of("b.1", "c.1"), false);
+    node.onView(now, Set.of("b.1", "c.1"), false);
     pass(node, Duration.ofMillis(50));
     receive(node, "b.1", new VoteAnswer(1, 2, true, true)); // into term 2
     pass(node, Duration.ofMillis(700)); // nobody voted: another pre-vote
@@ -385,7 +385,7 @@ class RaftNodeTest {
   void who_hears_its_leader_gives_no_vote_and_keeps_its_term() {
     holds();
     RaftNode node = node();
-    node.view(now, Set.of("b.1", "c.1"), false);
+    node.onView(now, Set.of("b.1", "c.1"), false);
     receive(node, "b.1", new Append(2, 1, 1, entries(2), 1, 0));
     receive(node, "c.1", new VoteRequest(3, 9, 9, true));
     receive(node, "c.1", new VoteRequest(3, 9, 9, false));
@@ -393,7 +393,7 @@ class RaftNodeTest {
         .hasSize(2)
         .noneMatch(VoteAnswer::granted);
     assertThat(node.term()).isEqualTo(2);
-    node.view(now, Set.of("c.1"), false); // the leader is unreachable
+    node.onView(now, Set.of("c.1"), false); // the leader is unreachable
     receive(node, "c.1", new VoteRequest(3, 9, 9, true));
     assertThat(lastSent(VoteAnswer.class).granted()).isTrue();
   }
@@ -401,9 +401,9 @@ class RaftNodeTest {
   @Test
   void a_lone_learner_never_raises_a_term() {
     RaftNode node = node(List.of("b.1"), RaftTuning.DEFAULT);
-    node.view(now, Set.of(), false);
+    node.onView(now, Set.of(), false);
     pass(node, Duration.ofSeconds(10));
-    node.view(now, Set.of("x.1", "y.1", "z.1"), false);
+    node.onView(now, Set.of("x.1", "y.1", "z.1"), false);
     pass(node, Duration.ofSeconds(10));
     assertThat(node.term()).isZero();
     assertThat(sent).isEmpty();
@@ -412,7 +412,7 @@ class RaftNodeTest {
   @Test
   void one_that_votes_only_by_its_identity_file_answers_but_does_not_stand() {
     RaftNode node = node(List.of("a.1", "b.1"), RaftTuning.DEFAULT);
-    node.view(now, Set.of("b.1"), false);
+    node.onView(now, Set.of("b.1"), false);
     pass(node, Duration.ofSeconds(5));
     assertThat(sent).isEmpty();
     receive(node, "b.1", new VoteRequest(2, 1, 1, false));
@@ -426,10 +426,10 @@ class RaftNodeTest {
     RaftNode node = node(List.of("a.1"), RaftTuning.DEFAULT);
     pass(node, Duration.ofSeconds(5));
     assertThat(node.leads()).isFalse();
-    node.view(now, Set.of(), true);
+    node.onView(now, Set.of(), true);
     pass(node, Duration.ofSeconds(5));
     assertThat(node.leads()).isFalse();
-    node.view(now, Set.of(), false);
+    node.onView(now, Set.of(), false);
     pass(node, Duration.ofSeconds(5));
     assertThat(node.leads()).isTrue();
   }
@@ -438,7 +438,7 @@ class RaftNodeTest {
   void a_raft_id_twice_in_the_view_means_no_leader() {
     holds();
     RaftNode node = leading();
-    node.view(now, Set.of("b.1", "c.1"), true);
+    node.onView(now, Set.of("b.1", "c.1"), true);
     assertThat(node.leads()).isFalse();
     sent.clear();
     pass(node, Duration.ofSeconds(5));
@@ -450,10 +450,10 @@ class RaftNodeTest {
   void a_raft_id_twice_in_the_view_also_ends_a_round_of_votes() {
     holds();
     RaftNode node = node();
-    node.view(now, Set.of("b.1", "c.1"), false);
+    node.onView(now, Set.of("b.1", "c.1"), false);
     pass(node, Duration.ofMillis(50));
     receive(node, "b.1", new VoteAnswer(1, 2, true, true)); // into term 2
-    node.view(now, Set.of("b.1", "c.1"), true);
+    node.onView(now, Set.of("b.1", "c.1"), true);
     receive(node, "b.1", new VoteAnswer(2, 2, true, false));
     assertThat(node.leads()).isFalse();
   }
@@ -463,9 +463,9 @@ class RaftNodeTest {
     holds(1, 1, 1);
     disk.flip("entries", -2);
     log = ChecksummedLog.open(disk, SimulatedDisk.CIPHER);
-    assertThat(log.lost().orElseThrow().index()).isEqualTo(4);
+    assertThat(log.lostRecord().orElseThrow().index()).isEqualTo(4);
     RaftNode node = node();
-    node.view(now, Set.of("b.1", "c.1"), false);
+    node.onView(now, Set.of("b.1", "c.1"), false);
     pass(node, Duration.ofSeconds(3));
     assertThat(sent)
         .as("it only asks, and shows what it had")
@@ -478,11 +478,12 @@ class RaftNodeTest {
     assertThat(lastSent(VoteAnswer.class))
         .as("it ends before the record")
         .isEqualTo(
-            new VoteAnswer(2, 2, false, false, log.lost().orElseThrow().name(), Optional.empty()));
+            new VoteAnswer(
+                2, 2, false, false, log.lostRecord().orElseThrow().name(), Optional.empty()));
     receive(node, "c.1", new VoteRequest(2, 1, 4, false));
     assertThat(lastSent(VoteAnswer.class).granted()).isTrue();
     receive(node, "c.1", new Append(2, 3, 1, entries(1, 2), 5, 0));
-    assertThat(log.lost()).isEmpty();
+    assertThat(log.lostRecord()).isEmpty();
   }
 
   /** That leader counts this member's acks until its own removal is committed (R21). */
@@ -494,12 +495,12 @@ class RaftNodeTest {
     disk.flip("entries", -2);
     log = ChecksummedLog.open(disk, SimulatedDisk.CIPHER);
     RaftNode node = node();
-    node.view(now, Set.of("b.1", "c.1", "d.1"), false);
+    node.onView(now, Set.of("b.1", "c.1", "d.1"), false);
     receive(node, "b.1", new VoteRequest(2, 1, 2, true));
     receive(node, "c.1", new VoteRequest(2, 1, 2, true));
-    assertThat(log.lost()).as("d may have it").isPresent();
+    assertThat(log.lostRecord()).as("d may have it").isPresent();
     receive(node, "d.1", new VoteRequest(2, 1, 2, true));
-    assertThat(log.lost()).isEmpty();
+    assertThat(log.lostRecord()).isEmpty();
   }
 
   @Test
@@ -795,7 +796,7 @@ class RaftNodeTest {
   void who_becomes_reachable_by_its_vote_does_not_end_the_round() {
     holds();
     RaftNode node = node();
-    node.view(now, Set.of(), false);
+    node.onView(now, Set.of(), false);
     pass(node, Duration.ofMillis(100));
     receive(node, "b.1", new VoteAnswer(1, 2, true, true));
     pass(node, Duration.ofMillis(100));
@@ -807,7 +808,7 @@ class RaftNodeTest {
   void nor_does_who_becomes_reachable_while_votes_are_on_their_way() {
     holds();
     RaftNode node = node();
-    node.view(now, Set.of("b.1"), false);
+    node.onView(now, Set.of("b.1"), false);
     pass(node, Duration.ofMillis(50));
     receive(node, "b.1", new VoteAnswer(1, 2, true, true)); // into term 2
     receive(node, "c.1", new VoteAnswer(1, 2, true, true));

@@ -105,8 +105,8 @@ class RaftRulesTest {
 
     @Test
     void the_higher_log_refuses_and_stands_itself() {
-      assertThat(asked(voter, 6, 3, 9)).isEqualTo(VoteReply.REFUSE_AND_STAND);
-      assertThat(asked(voter, 6, 2, 99)).isEqualTo(VoteReply.REFUSE_AND_STAND);
+      assertThat(asked(voter, 6, 3, 9)).isEqualTo(VoteReply.REFUSE_AND_RUN);
+      assertThat(asked(voter, 6, 2, 99)).isEqualTo(VoteReply.REFUSE_AND_RUN);
       assertThat(asked(voter, 6, 3, 10)).isEqualTo(VoteReply.GRANT);
       assertThat(asked(voter, 6, 4, 1)).isEqualTo(VoteReply.GRANT);
     }
@@ -148,11 +148,11 @@ class RaftRulesTest {
     @Test
     void never_backwards_and_what_follows_the_same_entry_stays() {
       TestLog log = TestLog.of(3, 1, 1, 1, 2, 2);
-      assertThat(RULES.installs(log, 3, 1)).isFalse();
-      assertThat(RULES.installs(log, 2, 1)).isFalse();
-      assertThat(RULES.installs(log, 4, 2)).isFalse();
-      assertThat(RULES.installs(log, 4, 3)).isTrue();
-      assertThat(RULES.installs(log, 9, 2)).isTrue();
+      assertThat(RULES.needsSnapshot(log, 3, 1)).isFalse();
+      assertThat(RULES.needsSnapshot(log, 2, 1)).isFalse();
+      assertThat(RULES.needsSnapshot(log, 4, 2)).isFalse();
+      assertThat(RULES.needsSnapshot(log, 4, 3)).isTrue();
+      assertThat(RULES.needsSnapshot(log, 9, 2)).isTrue();
     }
   }
 
@@ -173,13 +173,13 @@ class RaftRulesTest {
   @Test
   void r10_to_r15_who_may_stand() {
     List<String> three = List.of("a", "b", "c");
-    assertThat(RULES.mayStand("a", three, three, false)).isTrue();
-    assertThat(RULES.mayStand("x", three, three, false)).isFalse();
-    assertThat(RULES.mayStand("a", three, three, true)).isFalse();
-    assertThat(RULES.mayStand("a", List.of("b"), List.of("a", "b"), false))
+    assertThat(RULES.mayCampaign("a", three, three, false)).isTrue();
+    assertThat(RULES.mayCampaign("x", three, three, false)).isFalse();
+    assertThat(RULES.mayCampaign("a", three, three, true)).isFalse();
+    assertThat(RULES.mayCampaign("a", List.of("b"), List.of("a", "b"), false))
         .as("to finish its own removal")
         .isTrue();
-    assertThat(RULES.mayStand("a", List.of("b", "c"), List.of("b"), false)).isFalse();
+    assertThat(RULES.mayCampaign("a", List.of("b", "c"), List.of("b"), false)).isFalse();
   }
 
   @Test

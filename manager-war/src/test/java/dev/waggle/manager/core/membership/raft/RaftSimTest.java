@@ -232,7 +232,7 @@ class RaftSimTest {
     if (group.hasCopy(victim)
         || victim.node.voters().size() < 3
         || victim.log.lastAppended() == victim.log.base()
-        || group.all().stream().anyMatch(m -> m.log.lost().isPresent())) {
+        || group.all().stream().anyMatch(m -> m.log.lostRecord().isPresent())) {
       return;
     }
     group.crash(victim);
@@ -241,7 +241,7 @@ class RaftSimTest {
     victim.disk.flip("entries", -1 - group.random.nextInt(60));
     try {
       group.start(victim);
-      if (victim.log.lost().filter(LostRecord::voters).isEmpty()) {
+      if (victim.log.lostRecord().filter(LostRecord::voters).isEmpty()) {
         return;
       }
       group.crash(victim);

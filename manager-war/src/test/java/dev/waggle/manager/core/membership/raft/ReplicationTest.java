@@ -57,7 +57,7 @@ class ReplicationTest {
 
   /** Makes the node the leader of term 2. Its first entry, entry 2, is replicated to b and c. */
   private void lead() {
-    node.view(0, Set.of("b.1", "c.1"), false);
+    node.onView(0, Set.of("b.1", "c.1"), false);
     node.tick(100);
     receive("b.1", new VoteAnswer(1, 2, true, true));
     receive("b.1", new VoteAnswer(2, 2, true, false));
@@ -69,7 +69,7 @@ class ReplicationTest {
   /** As {@link #lead}, with five voters from entry 2 on; its first entry is entry 3. */
   private void leadFive() {
     List<String> five = List.of("a.1", "b.1", "c.1", "d.1", "e.1");
-    node.view(0, Set.of("b.1", "c.1", "d.1", "e.1"), false);
+    node.onView(0, Set.of("b.1", "c.1", "d.1", "e.1"), false);
     receive("b.1", new Append(1, 1, 1, List.of(VoterHistory.entry(1, five)), 2, 0));
     receive("b.1", new RaftMessage.Resigned(1));
     List<String> two = List.of("b.1", "c.1");
@@ -165,7 +165,7 @@ class ReplicationTest {
 
   @Test
   void nor_is_one_that_is_unreachable() {
-    acknowledgementIsWithdrawnBy(() -> node.view(100, Set.of("c.1", "d.1", "e.1"), false));
+    acknowledgementIsWithdrawnBy(() -> node.onView(100, Set.of("c.1", "d.1", "e.1"), false));
   }
 
   private void acknowledgementIsWithdrawnBy(Runnable event) {
@@ -261,12 +261,12 @@ class ReplicationTest {
   @Test
   void a_log_that_is_compacted_to_its_end_sends_the_snapshot_to_a_newcomer() {
     lead();
-    node.view(100, Set.of("c.1"), false);
+    node.onView(100, Set.of("c.1"), false);
     node.snapshot(() -> {});
     runBackground();
     assertThat(log.base()).isEqualTo(log.lastAppended());
 
-    node.view(100, Set.of("b.1", "c.1"), false);
+    node.onView(100, Set.of("b.1", "c.1"), false);
 
     assertThat(toB).singleElement().isInstanceOf(InstallSnapshot.class);
   }
@@ -277,7 +277,8 @@ class ReplicationTest {
     write(bytes("x"));
     receive("b.1", new AppendAnswer(2, false, 3, 0));
 
-    assertThat(node.status(Duration.ZERO, Optional.empty()).held()).containsEntry("b.1", 2L);
+    assertThat(node.status(Duration.ZERO, Optional.empty()).matchIndexes())
+        .containsEntry("b.1", 2L);
     assertThat(sentToB()).as("it gets the entry again").containsExactly(3L, 3L);
   }
 
@@ -291,7 +292,8 @@ class ReplicationTest {
     write(bytes("y"));
 
     assertThat(sentToB()).containsExactly(3L, 4L);
-    assertThat(node.status(Duration.ZERO, Optional.empty()).held()).containsEntry("b.1", 3L);
+    assertThat(node.status(Duration.ZERO, Optional.empty()).matchIndexes())
+        .containsEntry("b.1", 3L);
   }
 
   @Test

@@ -267,7 +267,7 @@ final class SimulatedGroup {
     int start = member.starts;
     Optional<byte[]> before = member.disk.read("entries");
     ChecksummedLog log = ChecksummedLog.open(member.disk, SimulatedDisk.CIPHER, true, rules);
-    if (log.lost().isPresent()) {
+    if (log.lostRecord().isPresent()) {
       count("lost record");
     } else if (before.filter(b -> !Arrays.equals(b, member.disk.get("entries"))).isPresent()) {
       count("half-written");
@@ -297,7 +297,7 @@ final class SimulatedGroup {
         25,
         () -> {
           if (member.up && member.starts == start) {
-            if (member.woken || now >= member.node.restsUntil()) {
+            if (member.woken || now >= member.node.idleUntil()) {
               tick(member, start);
             }
             tickLater(member, start);
@@ -546,7 +546,7 @@ final class SimulatedGroup {
     boolean twice = of.machines.size() < inView.size();
     Set<String> others = new TreeSet<>(of.machines.keySet());
     others.remove(of.raftId);
-    of.node.view(now, others, twice);
+    of.node.onView(now, others, twice);
   }
 
   // --- work

@@ -24,7 +24,7 @@ enum WithoutRule {
   R2(
       new RaftRules() {
         @Override
-        public boolean commits(long index, long newestList) {
+        public boolean mayCommit(long index, long newestList) {
           return true;
         }
       }),
@@ -33,8 +33,7 @@ enum WithoutRule {
       new RaftRules() {
         @Override
         VoteReply vote(Voter mine, Candidacy asked) {
-          Voter empty =
-              new Voter(mine.term(), mine.vote(), 0, 0, mine.heardLeader(), mine.barred());
+          Voter empty = new Voter(mine.term(), mine.vote(), 0, 0, mine.hasLeader(), mine.barred());
           return super.vote(empty, asked);
         }
       }),
@@ -51,7 +50,7 @@ enum WithoutRule {
   R6(
       new RaftRules() {
         @Override
-        boolean appends(long proposedIn, long term, boolean leads) {
+        boolean mayAppend(long proposedIn, long term, boolean leads) {
           return true;
         }
       }),
@@ -59,7 +58,7 @@ enum WithoutRule {
   R7(
       new RaftRules() {
         @Override
-        public boolean installs(LogView log, long index, long term) {
+        public boolean needsSnapshot(LogView log, long index, long term) {
           return true;
         }
       }),
@@ -144,7 +143,7 @@ enum WithoutRule {
   R14_VOTES(
       new RaftRules() {
         @Override
-        Voter votesWith(LostRecord lost, Voter mine) {
+        Voter withLostRecord(LostRecord lost, Voter mine) {
           return mine;
         }
       }),
@@ -168,7 +167,7 @@ enum WithoutRule {
   R18(
       new RaftRules() {
         @Override
-        boolean cedes(long now, @Nullable Long answeredAt, long silence) {
+        boolean shouldYield(long now, @Nullable Long answeredAt, long silence) {
           return false;
         }
       }),
@@ -176,7 +175,7 @@ enum WithoutRule {
   R19(
       new RaftRules() {
         @Override
-        boolean asks(String voter, Collection<String> reachable) {
+        boolean requestsVoteFrom(String voter, Collection<String> reachable) {
           return reachable.contains(voter);
         }
       }),
@@ -200,7 +199,7 @@ enum WithoutRule {
   R22(
       new RaftRules() {
         @Override
-        boolean keepsOffice(long now, long firstAskedAt, long silence) {
+        boolean hasPriority(long now, long firstAskedAt, long silence) {
           return false;
         }
       });

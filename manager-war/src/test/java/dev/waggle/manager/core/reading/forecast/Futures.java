@@ -73,7 +73,7 @@ final class Futures {
       DoubleSupplier spent) {
     return new Forecast(
         state,
-        new Forecast.Surroundings(
+        new Forecast.Environment(
             Clusters.at(1_000), takesTasks, limits, change -> 1, EngineJson::fieldName, spent));
   }
 

@@ -121,7 +121,7 @@ class HistoryRowsTest {
 
   @Test
   void a_long_fact_is_not_cut_inside_a_character() {
-    String start = "x".repeat(HistoryFacts.LONGEST - 2);
+    String start = "x".repeat(HistoryFacts.MAX_LENGTH - 2);
     assertThat(HistoryFacts.NONE.withMessage(start + "🐝🐝").message()).contains(start + "…");
   }
 
@@ -135,7 +135,7 @@ class HistoryRowsTest {
                 .status()
                 .withState(TaskState.FAILED)
                 .withMessage("started")
-                .withErr(CheckOutput.appended("task: non-zero exit (137)", "the user's text"))
+                .withErr(CheckOutput.append("task: non-zero exit (137)", "the user's text"))
                 .withContainerStatus(new ContainerStatus("c", 1, 137)));
     assertThat(row(log.put(failed)).facts().message())
         .contains("started: task: non-zero exit (137): exit code 137");

@@ -29,8 +29,8 @@ class PruneFilterTest {
     "2026-03-01T08:15:30-02:00, 2026-03-01T10:15:30Z"
   })
   void until_is_a_duration_a_unix_time_or_a_date(String until, Instant last) {
-    assertThat(of("until", until).takes(last, Map.of())).isTrue();
-    assertThat(of("until", until).takes(last.plusMillis(1), Map.of())).isFalse();
+    assertThat(of("until", until).prunes(last, Map.of())).isTrue();
+    assertThat(of("until", until).prunes(last.plusMillis(1), Map.of())).isFalse();
   }
 
   @ParameterizedTest
@@ -43,9 +43,9 @@ class PruneFilterTest {
   void all_labels_of_a_key_must_fit() {
     Map<String, String> labels = Map.of("a", "1", "b", "2");
 
-    assertThat(of("label", "a", "b=2").takes(Instant.EPOCH, labels)).isTrue();
-    assertThat(of("label", "a", "b=").takes(Instant.EPOCH, labels)).isFalse();
-    assertThat(of("label!", "a", "b=2").takes(Instant.EPOCH, labels)).isFalse();
-    assertThat(of("label!", "a", "c").takes(Instant.EPOCH, labels)).isTrue();
+    assertThat(of("label", "a", "b=2").prunes(Instant.EPOCH, labels)).isTrue();
+    assertThat(of("label", "a", "b=").prunes(Instant.EPOCH, labels)).isFalse();
+    assertThat(of("label!", "a", "b=2").prunes(Instant.EPOCH, labels)).isFalse();
+    assertThat(of("label!", "a", "c").prunes(Instant.EPOCH, labels)).isTrue();
   }
 }

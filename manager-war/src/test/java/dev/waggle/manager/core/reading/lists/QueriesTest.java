@@ -154,7 +154,7 @@ class QueriesTest {
   @Test
   void tasks_come_with_the_spec_they_were_made_from_without_its_runtime() {
     Task task =
-        TaskAnswers.filled(
+        TaskAnswers.forApi(
             state, TaskList.of(state, Map.of("id", List.of("webx1"))).orThrow().get(0));
 
     assertThat(task.spec().orElseThrow().containerOrEmpty().image()).contains("alpine");

@@ -32,7 +32,7 @@ class UsageBookTest {
   }
 
   private void report(ClusterState state, NodeId from, Use use, long millis) {
-    book.take(
+    book.record(
         state,
         from,
         new UsageReport(use, Optional.of(new DiskUse(5, 4)), Map.of(task.id(), use)),
@@ -70,20 +70,20 @@ class UsageBookTest {
   void only_so_many_keep_their_hour() {
     ClusterState large =
         Clusters.clusterWith(
-            IntStream.rangeClosed(0, UsageBook.MAX_HOURS)
+            IntStream.rangeClosed(0, UsageBook.MAX_HISTORIES)
                 .<Clusters.Part>mapToObj(number -> Clusters.node("n" + number + "x"))
                 .toList());
     large.nodes().forEach(each -> report(large, each.id(), Use.of(1, 1), 0));
     book.tick(large, 0);
-    assertThat(book.at(0).samples().size()).isEqualTo(UsageBook.MAX_HOURS + 1);
-    assertThat(book.at(0).nodeHours().size()).isEqualTo(UsageBook.MAX_HOURS);
+    assertThat(book.at(0).samples().size()).isEqualTo(UsageBook.MAX_HISTORIES + 1);
+    assertThat(book.at(0).nodeHours().size()).isEqualTo(UsageBook.MAX_HISTORIES);
   }
 
   @Test
   void a_crash_loop_does_not_push_its_deployment_off_the_chart() {
-    Hour hour = Hour.EMPTY.marked(0, Hour.Cause.DEPLOY, "updated");
+    Hour hour = Hour.EMPTY.withMark(0, Hour.Cause.DEPLOY, "updated");
     for (int step = 0; step < 100; step++) {
-      hour = hour.marked(step * Hour.STEP_MILLIS, Hour.Cause.RESTART, "failed");
+      hour = hour.withMark(step * Hour.STEP_MILLIS, Hour.Cause.RESTART, "failed");
     }
     assertThat(hour.marks()).hasSize(Hour.MAX_MARKS).map(Hour.Mark::text).startsWith("updated");
   }

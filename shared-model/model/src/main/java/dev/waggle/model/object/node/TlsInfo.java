@@ -11,7 +11,7 @@ public record TlsInfo(
   public static final TlsInfo EMPTY =
       new TlsInfo(Optional.empty(), Optional.empty(), Optional.empty());
 
-  public TlsInfo trusting(String rootPem) {
+  public TlsInfo withRoot(String rootPem) {
     return new TlsInfo(Optional.of(rootPem), certIssuerSubject, certIssuerPublicKey);
   }
 }

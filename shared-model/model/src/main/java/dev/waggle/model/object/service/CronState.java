@@ -26,7 +26,7 @@ public record CronState(
     List<Past> past,
     Optional<Instant> clockWasWrongAt)
     implements CronStateBuilder.With {
-  private static final int KEPT = 10;
+  private static final int MAX_PAST_RUNS = 10;
 
   public CronState {
     past = Copies.of(past);
@@ -74,7 +74,8 @@ public record CronState(
 
   public CronState plus(Past newest) {
     return withPast(
-        Stream.concat(past.stream().skip(Math.max(0, past.size() + 1 - KEPT)), Stream.of(newest))
+        Stream.concat(
+                past.stream().skip(Math.max(0, past.size() + 1 - MAX_PAST_RUNS)), Stream.of(newest))
             .toList());
   }
 

@@ -33,34 +33,35 @@ public record Endpoint(
    * Returns the endpoint for that spec. It keeps the VIPs and the dynamic ports that were
    * allocated, and is empty if the spec has neither ports nor networks.
    */
-  public Endpoint changedTo(ServiceSpec service) {
-    EndpointSpec asked = service.endpointSpec().orElse(EndpointSpec.EMPTY);
-    Optional<List<PortConfig>> wanted = asked.ports().filter(all -> !all.isEmpty());
-    return wanted.isEmpty() && service.networksInForce().isEmpty()
+  public Endpoint forSpec(ServiceSpec service) {
+    EndpointSpec requested = service.endpointSpec().orElse(EndpointSpec.EMPTY);
+    Optional<List<PortConfig>> wanted = requested.ports().filter(all -> !all.isEmpty());
+    return wanted.isEmpty() && service.taskNetworks().isEmpty()
         ? EMPTY
-        : new Endpoint(asked, wanted.map(this::sticky), virtualIps);
+        : new Endpoint(requested, wanted.map(this::reusePorts), virtualIps);
   }
 
-  private List<PortConfig> sticky(List<PortConfig> wanted) {
-    Set<List<Object>> named =
+  private List<PortConfig> reusePorts(List<PortConfig> wanted) {
+    Set<List<Object>> explicit =
         wanted.stream().map(Endpoint::publishedKey).collect(Collectors.toSet());
-    Map<List<Object>, Queue<Long>> held = new HashMap<>();
+    Map<List<Object>, Queue<Long>> allocated = new HashMap<>();
     portsOrEmpty().stream()
         .filter(
             port ->
                 port.publishModeOrDefault() == PublishMode.INGRESS
                     && !port.isDynamic()
-                    && !named.contains(publishedKey(port)))
+                    && !explicit.contains(publishedKey(port)))
         .forEach(
             port ->
-                held.computeIfAbsent(targetKey(port), key -> new ArrayDeque<>())
+                allocated
+                    .computeIfAbsent(targetKey(port), key -> new ArrayDeque<>())
                     .add(port.publishedPortOrZero()));
     return wanted.stream()
         .map(
             port ->
                 port.isDynamic()
                     ? port.withPublishedPort(
-                        Optional.ofNullable(held.get(targetKey(port))).map(Queue::poll))
+                        Optional.ofNullable(allocated.get(targetKey(port))).map(Queue::poll))
                     : port)
         .toList();
   }

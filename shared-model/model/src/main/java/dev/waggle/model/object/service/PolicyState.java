@@ -32,7 +32,7 @@ public record PolicyState(
     scaleSteps = Copies.of(scaleSteps);
   }
 
-  public static PolicyState over(long version) {
+  public static PolicyState initial(long version) {
     return new PolicyState(
         Policies.NONE,
         version,

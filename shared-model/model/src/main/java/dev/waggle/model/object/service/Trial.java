@@ -18,12 +18,12 @@ import java.util.OptionalLong;
 public record Trial(
     long run, OptionalLong ranAtMillis, OptionalLong endedAtMillis, Optional<Boolean> mayComplete)
     implements TrialBuilder.With {
-  public static Trial in(long run) {
+  public static Trial of(long run) {
     return new Trial(run, OptionalLong.empty(), OptionalLong.empty(), Optional.empty());
   }
 
   /** Whether the task has neither run nor ended yet. */
-  public boolean isOpen() {
+  public boolean isPending() {
     return ranAtMillis.isEmpty() && endedAtMillis.isEmpty();
   }
 

@@ -15,11 +15,11 @@ import java.util.OptionalLong;
 @RecordBuilder
 public record UpdateRun(long number, OptionalLong slots, OptionalLong begunAtMillis)
     implements UpdateRunBuilder.With {
-  public static UpdateRun over(long version) {
+  public static UpdateRun pending(long version) {
     return new UpdateRun(version, OptionalLong.empty(), OptionalLong.empty());
   }
 
-  public UpdateRun begunWith(long slots, long millis) {
+  public UpdateRun begin(long slots, long millis) {
     return with().slots(OptionalLong.of(slots)).begunAtMillis(OptionalLong.of(millis)).build();
   }
 }

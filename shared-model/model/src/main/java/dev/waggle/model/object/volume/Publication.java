@@ -64,7 +64,7 @@ public record Publication(
         Optional.empty());
   }
 
-  public Publication in(Phase next, String newTicket) {
+  public Publication inPhase(Phase next, String newTicket) {
     return with().phase(next).ticket(newTicket).failure(Optional.empty()).build();
   }
 
@@ -72,7 +72,7 @@ public record Publication(
     return phase == Phase.UNMOUNTING || phase == Phase.DETACHING;
   }
 
-  public VolumePublishStatus shown() {
+  public VolumePublishStatus toStatus() {
     String state =
         switch (phase) {
           case ATTACHING, REATTACHING -> "pending-publish";

@@ -19,10 +19,10 @@ public record ExternalCa(
   /**
    * Whether this CA signs for {@code rootPem}.
    *
-   * @param presentPem the swarm's current root, assumed if this CA has no {@code caCert}
+   * @param currentPem the swarm's current root, assumed if this CA has no {@code caCert}
    */
-  public boolean signsFor(String rootPem, String presentPem) {
-    return body(caCert.filter(pem -> !pem.isEmpty()).orElse(presentPem)).equals(body(rootPem));
+  public boolean signsFor(String rootPem, String currentPem) {
+    return body(caCert.filter(pem -> !pem.isEmpty()).orElse(currentPem)).equals(body(rootPem));
   }
 
   /** Returns a copy whose {@code caCert} defaults to {@code rootPem}. */

@@ -114,7 +114,7 @@ public record ServiceSpec(
   }
 
   /** The task template's networks, which include those that old clients send at the top level. */
-  public List<NetworkAttachmentConfig> networksInForce() {
+  public List<NetworkAttachmentConfig> taskNetworks() {
     return taskTemplateOrEmpty().networksOrEmpty();
   }
 }

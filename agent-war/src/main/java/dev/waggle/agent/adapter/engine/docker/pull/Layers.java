@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 final class Layers {
   private static final long MEGABYTE = 1_000_000;
   private static final String DOWNLOADING = "Downloading";
-  private static final String OLD = "Already exists";
-  private static final Set<String> DONE = Set.of("Pull complete", OLD);
+  private static final String ALREADY_EXISTS = "Already exists";
+  private static final Set<String> DONE = Set.of("Pull complete", ALREADY_EXISTS);
 
   private final Map<String, Layer> layers = new HashMap<>();
 
@@ -25,7 +25,7 @@ final class Layers {
   }
 
   /** Returns whether the line shows progress. The containerd store repeats its lines in a stall. */
-  synchronized boolean take(JsonNode line) {
+  synchronized boolean update(JsonNode line) {
     String id = line.path("id").asText("");
     String status = line.path("status").asText("");
     if (id.isEmpty() || status.startsWith("Pulling from")) {
@@ -33,15 +33,15 @@ final class Layers {
     }
     long current = line.at("/progressDetail/current").asLong();
     Layer before = layers.get(id);
-    long kept = before == null ? 0 : before.downloaded();
-    Layer now = new Layer(status, current, status.equals(DOWNLOADING) ? current : kept);
-    layers.put(id, now);
-    return !now.equals(before);
+    long priorBytes = before == null ? 0 : before.downloaded();
+    Layer after = new Layer(status, current, status.equals(DOWNLOADING) ? current : priorBytes);
+    layers.put(id, after);
+    return !after.equals(before);
   }
 
   /** Whether the image has a layer that the node did not have. */
   synchronized boolean hasNew() {
-    return layers.values().stream().anyMatch(layer -> !layer.status().equals(OLD));
+    return layers.values().stream().anyMatch(layer -> !layer.status().equals(ALREADY_EXISTS));
   }
 
   /** The ids of the layers that the node still lacks. */

@@ -30,10 +30,10 @@ final class Pull {
   private final LongSupplier nanos;
   private volatile long progressNanos;
 
-  Pull(DockerHttpClient http, WantedImage wanted, LongSupplier nanos) {
+  Pull(DockerHttpClient http, WantedImage image, LongSupplier nanos) {
     this.nanos = nanos;
     progressNanos = nanos.getAsLong();
-    thread = Threads.daemon("waggle-pull", () -> run(http, wanted));
+    thread = Threads.daemon("waggle-pull", () -> run(http, image));
   }
 
   Pull start() {
@@ -50,7 +50,7 @@ final class Pull {
     return error;
   }
 
-  Duration silence() {
+  Duration idleTime() {
     return Duration.ofNanos(nanos.getAsLong() - progressNanos);
   }
 
@@ -61,17 +61,18 @@ final class Pull {
     }
   }
 
-  private void run(DockerHttpClient http, WantedImage wanted) {
+  private void run(DockerHttpClient http, WantedImage image) {
     Request.Builder request =
         Request.builder()
             .method(Request.Method.POST)
             .path(
                 "/images/create?fromImage="
-                    + URLEncoder.encode(wanted.name(), StandardCharsets.UTF_8));
-    wanted.header().ifPresent(header -> request.putHeader("X-Registry-Auth", header));
+                    + URLEncoder.encode(image.name(), StandardCharsets.UTF_8));
+    image.header().ifPresent(header -> request.putHeader("X-Registry-Auth", header));
     try (Response response = http.execute(request.build())) {
       InputStream body = response.getBody();
-      error.complete(response.getStatusCode() < 300 ? follow(body) : Optional.of(refusal(body)));
+      error.complete(
+          response.getStatusCode() < 300 ? readProgress(body) : Optional.of(readError(body)));
     } catch (IOException e) {
       error.completeExceptionally(new UncheckedIOException(e));
     } catch (RuntimeException | Error e) {
@@ -79,28 +80,28 @@ final class Pull {
     }
   }
 
-  private Optional<String> follow(InputStream body) throws IOException {
-    Optional<String> failed = Optional.empty();
+  private Optional<String> readProgress(InputStream body) throws IOException {
+    Optional<String> lastError = Optional.empty();
     MappingIterator<JsonNode> lines = JSON.readerFor(JsonNode.class).readValues(body);
     while (lines.hasNextValue()) {
       JsonNode line = lines.nextValue();
       if (line.has("errorDetail")) {
-        failed = Optional.of(line.at("/errorDetail/message").asText("no reason given"));
+        lastError = Optional.of(line.at("/errorDetail/message").asText("no reason given"));
       } else {
-        take(line);
+        onProgress(line);
       }
     }
-    return failed;
+    return lastError;
   }
 
-  private void take(JsonNode line) {
+  private void onProgress(JsonNode line) {
     long now = nanos.getAsLong();
-    if (layers.take(line)) {
+    if (layers.update(line)) {
       progressNanos = now;
     }
   }
 
-  private static String refusal(InputStream body) throws IOException {
+  private static String readError(InputStream body) throws IOException {
     return EngineError.message(new String(body.readAllBytes(), StandardCharsets.UTF_8).strip());
   }
 }

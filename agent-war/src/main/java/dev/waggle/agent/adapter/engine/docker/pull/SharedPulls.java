@@ -62,17 +62,17 @@ public final class SharedPulls implements AutoCloseable {
    * Waits for the image, and returns why it could not be pulled. Throws what the HTTP client throws
    * if the engine fails.
    *
-   * @param isHere whether the node has an image of that name. If so, a stall ends the wait, unless
-   *     the registry has announced a new layer.
+   * @param hasImage whether the node has an image of that name. If so, a stall ends the wait,
+   *     unless the registry has announced a new layer.
    */
   public Optional<String> await(
-      WantedImage wanted, BooleanSupplier isHere, Consumer<Progress> progress)
+      WantedImage image, BooleanSupplier hasImage, Consumer<Progress> progress)
       throws InterruptedException {
-    Demand demand = join(wanted);
+    Demand demand = join(image);
     try {
-      return new Waiter(wanted, demand, progress).await(isHere);
+      return new Waiter(image, demand, progress).await(hasImage);
     } finally {
-      leave(wanted, demand);
+      leave(image, demand);
     }
   }
 
@@ -82,44 +82,44 @@ public final class SharedPulls implements AutoCloseable {
     pulls.clear();
   }
 
-  private synchronized Demand join(WantedImage wanted) {
-    Demand demand = demands.computeIfAbsent(wanted, same -> new Demand());
+  private synchronized Demand join(WantedImage image) {
+    Demand demand = demands.computeIfAbsent(image, key -> new Demand());
     demand.tasks++;
     return demand;
   }
 
-  private synchronized void leave(WantedImage wanted, Demand demand) {
-    Pull pull = pulls.get(wanted);
-    boolean silent = pull != null && pull.silence().compareTo(tick) > 0;
+  private synchronized void leave(WantedImage image, Demand demand) {
+    Pull pull = pulls.get(image);
+    boolean idle = pull != null && pull.idleTime().compareTo(tick) > 0;
     if (--demand.tasks > 0) {
-      if (pull != null && silent && demand.stalls > 0) {
+      if (pull != null && idle && demand.stalls > 0) {
         pull.cancel(); // so that update --force need not wait for the doubled stall timeout
       }
       return;
     }
-    demands.remove(wanted);
+    demands.remove(image);
     if (pull == null) {
       return;
     }
-    if (pull.error().isDone() || silent) {
-      cancelUnwanted(wanted, pull);
+    if (pull.error().isDone() || idle) {
+      cancelUnwanted(image, pull);
     } else {
       CompletableFuture.delayedExecutor(tick.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-          .execute(() -> cancelUnwanted(wanted, pull));
+          .execute(() -> cancelUnwanted(image, pull));
     }
   }
 
-  private synchronized void cancelUnwanted(WantedImage wanted, Pull pull) {
-    if (!demands.containsKey(wanted) && pulls.remove(wanted, pull)) {
+  private synchronized void cancelUnwanted(WantedImage image, Pull pull) {
+    if (!demands.containsKey(image) && pulls.remove(image, pull)) {
       pull.cancel();
     }
   }
 
-  private synchronized Pull running(WantedImage wanted) {
+  private synchronized Pull getOrStart(WantedImage image) {
     return pulls.compute(
-        wanted,
-        (same, pull) ->
-            pull == null || pull.error().isDone() ? new Pull(http, wanted, nanos).start() : pull);
+        image,
+        (key, pull) ->
+            pull == null || pull.error().isDone() ? new Pull(http, image, nanos).start() : pull);
   }
 
   /** Also cancels idle pulls that share a layer: they would keep its stalled download alive. */
@@ -132,7 +132,7 @@ public final class SharedPulls implements AutoCloseable {
     Set<String> missing = stalled.layers().missing();
     stalled.cancel();
     pulls.values().stream()
-        .filter(other -> other.silence().compareTo(tick) > 0)
+        .filter(other -> other.idleTime().compareTo(tick) > 0)
         .filter(other -> !Collections.disjoint(other.layers().missing(), missing))
         .forEach(Pull::cancel);
   }
@@ -150,21 +150,21 @@ public final class SharedPulls implements AutoCloseable {
   }
 
   private final class Waiter {
-    private final WantedImage wanted;
+    private final WantedImage image;
     private final Demand demand;
     private final Consumer<Progress> progress;
     private Optional<Progress> reported = Optional.empty();
     private long ticks;
     private long reportAt = 1;
 
-    Waiter(WantedImage wanted, Demand demand, Consumer<Progress> progress) {
-      this.wanted = wanted;
+    Waiter(WantedImage image, Demand demand, Consumer<Progress> progress) {
+      this.image = image;
       this.demand = demand;
       this.progress = progress;
     }
 
-    Optional<String> await(BooleanSupplier isHere) throws InterruptedException {
-      Pull pull = running(wanted);
+    Optional<String> await(BooleanSupplier hasImage) throws InterruptedException {
+      Pull pull = getOrStart(image);
       while (true) {
         try {
           return pull.error().get(tick.toNanos(), TimeUnit.NANOSECONDS);
@@ -175,15 +175,15 @@ public final class SharedPulls implements AutoCloseable {
         } catch (CancellationException e) {
           report(pull);
           Thread.sleep(tick.toMillis() / 5); // for the engine to drop the stalled download
-          pull = running(wanted);
+          pull = getOrStart(image);
         } catch (TimeoutException e) {
           if (pull.layers().hasNew()) {
             demand.outdated = true;
           }
           Duration limit = tick.multipliedBy((long) TICKS_TO_STALL << demand.stalls);
-          if (pull.silence().compareTo(limit) < 0) {
+          if (pull.idleTime().compareTo(limit) < 0) {
             reportIfDue(pull);
-          } else if (!demand.outdated && isHere.getAsBoolean()) {
+          } else if (!demand.outdated && hasImage.getAsBoolean()) {
             return Optional.of("the registry does not answer");
           } else {
             cancelStalled(pull, demand);
@@ -193,7 +193,7 @@ public final class SharedPulls implements AutoCloseable {
     }
 
     private void reportIfDue(Pull pull) {
-      if (pull.silence().compareTo(tick) <= 0) {
+      if (pull.idleTime().compareTo(tick) <= 0) {
         demand.stalledAt = demand.stalledAt.filter(pull.layers().summary()::equals);
       }
       if (++ticks >= reportAt) {

@@ -29,11 +29,11 @@ public final class ContainerName {
         .filter(name -> !name.isEmpty())
         .orElseGet(
             () -> {
-              String place =
+              String slotOrNode =
                   task.slot() > 0
                       ? Long.toString(task.slot())
                       : task.nodeId().map(Object::toString).orElse("");
-              return assigned.serviceName() + "." + place + "." + task.id();
+              return assigned.serviceName() + "." + slotOrNode + "." + task.id();
             });
   }
 
@@ -53,9 +53,9 @@ public final class ContainerName {
   }
 
   /** Returns the task that a listed container's labels name, if any. */
-  public static Optional<TaskRef> taskOf(JsonNode listed) {
-    String node = listed.path("Labels").path(NODE_LABEL).asText("");
-    String task = listed.path("Labels").path(TASK_LABEL).asText("");
+  public static Optional<TaskRef> taskOf(JsonNode summary) {
+    String node = summary.path("Labels").path(NODE_LABEL).asText("");
+    String task = summary.path("Labels").path(TASK_LABEL).asText("");
     return Ids.isWellFormed(node) && Ids.isWellFormed(task)
         ? Optional.of(new TaskRef(new NodeId(node), new TaskId(task)))
         : Optional.empty();
@@ -66,9 +66,9 @@ public final class ContainerName {
     return image.path("Config").path("Labels").path(TASK_LABEL).asText("");
   }
 
-  public static boolean isTaskContainer(JsonNode listed) {
+  public static boolean isTaskContainer(JsonNode summary) {
     return TaskName.matches(
-        listed.path("Names").valueStream().map(JsonNode::asText).toList(),
-        listed.path("Labels").path(TaskName.LABEL).asText(""));
+        summary.path("Names").valueStream().map(JsonNode::asText).toList(),
+        summary.path("Labels").path(TaskName.LABEL).asText(""));
   }
 }

@@ -51,15 +51,15 @@ public final class ContainerSpecTranslator {
   }
 
   /** Throws a fatal failure for a task that can never become a container. */
-  public void accept() {
+  public void validate() {
     if (container.imageOrEmpty().isEmpty()) {
       throw EngineFailure.fatal("dockerexec: image required");
     }
-    container.mountsOrEmpty().forEach(MountTranslator::accept);
-    hostPorts().forEach(ContainerSpecTranslator::accept);
+    container.mountsOrEmpty().forEach(MountTranslator::validate);
+    hostPorts().forEach(ContainerSpecTranslator::validate);
   }
 
-  private static void accept(PortConfig port) {
+  private static void validate(PortConfig port) {
     long highest = Math.max(port.targetPortOrZero(), port.publishedPortOrZero());
     if (highest > HIGHEST_PORT) {
       throw EngineFailure.fatal("invalid port " + highest + ": must not exceed " + HIGHEST_PORT);
@@ -67,7 +67,7 @@ public final class ContainerSpecTranslator {
   }
 
   /** Throws a fatal failure if the task uses a network other than host, none and bridge. */
-  public void acceptPredefinedNetworks() {
+  public void requirePredefinedNetworks() {
     for (String network : networks()) {
       if (!PREDEFINED_NETWORKS.contains(network)) {
         throw EngineFailure.fatal("network " + network + " cannot be reached from this node");
@@ -80,14 +80,14 @@ public final class ContainerSpecTranslator {
   }
 
   /** Where the container sees the files of its secrets and configs. */
-  public List<String> filePlaces() {
+  public List<String> fileTargets() {
     return FilePlaces.of(container);
   }
 
   /**
    * Fills in a request to make the container.
    *
-   * @param files on this host, one for each of {@link #filePlaces()}
+   * @param files on this host, one for each of {@link #fileTargets()}
    * @param selinux whether the engine must label them for the container
    */
   public void fill(CreateContainerCmd request, List<Path> files, boolean selinux) {
@@ -112,7 +112,7 @@ public final class ContainerSpecTranslator {
   private void fillEnvironment(CreateContainerCmd request) {
     List<String> variables = new ArrayList<>(container.env().orElse(List.of()));
     variables.addAll(
-        GivenResources.variables(assigned.task().genericResources().orElse(List.of())));
+        ResourceVariables.variables(assigned.task().genericResources().orElse(List.of())));
     if (!variables.isEmpty()) {
       request.withEnv(variables);
     }
@@ -132,26 +132,26 @@ public final class ContainerSpecTranslator {
     container.init().ifPresent(host::withInit);
     container.readOnly().ifPresent(host::withReadonlyRootfs);
     container.sysctls().ifPresent(host::withSysctls);
-    MountTranslator.raw(host, "OomScoreAdj", container.oomScoreAdj());
+    MountTranslator.setRaw(host, "OomScoreAdj", container.oomScoreAdj());
     List<Mount> mounts = new ArrayList<>();
     container.mountsOrEmpty().forEach(mount -> mounts.add(MountTranslator.translate(mount)));
     List<String> binds = new ArrayList<>();
-    for (int place = 0; place < files.size(); place++) {
+    for (int index = 0; index < files.size(); index++) {
       if (selinux) {
-        binds.add(MountTranslator.labelledFile(files.get(place), filePlaces().get(place)));
+        binds.add(MountTranslator.labelledFile(files.get(index), fileTargets().get(index)));
       } else {
-        mounts.add(MountTranslator.payload(files.get(place), filePlaces().get(place)));
+        mounts.add(MountTranslator.payload(files.get(index), fileTargets().get(index)));
       }
     }
     host.withMounts(mounts);
-    MountTranslator.raw(host, "Binds", Optional.of(binds).filter(some -> !some.isEmpty()));
+    MountTranslator.setRaw(host, "Binds", Optional.of(binds).filter(some -> !some.isEmpty()));
     host.withUlimits(
         container.ulimits().orElse(List.of()).stream()
             .map(u -> new Ulimit(u.name().orElse(""), u.soft().orElse(0L), u.hard().orElse(0L)))
             .toList());
     host.withIsolation(isolation());
     networks().stream().findFirst().ifPresent(host::withNetworkMode);
-    fillNames(host);
+    fillHostsAndDns(host);
     fillLimits(host);
     SecurityTranslator.fill(host, container);
     assigned
@@ -173,7 +173,7 @@ public final class ContainerSpecTranslator {
         .orElse(Isolation.DEFAULT);
   }
 
-  private void fillNames(HostConfig host) {
+  private void fillHostsAndDns(HostConfig host) {
     container
         .hosts()
         .filter(hosts -> !hosts.isEmpty())
@@ -256,14 +256,14 @@ public final class ContainerSpecTranslator {
     check.timeout().map(Duration::toNanos).ifPresent(translated::withTimeout);
     check.startPeriod().map(Duration::toNanos).ifPresent(translated::withStartPeriod);
     check.startInterval().map(Duration::toNanos).ifPresent(translated::withStartInterval);
-    MountTranslator.raw(translated, "Retries", check.retries());
+    MountTranslator.setRaw(translated, "Retries", check.retries());
     return translated;
   }
 
   private static void fillLogDriver(HostConfig host, Driver driver) {
     Map<String, Object> config =
         Map.of("Type", driver.name().orElse(""), "Config", driver.options().orElse(Map.of()));
-    MountTranslator.raw(host, "LogConfig", Optional.of(config));
+    MountTranslator.setRaw(host, "LogConfig", Optional.of(config));
   }
 
   /**
@@ -271,7 +271,7 @@ public final class ContainerSpecTranslator {
    *
    * @param api the engine's newest version; asked only if it matters
    */
-  public void acceptEngine(Supplier<Optional<ApiVersion>> api) {
+  public void requireEngineSupport(Supplier<Optional<ApiVersion>> api) {
     boolean subpath =
         container.mountsOrEmpty().stream()
             .flatMap(mount -> mount.volumeOptions().flatMap(options -> options.subpath()).stream())

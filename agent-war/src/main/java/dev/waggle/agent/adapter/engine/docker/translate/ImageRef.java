@@ -10,9 +10,9 @@ public record ImageRef(String name) {
 
   /** Appends {@code :latest} if there is no tag or digest, as the engine does. */
   static ImageRef of(String image) {
-    ImageRef given = new ImageRef(image);
-    boolean whole = given.isBareId() || given.hasDigest() || given.hasTag();
-    return whole ? given : new ImageRef(image + ":latest");
+    ImageRef ref = new ImageRef(image);
+    boolean complete = ref.isBareId() || ref.hasDigest() || ref.hasTag();
+    return complete ? ref : new ImageRef(image + ":latest");
   }
 
   /** Whether the name is a local image id, which cannot be pulled. */

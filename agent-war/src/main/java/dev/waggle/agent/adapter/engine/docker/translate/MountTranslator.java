@@ -17,7 +17,7 @@ public final class MountTranslator {
   private MountTranslator() {}
 
   /** Throws a fatal failure with Docker's message if the mount is invalid. */
-  static void accept(Mount mount) {
+  static void validate(Mount mount) {
     String target = mount.target().orElse("");
     String source = mount.source().orElse("");
     if (!target.startsWith("/")) {
@@ -56,10 +56,10 @@ public final class MountTranslator {
             .withType(com.github.dockerjava.api.model.MountType.valueOf(type(mount).name()));
     mount.source().filter(s -> !s.isEmpty()).ifPresent(translated::withSource);
     mount.readOnly().ifPresent(translated::withReadOnly);
-    raw(translated, "Consistency", mount.consistency());
-    raw(translated, "BindOptions", mount.bindOptions().map(MountTranslator::bind));
-    raw(translated, "VolumeOptions", mount.volumeOptions().map(MountTranslator::volume));
-    raw(translated, "TmpfsOptions", mount.tmpfsOptions().map(MountTranslator::tmpfs));
+    setRaw(translated, "Consistency", mount.consistency());
+    setRaw(translated, "BindOptions", mount.bindOptions().map(MountTranslator::bind));
+    setRaw(translated, "VolumeOptions", mount.volumeOptions().map(MountTranslator::volume));
+    setRaw(translated, "TmpfsOptions", mount.tmpfsOptions().map(MountTranslator::tmpfs));
     return translated;
   }
 
@@ -78,7 +78,7 @@ public final class MountTranslator {
    */
   static com.github.dockerjava.api.model.Mount payload(Path source, String target) {
     var mount = file(source, target);
-    raw(mount, "BindOptions", Optional.of(Map.of("ReadOnlyNonRecursive", true)));
+    setRaw(mount, "BindOptions", Optional.of(Map.of("ReadOnlyNonRecursive", true)));
     return mount;
   }
 
@@ -95,7 +95,7 @@ public final class MountTranslator {
   }
 
   /** Sets a JSON field that docker-java's classes lack or support only in part. */
-  static void raw(
+  static void setRaw(
       com.github.dockerjava.api.model.DockerObject object, String name, Optional<?> value) {
     value.ifPresent(v -> DockerObjectAccessor.overrideRawValue(object, name, v));
   }

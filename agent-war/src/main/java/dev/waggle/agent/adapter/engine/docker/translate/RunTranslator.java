@@ -20,23 +20,23 @@ final class RunTranslator {
 
   private RunTranslator() {}
 
-  static void fill(HostConfig host, RunOptions run, List<GenericResource> given) {
+  static void fill(HostConfig host, RunOptions run, List<GenericResource> resources) {
     host.withPrivileged(run.privileged()).withShmSize(run.shmBytes());
     run.runtime().ifPresent(host::withRuntime);
     MODES.forEach(
         (namespace, field) ->
-            MountTranslator.raw(
+            MountTranslator.setRaw(
                 host,
                 field,
                 Optional.of("host").filter(any -> run.hostNamespaces().contains(namespace))));
     nonEmpty(run.deviceCgroupRules()).ifPresent(host::withDeviceCgroupRules);
-    List<String> ofSpec = Objects.requireNonNullElse(host.getSecurityOpts(), List.of());
-    nonEmpty(Stream.concat(ofSpec.stream(), run.securityOpts().stream()).distinct().toList())
+    List<String> specOpts = Objects.requireNonNullElse(host.getSecurityOpts(), List.of());
+    nonEmpty(Stream.concat(specOpts.stream(), run.securityOpts().stream()).distinct().toList())
         .ifPresent(host::withSecurityOpts);
 
     List<Map<String, String>> files = new ArrayList<>();
     List<String> names = new ArrayList<>();
-    for (RunDevice device : devices(run, given)) {
+    for (RunDevice device : devices(run, resources)) {
       if (device instanceof RunDevice.HostFile file) {
         files.add(
             Map.of(
@@ -56,13 +56,15 @@ final class RunTranslator {
           Map.of("Count", -1, "Capabilities", List.of(List.of("gpu")), "Options", Map.of()));
     }
     nonEmpty(names).ifPresent(ids -> requests.add(Map.of("Driver", "cdi", "DeviceIDs", ids)));
-    MountTranslator.raw(host, "Devices", nonEmpty(files));
-    MountTranslator.raw(host, "DeviceRequests", nonEmpty(requests));
+    MountTranslator.setRaw(host, "Devices", nonEmpty(files));
+    MountTranslator.setRaw(host, "DeviceRequests", nonEmpty(requests));
   }
 
-  private static List<RunDevice> devices(RunOptions run, List<GenericResource> given) {
+  private static List<RunDevice> devices(RunOptions run, List<GenericResource> resources) {
     try {
-      return run.devices().stream().flatMap(text -> RunDevice.of(text, given).stream()).toList();
+      return run.devices().stream()
+          .flatMap(text -> RunDevice.of(text, resources).stream())
+          .toList();
     } catch (IllegalArgumentException e) {
       throw EngineFailure.fatal(
           "the node's generic resources name no device: " + e.getMessage(), e);

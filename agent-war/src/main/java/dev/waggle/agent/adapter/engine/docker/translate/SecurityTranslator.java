@@ -18,8 +18,8 @@ final class SecurityTranslator {
 
   static void fill(HostConfig host, ContainerSpec container) {
     // Sent as strings: docker-java's enum lacks CAP_ALL and the newer capabilities.
-    MountTranslator.raw(host, "CapAdd", container.capabilityAdd());
-    MountTranslator.raw(host, "CapDrop", container.capabilityDrop());
+    MountTranslator.setRaw(host, "CapAdd", container.capabilityAdd());
+    MountTranslator.setRaw(host, "CapDrop", container.capabilityDrop());
     List<String> options =
         container.privileges().map(SecurityTranslator::options).orElse(List.of());
     if (!options.isEmpty()) {

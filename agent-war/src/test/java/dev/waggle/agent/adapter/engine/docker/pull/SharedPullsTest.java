@@ -240,7 +240,7 @@ class SharedPullsTest {
   void a_repeated_line_is_no_progress() throws IOException {
     var line = new ObjectMapper().readTree(HALF.lines().toList().get(2));
     Layers layers = new Layers();
-    assertThat(layers.take(line)).isTrue();
-    assertThat(layers.take(line)).isFalse();
+    assertThat(layers.update(line)).isTrue();
+    assertThat(layers.update(line)).isFalse();
   }
 }

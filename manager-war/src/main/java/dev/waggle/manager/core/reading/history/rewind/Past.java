@@ -12,9 +12,9 @@ import java.util.List;
  * rows. It is for display only; fields that only deciders need are current or empty.
  *
  * @param unknown sentences that describe what could not be reconstructed
- * @param over whether there are later rows, so that new log entries cannot alter this result
+ * @param isFinal whether there are later rows, so that new log entries cannot alter this result
  */
-public record Past(ClusterState state, Instant at, List<String> unknown, boolean over) {
+public record Past(ClusterState state, Instant at, List<String> unknown, boolean isFinal) {
   public Past {
     unknown = List.copyOf(unknown);
   }
@@ -28,7 +28,7 @@ public record Past(ClusterState state, Instant at, List<String> unknown, boolean
   }
 
   private static Past rewound(Traces traces) {
-    Draft draft = new Draft(traces.now());
+    Draft draft = new Draft(traces.current());
     Unknowns unknowns = new Unknowns();
     traces.created().forEach(draft::remove);
     new PastObjects(draft, unknowns).rewind(traces);
@@ -39,6 +39,6 @@ public record Past(ClusterState state, Instant at, List<String> unknown, boolean
           "This manager has missed changes since then, and shows them as if they had already happened. Another manager may have them.");
     }
     unknown.addAll(unknowns.sentences());
-    return new Past(draft.state(), traces.at(), unknown, traces.isAnythingSince());
+    return new Past(draft.state(), traces.at(), unknown, traces.hasLaterRows());
   }
 }

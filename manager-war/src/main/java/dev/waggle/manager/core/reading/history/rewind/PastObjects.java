@@ -42,12 +42,14 @@ record PastObjects(Draft draft, Unknowns unknowns) {
     traces.of(ObjectKind.NODE).forEach(trace -> draft.put(node(trace, traces.at())));
     for (ObjectKind kind : List.of(ObjectKind.NETWORK, ObjectKind.SECRET, ObjectKind.CONFIG)) {
       for (Trace trace : traces.of(kind)) {
-        Optional<StoredObject> today = draft.base().find(new ObjectRef(kind, trace.after().id()));
-        if (today.isPresent() && trace.otherParts().contains(ChangedPart.REPLACED)) {
-          draft.put(unreplaced(today.get(), trace.changedAt().orElse(traces.at())));
-        } else if (today.isEmpty() && trace.then().filter(ChangedPart::isReplacement).isEmpty()) {
-          unknowns.add(Unknowns.Kind.REMOVED, trace.after().type() + " " + trace.name());
-          draft.put(named(kind, trace, trace.changedAt().orElse(traces.at())));
+        Optional<StoredObject> current =
+            draft.base().find(new ObjectRef(kind, trace.nextRow().id()));
+        if (current.isPresent() && trace.otherParts().contains(ChangedPart.REPLACED)) {
+          draft.put(unreplaced(current.get(), trace.changedAt().orElse(traces.at())));
+        } else if (current.isEmpty()
+            && trace.pastRow().filter(ChangedPart::isReplacement).isEmpty()) {
+          unknowns.add(Unknowns.Kind.REMOVED, trace.nextRow().type() + " " + trace.name());
+          draft.put(placeholder(kind, trace, trace.changedAt().orElse(traces.at())));
         }
       }
     }
@@ -63,7 +65,7 @@ record PastObjects(Draft draft, Unknowns unknowns) {
   }
 
   private Node node(Trace trace, Instant at) {
-    NodeId id = new NodeId(trace.after().id());
+    NodeId id = new NodeId(trace.nextRow().id());
     Node node = draft.base().nodes().get(id).orElseGet(() -> removedNode(id, trace, at));
     unknowns.addChanged(trace);
     Optional<Role> role = trace.valueOf(ChangedPart.ROLE).flatMap(Role::fromApi);
@@ -85,10 +87,10 @@ record PastObjects(Draft draft, Unknowns unknowns) {
 
   /** Returns the node's status at the time. Without an earlier row, infers it from the next. */
   private NodeStatus status(Trace trace) {
-    Optional<HistoryFacts> facts = trace.then().map(HistoryRow::facts);
+    Optional<HistoryFacts> facts = trace.pastRow().map(HistoryRow::facts);
     if (facts.isEmpty()) {
       unknowns.add(Unknowns.Kind.INFERRED, "node " + trace.name());
-      HistoryFacts after = trace.after().facts();
+      HistoryFacts after = trace.nextRow().facts();
       NodeState next = after.state().flatMap(NodeState::fromApi).orElse(NodeState.UNKNOWN);
       if (after.changed().isPresent()) {
         return NodeStatus.of(next);
@@ -98,13 +100,13 @@ record PastObjects(Draft draft, Unknowns unknowns) {
     return NodeStatus.of(facts.get().state().flatMap(NodeState::fromApi).orElse(NodeState.UNKNOWN))
         .withMessage(
             trace
-                .then()
+                .pastRow()
                 .filter(row -> !new PolicyRow(row).isBy(Label.CLEANUP))
                 .flatMap(row -> row.facts().message()));
   }
 
   private Node removedNode(NodeId id, Trace trace, Instant at) {
-    String name = trace.after().facts().name().orElse("");
+    String name = trace.nextRow().facts().name().orElse("");
     unknowns.add(Unknowns.Kind.REMOVED, "node " + name);
     return new Node(
         id,
@@ -118,8 +120,8 @@ record PastObjects(Draft draft, Unknowns unknowns) {
         Node.Bookkeeping.WORKER);
   }
 
-  private static StoredObject named(ObjectKind kind, Trace trace, Instant at) {
-    String id = trace.after().id();
+  private static StoredObject placeholder(ObjectKind kind, Trace trace, Instant at) {
+    String id = trace.nextRow().id();
     Optional<String> name = Optional.of(trace.name());
     if (kind == ObjectKind.SECRET) {
       SecretSpec spec = SecretSpecBuilder.builder().name(name).extra(Extra.NONE).build();

@@ -13,26 +13,27 @@ import java.util.Optional;
 final class PastPolicies {
   private PastPolicies() {}
 
-  static Optional<PolicyState> of(Service today, Trace trace) {
-    Optional<PolicyRow> then = trace.then().map(PolicyRow::new);
+  static Optional<PolicyState> of(Service current, Trace trace) {
+    Optional<PolicyRow> pastRow = trace.pastRow().map(PolicyRow::new);
     boolean scheduled =
-        then.filter(PolicyRow::isOfCron).isPresent()
-            || (today.cron().isPresent() && !trace.otherParts().contains("labels"));
+        pastRow.filter(PolicyRow::isOfCron).isPresent()
+            || (current.cron().isPresent() && !trace.otherParts().contains("labels"));
     return Optional.of(
-            PolicyState.over(0)
-                .withPolicies(today.policies())
-                .withCron(scheduled ? Optional.of(cron(then)) : Optional.empty()))
-        .filter(any -> scheduled || today.policies().pinned());
+            PolicyState.initial(0)
+                .withPolicies(current.policies())
+                .withCron(scheduled ? Optional.of(cron(pastRow)) : Optional.empty()))
+        .filter(any -> scheduled || current.policies().pinned());
   }
 
-  private static CronState cron(Optional<PolicyRow> then) {
-    Instant at = then.map(last -> last.row().at()).orElse(Instant.EPOCH);
+  private static CronState cron(Optional<PolicyRow> pastRow) {
+    Instant at = pastRow.map(last -> last.row().at()).orElse(Instant.EPOCH);
     return new CronState(
         at,
         Optional.empty(),
-        then.filter(PolicyRow::isDuringRun)
+        pastRow
+            .filter(PolicyRow::isDuringRun)
             .map(any -> new CronState.Run(at, false, List.of(), false)),
-        then
+        pastRow
             .flatMap(PolicyRow::failure)
             .map(why -> new CronState.Past(at, at, CronState.Result.FAILED, why))
             .stream()

@@ -48,11 +48,12 @@ final class PastServices {
   void rewind(Traces traces) {
     Map<String, List<TaskRow>> tasks = new HashMap<>();
     for (Trace trace : traces.of(ObjectKind.TASK)) {
-      TaskRow then = then(trace);
-      then.row()
+      TaskRow pastRow = pastRow(trace);
+      pastRow
+          .row()
           .facts()
           .serviceId()
-          .ifPresent(id -> tasks.computeIfAbsent(id, any -> new ArrayList<>()).add(then));
+          .ifPresent(id -> tasks.computeIfAbsent(id, any -> new ArrayList<>()).add(pastRow));
     }
     draft.base().retainedSpecs().stream()
         .forEach(
@@ -62,28 +63,30 @@ final class PastServices {
                     spec.specVersion(),
                     Math::max));
     for (Trace trace : traces.of(ObjectKind.SERVICE)) {
-      draft.put(service(trace, tasks.getOrDefault(trace.after().id(), List.of()), traces.at()));
+      draft.put(service(trace, tasks.getOrDefault(trace.nextRow().id(), List.of()), traces.at()));
     }
     List<Task> rewound = new ArrayList<>();
     for (Trace trace : traces.of(ObjectKind.TASK)) {
-      TaskRow then = then(trace);
-      then.row()
+      TaskRow pastRow = pastRow(trace);
+      pastRow
+          .row()
           .facts()
           .serviceId()
           .map(ServiceId::new)
           .flatMap(draft.state().services()::get)
-          .ifPresent(service -> rewound.add(task(service, then, trace.changedAt(), traces.at())));
+          .ifPresent(
+              service -> rewound.add(task(service, pastRow, trace.changedAt(), traces.at())));
     }
     draft.putTasks(rewound);
   }
 
   /** Returns the task's row at the time. If there is none, infers RUNNING or PENDING. */
-  private TaskRow then(Trace trace) {
-    if (trace.then().isPresent()) {
-      return new TaskRow(trace.then().get().unquoted());
+  private TaskRow pastRow(Trace trace) {
+    if (trace.pastRow().isPresent()) {
+      return new TaskRow(trace.pastRow().get().redacted());
     }
     unknowns.add(Unknowns.Kind.INFERRED, "task " + trace.name());
-    TaskRow next = new TaskRow(trace.after());
+    TaskRow next = new TaskRow(trace.nextRow());
     boolean ran =
         next.state().isTerminal() || (next.state() == TaskState.RUNNING && !next.isWanted());
     HistoryRow row = next.row();
@@ -98,27 +101,28 @@ final class PastServices {
   }
 
   private Service service(Trace trace, List<TaskRow> tasks, Instant at) {
-    ServiceId id = new ServiceId(trace.after().id());
-    Service today = draft.base().services().get(id).orElseGet(() -> removed(id, trace, tasks, at));
+    ServiceId id = new ServiceId(trace.nextRow().id());
+    Service current =
+        draft.base().services().get(id).orElseGet(() -> rebuild(id, trace, tasks, at));
     unknowns.addChanged(trace);
     String image =
-        trace.valueOf(ChangedPart.IMAGE).or(() -> trace.after().facts().image()).orElse("");
-    ServiceSpec spec = today.spec().withTaskTemplate(withImage(today, image));
+        trace.valueOf(ChangedPart.IMAGE).or(() -> trace.nextRow().facts().image()).orElse("");
+    ServiceSpec spec = current.spec().withTaskTemplate(withImage(current, image));
     Optional<Long> replicas =
         trace
             .valueOf(ChangedPart.REPLICAS)
             .filter(text -> text.matches("\\d{1,18}"))
             .map(Long::valueOf);
     Service service =
-        today
+        current
             .withSpec(replicas.map(spec::withReplicas).orElse(spec))
             .withoutPreviousSpec()
-            .withUpdatedAt(trace.changedAt().orElse(today.createdAt()))
-            .withUpdateStatus(trace.then().flatMap(PastServices::update));
+            .withUpdatedAt(trace.changedAt().orElse(current.createdAt()))
+            .withUpdateStatus(trace.pastRow().flatMap(PastServices::update));
     return service.withBookkeeping(
         Service.Bookkeeping.NONE
             .withSpecVersion(version(service, image))
-            .withPolicy(PastPolicies.of(today, trace)));
+            .withPolicy(PastPolicies.of(current, trace)));
   }
 
   private static Optional<UpdateStatus> update(HistoryRow row) {
@@ -135,7 +139,7 @@ final class PastServices {
   }
 
   /** Rebuilds a removed service, inferring its mode and replicas from its tasks. */
-  private Service removed(ServiceId id, Trace trace, List<TaskRow> tasks, Instant at) {
+  private Service rebuild(ServiceId id, Trace trace, List<TaskRow> tasks, Instant at) {
     unknowns.add(Unknowns.Kind.REMOVED, "service " + trace.name());
     boolean global = tasks.stream().anyMatch(task -> task.row().facts().slot().isEmpty());
     boolean job = tasks.stream().anyMatch(task -> task.desired() == TaskState.COMPLETE);
@@ -167,36 +171,36 @@ final class PastServices {
         Service.Bookkeeping.NONE);
   }
 
-  private Task task(Service service, TaskRow then, Optional<Instant> changedAt, Instant at) {
-    TaskId id = new TaskId(then.row().id());
+  private Task task(Service service, TaskRow pastRow, Optional<Instant> changedAt, Instant at) {
+    TaskId id = new TaskId(pastRow.row().id());
     Task task =
         draft
             .base()
             .tasks()
             .get(id)
-            .orElseGet(() -> removed(id, service, then, changedAt.orElse(at)));
+            .orElseGet(() -> rebuild(id, service, pastRow, changedAt.orElse(at)));
     Instant since = changedAt.orElse(task.createdAt());
-    return task.withNodeId(then.row().facts().nodeId().map(NodeId::new))
-        .withDesiredState(then.desired())
+    return task.withNodeId(pastRow.row().facts().nodeId().map(NodeId::new))
+        .withDesiredState(pastRow.desired())
         .withUpdatedAt(since)
         .withStatus(
-            TaskStatus.of(since, then.state(), then.isHeld() ? Scheduler.HELD : "")
-                .withErr(then.error()))
+            TaskStatus.of(since, pastRow.state(), pastRow.isHeld() ? Scheduler.HELD : "")
+                .withErr(pastRow.error()))
         .withBookkeeping(
-            task.bookkeeping().withMove(Optional.empty()).withFailures(then.failures(at)))
+            task.bookkeeping().withMove(Optional.empty()).withFailures(pastRow.failures(at)))
         .withJobIteration(
             task.jobIteration()
-                .filter(any -> !PastPolicies.isOfEarlierRun(service, then))
+                .filter(any -> !PastPolicies.isOfEarlierRun(service, pastRow))
                 .flatMap(
                     run ->
-                        then.isWanted()
+                        pastRow.isWanted()
                             ? service.jobStatus().map(JobStatus::jobIteration)
                             : Optional.of(run)));
   }
 
   /** Rebuilds a removed task as older than the rest of its slot: the oldest are removed first. */
-  private Task removed(TaskId id, Service service, TaskRow then, Instant at) {
-    long version = version(service, then.row().facts().image().orElse(""));
+  private Task rebuild(TaskId id, Service service, TaskRow pastRow, Instant at) {
+    long version = version(service, pastRow.row().facts().image().orElse(""));
     return TaskBuilder.builder()
         .id(id)
         .version(Version.NONE)
@@ -204,11 +208,11 @@ final class PastServices {
         .updatedAt(at)
         .labels(Map.of())
         .serviceId(Optional.of(service.id()))
-        .slot(then.row().facts().slot().orElse(0))
-        .status(TaskStatus.of(at, then.state(), ""))
-        .desiredState(then.desired())
+        .slot(pastRow.row().facts().slot().orElse(0))
+        .status(TaskStatus.of(at, pastRow.state(), ""))
+        .desiredState(pastRow.desired())
         .jobIteration(service.jobStatus().map(JobStatus::jobIteration))
-        .bookkeeping(Task.Bookkeeping.of(version, then.isWanted() ? 1 : 0))
+        .bookkeeping(Task.Bookkeeping.of(version, pastRow.isWanted() ? 1 : 0))
         .build();
   }
 

@@ -13,17 +13,17 @@ import java.util.TreeSet;
 final class Trace {
   private final Map<String, String> earlierValues = new TreeMap<>();
   private final SortedSet<String> otherParts = new TreeSet<>();
-  private HistoryRow after;
+  private HistoryRow nextRow;
   private Optional<HistoryRow> before = Optional.empty();
 
   Trace(HistoryRow newest) {
-    after = newest;
-    since(newest);
+    nextRow = newest;
+    addLater(newest);
   }
 
   /** Adds a row from after the requested time. */
-  void since(HistoryRow row) {
-    after = row;
+  void addLater(HistoryRow row) {
+    nextRow = row;
     for (ChangedPart part : ChangedPart.of(row)) {
       part.from()
           .ifPresentOrElse(
@@ -32,24 +32,24 @@ final class Trace {
   }
 
   /** Adds a row from before the requested time. Returns whether it is the first such row. */
-  boolean until(HistoryRow row) {
+  boolean addEarlier(HistoryRow row) {
     boolean first = before.isEmpty();
     before = before.or(() -> Optional.of(row));
     return first;
   }
 
   /** Returns the first row after the requested time. */
-  HistoryRow after() {
-    return after;
+  HistoryRow nextRow() {
+    return nextRow;
   }
 
   /** Returns the row that shows the object then: the last earlier row, or else its removal. */
-  Optional<HistoryRow> then() {
-    return before.or(() -> Optional.of(after).filter(HistoryRow::isRemoval));
+  Optional<HistoryRow> pastRow() {
+    return before.or(() -> Optional.of(nextRow).filter(HistoryRow::isRemoval));
   }
 
   String name() {
-    return then().orElse(after).facts().name().orElse("");
+    return pastRow().orElse(nextRow).facts().name().orElse("");
   }
 
   /** Returns the time of the last change before the requested time, if known. */

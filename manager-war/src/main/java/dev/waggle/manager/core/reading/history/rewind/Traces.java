@@ -32,54 +32,54 @@ public final class Traces {
           "service", ObjectKind.SERVICE,
           "task", ObjectKind.TASK);
 
-  private final ClusterState now;
+  private final ClusterState current;
   private final Instant at;
   private final Map<ObjectRef, Trace> changed = new LinkedHashMap<>();
   private final List<ObjectRef> created = new ArrayList<>();
   private Optional<Instant> oldest = Optional.empty();
-  private boolean reached;
+  private boolean reachedTime;
   private boolean gapSince;
   private int rowsSince;
   private int unresolved;
 
-  private Traces(ClusterState now, Instant at) {
-    this.now = now;
+  private Traces(ClusterState current, Instant at) {
+    this.current = current;
     this.at = at;
   }
 
   /**
    * Reads only as many rows as needed.
    *
-   * @param newestFirst the rows up to the last entry of {@code now}
+   * @param newestFirst the rows up to the last entry of {@code current}
    */
-  public static Traces read(ClusterState now, Instant at, Iterator<HistoryRow> newestFirst) {
-    Traces traces = new Traces(now, at);
+  public static Traces read(ClusterState current, Instant at, Iterator<HistoryRow> newestFirst) {
+    Traces traces = new Traces(current, at);
     boolean more = true;
     for (int read = 0; more && read < MAX_ROWS && newestFirst.hasNext(); read++) {
-      more = traces.take(newestFirst.next());
+      more = traces.addRow(newestFirst.next());
     }
     return traces;
   }
 
   /** Returns whether to read on. Log order decides, since leaders' clocks may disagree. */
-  private boolean take(HistoryRow row) {
+  private boolean addRow(HistoryRow row) {
     oldest = Optional.of(row.at());
-    if (!reached && row.at().isAfter(at)) {
-      since(row);
+    if (!reachedTime && row.at().isAfter(at)) {
+      addLater(row);
       return true;
     }
-    if (!reached) {
-      reached = true;
+    if (!reachedTime) {
+      reachedTime = true;
       unresolved = changed.size();
     }
-    if (ref(row).map(changed::get).filter(trace -> trace.until(row)).isPresent()) {
+    if (ref(row).map(changed::get).filter(trace -> trace.addEarlier(row)).isPresent()) {
       unresolved--;
     }
     // A row from before a gap need not be the object's last.
     return unresolved > 0 && !row.type().equals(HistoryRow.GAP_TYPE);
   }
 
-  private void since(HistoryRow row) {
+  private void addLater(HistoryRow row) {
     rowsSince++;
     gapSince |= row.type().equals(HistoryRow.GAP_TYPE);
     ref(row)
@@ -87,9 +87,9 @@ public final class Traces {
             ref -> {
               if (row.isCreation()) {
                 changed.remove(ref);
-                now.find(ref).ifPresent(any -> created.add(ref));
+                current.find(ref).ifPresent(any -> created.add(ref));
               } else {
-                changed.computeIfAbsent(ref, any -> new Trace(row)).since(row);
+                changed.computeIfAbsent(ref, any -> new Trace(row)).addLater(row);
               }
             });
   }
@@ -100,7 +100,7 @@ public final class Traces {
 
   /** Returns a rejection if the history does not go back to the requested time. */
   Optional<Rejection> refusal() {
-    if (reached) {
+    if (reachedTime) {
       return Optional.empty();
     }
     if (oldest.isEmpty()) {
@@ -133,8 +133,8 @@ public final class Traces {
     return created;
   }
 
-  ClusterState now() {
-    return now;
+  ClusterState current() {
+    return current;
   }
 
   Instant at() {
@@ -145,7 +145,7 @@ public final class Traces {
     return gapSince;
   }
 
-  boolean isAnythingSince() {
+  boolean hasLaterRows() {
     return rowsSince > 0;
   }
 }

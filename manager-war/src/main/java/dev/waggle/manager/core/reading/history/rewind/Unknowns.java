@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** Summarizes in a few sentences what could not be reconstructed from the history. */
 final class Unknowns {
-  private static final int NAMED = 5;
+  private static final int MAX_NAMES = 5;
 
   enum Kind {
     CHANGED("Shown with today's values, because the history does not keep the earlier ones"),
@@ -46,8 +46,10 @@ final class Unknowns {
             sentences.add(
                 kind.words
                     + ": "
-                    + names.stream().limit(NAMED).collect(Collectors.joining(", "))
-                    + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more." : ".")));
+                    + names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                    + (names.size() > MAX_NAMES
+                        ? " and " + (names.size() - MAX_NAMES) + " more."
+                        : ".")));
     return sentences;
   }
 }

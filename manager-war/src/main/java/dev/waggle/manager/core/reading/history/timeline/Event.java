@@ -15,15 +15,15 @@ import java.util.TreeMap;
  *
  * @param head the cause; if there is none, the newest task row of the changes
  */
-record Event(HistoryRow head, List<SlotChange> moves) {
-  private static final Comparator<SlotChange> LISTED =
+record Event(HistoryRow head, List<SlotChange> changes) {
+  private static final Comparator<SlotChange> LIST_ORDER =
       Comparator.comparing(SlotChange::outcome)
-          .thenComparing(move -> NodeNameIndex.service(move.newest()))
+          .thenComparing(change -> NodeNameIndex.service(change.newest()))
           .thenComparingLong(SlotChange::slot);
 
   Story toStory(NodeNameIndex names) {
     boolean ofTasks = isOfTasks();
-    boolean folds = moves.size() > (ofTasks ? 1 : 0);
+    boolean hasDetails = changes.size() > (ofTasks ? 1 : 0);
     return new Story(
         head.key(),
         head.at(),
@@ -32,10 +32,10 @@ record Event(HistoryRow head, List<SlotChange> moves) {
         head.action(),
         head.id(),
         head.facts(),
-        names.who(head),
+        names.author(head),
         text(names),
-        ofTasks ? moves.stream().anyMatch(Event::isTrouble) : Sentences.isTrouble(head),
-        folds ? Optional.of(folded(names)) : Optional.empty());
+        ofTasks ? changes.stream().anyMatch(Event::isTrouble) : Sentences.isTrouble(head),
+        hasDetails ? Optional.of(folded(names)) : Optional.empty());
   }
 
   private boolean isOfTasks() {
@@ -43,11 +43,11 @@ record Event(HistoryRow head, List<SlotChange> moves) {
   }
 
   String text(NodeNameIndex names) {
-    if (!isOfTasks() || moves.isEmpty()) {
+    if (!isOfTasks() || changes.isEmpty()) {
       return new Sentences(names).of(head);
     }
     List<SlotChange> failed =
-        moves.stream().filter(move -> move.outcome() == SlotChange.Outcome.FAILED).toList();
+        changes.stream().filter(change -> change.outcome() == SlotChange.Outcome.FAILED).toList();
     if (failed.size() > 1) {
       return failed.size()
           + " tasks of "
@@ -55,20 +55,20 @@ record Event(HistoryRow head, List<SlotChange> moves) {
           + " failed, last "
           + failed.get(0).line(names).replaceFirst(" failed", "");
     }
-    if (failed.size() == 1 || moves.size() == 1) {
-      return (failed.isEmpty() ? moves : failed).get(0).line(names);
+    if (failed.size() == 1 || changes.size() == 1) {
+      return (failed.isEmpty() ? changes : failed).get(0).line(names);
     }
-    return moves.size() + " tasks of " + NodeNameIndex.service(head) + " changed";
+    return changes.size() + " tasks of " + NodeNameIndex.service(head) + " changed";
   }
 
-  private static boolean isTrouble(SlotChange move) {
-    return move.outcome() == SlotChange.Outcome.FAILED
-        || move.outcome() == SlotChange.Outcome.WAITED;
+  private static boolean isTrouble(SlotChange change) {
+    return change.outcome() == SlotChange.Outcome.FAILED
+        || change.outcome() == SlotChange.Outcome.WAITED;
   }
 
   private Story.FoldedTasks folded(NodeNameIndex names) {
     Map<SlotChange.Outcome, Integer> counts = new TreeMap<>();
-    moves.forEach(move -> counts.merge(move.outcome(), 1, Integer::sum));
+    changes.forEach(change -> counts.merge(change.outcome(), 1, Integer::sum));
     List<String> words = new ArrayList<>();
     counts.forEach(
         (outcome, count) -> {
@@ -76,12 +76,12 @@ record Event(HistoryRow head, List<SlotChange> moves) {
           words.add(count + (words.isEmpty() ? noun : " ") + outcome.words);
         });
     return new Story.FoldedTasks(
-        moves.size(),
+        changes.size(),
         String.join(", ", words),
-        moves.stream()
-            .sorted(LISTED)
+        changes.stream()
+            .sorted(LIST_ORDER)
             .limit(Story.FoldedTasks.LINES)
-            .map(move -> move.line(names))
+            .map(change -> change.line(names))
             .toList());
   }
 }

@@ -34,12 +34,12 @@ import java.util.stream.Collectors;
  * service's failures are one event until something else happens, so a crash loop is one row.
  */
 final class Folding {
-  private static final Duration QUIET = Duration.ofMinutes(2);
-  private static final Duration RIGHT_AWAY = Duration.ofSeconds(10);
+  private static final Duration MAX_CAUSE_GAP = Duration.ofMinutes(2);
+  private static final Duration MAX_NODE_GAP = Duration.ofSeconds(10);
 
   /** One service's slot changes whose cause has not been found yet. */
-  private static final class Open {
-    private final Map<String, SlotChange> moves = new LinkedHashMap<>();
+  private static final class Unattributed {
+    private final Map<String, SlotChange> changes = new LinkedHashMap<>();
 
     /** Failures, each followed by what became of its slot. */
     private final List<SlotChange> failures = new ArrayList<>();
@@ -49,12 +49,12 @@ final class Folding {
   }
 
   /** By service, the one that has been quiet longest first. */
-  private final Map<String, Open> open = new LinkedHashMap<>();
+  private final Map<String, Unattributed> open = new LinkedHashMap<>();
 
-  private final Consumer<Event> closed;
+  private final Consumer<Event> sink;
 
-  Folding(Consumer<Event> closed) {
-    this.closed = closed;
+  Folding(Consumer<Event> sink) {
+    this.sink = sink;
   }
 
   /** Whether ending the page here would separate task rows from their cause. */
@@ -63,10 +63,10 @@ final class Folding {
   }
 
   /** Closes the changes that are too recent to have a cause at or before this time. */
-  void reach(Instant time) {
-    for (Iterator<Open> all = open.values().iterator(); all.hasNext(); ) {
-      Open service = all.next();
-      if (Duration.between(time, service.oldest).compareTo(QUIET) <= 0) {
+  void rewindTo(Instant time) {
+    for (Iterator<Unattributed> all = open.values().iterator(); all.hasNext(); ) {
+      Unattributed service = all.next();
+      if (Duration.between(time, service.oldest).compareTo(MAX_CAUSE_GAP) <= 0) {
         return;
       }
       close(service);
@@ -76,7 +76,10 @@ final class Folding {
 
   /** Adds one log entry's rows. Tasks go first: a removal is logged after its effects. */
   void add(List<HistoryRow> entry) {
-    entry.stream().filter(row -> row.type().equals("task")).map(TaskRow::new).forEach(this::task);
+    entry.stream()
+        .filter(row -> row.type().equals("task"))
+        .map(TaskRow::new)
+        .forEach(this::addTask);
     // Replacing a secret or config also creates one of that name, which gets no event of its own.
     Set<String> replaced =
         entry.stream()
@@ -86,8 +89,8 @@ final class Folding {
     for (HistoryRow row : entry) {
       if (!row.type().equals("task") && !(row.isCreation() && replaced.contains(name(row)))) {
         open.values().forEach(this::closeFailures);
-        closed.accept(new Event(row, causedBy(row)));
-        open.values().removeIf(service -> service.moves.isEmpty());
+        sink.accept(new Event(row, causedBy(row)));
+        open.values().removeIf(service -> service.changes.isEmpty());
       }
     }
   }
@@ -101,23 +104,23 @@ final class Folding {
     open.clear();
   }
 
-  private void task(TaskRow task) {
+  private void addTask(TaskRow task) {
     HistoryRow row = task.row();
     if (row.isRemoval() && task.state().isTerminal()) {
       return; // only its record is deleted
     }
     String id = row.facts().serviceId().orElse("");
-    Open service = Optional.ofNullable(open.remove(id)).orElseGet(Open::new);
+    Unattributed service = Optional.ofNullable(open.remove(id)).orElseGet(Unattributed::new);
     open.put(id, service);
     service.oldest = row.at();
-    Optional<SlotChange> later = Optional.ofNullable(service.moves.get(SlotChange.place(row)));
+    Optional<SlotChange> later = Optional.ofNullable(service.changes.get(SlotChange.slotKey(row)));
     if (new PolicyRow(row).beginsMove()) {
-      service.moves.remove(SlotChange.place(row));
-      closed.accept(new Event(row, later.stream().toList()));
+      service.changes.remove(SlotChange.slotKey(row));
+      sink.accept(new Event(row, later.stream().toList()));
     } else if (task.hasFailed()) {
       if (service.failed.add(row.id())) {
         service.failures.add(new SlotChange(task));
-        service.moves.remove(SlotChange.place(row));
+        service.changes.remove(SlotChange.slotKey(row));
         later.ifPresent(service.failures::add);
       }
     } else if (service.failed.contains(row.id())) {
@@ -125,50 +128,51 @@ final class Folding {
     } else if (later.isPresent()) {
       later.get().add(task);
     } else {
-      service.moves.put(SlotChange.place(row), new SlotChange(task));
+      service.changes.put(SlotChange.slotKey(row), new SlotChange(task));
     }
   }
 
   private List<SlotChange> causedBy(HistoryRow row) {
     List<SlotChange> caused = new ArrayList<>();
-    Open own = open.get(row.id());
-    PolicyRow act = new PolicyRow(row);
-    if (row.type().equals("node") && !act.leavesNodeAsItWas()) {
-      Instant latest = row.at().plus(RIGHT_AWAY);
+    Unattributed own = open.get(row.id());
+    PolicyRow policy = new PolicyRow(row);
+    if (row.type().equals("node") && !policy.isPinOrCleanup()) {
+      Instant latest = row.at().plus(MAX_NODE_GAP);
       open.values()
           .forEach(
               service ->
-                  take(
+                  drainMatching(
                       service,
-                      move -> move.touches(row.id()) && !move.began().isAfter(latest),
+                      change -> change.touches(row.id()) && !change.began().isAfter(latest),
                       caused));
     } else if (own != null
         && (row.isCreation()
             || row.isRemoval()
             || row.facts().changed().isPresent()
-            || act.beginsRun())) {
-      take(own, move -> true, caused);
+            || policy.beginsRun())) {
+      drainMatching(own, change -> true, caused);
     }
     return caused;
   }
 
-  private static void take(Open service, Predicate<SlotChange> fits, List<SlotChange> into) {
-    service.moves.values().stream().filter(fits).forEach(into::add);
-    service.moves.values().removeIf(fits);
+  private static void drainMatching(
+      Unattributed service, Predicate<SlotChange> fits, List<SlotChange> into) {
+    service.changes.values().stream().filter(fits).forEach(into::add);
+    service.changes.values().removeIf(fits);
   }
 
-  private void closeFailures(Open service) {
+  private void closeFailures(Unattributed service) {
     if (!service.failures.isEmpty()) {
-      closed.accept(new Event(service.failures.get(0).newest(), List.copyOf(service.failures)));
+      sink.accept(new Event(service.failures.get(0).newest(), List.copyOf(service.failures)));
       service.failures.clear();
     }
   }
 
-  private void close(Open service) {
+  private void close(Unattributed service) {
     closeFailures(service);
-    List<SlotChange> moves = List.copyOf(service.moves.values());
-    if (!moves.isEmpty()) {
-      closed.accept(new Event(moves.get(0).newest(), moves));
+    List<SlotChange> changes = List.copyOf(service.changes.values());
+    if (!changes.isEmpty()) {
+      sink.accept(new Event(changes.get(0).newest(), changes));
     }
   }
 }

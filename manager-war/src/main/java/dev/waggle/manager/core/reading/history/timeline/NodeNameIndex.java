@@ -16,19 +16,19 @@ final class NodeNameIndex {
   private static final String NODE = "node ";
 
   private final ClusterState state;
-  private final Map<String, String> seen = new HashMap<>();
+  private final Map<String, String> namesFromRows = new HashMap<>();
 
   NodeNameIndex(ClusterState state) {
     this.state = state;
   }
 
   /** Remembers a node's name. Read backwards, its removal comes before all its other rows. */
-  void learn(HistoryRow row) {
+  void remember(HistoryRow row) {
     if (row.type().equals("node")) {
       row.facts()
           .name()
           .filter(name -> !name.isEmpty())
-          .ifPresent(name -> seen.putIfAbsent(row.id(), name));
+          .ifPresent(name -> namesFromRows.putIfAbsent(row.id(), name));
     }
   }
 
@@ -41,11 +41,11 @@ final class NodeNameIndex {
         .get(new NodeId(id))
         .map(Node::hostname)
         .filter(name -> !name.isEmpty())
-        .orElseGet(() -> seen.getOrDefault(id, id.substring(0, SHORT_ID)));
+        .orElseGet(() -> namesFromRows.getOrDefault(id, id.substring(0, SHORT_ID)));
   }
 
   /** Returns the row's author and node, such as "anna @ host1". */
-  Optional<String> who(HistoryRow row) {
+  Optional<String> author(HistoryRow row) {
     return row.by()
         .map(Words::actor)
         .map(
@@ -57,10 +57,12 @@ final class NodeNameIndex {
   }
 
   /** Returns the client who made the change, such as "anna"; empty for a policy. */
-  Optional<String> subject(HistoryRow row) {
-    return who(row)
+  Optional<String> clientName(HistoryRow row) {
+    return author(row)
         .filter(any -> row.isByClient())
-        .map(who -> who.contains(" @ ") ? who.substring(0, who.lastIndexOf(" @ ")) : who);
+        .map(
+            author ->
+                author.contains(" @ ") ? author.substring(0, author.lastIndexOf(" @ ")) : author);
   }
 
   /** Returns a task's name, such as "web.3", or just "web" for a global service. */

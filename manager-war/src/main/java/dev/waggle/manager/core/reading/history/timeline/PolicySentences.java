@@ -11,35 +11,36 @@ final class PolicySentences {
   private PolicySentences() {}
 
   /** Formats a service's row in which no client changed the spec. */
-  static Optional<String> service(PolicyRow act, String name) {
-    String message = act.message();
+  static Optional<String> service(PolicyRow policy, String name) {
+    String message = policy.message();
     if (PolicyRow.isWait(message)) {
       return Optional.of(name + " " + message);
     }
-    if (act.isBy(Label.REBALANCE)) {
+    if (policy.isBy(Label.REBALANCE)) {
       return Optional.of("Rebalancing " + message);
     }
     return Optional.of(name + (message.isEmpty() ? " is no longer paused" : ": " + message))
-        .filter(any -> act.isByPolicy() || act.isOfCron());
+        .filter(any -> policy.isByPolicy() || policy.isOfCron());
   }
 
-  static Optional<String> task(PolicyRow act, NodeNameIndex names) {
-    return act.row()
+  static Optional<String> task(PolicyRow policy, NodeNameIndex names) {
+    return policy
+        .row()
         .facts()
         .nodeId()
-        .filter(any -> act.beginsMove())
+        .filter(any -> policy.beginsMove())
         .map(
             node ->
                 "Rebalancing began to move %s to %s, to spread the tasks evenly"
-                    .formatted(NodeNameIndex.task(act.row()), names.of(node)));
+                    .formatted(NodeNameIndex.task(policy.row()), names.of(node)));
   }
 
-  static Optional<String> node(PolicyRow act, String name) {
-    if (!act.isBy(Label.VOLUMES)) {
-      return Optional.of(name + " " + act.message()).filter(any -> act.isBy(Label.CLEANUP));
+  static Optional<String> node(PolicyRow policy, String name) {
+    if (!policy.isBy(Label.VOLUMES)) {
+      return Optional.of(name + " " + policy.message()).filter(any -> policy.isBy(Label.CLEANUP));
     }
     List<String> volumes =
-        ChangedPart.of(act.row()).stream()
+        ChangedPart.of(policy.row()).stream()
             .map(ChangedPart::name)
             .filter(part -> part.startsWith(ChangedPart.PINNED))
             .map(part -> part.substring(ChangedPart.PINNED.length()))
@@ -50,6 +51,6 @@ final class PolicySentences {
                 : "Volumes " + String.join(", ", volumes) + " were")
             + " pinned to "
             + name
-            + (act.leavesNodeAsItWas() ? "" : ", which is Down"));
+            + (policy.isPinOrCleanup() ? "" : ", which is Down"));
   }
 }

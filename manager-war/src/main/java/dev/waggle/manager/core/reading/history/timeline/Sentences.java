@@ -19,7 +19,7 @@ record Sentences(NodeNameIndex names) {
   String of(HistoryRow row) {
     String name = row.facts().name().filter(text -> !text.isEmpty()).orElse(row.id());
     return switch (row.type()) {
-      case HistoryRow.GAP_TYPE -> "The history has a gap" + because(row.facts().message());
+      case HistoryRow.GAP_TYPE -> "The history has a gap" + reasonSuffix(row.facts().message());
       case "task" ->
           PolicySentences.task(new PolicyRow(row), names)
               .orElseGet(() -> new SlotChange(new TaskRow(row)).line(names));
@@ -29,26 +29,27 @@ record Sentences(NodeNameIndex names) {
               .orElseGet(() -> node(row, names.of(row.id())));
       case "session" -> session(row, name);
       case "stack" ->
-          did(
+          action(
                   row,
                   row.facts().state().equals(Optional.of("rollback")) ? "rolled back" : "deployed",
                   "stack " + name)
-              + because(row.facts().message());
+              + reasonSuffix(row.facts().message());
       case "swarm" -> swarm(row);
-      default -> did(row, verb(row), row.type() + " " + name) + because(row.facts().message());
+      default ->
+          action(row, verb(row), row.type() + " " + name) + reasonSuffix(row.facts().message());
     };
   }
 
   static boolean isTrouble(HistoryRow row) {
     String state = row.facts().state().orElse("");
-    boolean ownDoing = !row.isByClient() && !row.isRemoval();
+    boolean isAutomatic = !row.isByClient() && !row.isRemoval();
     return switch (row.type()) {
       case "node" ->
-          ownDoing
+          isAutomatic
               && state.equals("down")
               && (row.facts().changed().isEmpty() || new PolicyRow(row).isByPolicy());
       case "service" ->
-          ownDoing
+          isAutomatic
               && (state.endsWith("paused")
                   || state.equals("rollback_started")
                   || new PolicyRow(row).isSetback());
@@ -59,42 +60,43 @@ record Sentences(NodeNameIndex names) {
   private String swarm(HistoryRow row) {
     String changed = row.facts().changed().orElse("");
     if (changed.equals(HistoryRows.BACKED_UP)) {
-      return did(row, "backed up", "the swarm");
+      return action(row, "backed up", "the swarm");
     }
     return changed.startsWith(HistoryRows.RESTORED)
-        ? did(row, "restored", "the swarm")
+        ? action(row, "restored", "the swarm")
             + " from the backup of "
             + changed.substring(HistoryRows.RESTORED.length())
-        : did(row, verb(row), "the swarm") + parts(row);
+        : action(row, verb(row), "the swarm") + parts(row);
   }
 
   private String service(HistoryRow row, String name) {
     if (row.isCreation() || row.isRemoval()) {
-      return did(row, verb(row), "service " + name);
+      return action(row, verb(row), "service " + name);
     }
     List<ChangedPart> parts = ChangedPart.of(row);
     String state = row.facts().state().orElse("");
-    PolicyRow act = new PolicyRow(row);
-    Optional<String> ofPolicy = PolicySentences.service(act, name);
-    if ((parts.isEmpty() || act.isBy(Label.AUTOSCALE)) && ofPolicy.isPresent()) {
+    PolicyRow policy = new PolicyRow(row);
+    Optional<String> ofPolicy = PolicySentences.service(policy, name);
+    if ((parts.isEmpty() || policy.isBy(Label.AUTOSCALE)) && ofPolicy.isPresent()) {
       return ExitMessages.plain(ofPolicy.get());
     }
     if (parts.isEmpty() && !state.isEmpty()) {
       return progress(row, name, state);
     }
-    if (act.isBy(Label.DEPENDS_ON) && state.startsWith("rollback")) {
+    if (policy.isBy(Label.DEPENDS_ON) && state.startsWith("rollback")) {
       return "Service " + name + " was rolled back because a dependency failed";
     }
     if (state.equals("rollback_started")) {
-      return did(row, "rolled back", name, "service " + name)
+      return action(row, "rolled back", name, "service " + name)
           + (row.isByClient() ? parts(row) : cause(row));
     }
     if (parts.size() == 1 && parts.get(0).name().equals(ChangedPart.REPLICAS)) {
-      return did(row, "scaled", name, "service " + name) + " " + values(parts.get(0));
+      return action(row, "scaled", name, "service " + name) + " " + values(parts.get(0));
     }
     return parts.size() == 1 && parts.get(0).name().equals("force update")
-        ? did(row, act.beginsRun() ? "started a run of" : "restarted", name, "service " + name)
-        : did(row, "updated", name, "service " + name) + parts(row);
+        ? action(
+            row, policy.beginsRun() ? "started a run of" : "restarted", name, "service " + name)
+        : action(row, "updated", name, "service " + name) + parts(row);
   }
 
   private static String progress(HistoryRow row, String name, String state) {
@@ -108,7 +110,7 @@ record Sentences(NodeNameIndex names) {
   /** Docker's message is "update paused due to failure or early termination of task ID". */
   private static String cause(HistoryRow row) {
     Optional<String> message = row.facts().message();
-    return because(message.map(text -> text.replaceFirst("^.*? due to ", "")));
+    return reasonSuffix(message.map(text -> text.replaceFirst("^.*? due to ", "")));
   }
 
   private String node(HistoryRow row, String name) {
@@ -116,7 +118,7 @@ record Sentences(NodeNameIndex names) {
       return name + " joined the swarm";
     }
     if (row.isRemoval()) {
-      return did(row, "removed", "node " + name);
+      return action(row, "removed", "node " + name);
     }
     List<ChangedPart> parts = ChangedPart.of(row);
     if (parts.isEmpty()) {
@@ -124,7 +126,8 @@ record Sentences(NodeNameIndex names) {
       return name
           + " is "
           + capital(state)
-          + because(row.facts().message().map(text -> text.replace("heartbeat failure: ", "")));
+          + reasonSuffix(
+              row.facts().message().map(text -> text.replace("heartbeat failure: ", "")));
     }
     String verb =
         switch (parts.size() == 1 ? parts.get(0).to().orElse("") : "") {
@@ -136,21 +139,21 @@ record Sentences(NodeNameIndex names) {
           default -> "";
         };
     return verb.isEmpty()
-        ? did(row, "updated", "node " + name) + parts(row)
-        : did(row, verb, name, "node " + name);
+        ? action(row, "updated", "node " + name) + parts(row)
+        : action(row, verb, name, "node " + name);
   }
 
   /** Formats a console session's row, whose message is "ROLE until TIME". */
   private String session(HistoryRow row, String name) {
     boolean opened = row.facts().state().equals(Optional.of("opened"));
     if (row.isRemoval()) {
-      return did(
+      return action(
           row, "closed", (opened ? "the console session of " : "the console link for ") + name);
     }
     String role = row.facts().message().orElse("").replaceFirst(" until .*", "");
     return opened
         ? name + " signed in to the console as " + role
-        : did(row, "created", "a console link for " + name) + " as " + role;
+        : action(row, "created", "a console link for " + name) + " as " + role;
   }
 
   private static String verb(HistoryRow row) {
@@ -163,14 +166,14 @@ record Sentences(NodeNameIndex names) {
     return ChangedPart.isReplacement(row) ? "replaced" : "updated";
   }
 
-  private String did(HistoryRow row, String verb, String object) {
-    return did(row, verb, object, object);
+  private String action(HistoryRow row, String verb, String object) {
+    return action(row, verb, object, object);
   }
 
   /** Returns "anna removed X", or "X was removed" if no client requested the change. */
-  private String did(HistoryRow row, String verb, String object, String asSubject) {
+  private String action(HistoryRow row, String verb, String object, String asSubject) {
     return names
-        .subject(row)
+        .clientName(row)
         .map(who -> who + " " + verb + " " + object)
         .orElseGet(() -> capital(asSubject) + " was " + verb);
   }
@@ -180,23 +183,23 @@ record Sentences(NodeNameIndex names) {
         ChangedPart.of(row).stream()
             .map(part -> part.from().isEmpty() ? part.name() : part.name() + " " + values(part))
             .collect(Collectors.joining(", "));
-    return because(Optional.of(parts));
+    return reasonSuffix(Optional.of(parts));
   }
 
   /** An image's digest is shown only where nothing else differs. */
   private static String values(ChangedPart part) {
     String from = part.from().orElse("");
     String to = part.to().orElse("");
-    int digest = cut(from, 0).equals(cut(to, 0)) ? SHORT_DIGEST : 0;
-    return cut(from, digest) + " → " + cut(to, digest);
+    int digest = trimDigest(from, 0).equals(trimDigest(to, 0)) ? SHORT_DIGEST : 0;
+    return trimDigest(from, digest) + " → " + trimDigest(to, digest);
   }
 
-  private static String cut(String image, int ofDigest) {
+  private static String trimDigest(String image, int ofDigest) {
     int at = image.indexOf('@');
     return at <= 0 ? image : image.substring(0, Math.min(image.length(), at + ofDigest));
   }
 
-  static String because(Optional<String> why) {
+  static String reasonSuffix(Optional<String> why) {
     return why.filter(text -> !text.isEmpty())
         .map(text -> ": " + ExitMessages.plain(text))
         .orElse("");

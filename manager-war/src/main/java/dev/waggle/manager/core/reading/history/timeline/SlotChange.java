@@ -52,7 +52,7 @@ final class SlotChange {
   }
 
   /** The slot, or for a global service the node. */
-  static String place(HistoryRow row) {
+  static String slotKey(HistoryRow row) {
     return row.facts().slot().isPresent()
         ? Long.toString(row.facts().slot().getAsLong())
         : row.facts().nodeId().orElse("");
@@ -121,7 +121,7 @@ final class SlotChange {
     return NodeNameIndex.task(last.row())
         + " "
         + switch (outcome()) {
-          case FAILED, WAITED -> outcome().words + on + Sentences.because(last.error());
+          case FAILED, WAITED -> outcome().words + on + Sentences.reasonSuffix(last.error());
           case HELD -> last.error().map(ExitMessages::plain).orElse(outcome().words);
           case MOVED ->
               "moved from "

@@ -46,7 +46,7 @@ public record Stories(
     List<HistoryRow> found = new ArrayList<>();
     for (int read = 1; newestFirst.hasNext(); read++) {
       HistoryRow row = newestFirst.next();
-      names.learn(row);
+      names.remember(row);
       if (matches(new Event(row, List.of()), names)) {
         found.add(row);
       }
@@ -72,10 +72,10 @@ public record Stories(
     Optional<String> next = Optional.empty();
     for (int read = 0; next.isEmpty() && newestFirst.hasNext(); read++) {
       HistoryRow row = newestFirst.next();
-      names.learn(row);
+      names.remember(row);
       if (!entry.isEmpty() && !isOfSameEntry(row.key(), entry.get(0).key())) {
         folding.add(entry);
-        folding.reach(row.at());
+        folding.rewindTo(row.at());
         if (read >= MAX_ROWS || found.size() >= limit + (folding.isOpen() ? OVERRUN : 0)) {
           next = Optional.of(entry.get(entry.size() - 1).key().cursor().text());
         }
@@ -98,9 +98,11 @@ public record Stories(
   private boolean matches(Event event, NodeNameIndex names) {
     HistoryRow row = event.head();
     return type.map(row.type()::equals).orElse(true)
-        && by.map(part -> has(part, Stream.concat(names.who(row).stream(), row.by().stream())))
+        && by.map(
+                part ->
+                    anyContains(part, Stream.concat(names.author(row).stream(), row.by().stream())))
             .orElse(true)
-        && text.map(part -> has(part, texts(event, names))).orElse(true);
+        && text.map(part -> anyContains(part, texts(event, names))).orElse(true);
   }
 
   private static Stream<String> texts(Event event, NodeNameIndex names) {
@@ -111,10 +113,10 @@ public record Stories(
             event.head().id(),
             facts.name().orElse(""),
             facts.message().orElse("")),
-        event.moves().stream().map(move -> move.line(names)));
+        event.changes().stream().map(move -> move.line(names)));
   }
 
-  private static boolean has(String part, Stream<String> texts) {
+  private static boolean anyContains(String part, Stream<String> texts) {
     String wanted = part.toLowerCase(Locale.ROOT);
     return texts.anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(wanted));
   }

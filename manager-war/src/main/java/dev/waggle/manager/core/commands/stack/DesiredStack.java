@@ -1,0 +1,65 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackMemory;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The desired state of a stack after a deploy or rollback.
+ *
+ * @param services with pinned images; networks by name, secrets and configs by name or id
+ * @param prune whether the stack's other services are removed
+ * @param places where the file defines each service
+ * @param target the revision that a rollback returns to
+ */
+@RecordBuilder
+public record DesiredStack(
+    List<ServiceSpec> services,
+    List<NetworkSpec> networks,
+    List<PayloadSpec> payloads,
+    boolean prune,
+    Dialect dialect,
+    Optional<KeptSource> source,
+    Map<String, Note> places,
+    List<Note> notes,
+    Optional<StackRevision> target,
+    StackMemory memory,
+    DataSurvey survey)
+    implements DesiredStackBuilder.With {
+  @Override
+  public String toString() {
+    return "DesiredStack" + services.stream().map(ServiceSpec::nameOrEmpty).toList();
+  }
+
+  /** Runs a write. A rejection is rethrown with the object's name or its line in the file. */
+  <R> R attempt(String type, String name, Supplier<? extends Verdict<? extends R>> write) {
+    try {
+      return write.get().orThrow();
+    } catch (RejectedException refused) {
+      Note place = type.equals("service") ? places.get(name) : null;
+      String why =
+          refused
+              .rejection()
+              .reason()
+              .replaceFirst(
+                  "^network \\S+ not found$",
+                  "$0. Create it with \"docker network create -d overlay\"");
+      throw new RejectedException(
+          Rejection.badParameter(
+              (place == null ? type + " " + name + ": " : place.format()) + why));
+    }
+  }
+}
