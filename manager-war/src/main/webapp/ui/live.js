@@ -24,7 +24,6 @@ const HIDDEN_MS = 10_000;
 export const connection = {
   paused: false,
   lostAt: "",
-  /** When this tab last changed something. */
   changedAt: 0,
   /** @type {import("./types.js").Frame | undefined} */
   frame: undefined,

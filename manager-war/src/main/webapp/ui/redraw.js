@@ -18,7 +18,7 @@ export function redraw() {
   });
 }
 
-/** Renders, and then focuses the element. @param {string} selector */
+/** @param {string} selector */
 export function redrawAndFocus(selector) {
   redraw();
   queueMicrotask(() => {

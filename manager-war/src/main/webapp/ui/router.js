@@ -49,7 +49,7 @@ export function setQuery(changes, replace = false) {
   redraw();
 }
 
-/** Returns the URL parameters that a list passes to the manager. @param {Route} from @param {string[]} more */
+/** @param {Route} from @param {string[]} more */
 export function listQuery(from, ...more) {
   return Object.fromEntries(["q", "sort", "page", ...more].map((key) => [key, from.query[key]]));
 }

@@ -55,7 +55,6 @@ export async function openLink(link) {
   }
 }
 
-/** Continues the session that this browser has, if it has one. */
 export async function resume() {
   if (!storedKey()) return sessionIsOver();
   try {

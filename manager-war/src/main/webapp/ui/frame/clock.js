@@ -127,7 +127,6 @@ export function clock() {
   </div>`;
 }
 
-/** Renders the list of facts that the history lacks for the chosen time. */
 export function notKnown() {
   const sentences = view("frame").data?.Past?.Unknown ?? [];
   if (!sentences.length) return nothing;

@@ -21,7 +21,7 @@ const SWITCHES = {
   49: { background: "" },
 };
 
-/** Returns the nearest ANSI hue, from the dominant channels; "" for a grey. @param {number[]} channels red, green, blue */
+/** @param {number[]} channels red, green, blue */
 function hueOf(channels) {
   const [min, max] = [Math.min(...channels), Math.max(...channels)];
   if (max - min <= max / 4) return "";

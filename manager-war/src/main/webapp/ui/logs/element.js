@@ -22,7 +22,7 @@ function element(tag, classes, ...content) {
   return made;
 }
 
-/** Renders the line's text in its colours, with search matches highlighted. @param {Kept} line @param {RegExp} [search] */
+/** @param {Kept} line @param {RegExp} [search] */
 function coloured(line, search) {
   const found = search ? [...line.plain.matchAll(search)] : [];
   const edges = found.flatMap(({ index, 0: text }) => [index, index + text.length]);

@@ -8,7 +8,6 @@ export const MAX_LINES = 5000;
 
 export class Lines {
   /** @type {Kept[]} */ all = [];
-  /** Whether lines were dropped to make room. */
   trimmed = false;
   /** For each task and stream: the newest timestamp, and the number of lines that have it. @type {Map<string, {time: string, count: number}>} */
   #newest = new Map();

@@ -1,7 +1,6 @@
 // Parses Docker's log stream into lines. Memory is bounded, however long a line is.
 import { lastDrawn } from "./terminal.js";
 
-/** Longer lines are truncated to this many characters. */
 const MAX_CHARS = 2000;
 /** Time and details come before the text, and a character may take three bytes. */
 const KEPT_BYTES = 4096 + 3 * MAX_CHARS;
@@ -31,7 +30,7 @@ export class LogParser {
     this.framed = framed;
   }
 
-  /** Consumes bytes, and returns the lines that they complete. @param {Uint8Array} bytes */
+  /** @param {Uint8Array} bytes */
   take(bytes) {
     /** @type {Line[]} */
     const lines = [];

@@ -15,7 +15,7 @@ const BACKLOG_MS = 1000;
 const DRAW_MS = 150;
 const RETRY_MS = 1000;
 
-/** Makes control characters visible, except tabs. @param {string} text */
+/** @param {string} text */
 export const readable = (text) => text.split("\t").map(visible).join("\t");
 
 /** Converts a time to the Unix timestamp with nanoseconds that Docker's API takes. @param {string} time a log line's timestamp */

@@ -9,7 +9,7 @@ const COMMAND = new RegExp(
 const TO_LINE_START = new RegExp(`\r|${ESC}\\[[01]?G`);
 const COLOUR = new RegExp(`${ESC}\\[[\\d;]*m`, "g");
 
-/** Returns the line's final content, with its colour codes. @param {string} line */
+/** @param {string} line */
 export function lastDrawn(line) {
   const drawings = line.split(TO_LINE_START).map((drawing) => drawing.replace(COMMAND, ""));
   const kept = [];

@@ -18,7 +18,7 @@ import { onLoopback, session } from "../session.js";
 const SESSIONS = "/waggle/v1/console/sessions";
 const CLIENTS = "/waggle/v1/clients";
 
-/** Adapts a list response to the source that `table` takes. @template R @param {import("../live.js").Source<R[]>} list */
+/** @template R @param {import("../live.js").Source<R[]>} list */
 const rows = ({ data, error }) => ({ data: data && { Rows: data }, error });
 
 /** @param {string} iso */

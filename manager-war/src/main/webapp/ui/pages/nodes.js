@@ -68,7 +68,7 @@ const columns = (used) => [
   { title: "Actions", actions: true, size: "m", cell: actions },
 ];
 
-/** Renders the node's problem, if it has one. @param {SwarmNode} node */
+/** @param {SwarmNode} node */
 const trouble = ({ Why, Since }) =>
   Why &&
   html`<p>

@@ -20,7 +20,7 @@ const resource = (name, label, path, flag) => ({
   width: "quarter",
 });
 
-/** The fields that the create and edit forms share. @type {Part[]} */
+/** @type {Part[]} */
 const PARTS = [
   {
     name: "Image",

@@ -30,7 +30,7 @@ const setting = (title, about, content) =>
     <div class="stack">${content}</div>
   </section>`;
 
-/** Formats a duration exactly, in the largest unit that divides it. @param {number} seconds */
+/** @param {number} seconds */
 const period = (seconds) =>
   seconds % 60
     ? count(seconds, "second")

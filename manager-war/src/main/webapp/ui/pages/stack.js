@@ -23,7 +23,7 @@ const WORDS = { converged: "Converged", progressing: "In progress", failed: "Fai
 /** @param {Status["State"]} state */
 const rollout = (state) => mark(TONES[state], WORDS[state]);
 
-/** Renders links to the stack's services, networks, secrets and configs. @param {Stack} stack */
+/** @param {Stack} stack */
 export function resources({ ID, Services, Networks, Secrets, Configs }) {
   return Object.entries({ service: Services, network: Networks, secret: Secrets, config: Configs })
     .filter(([, { Total }]) => Total)

@@ -58,7 +58,7 @@ function toggle(task) {
   </button>`;
 }
 
-/** Renders an expanded row: the full reason, and the slot's task history. @param {Task} task */
+/** @param {Task} task */
 function tries(task) {
   if (key(task) !== unfolded) return undefined;
   const slot = task.Slot ? { slot: String(task.Slot) } : { node: task.Node };

@@ -21,11 +21,11 @@ async function copy(line) {
   }, 2000);
 }
 
-/** Quotes any text as one shell word. @param {string} word */
+/** @param {string} word */
 export const quoted = (word) =>
   /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
-/** A command to type elsewhere, with a button that copies it. @param {string} line */
+/** @param {string} line */
 export function command(line) {
   const done = copied === line;
   return html`<div class="command">

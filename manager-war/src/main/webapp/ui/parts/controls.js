@@ -45,7 +45,7 @@ export const pageHead = (title, actions) =>
 
 let typing = 0;
 
-/** Renders a filter input whose value is kept in the URL. @param {string} label */
+/** @param {string} label */
 export function filterBox(label, key = "q") {
   const { page } = route();
   const typed = (/** @type {{target: HTMLInputElement}} */ { target }) => {
@@ -70,7 +70,7 @@ export function filterBox(label, key = "q") {
   </div>`;
 }
 
-/** Renders a drop-down whose value is kept in the URL. @param {string} label @param {string} key @param {string[][]} options each a value and its text */
+/** @param {string} label @param {string} key @param {string[][]} options each a value and its text */
 export function choice(label, key, options) {
   const chosen = route().query[key] ?? "";
   const all =

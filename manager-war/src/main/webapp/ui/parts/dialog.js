@@ -64,7 +64,7 @@ export function showDialogs() {
   }
 }
 
-/** Renders a form's footer. @param {string} label @param {{off?: boolean, danger?: boolean, press?: (event: Event) => void}} look */
+/** @param {string} label @param {{off?: boolean, danger?: boolean, press?: (event: Event) => void}} look */
 export function confirmOrCancel(label, { off, danger, press }) {
   return html`<div class="dialog-foot">
     ${button("Cancel", closeDialog)}

@@ -20,7 +20,7 @@ export const more = (total, shown) =>
     ? html`<p class="muted small">and ${number(total - shown.length)} more</p>`
     : nothing;
 
-/** Formats a resource value in the unit that users type. @param {string} field @param {string} [value] */
+/** @param {string} field @param {string} [value] */
 function withUnit(field, value) {
   if (value === undefined) return "not set";
   if (field.endsWith(".MemoryBytes")) return bytes(Number(value));
@@ -132,7 +132,7 @@ export function forecast(plan, current, rows) {
   </section>`;
 }
 
-/** A request as a command for the API socket. @param {string} path @param {unknown} body @param {boolean} [secret] */
+/** @param {string} path @param {unknown} body @param {boolean} [secret] */
 export function asCommand(path, body, secret) {
   const json = JSON.stringify(body, (name, value) =>
     secret && name === "Data" ? "BASE64" : value,

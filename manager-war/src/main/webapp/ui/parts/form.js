@@ -12,7 +12,6 @@ import { text, visible } from "./text.js";
  * @typedef {Record<string, string>} Values
  */
 
-/** A validation error in a field, found before any request is sent. */
 export class Invalid extends Error {
   /** @param {string} field @param {string} message */
   constructor(field, message) {
@@ -26,7 +25,7 @@ export function valuesOf(form) {
   return Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value)]));
 }
 
-/** Throws for the first required field that is empty. @param {Field[]} fields @param {Values} values */
+/** @param {Field[]} fields @param {Values} values */
 export function requireFilled(fields, values) {
   const missing = fields.find(({ name, required }) => required && !values[name]);
   if (missing) throw new Invalid(missing.name, `${missing.label} is required.`);

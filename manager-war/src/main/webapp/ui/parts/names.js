@@ -7,13 +7,13 @@ import { number, text, visible } from "./text.js";
 
 /** The first names of a longer list. @typedef {import("../types.js").Row<"networks">["Services"]} Some */
 
-/** Links to the first few services. @param {Some} some @param {string} none */
+/** @param {Some} some @param {string} none */
 export const serviceLinks = (some, none) =>
   some.Total
     ? nameList(some, (name) => href(["services", name]))
     : html`<span class="muted">${none}</span>`;
 
-/** The first few names. @param {Some} some @param {(name: string) => string} [address] makes them links */
+/** @param {Some} some @param {(name: string) => string} [address] makes them links */
 export function nameList({ Total, Names }, address) {
   const shown = Names.slice(0, 3);
   const more = Total - shown.length;
@@ -26,7 +26,7 @@ export function nameList({ Total, Names }, address) {
 /** The link includes the id, because a machine that rejoined shares its name with its old node. @param {{ID?: string, Name: string}} node */
 export const nodeHref = ({ ID, Name }) => href(["nodes", Name], { id: ID?.slice(0, 12) });
 
-/** Renders the header of an object's page, with a breadcrumb to its list. @param {string} path @param {string} list @param {string} name @param {unknown} [actions] */
+/** @param {string} path @param {string} list @param {string} name @param {unknown} [actions] */
 export const objectHead = (path, list, name, actions) =>
   html`<div class="service-head object-head">
     <nav aria-label="Breadcrumb">

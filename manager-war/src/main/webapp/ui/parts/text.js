@@ -5,7 +5,7 @@ import { html } from "../lit.js";
 const UNSEEN = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 const NUMBERS = new Intl.NumberFormat("en");
 
-/** Replaces each invisible character with a visible symbol. @param {unknown} value */
+/** @param {unknown} value */
 export function visible(value) {
   return String(value ?? "").replace(UNSEEN, (character) => {
     const code = character.charCodeAt(0);
@@ -34,7 +34,7 @@ export const capital = (value) => value.charAt(0).toUpperCase() + value.slice(1)
 /** @param {number} value */
 export const number = (value) => NUMBERS.format(value);
 
-/** "1 task", "2 tasks". @param {number} value @param {string} noun */
+/** @param {number} value @param {string} noun */
 export const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? "" : "s"}`;
 
 /** @param {number} value */

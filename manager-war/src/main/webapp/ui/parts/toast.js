@@ -7,7 +7,7 @@ import { text } from "./text.js";
 let shown = nothing;
 let timer = 0;
 
-/** Shows the result of an action for a few seconds. @param {string} message @param {import("./mark.js").Tone} [tone] */
+/** @param {string} message @param {import("./mark.js").Tone} [tone] */
 export function toast(message, tone = "ok") {
   shown = html`<p class="toast">${mark(tone, text(message))}</p>`;
   clearTimeout(timer);

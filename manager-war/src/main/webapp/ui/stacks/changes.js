@@ -110,7 +110,7 @@ export function rollBack(name, Revision) {
   });
 }
 
-/** Returns the running stack as a Compose file. @param {string} name */
+/** @param {string} name */
 export const exported = async (name) => (await open("GET", stackPath(name, "export"))).text();
 
 /** @param {string} name */

@@ -21,7 +21,7 @@ function show(draft, entry) {
   redrawAndFocus(entry.Kind === "file" ? "#source" : `#${CSS.escape(`variable-${entry.Name}`)}`);
 }
 
-/** Selects the line that a note is about. @param {Draft} draft @param {import("./draft.js").Note} note */
+/** @param {Draft} draft @param {import("./draft.js").Note} note */
 export function jump(draft, { File, Line }) {
   show(draft, draft.entry("file", File));
   queueMicrotask(() => {
@@ -223,7 +223,7 @@ export function variableList(draft) {
   </section>`;
 }
 
-/** Renders a link to each file or variable that is still missing. @param {Draft} draft */
+/** @param {Draft} draft */
 export function missingList(draft) {
   const asked = draft.entries.filter((entry) => entry.missing && !isGiven(entry));
   const chip = (/** @type {Entry} */ entry) =>

@@ -62,7 +62,7 @@ const LEVELS = /** @type {const} */ ([
   ["info", "off"],
 ]);
 
-/** Renders the notes, errors first. @param {Note[]} notes @param {(note: Note) => void} [jump] shows the note's line */
+/** @param {Note[]} notes @param {(note: Note) => void} [jump] shows the note's line */
 export function noteList(notes, jump) {
   const line = (/** @type {Note} */ note) => {
     const place = text(note.Line ? `${note.File}:${note.Line}` : note.File);

@@ -68,7 +68,7 @@ export function gauge({ format }, figure, lacks) {
   </span>`;
 }
 
-/** CPU and memory side by side. @param {(kind: Kind) => unknown} draw */
+/** @param {(kind: Kind) => unknown} draw */
 export const gauges = (draw) =>
   html`<dl class="gauges small">
     ${KINDS.map(

@@ -33,7 +33,7 @@ export const gaugeLegend = ({ why }) =>
   html`${text(why ?? "A bar is what the whole machine uses.")} The tick is what tasks have reserved,
   which the scheduler counts.`;
 
-/** How full the engine's disk is. @param {Machine} node @param {Reading} reading */
+/** @param {Machine} node @param {Reading} reading */
 export function disk(node, reading, brief = false) {
   const { UsedBytes: Used = 0, TotalBytes: Limit } = nodeIn(reading, node)?.Disk ?? {};
   if (!Limit) return MISSING;

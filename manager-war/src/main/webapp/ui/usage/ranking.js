@@ -21,7 +21,6 @@ const ORDERS = [
   ["name", "By name"],
 ];
 
-/** Returns the sort order in the URL, if it is a valid one. */
 export const order = () => ORDERS.find(([sort]) => sort === route().query.sort)?.[0];
 
 /** A machine is measured as a whole, so only a service's sum can lack tasks. @param {User} user */
@@ -73,7 +72,7 @@ function figureColumns({ title, figure, format, minScale }, users, limit) {
   ];
 }
 
-/** Renders the placeholder for usage that is loading or unavailable. @param {import("./source.js").Reading} reading */
+/** @param {import("./source.js").Reading} reading */
 export const absent = ({ why }) =>
   html`<div class="list">
     ${why ? emptyState({ icon: "chart-line", title: "No figures", text: text(why) }) : skeleton()}

@@ -11,7 +11,7 @@ import { serviceIn, usage, usageOf } from "./source.js";
 
 /** @typedef {import("../types.js").Service} Service */
 
-/** Returns the autoscaling range, such as "2–10", if the service has one. @param {Service} service @param {import("./source.js").Reading} [reading] */
+/** @param {Service} service @param {import("./source.js").Reading} [reading] */
 const rangeOf = (service, reading = usageOf("service", [service])) =>
   serviceIn(reading, service)?.Autoscale?.replace("-", "–");
 

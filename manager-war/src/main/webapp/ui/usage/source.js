@@ -6,7 +6,7 @@ import { route } from "../router.js";
 /** @typedef {Usage["Services"][number]} ServiceUsage */
 /** @typedef {Usage["Nodes"][number]} NodeUsage */
 /** @typedef {ServiceUsage["Cpu"]} Figure */
-/** An answer, or why there is none; neither while it loads. @typedef {{data?: Usage, earlier?: boolean, why?: string}} Reading */
+/** @typedef {{data?: Usage, earlier?: boolean, why?: string}} Reading */
 
 const EVERY_MS = 5000;
 const STALE_MS = 20_000;
