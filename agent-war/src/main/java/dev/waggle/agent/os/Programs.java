@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.node.Threads;
+import dev.waggle.node.host.MeshPrograms;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 
 /**
  * The runner of the host's network tools, such as {@code ip} and {@code nft}. Calls block for a
@@ -87,10 +87,7 @@ public final class Programs {
 
   /** Finds a program on the PATH, or in {@code /usr/sbin} and {@code /sbin}. */
   public static Optional<Path> find(String program) {
-    String path =
-        Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin") + ":/usr/sbin:/sbin";
-    return Stream.of(path.split(":"))
-        .filter(directory -> directory.startsWith("/"))
+    return MeshPrograms.searchPath().stream()
         .map(directory -> Path.of(directory, program))
         .filter(Files::isExecutable)
         .findFirst();

@@ -139,8 +139,10 @@ class SwarmLinkTest {
 
     assertThat(following.hasSession()).isTrue();
     assertThat(told).containsExactly("opened");
-    assertThat(AssignedRole.read(data).map(AssignedRole.Read::role)).contains(Role.MANAGER);
-    assertThat(AssignedRole.read(data).flatMap(AssignedRole.Read::trust)).contains("mark");
+    assertThat(AssignedRole.read(data, Optional.empty()).map(AssignedRole.Read::role))
+        .contains(Role.MANAGER);
+    assertThat(AssignedRole.read(data, Optional.empty()).flatMap(AssignedRole.Read::trust))
+        .contains("mark");
   }
 
   @Test
@@ -328,7 +330,8 @@ class SwarmLinkTest {
               following.report(tasks);
               assertThat(store.managers()).hasSize(2);
             });
-    assertThat(AssignedRole.read(data).flatMap(AssignedRole.Read::trust)).contains("mark");
+    assertThat(AssignedRole.read(data, Optional.empty()).flatMap(AssignedRole.Read::trust))
+        .contains("mark");
   }
 
   @Test
@@ -344,7 +347,7 @@ class SwarmLinkTest {
 
     assertThat(following.hasSession()).isFalse();
     assertThat(told).isEmpty();
-    assertThat(AssignedRole.read(data)).isEmpty();
+    assertThat(AssignedRole.read(data, Optional.empty())).isEmpty();
     assertThat(new LocalTaskStore(data).managers()).isEmpty();
   }
 

@@ -74,7 +74,7 @@ public final class SimStandaloneContainers {
         host.standaloneAddresses().stream()
             .filter(at -> at.network().equals(row.id()))
             .map(at -> Optional.of(at.ip()))
-            .map(ip -> new AddressUse.StandaloneEndpoint(ip, ip, AddressUse.State.ACTIVE))
+            .map(ip -> new AddressUse.StandaloneEndpoint(ip, ip, AddressUse.State.ACTIVE, false))
             .toList());
   }
 }

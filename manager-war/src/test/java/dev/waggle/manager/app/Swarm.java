@@ -141,7 +141,10 @@ public final class Swarm {
     try {
       Path file = AssignedRole.file(data);
       Files.createDirectories(file.getParent());
-      Files.write(file, EngineJson.log().toJsonBytes(new AssignedRole(AssignedRole.FORMAT, role)));
+      Files.write(
+          file,
+          EngineJson.log()
+              .toJsonBytes(new AssignedRole(AssignedRole.FORMAT, role, Optional.empty())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,7 +1,5 @@
 package dev.waggle.node;
 
-import dev.waggle.json.MalformedJsonException;
-import dev.waggle.json.SummedJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
@@ -112,10 +110,6 @@ public final class AgentDirectory {
   }
 
   private <T> Optional<T> read(String name, Class<T> type) {
-    try {
-      return Optional.of(SummedJson.fromBytes(Files.readAllBytes(directory.resolve(name)), type));
-    } catch (IOException | MalformedJsonException | IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    return new SummedFile<>(directory.resolve(name), type).read();
   }
 }

@@ -20,10 +20,6 @@ public record AssignedRole(int format, Role role, Optional<String> trust) {
   public static final String NAME = "role.json";
   public static final int FORMAT = 1;
 
-  public AssignedRole(int format, Role role) {
-    this(format, role, Optional.empty());
-  }
-
   public static Path file(Path data) {
     return data.resolve("agent").resolve(NAME);
   }
@@ -31,12 +27,7 @@ public record AssignedRole(int format, Role role, Optional<String> trust) {
   /** The file's content. The stamp changes with each write, even of the same role. */
   public record Read(Role role, Optional<String> trust, String stamp) {}
 
-  /** Reads the file in the data directory. Returns empty if it is missing or unreadable. */
-  public static Optional<Read> read(Path data) {
-    return read(data, Optional.empty());
-  }
-
-  /** Like {@link #read(Path)}, but returns {@code cached} if the file has not changed since. */
+  /** Returns {@code cached} if the file is unchanged, and empty if it is missing or unreadable. */
   public static Optional<Read> read(Path data, Optional<Read> cached) {
     Path file = file(data);
     try {

@@ -49,14 +49,11 @@ public final class LocalHttp {
     return exchange("POST", path, json, limit);
   }
 
-  /**
-   * @throws IOException as {@link #get}
-   */
   public HttpAnswer delete(String path, Duration limit) throws IOException {
     return exchange("DELETE", path, "", limit);
   }
 
-  private HttpAnswer exchange(
+  public HttpAnswer exchange(
       String method, String path, String json, Duration limit, String... headers)
       throws IOException {
     try (LocalHttpExchange exchange = send(method, path, json, limit, headers)) {

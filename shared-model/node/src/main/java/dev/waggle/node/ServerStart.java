@@ -38,26 +38,17 @@ public final class ServerStart implements AutoCloseable {
    * Schedules {@code action} for after the startup. Call it on the deploying thread. An unknown
    * server is assumed to have finished.
    *
+   * @param ready is polled after the startup, until it is true
    * @param action runs once on its own thread, unless closed first; must handle its own errors
    */
-  public static ServerStart afterStartup(Runnable action) {
-    return afterStartup(STARTUP_CLASSES, action);
-  }
-
-  /** Like {@link #afterStartup}, but also polls until {@code ready} is true. */
   public static ServerStart when(BooleanSupplier ready, Runnable action) {
-    return afterStartup(STARTUP_CLASSES, ready, action);
+    return when(STARTUP_CLASSES, ready, action);
   }
 
   /**
    * @param markers names of the classes that are on the stack while the server starts
    */
-  static ServerStart afterStartup(Set<String> markers, Runnable action) {
-    return afterStartup(markers, () -> true, action);
-  }
-
-  private static ServerStart afterStartup(
-      Set<String> markers, BooleanSupplier ready, Runnable action) {
+  static ServerStart when(Set<String> markers, BooleanSupplier ready, Runnable action) {
     ServerStart start = new ServerStart(Thread.currentThread(), markers, ready, action);
     start.isStarting(); // preloads the classes that the waiting thread needs
     start.thread.start();
@@ -105,10 +96,6 @@ public final class ServerStart implements AutoCloseable {
     if (!closeAndCheckBegun()) {
       thread.interrupt();
     }
-    try {
-      thread.join(JOIN_TIMEOUT.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.join(JOIN_TIMEOUT, thread);
   }
 }

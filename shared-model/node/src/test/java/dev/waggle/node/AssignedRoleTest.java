@@ -25,13 +25,15 @@ class AssignedRoleTest {
   }
 
   private void tell(Role role) throws IOException {
-    write(EngineJson.log().toJsonBytes(new AssignedRole(AssignedRole.FORMAT, role)));
+    write(
+        EngineJson.log()
+            .toJsonBytes(new AssignedRole(AssignedRole.FORMAT, role, Optional.empty())));
   }
 
   @Test
   void what_was_read_before_is_not_read_again() throws IOException {
     tell(Role.WORKER);
-    Read before = AssignedRole.read(data).orElseThrow();
+    Read before = AssignedRole.read(data, Optional.empty()).orElseThrow();
     Read other = new Read(Role.MANAGER, Optional.empty(), before.stamp());
     assertThat(AssignedRole.read(data, Optional.of(other))).containsSame(other);
   }
@@ -39,7 +41,7 @@ class AssignedRoleTest {
   @Test
   void each_telling_is_read_and_has_a_stamp_of_its_own() throws IOException {
     tell(Role.WORKER);
-    Optional<Read> first = AssignedRole.read(data);
+    Optional<Read> first = AssignedRole.read(data, Optional.empty());
     tell(Role.MANAGER);
     Optional<Read> second = AssignedRole.read(data, first);
     assertThat(second.map(Read::role)).contains(Role.MANAGER);
@@ -49,7 +51,7 @@ class AssignedRoleTest {
   @Test
   void what_is_gone_or_not_understood_is_empty() throws IOException {
     tell(Role.WORKER);
-    Optional<Read> before = AssignedRole.read(data);
+    Optional<Read> before = AssignedRole.read(data, Optional.empty());
     write(new byte[] {'{'});
     assertThat(AssignedRole.read(data, before)).isEmpty();
     Files.delete(AssignedRole.file(data));

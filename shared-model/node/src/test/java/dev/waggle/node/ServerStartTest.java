@@ -19,7 +19,7 @@ class ServerStartTest {
   /** Starts an application and then has something else to do, as a server does. */
   private final class Server {
     void start() {
-      start.set(ServerStart.afterStartup(Set.of(Server.class.getName()), begun::countDown));
+      start.set(ServerStart.when(Set.of(Server.class.getName()), () -> true, begun::countDown));
       deployed.countDown();
       await(done);
     }
@@ -72,7 +72,7 @@ class ServerStartTest {
 
   @Test
   void on_a_server_that_is_not_known_it_begins_at_once() {
-    ServerStart.afterStartup(begun::countDown);
+    ServerStart.when(() -> true, begun::countDown);
     await(begun);
   }
 }

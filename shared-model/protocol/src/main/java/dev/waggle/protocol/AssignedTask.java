@@ -5,6 +5,7 @@ import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataGuard;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -49,6 +50,10 @@ public record AssignedTask(
 
   public TaskId id() {
     return task.id();
+  }
+
+  public TaskSpec spec() {
+    return task.spec().orElseThrow();
   }
 
   public TaskState desiredState() {

@@ -31,8 +31,7 @@ public record StopRule(Optional<Duration> grace, boolean specUnknown) {
   }
 
   public static StopRule of(AssignedTask task) {
-    return new StopRule(
-        task.task().spec().flatMap(spec -> spec.containerOrEmpty().stopGracePeriod()));
+    return new StopRule(task.spec().containerOrEmpty().stopGracePeriod());
   }
 
   public Duration graceOrDefault() {

@@ -52,7 +52,7 @@ public final class HttpManagers implements ManagerClient {
   private volatile HttpCalls client;
   private volatile Duration leeway = Duration.ZERO;
 
-  private HttpManagers(Optional<SSLContext> tls, Standby.Handshake handshake) {
+  HttpManagers(Optional<SSLContext> tls, Standby.Handshake handshake) {
     this.handshake = handshake;
     this.tls = tls;
     this.client = new HttpCalls(tls, SessionStepper.connectTimeout(leeway), HttpCalls.MAX_BYTES);
@@ -61,11 +61,6 @@ public final class HttpManagers implements ManagerClient {
   /** Creates a client that uses mutual TLS with the node's current certificate. */
   public static HttpManagers withTls(NodeTls tls) {
     return new HttpManagers(Optional.of(tls.context()), tls::secure);
-  }
-
-  /** Without TLS; for tests. */
-  static HttpManagers plain() {
-    return new HttpManagers(Optional.empty(), plain -> plain);
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.gate.GateSocket.Answer;
 import dev.waggle.agent.adapter.gate.GateSocket.Endpoint;
 import dev.waggle.agent.core.lease.AttachAnswer;
-import dev.waggle.agent.core.network.Site;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.Network;
@@ -38,13 +37,13 @@ public record GateRequests(
   public Map<String, Endpoint> endpoints() {
     return Map.of(
         AgentSocket.TABLE,
-        body -> Answer.ok(table()),
+        body -> Answer.ok(coordinator.heldTable()),
         AgentSocket.NETWORKS,
         body ->
             Answer.ok(
                 NetworkTable.EMPTY
-                    .withNetworks(table().networks())
-                    .withLocalNetworks(table().localNetworks())),
+                    .withNetworks(coordinator.heldTable().networks())
+                    .withLocalNetworks(coordinator.heldTable().localNetworks())),
         AgentSocket.PROVIDE,
         body -> createLocal(EngineJson.log().fromJson(body, AgentSocket.Provide.class).network()),
         AgentSocket.ATTACH,
@@ -57,10 +56,6 @@ public record GateRequests(
         body -> onStarted(EngineJson.log().fromJson(body, Starting.class)),
         AgentSocket.DONE,
         body -> completeTicket(EngineJson.log().fromJson(body, Attached.class)));
-  }
-
-  private NetworkTable table() {
-    return coordinator.latestSite().map(Site::table).orElse(NetworkTable.EMPTY);
   }
 
   private Answer attach(Attach attach) throws InterruptedException {
@@ -87,7 +82,9 @@ public record GateRequests(
 
   private Answer createLocal(NetworkId id) {
     Optional<Network> match =
-        table().localNetworks().stream().filter(network -> network.id().equals(id)).findFirst();
+        coordinator.heldTable().localNetworks().stream()
+            .filter(network -> network.id().equals(id))
+            .findFirst();
     if (match.isEmpty()) {
       return Answer.error(404, "network " + id + " not found");
     }
@@ -116,7 +113,7 @@ public record GateRequests(
   }
 
   private String nameOf(Attach attach) {
-    return table().networks().stream()
+    return coordinator.heldTable().networks().stream()
         .filter(row -> row.id().equals(attach.network()))
         .findFirst()
         .map(NetworkRow::name)

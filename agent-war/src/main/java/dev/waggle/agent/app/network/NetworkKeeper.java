@@ -96,11 +96,7 @@ public final class NetworkKeeper implements AutoCloseable {
     closed = true;
     peers.close();
     coordinator.hintHostChanged();
-    try {
-      thread.join(REPAIR_INTERVAL.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.join(REPAIR_INTERVAL, thread);
     Threads.end(RETRY_DELAY, thread);
   }
 

@@ -3,7 +3,6 @@ package dev.waggle.agent.core.content;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.SecretValue;
 import java.util.List;
@@ -17,7 +16,7 @@ public final class DriverSecrets {
 
   /** Returns the distinct driver secrets that the task uses. */
   public static List<Secret> of(AssignedTask task, NodeSupply supply) {
-    return task.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty().secretsOrEmpty().stream()
+    return task.spec().containerOrEmpty().secretsOrEmpty().stream()
         .flatMap(
             used ->
                 used

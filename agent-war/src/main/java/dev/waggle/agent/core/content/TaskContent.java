@@ -35,7 +35,7 @@ public final class TaskContent {
 
   private TaskContent(AssignedTask assigned, NodeSupply supply) {
     this.assigned = assigned;
-    this.container = assigned.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+    this.container = assigned.spec().containerOrEmpty();
     this.supply = supply;
   }
 
@@ -66,7 +66,7 @@ public final class TaskContent {
     if (!SpecTemplates.hasAny(container)) {
       return assigned;
     }
-    TaskSpec spec = assigned.task().spec().orElse(TaskSpec.EMPTY);
+    TaskSpec spec = assigned.spec();
     try {
       ContainerSpec expanded = SpecTemplates.expanded(container, TaskScope.of(assigned, supply));
       return assigned.withTask(assigned.task().withSpec(spec.withContainerSpec(expanded)));
@@ -179,7 +179,7 @@ public final class TaskContent {
 
   /** Returns the container's environment, with its templates expanded. */
   private Map<String, String> variables() {
-    ContainerSpec expandedSpec = expanded().task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+    ContainerSpec expandedSpec = expanded().spec().containerOrEmpty();
     Map<String, String> variables = new TreeMap<>();
     expandedSpec.env().orElse(List.of()).stream()
         .map(line -> line.split("=", 2))

@@ -101,8 +101,7 @@ final class PulledImages {
         imageByTask.remove(task.id());
         continue;
       }
-      String name =
-          task.assigned().task().spec().flatMap(spec -> spec.containerOrEmpty().image()).orElse("");
+      String name = task.assigned().spec().containerOrEmpty().image().orElse("");
       Image image = byKey.get(keys.computeIfAbsent(name, ImageReference::key));
       if (image != null) {
         markUsed(image, nowMillis);

@@ -28,11 +28,7 @@ public record AddressUse(Optional<Subnet> range, List<StandaloneEndpoint> contai
    *     it without asking the agent for its address.
    */
   public record StandaloneEndpoint(
-      Optional<String> fixed, Optional<String> current, State state, boolean manual) {
-    public StandaloneEndpoint(Optional<String> fixed, Optional<String> current, State state) {
-      this(fixed, current, state, false);
-    }
-  }
+      Optional<String> fixed, Optional<String> current, State state, boolean manual) {}
 
   public enum State {
     CREATED,

@@ -63,20 +63,7 @@ public final class MeshRules {
       Optional<String> source,
       boolean engineLacksProxy,
       boolean lacksIpv6Modules,
-      Set<MeshPlan.HostPort> proxied) {
-    /** Creates a host without routes, whose engine has the default settings. */
-    public Host(boolean ownsAddress, boolean hasTimeouts, Audit audit) {
-      this(
-          ownsAddress,
-          hasTimeouts,
-          audit,
-          HostAddresses.NONE,
-          Optional.empty(),
-          false,
-          false,
-          Set.of());
-    }
-  }
+      Set<MeshPlan.HostPort> proxied) {}
 
   private MeshRules(MeshPlan plan, Host host, List<RuleTable> before) {
     this.ip = successor("ip", before);
@@ -95,13 +82,9 @@ public final class MeshRules {
         .orElseGet(() -> new RuleTable(family));
   }
 
-  /** The tables, in the order of {@link #FAMILIES}. */
-  public static List<RuleTable> of(MeshPlan plan, NameRules names, Host host) {
-    return of(plan, names, host, List.of());
-  }
-
   /**
-   * Builds the tables incrementally, in time proportional to the tasks that have changed.
+   * Builds the tables in the order of {@link #FAMILIES}, in time proportional to the tasks that
+   * have changed.
    *
    * @param before the tables of an earlier plan with the same IPv6 subnets
    */

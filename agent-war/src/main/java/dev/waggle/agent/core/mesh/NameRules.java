@@ -29,8 +29,6 @@ public record NameRules(
     Map<String, Integer> relays,
     Set<Integer> running,
     int user) {
-  public static final NameRules NONE =
-      new NameRules(Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), 0);
 
   /** Marks a redirected query, unlike one that the engine forwards. A DSCP for local use. */
   public static final int DETOUR_DSCP = 59;

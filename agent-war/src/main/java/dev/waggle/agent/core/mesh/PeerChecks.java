@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
  * counts as an answer. Confined to one thread.
  */
 public final class PeerChecks {
-  /** The UDP port of the tunnel. */
   public static final int TUNNEL_PORT = 51871;
 
   /** A machine counts as unreachable after this many unanswered probes in a row. */

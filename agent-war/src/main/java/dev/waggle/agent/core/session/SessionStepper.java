@@ -95,7 +95,6 @@ public final class SessionStepper {
 
   /** How an attempt to have a session ended, other than by a redirect. */
   public enum Ending {
-    /** No session was opened. */
     NO_SESSION,
     /** The manager or this node closed the session cleanly. */
     ENDED,

@@ -64,7 +64,6 @@ public record ContainerView(
     return plain(id, Phase.RUNNING, pid, 0);
   }
 
-  /** A container that has ended. */
   public static ContainerView exited(String id, long exitCode) {
     return plain(id, Phase.EXITED, 0, exitCode);
   }

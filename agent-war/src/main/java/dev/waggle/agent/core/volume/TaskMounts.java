@@ -47,7 +47,7 @@ public record TaskMounts(Map<Use, String> paths, Set<Use> stale, Map<VolumeId, S
     if (!ids.hasNext()) {
       return task;
     }
-    TaskSpec spec = task.task().spec().orElseThrow();
+    TaskSpec spec = task.spec();
     List<Mount> mounts = new ArrayList<>();
     for (Mount mount : spec.containerOrEmpty().mountsOrEmpty()) {
       String path = mount.isCluster() ? paths.get(new Use(task.id(), ids.next())) : null;

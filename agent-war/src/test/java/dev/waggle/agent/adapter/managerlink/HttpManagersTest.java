@@ -69,7 +69,7 @@ class HttpManagersTest {
 
   @Test
   void a_large_swarm_gets_one_new_client_for_its_longer_handshakes() {
-    HttpManagers managers = HttpManagers.plain();
+    HttpManagers managers = PlainManagers.dial();
     Set<Thread> before = selectors();
 
     List.of(0, 2, 3, 8).forEach(seconds -> managers.extendTimeouts(Duration.ofSeconds(seconds)));
@@ -82,7 +82,7 @@ class HttpManagersTest {
   private Thread selectorAfterInterrupts(BiConsumer<HttpManagers, Session> call)
       throws InterruptedException {
     Set<Thread> before = selectors();
-    HttpManagers managers = HttpManagers.plain();
+    HttpManagers managers = PlainManagers.dial();
     Set<Thread> started = selectors();
     started.removeAll(before);
     assertThat(started).hasSize(1);

@@ -69,7 +69,7 @@ class ManagerSessionTest {
   }
 
   private ManagerSession sessionWith(ManagerAddress... known) {
-    return sessionOver(HttpManagers.plain(), known);
+    return sessionOver(PlainManagers.dial(), known);
   }
 
   private ManagerSession sessionOver(ManagerClient managers, ManagerAddress... known) {
@@ -181,7 +181,7 @@ class ManagerSessionTest {
 
   /** Delegates to the real client. Tests override single methods. */
   private static class Forwarding implements ManagerClient {
-    private final ManagerClient real = HttpManagers.plain();
+    private final ManagerClient real = PlainManagers.dial();
 
     @Override
     public SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted) {

@@ -99,7 +99,7 @@ class LeaseBookTest {
         .mapToObj(
             last ->
                 new StandaloneEndpoint(
-                    Optional.empty(), Optional.of("10.200.1." + last), State.ACTIVE))
+                    Optional.empty(), Optional.of("10.200.1." + last), State.ACTIVE, false))
         .toList();
   }
 

@@ -26,8 +26,7 @@ class MeshChangesTest {
   }
 
   private static RuleTable rules(NetworkTable table) {
-    return MeshRules.of(plan(table), NameRules.NONE, new MeshRules.Host(true, true, Audit.CLEAN))
-        .get(0);
+    return PlainRules.of(plan(table), PlainRules.host(true, true, Audit.CLEAN)).get(0);
   }
 
   private static Rewiring rewiring(NetworkTable after) {
@@ -76,9 +75,8 @@ class MeshChangesTest {
             List.of(new HostAddresses.Routed("br0", Subnet.of("10.71.0.0/24"))),
             List.of());
     assertThat(
-            MeshRules.of(
+            PlainRules.of(
                     plan(Shop.TABLE),
-                    NameRules.NONE,
                     new MeshRules.Host(
                         true, true, audit, host, Optional.empty(), false, false, Set.of()))
                 .get(0)
@@ -99,7 +97,7 @@ class MeshChangesTest {
     Audit audit =
         new Audit(Map.of("10.200.1.11", "6a:01:02:03:04:05"), List.of(), List.of(), List.of());
     String rules =
-        MeshRules.of(plan(Shop.TABLE), NameRules.NONE, new MeshRules.Host(true, true, audit))
+        PlainRules.of(plan(Shop.TABLE), PlainRules.host(true, true, audit))
             .get(MeshRules.FAMILIES.indexOf("bridge"))
             .rewriteScript(RuleTable.Found.NOTHING);
     assertThat(rules)

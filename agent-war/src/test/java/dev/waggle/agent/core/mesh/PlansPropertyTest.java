@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * plan built from scratch for the last table.
  */
 class PlansPropertyTest {
-  private static final MeshRules.Host HOST = new MeshRules.Host(true, true, Audit.CLEAN);
+  private static final MeshRules.Host HOST = PlainRules.host(true, true, Audit.CLEAN);
   private static final Optional<String> TUNNEL = Optional.of("wt-0");
 
   static LongStream seeds() {
@@ -133,7 +133,7 @@ class PlansPropertyTest {
   }
 
   private static RuleTable rules(MeshPlan plan, Optional<RuleTable> before) {
-    return MeshRules.of(plan, NameRules.NONE, HOST, before.stream().toList()).get(0);
+    return MeshRules.of(plan, PlainRules.NO_NAMES, HOST, before.stream().toList()).get(0);
   }
 
   private static PlannedWiring wiring(MeshPlan plan) {

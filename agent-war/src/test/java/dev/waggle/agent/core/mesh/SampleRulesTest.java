@@ -75,7 +75,7 @@ class SampleRulesTest {
                 new MeshPlan.Published(
                     new MeshPlan.HostPort(PortProtocol.TCP, 80), true, List.of(task, task))),
             List.of());
-    return MeshRules.of(plan, NameRules.NONE, new MeshRules.Host(true, false, Audit.CLEAN)).stream()
+    return PlainRules.of(plan, PlainRules.host(true, false, Audit.CLEAN)).stream()
         .map(table -> table.rewriteScript(RuleTable.Found.NOTHING))
         .collect(Collectors.joining());
   }

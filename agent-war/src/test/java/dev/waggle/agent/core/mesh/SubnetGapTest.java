@@ -51,8 +51,7 @@ class SubnetGapTest {
   @Test
   void a_task_on_ingress_cannot_pass_for_a_machine_of_the_lan() {
     MeshPlan plan = MeshPlan.of(Shop.site(1, Shop.TABLE.withNetworks(List.of(INGRESS))));
-    RuleTable ip =
-        MeshRules.of(plan, NameRules.NONE, new MeshRules.Host(true, true, Audit.CLEAN)).get(0);
+    RuleTable ip = PlainRules.of(plan, PlainRules.host(true, true, Audit.CLEAN)).get(0);
 
     assertThat(
             ip.rewriteScript(RuleTable.Found.NOTHING)

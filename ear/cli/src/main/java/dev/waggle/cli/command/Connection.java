@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
-import dev.waggle.node.LocalHttpExchange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,9 +106,7 @@ public interface Connection extends AutoCloseable {
     @Override
     public HttpAnswer send(String method, String path, String json, Duration limit)
         throws IOException {
-      try (LocalHttpExchange exchange = new LocalHttp(socket).send(method, path, json, limit)) {
-        return exchange.answer();
-      }
+      return new LocalHttp(socket).exchange(method, path, json, limit);
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.waggle.cli.doctor;
 import static dev.waggle.cli.doctor.Reachability.BRIDGE;
 
 import dev.waggle.cli.doctor.Finding.Level;
-import dev.waggle.model.net.Ipv6;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -69,8 +68,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
         "overlay traffic from " + from,
         List.of(nft(family + " saddr " + from + " udp dport " + port)),
         List.of("-s " + from + " -p udp --dport " + port),
-        "--add-rich-rule='rule family=%s source address=%s port port=%s protocol=udp accept'"
-            .formatted(Ipv6.isIpv6(from) ? "ipv6" : "ipv4", from, port));
+        Verdicts.acceptOption("udp", from, port));
   }
 
   private Finding dnsFinding() {
@@ -123,7 +121,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
                 rule.map(one -> "the rule '" + one + "'").orElse("the policy"), chain, table, what);
     List<String> remedy = forNft;
     if (table.endsWith(" firewalld")) {
-      remedy = List.of("firewall-cmd --permanent " + forFirewalld + " && firewall-cmd --reload");
+      remedy = List.of(Verdicts.firewallCmd(forFirewalld));
     } else if (table.matches("ip6? filter") && !chain.matches("input|forward")) {
       String insert = table.replace(" filter", "tables -I ") + Finding.quoted(chain);
       remedy = forIptables.stream().map(match -> insert + " " + match + " -j ACCEPT").toList();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.node.Threads;
 import dev.waggle.node.host.Distribution;
+import dev.waggle.node.host.MeshPrograms;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -28,13 +29,7 @@ record Machine(Path root, List<Path> path) {
 
   /** Returns this machine, with the same program search path as the agent uses. */
   static Machine local() {
-    String path = Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin");
-    return new Machine(
-        Path.of("/"),
-        Stream.of((path + ":/usr/sbin:/sbin").split(":"))
-            .filter(directory -> directory.startsWith("/"))
-            .map(Path::of)
-            .toList());
+    return new Machine(Path.of("/"), MeshPrograms.searchPath().stream().map(Path::of).toList());
   }
 
   /** Returns the file's text, or an empty string if it cannot be read. */

@@ -1,18 +1,14 @@
 package dev.waggle.cli.doctor;
 
 import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.node.ResourceText;
 import dev.waggle.node.host.LinkedNamespaces;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.NetworkRow;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -137,10 +133,6 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
   }
 
   private static String script() {
-    try (InputStream in = Objects.requireNonNull(TaskPaths.class.getResourceAsStream("paths.sh"))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return ResourceText.read(TaskPaths.class, "paths.sh");
   }
 }

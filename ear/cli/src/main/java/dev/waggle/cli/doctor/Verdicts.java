@@ -151,10 +151,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     boolean ipv6 = Ipv6.isIpv6(sender);
     return switch (firewall) {
       case UFW -> "ufw allow proto %s from %s to any port %s".formatted(protocol, sender, ports);
-      case FIREWALLD ->
-          ("firewall-cmd --permanent --add-rich-rule='rule family=%s source address=%s port port=%s"
-                  + " protocol=%s accept' && firewall-cmd --reload")
-              .formatted(ipv6 ? "ipv6" : "ipv4", sender, ports.replace(':', '-'), protocol);
+      case FIREWALLD -> firewallCmd(acceptOption(protocol, sender, ports.replace(':', '-')));
       case IPTABLES ->
           "%s -I INPUT -p %s -s %s --dport %s -j ACCEPT"
               .formatted(ipv6 ? "ip6tables" : "iptables", protocol, sender, ports);
@@ -167,9 +164,10 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     return switch (firewall) {
       case UFW -> "ufw reject proto tcp from %s to any port 32768:60999".formatted(source);
       case FIREWALLD ->
-          ("firewall-cmd --permanent --add-rich-rule='rule priority=32767 family=%s source address=%s"
-                  + " protocol value=tcp reject type=tcp-reset' && firewall-cmd --reload")
-              .formatted(ipv6 ? "ipv6" : "ipv4", source);
+          firewallCmd(
+              ("--add-rich-rule='rule priority=32767 family=%s source address=%s"
+                      + " protocol value=tcp reject type=tcp-reset'")
+                  .formatted(ipv6 ? "ipv6" : "ipv4", source));
       case IPTABLES ->
           "%s -I INPUT -p tcp --syn -s %s --dport 32768:60999 -j REJECT --reject-with tcp-reset"
               .formatted(ipv6 ? "ip6tables" : "iptables", source);
@@ -178,5 +176,14 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
 
   private String onOtherNode(String command) {
     return command + "   # on " + name;
+  }
+
+  static String firewallCmd(String option) {
+    return "firewall-cmd --permanent " + option + " && firewall-cmd --reload";
+  }
+
+  static String acceptOption(String protocol, String from, String ports) {
+    return "--add-rich-rule='rule family=%s source address=%s port port=%s protocol=%s accept'"
+        .formatted(Ipv6.isIpv6(from) ? "ipv6" : "ipv4", from, ports, protocol);
   }
 }

@@ -5,12 +5,12 @@ import dev.waggle.cli.migrate.Step.Action;
 import dev.waggle.cli.migrate.Step.Kind;
 import dev.waggle.cli.migrate.Step.Write;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 
 /** The plan of {@code import --start}: which stopped services get their tasks back. */
 final class StartPlan {
-  static final String STACK = "com.docker.stack.namespace";
 
   private StartPlan() {}
 
@@ -36,7 +36,8 @@ final class StartPlan {
   }
 
   private static boolean matches(Service service, String name) {
-    return service.name().equals(name) || name.equals(service.spec().labelsOrEmpty().get(STACK));
+    return service.name().equals(name)
+        || name.equals(service.spec().labelsOrEmpty().get(Labels.STACK));
   }
 
   static Step step(Service service, boolean isNamed, Inventory waggle) {

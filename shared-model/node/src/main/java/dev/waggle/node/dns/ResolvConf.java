@@ -9,7 +9,6 @@ import java.util.List;
 
 /** The three settings of a resolver, from a {@code resolv.conf}, an engine or a container. */
 public record ResolvConf(List<String> servers, List<String> search, List<String> options) {
-  public static final ResolvConf EMPTY = new ResolvConf(List.of(), List.of(), List.of());
 
   public ResolvConf {
     servers = List.copyOf(servers);

@@ -1,12 +1,7 @@
 package dev.waggle.node.host;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.waggle.node.ResourceText;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -21,7 +16,11 @@ import java.util.stream.Stream;
 public record KernelTrial(String subject, String module, String words, String input) {
   /** The rules of a small swarm. The agent's {@code SampleRulesTest} keeps the file up to date. */
   public static final KernelTrial RULES =
-      new KernelTrial("nftables modules", "nf_tables", "nft -f -", resource("trial.nft"));
+      new KernelTrial(
+          "nftables modules",
+          "nf_tables",
+          "nft -f -",
+          ResourceText.read(KernelTrial.class, "trial.nft"));
 
   /** A host that fails one of these has no overlay networks. */
   public static final List<KernelTrial> REQUIRED =
@@ -50,13 +49,5 @@ public record KernelTrial(String subject, String module, String words, String in
 
   private static KernelTrial device(String subject, String type, String options) {
     return new KernelTrial(subject, type, "ip link add trial type " + type + options, "");
-  }
-
-  private static String resource(String name) {
-    try (InputStream in = Objects.requireNonNull(KernelTrial.class.getResourceAsStream(name))) {
-      return new String(in.readAllBytes(), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

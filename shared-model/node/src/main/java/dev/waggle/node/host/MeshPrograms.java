@@ -3,6 +3,7 @@ package dev.waggle.node.host;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The programs that overlay networks need. The agent and {@code waggle doctor} check them. */
 public record MeshPrograms(List<String> programs) {
@@ -18,5 +19,11 @@ public record MeshPrograms(List<String> programs) {
 
   public String names() {
     return String.join(", ", programs);
+  }
+
+  /** Returns the directories of the PATH, then {@code /usr/sbin} and {@code /sbin}. */
+  public static List<String> searchPath() {
+    String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin") + ":/usr/sbin:/sbin";
+    return Stream.of(path.split(":")).filter(directory -> directory.startsWith("/")).toList();
   }
 }

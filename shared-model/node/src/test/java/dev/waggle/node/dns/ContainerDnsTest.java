@@ -20,7 +20,7 @@ class ContainerDnsTest {
   private static final Overlay APP = new Overlay(GATEWAY, "10.0.1.0/24", false, false);
   private static final Overlay VAULT = new Overlay("10.0.2.1", "10.0.2.0/24", true, false);
   private static final Overlay INGRESS = new Overlay("10.0.0.1", "10.0.0.0/24", false, true);
-  private static final ResolvConf NONE = ResolvConf.EMPTY;
+  private static final ResolvConf NONE = new ResolvConf(List.of(), List.of(), List.of());
 
   @Test
   void the_specs_servers_come_before_the_engines_and_those_before_the_hosts() {

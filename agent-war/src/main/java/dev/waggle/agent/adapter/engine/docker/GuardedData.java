@@ -41,7 +41,7 @@ final class GuardedData {
   GuardedData(AssignedTask task, DataGuard guard, EngineQueries questions, EngineDisks disks) {
     this.task = task;
     this.guard = guard;
-    this.spec = task.task().spec().orElse(TaskSpec.EMPTY);
+    this.spec = task.spec();
     this.questions = questions;
     this.disks = disks;
   }

@@ -8,7 +8,6 @@ import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.docker.translate.MountTranslator;
 import dev.waggle.agent.adapter.engine.host.Proc;
 import dev.waggle.model.spec.container.ContainerSpec;
-import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.BindOptions;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountType;
@@ -101,7 +100,7 @@ final class SocketMounts implements AutoCloseable {
   }
 
   private SocketPlan plan(AssignedTask task) {
-    ContainerSpec container = task.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+    ContainerSpec container = task.spec().containerOrEmpty();
     List<Bind> mounts = container.mountsOrEmpty().stream().map(SocketMounts::bind).toList();
     return SocketPlan.of(socket, mounts, container.readOnly().orElse(false), false);
   }

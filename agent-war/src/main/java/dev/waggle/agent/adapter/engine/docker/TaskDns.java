@@ -5,6 +5,7 @@ import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Mount;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.translate.HostsFile;
 import dev.waggle.agent.adapter.engine.docker.translate.MountTranslator;
 import dev.waggle.agent.core.content.FilePlaces;
 import dev.waggle.model.id.TaskId;
@@ -15,7 +16,6 @@ import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.DnsConfig;
-import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.node.Threads;
 import dev.waggle.node.dns.ContainerDns;
 import dev.waggle.node.dns.ContainerDns.Overlay;
@@ -259,6 +259,6 @@ final class TaskDns {
   }
 
   private static ContainerSpec spec(AssignedTask task) {
-    return task.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+    return task.spec().containerOrEmpty();
   }
 }

@@ -226,9 +226,9 @@ final class TaskNetworks {
       return true;
     }
     String image = new ContainerSpecTranslator(task).image().name();
-    return task.task()
-        .spec()
-        .flatMap(spec -> spec.containerOrEmpty().healthcheck())
+    return task.spec()
+        .containerOrEmpty()
+        .healthcheck()
         .flatMap(Healthcheck::test)
         .flatMap(test -> test.stream().findFirst())
         .or(() -> questions.image(image).map(i -> i.at("/Config/Healthcheck/Test/0").asText("")))

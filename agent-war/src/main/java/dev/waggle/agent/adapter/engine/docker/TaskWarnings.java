@@ -6,6 +6,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.spec.service.Limit;
@@ -44,7 +45,7 @@ final class TaskWarnings {
 
   private TaskWarnings(AssignedTask task, EngineQueries engine) {
     this.task = task;
-    this.spec = task.task().spec().orElse(TaskSpec.EMPTY);
+    this.spec = task.spec();
     this.engine = engine;
   }
 
@@ -87,7 +88,7 @@ final class TaskWarnings {
         requested.flatMap(VolumeOptions::driverConfig).flatMap(Driver::options).orElse(Map.of());
     Map<String, String> labels =
         new TreeMap<>(requested.flatMap(VolumeOptions::labels).orElse(Map.of()));
-    labels.remove("com.docker.stack.namespace"); // added by stack deploy, not by the user
+    labels.remove(Labels.STACK); // added by stack deploy, not by the user
     labels.remove(Label.VOLUMES.key()); // managers read it from the spec
     if (!mount.kind().equals(Optional.of(MountType.VOLUME))
         || name.isEmpty()

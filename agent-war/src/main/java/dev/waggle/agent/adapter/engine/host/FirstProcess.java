@@ -1,9 +1,5 @@
 package dev.waggle.agent.adapter.engine.host;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,12 +19,8 @@ public final class FirstProcess {
    * terminated by a signal that it does not handle. Returns false if unknown.
    */
   public static boolean ignoresSigterm(long pid) {
-    try {
-      Path status = Path.of("/proc", Long.toString(pid), "status");
-      return ignoresSigterm(Files.readString(status, StandardCharsets.ISO_8859_1));
-    } catch (IOException e) {
-      return false; // the process has exited, or runs on another machine
-    }
+    // No status: the process has exited, or runs on another machine.
+    return Proc.HOST.read(pid, "status").filter(FirstProcess::ignoresSigterm).isPresent();
   }
 
   static boolean ignoresSigterm(String status) {

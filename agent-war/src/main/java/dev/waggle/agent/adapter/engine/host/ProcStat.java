@@ -2,7 +2,6 @@ package dev.waggle.agent.adapter.engine.host;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +28,6 @@ public record ProcStat(
   /** The kernel counts in hundredths of a second, whatever its clock (proc(5)). */
   public static final long NANOS_OF_TICK = 10_000_000;
 
-  private static final Path PROC = Path.of("/proc");
   private static final int STATE = 0;
   private static final int PARENT = 1;
   private static final int SESSION = 3;
@@ -65,24 +63,18 @@ public record ProcStat(
 
   /** The process that has this pid now. */
   public static Optional<ProcStat> of(long pid) {
-    try {
-      return parse(
-          Files.readString(
-              PROC.resolve(Long.toString(pid)).resolve("stat"), StandardCharsets.ISO_8859_1));
-    } catch (IOException e) {
-      return Optional.empty(); // the process has exited
-    }
+    return Proc.HOST.stat(pid);
   }
 
   public static List<ProcStat> all() {
     List<ProcStat> all = new ArrayList<>();
-    try (Stream<Path> entries = Files.list(PROC)) {
+    try (Stream<Path> entries = Files.list(Proc.ROOT)) {
       entries
           .map(entry -> entry.getFileName().toString())
           .filter(name -> name.chars().allMatch(Character::isDigit))
           .forEach(name -> of(Long.parseLong(name)).ifPresent(all::add));
     } catch (IOException e) {
-      throw EngineFailure.temporary("listing " + PROC + ": " + e.getMessage(), e);
+      throw EngineFailure.temporary("listing " + Proc.ROOT + ": " + e.getMessage(), e);
     }
     return all;
   }

@@ -9,7 +9,6 @@ import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.service.Limit;
 import dev.waggle.model.spec.service.ResourceRequirements;
-import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.protocol.AssignedTask;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,11 +33,11 @@ final class ProcessRules {
   }
 
   static ContainerSpec container(AssignedTask task) {
-    return spec(task).containerOrEmpty();
+    return task.spec().containerOrEmpty();
   }
 
   static void validate(AssignedTask task) {
-    if (spec(task).containerSpec().isEmpty()) {
+    if (task.spec().containerSpec().isEmpty()) {
       throw EngineFailure.fatal("process runtime supports only tasks with a container spec");
     }
     if (command(task).isEmpty()) {
@@ -96,20 +95,16 @@ final class ProcessRules {
         .count();
   }
 
-  private static TaskSpec spec(AssignedTask task) {
-    return task.task().spec().orElse(TaskSpec.EMPTY);
-  }
-
   private static List<String> unsupported(AssignedTask task) {
     ContainerSpec c = container(task);
     List<String> names = new ArrayList<>();
     addIf(names, "run options", task.run().isPresent());
     addIf(names, "mounts", !c.mountsOrEmpty().isEmpty());
-    addIf(names, "limits", spec(task).resources().filter(ProcessRules::hasLimits).isPresent());
+    addIf(names, "limits", task.spec().resources().filter(ProcessRules::hasLimits).isPresent());
     addIf(
         names,
         "non-overlay networks",
-        spec(task).networksOrEmpty().size() > namedOverlays(task) && !isOnlyOnHost(task));
+        task.spec().networksOrEmpty().size() > namedOverlays(task) && !isOnlyOnHost(task));
     addIf(names, "health checks", c.healthcheck().filter(ProcessRules::isEnabled).isPresent());
     addIf(names, "secrets", !c.secretsOrEmpty().isEmpty());
     addIf(names, "configs", !c.configsOrEmpty().isEmpty());

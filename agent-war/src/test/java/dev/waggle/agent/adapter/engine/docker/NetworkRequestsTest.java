@@ -120,7 +120,7 @@ class NetworkRequestsTest {
         .flatMap(AddressUse::containers)
         .containsExactly(
             new AddressUse.StandaloneEndpoint(
-                Optional.of("10.9.1.9"), Optional.empty(), AddressUse.State.CREATED));
+                Optional.of("10.9.1.9"), Optional.empty(), AddressUse.State.CREATED, false));
   }
 
   @Test

@@ -46,7 +46,7 @@ public final class ContainerSpecTranslator {
 
   public ContainerSpecTranslator(AssignedTask assigned) {
     this.assigned = assigned;
-    this.spec = assigned.task().spec().orElse(TaskSpec.EMPTY);
+    this.spec = assigned.spec();
     this.container = spec.containerOrEmpty();
   }
 

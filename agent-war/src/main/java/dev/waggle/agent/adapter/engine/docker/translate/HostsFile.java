@@ -1,10 +1,10 @@
-package dev.waggle.agent.adapter.engine.docker;
+package dev.waggle.agent.adapter.engine.docker.translate;
 
 import java.util.List;
 import java.util.function.Supplier;
 
 /** The {@code /etc/hosts} of a task: what the engine would write, without the line for ingress. */
-final class HostsFile {
+public final class HostsFile {
   private static final String FIXED =
       """
       127.0.0.1\tlocalhost
@@ -21,7 +21,7 @@ final class HostsFile {
    * @param extra the spec's hosts, each {@code IP NAME}; further names are dropped, as by Docker
    * @param hostGateways what {@code host-gateway} stands for; asked only if it is used
    */
-  static String of(
+  public static String of(
       String hostname,
       List<String> addresses,
       List<String> extra,
