@@ -92,7 +92,8 @@ final class DataWorkload {
               cluster.version().index(),
               cluster
                   .spec()
-                  .withOrchestration(new OrchestrationConfig(Optional.of(limit), Extra.NONE)),
+                  .withOrchestration(
+                      Optional.of(new OrchestrationConfig(Optional.of(limit), Extra.NONE))),
               TokenRotation.NONE);
         });
   }

@@ -233,7 +233,8 @@ final class PolicyWorkload {
       write(
           spec,
           "force",
-          now -> now.withTaskTemplate(now.taskTemplateOrEmpty().withForceUpdate(++tag)));
+          now ->
+              now.withTaskTemplate(now.taskTemplateOrEmpty().withForceUpdate(Optional.of(++tag))));
     }
   }
 

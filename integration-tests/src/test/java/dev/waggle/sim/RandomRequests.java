@@ -130,7 +130,7 @@ final class RandomRequests {
     }
     TaskSpec next =
         switch (kind) {
-          case 1 -> task.withForceUpdate(task.forceUpdateOrZero() + 1);
+          case 1 -> task.withForceUpdate(Optional.of(task.forceUpdateOrZero() + 1));
           case 2 -> task.withResources(reservation());
           case 3 -> task.withPlacement(placement(spec.isReplicated()));
           case 4, 5 -> task;

@@ -98,7 +98,7 @@ class RemedySimTest {
       List<UnaryOperator<ServiceSpec>> tries =
           List.of(
               spec -> spec,
-              Mishap.task(task -> task.withForceUpdate(task.forceUpdateOrZero() + 1)),
+              Mishap.task(task -> task.withForceUpdate(Optional.of(task.forceUpdateOrZero() + 1))),
               Mishap.config(config -> config.withParallelism(number)),
               Mishap.config(config -> config.withFailureAction("continue")),
               Mishap.config(config -> config.withMaxFailureRatio(0.5)),

@@ -40,7 +40,13 @@ class StartAnnouncerTest {
           new Epoch(1, "abc"),
           List.of(),
           Optional.empty(),
-          new NodeIdentity.Listeners("127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty()),
+          new NodeIdentity.Listeners(
+              "127.0.0.1:1",
+              "127.0.0.1:1",
+              "127.0.0.1:2",
+              Optional.empty(),
+              Optional.empty(),
+              false),
           NodeIdentity.Place.NONE);
 
   @TempDir private Path data;
@@ -71,7 +77,8 @@ class StartAnnouncerTest {
           .atMost(TIMEOUT)
           .until(
               () -> {
-                probes.probe(LEADER, List.of(new ProbeRequest(NODE, address, 1)), results::add);
+                probes.probe(
+                    LEADER, List.of(new ProbeRequest(NODE, address, 1, false)), results::add);
                 return results.contains(heard);
               });
       assertThat(Greetings.bootIdIfStarting(LEADER.nodeId(), address))

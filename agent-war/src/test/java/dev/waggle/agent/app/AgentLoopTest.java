@@ -256,11 +256,15 @@ class AgentLoopTest {
     assertThat(reported(id(2)).orElseThrow().err()).contains("task: non-zero exit (3)");
     manager.send(
         new ManagerMessage.Incremental(
-            AssignmentChange.ofTasks(
+            new AssignmentChange(
                 fence(1, 6),
                 2,
                 List.of(task(1, TaskState.SHUTDOWN, "sleep 100")),
-                List.of(id(2)))));
+                List.of(id(2)),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of())));
     awaitReport(id(1), TaskState.SHUTDOWN);
     await()
         .atMost(BUDGET)
@@ -401,7 +405,8 @@ class AgentLoopTest {
     say();
     manager.send(
         new ManagerMessage.Incremental(
-            AssignmentChange.ofTasks(fence(1, 9), 5, List.of(), List.of())));
+            new AssignmentChange(
+                fence(1, 9), 5, List.of(), List.of(), List.of(), List.of(), List.of(), List.of())));
     awaitSession(2);
   }
 

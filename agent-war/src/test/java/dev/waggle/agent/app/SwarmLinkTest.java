@@ -155,7 +155,12 @@ class SwarmLinkTest {
               @Override
               public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
                 return new ManagerMessage.SessionStarted(
-                    1, new SessionId("s".repeat(25)), Duration.ofHours(1), List.of(MANAGER));
+                    1,
+                    new SessionId("s".repeat(25)),
+                    Duration.ofHours(1),
+                    List.of(MANAGER),
+                    Optional.empty(),
+                    false);
               }
 
               @Override
@@ -412,7 +417,12 @@ class SwarmLinkTest {
               @Override
               public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
                 return new ManagerMessage.SessionStarted(
-                    1, new SessionId("s".repeat(25)), Duration.ofHours(1), List.of(MANAGER));
+                    1,
+                    new SessionId("s".repeat(25)),
+                    Duration.ofHours(1),
+                    List.of(MANAGER),
+                    Optional.empty(),
+                    false);
               }
 
               @Override
@@ -467,7 +477,9 @@ class SwarmLinkTest {
           1,
           new SessionId("s".repeat(25)),
           Duration.ofSeconds(1),
-          List.of(MANAGER, new ManagerAddress(NODE, "127.0.0.1:2")));
+          List.of(MANAGER, new ManagerAddress(NODE, "127.0.0.1:2")),
+          Optional.empty(),
+          false);
     }
 
     @Override

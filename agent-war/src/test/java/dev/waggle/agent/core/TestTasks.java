@@ -49,7 +49,8 @@ public final class TestTasks {
         new Epoch(1, "e"),
         List.of(manager),
         Optional.empty(),
-        new NodeIdentity.Listeners("127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty()),
+        new NodeIdentity.Listeners(
+            "127.0.0.1:1", "127.0.0.1:1", "127.0.0.1:2", Optional.empty(), Optional.empty(), false),
         NodeIdentity.Place.NONE);
   }
 

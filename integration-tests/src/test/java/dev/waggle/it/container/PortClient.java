@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -90,7 +91,10 @@ final class PortClient {
             Optional.empty(),
             Optional.of("127.0.0.1:1"),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty());
     JoinOutcome<JoinGrant> outcome =
         new JoinClient(InstantSource.system(), LIMIT).join(manager, request, key);
     if (!(outcome instanceof JoinOutcome.Granted<JoinGrant> granted)) {

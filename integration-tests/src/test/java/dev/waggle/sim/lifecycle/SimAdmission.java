@@ -1,7 +1,6 @@
 package dev.waggle.sim.lifecycle;
 
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
-import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.membership.lifecycle.JoinAnswer;
@@ -51,7 +50,7 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
   }
 
   public void join(Role role, Consumer<Optional<JoinAnswer>> reply) {
-    if (FormerManagers.wasRemoved(leader.state(), caller.id())) {
+    if (leader.state().wasRemoved(caller.id())) {
       reply.accept(Optional.empty());
       return;
     }
@@ -68,7 +67,8 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
                     caller.listeners().advertise(),
                     log().epoch(),
                     Roster.of(leader.state()).managers(),
-                    admitted.raftId().map(this::seat)),
+                    admitted.raftId().map(this::seat),
+                    Optional.empty()),
                 signed,
                 caller.listeners()),
         reply);

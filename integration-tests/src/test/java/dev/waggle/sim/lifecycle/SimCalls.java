@@ -1,6 +1,5 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Forcing;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.state.ClusterState;
@@ -125,7 +124,7 @@ record SimCalls(Simulation world, SimHost host) {
                     state.map(ClusterState::appliedTerm).orElse(0L),
                     state.map(ClusterState::appliedIndex).orElse(0L),
                     its.notOurs(),
-                    state.filter(known -> FormerManagers.wasRemoved(known, host.id())).isPresent(),
+                    state.filter(known -> known.wasRemoved(host.id())).isPresent(),
                     Optional.of(new EpochStatus.LogFault(true, Optional.empty()))
                         .filter(any -> node.state() instanceof Recovering)));
   }

@@ -78,7 +78,13 @@ public final class SimHost {
     this.log = world.log();
     this.rejoin = new SimRejoin(world, this);
     this.listeners =
-        new Listeners(name + ":2377", name + ":2377", name + ":2378", Optional.empty());
+        new Listeners(
+            name + ":2377",
+            name + ":2377",
+            name + ":2378",
+            Optional.empty(),
+            Optional.empty(),
+            false);
   }
 
   public String name() {

@@ -32,15 +32,17 @@ final class HistoryConfig {
         Duration.ofDays(
             number(config, "waggle.history.days", HistorySettings.DEFAULT_AGE.toDays(), MAX_DAYS)),
         HistorySettings.QUEUED_ROWS,
-        text(config, "waggle.history.url")
+        ManagerConfig.text(config, "waggle.history.url")
             .map(
                 url ->
                     new PostgresAddress(
-                        url.strip(), text(config, "waggle.history.user"), password(config))));
+                        url.strip(),
+                        ManagerConfig.text(config, "waggle.history.user"),
+                        password(config))));
   }
 
   private static long number(Config config, String key, long fallback, long max) {
-    Optional<String> text = text(config, key);
+    Optional<String> text = ManagerConfig.text(config, key);
     if (text.isEmpty()) {
       return fallback;
     }
@@ -52,12 +54,8 @@ final class HistoryConfig {
     return number;
   }
 
-  private static Optional<String> text(Config config, String key) {
-    return config.getOptionalValue(key, String.class).filter(value -> !value.isBlank());
-  }
-
   private static Optional<String> password(Config config) {
-    Optional<String> file = text(config, "waggle.history.password.file");
+    Optional<String> file = ManagerConfig.text(config, "waggle.history.password.file");
     if (file.isEmpty()) {
       // Read the sources directly: Config would expand a "${" in the password.
       return StreamSupport.stream(config.getConfigSources().spliterator(), false)

@@ -27,7 +27,13 @@ public final class Identities {
           new Epoch(1, "abc"),
           List.of(),
           Optional.empty(),
-          new Listeners("192.0.2.1:2377", "192.0.2.1:2377", "192.0.2.1:2378", Optional.empty()),
+          new Listeners(
+              "192.0.2.1:2377",
+              "192.0.2.1:2377",
+              "192.0.2.1:2378",
+              Optional.empty(),
+              Optional.empty(),
+              false),
           Place.NONE);
 
   /** The same node as a manager that is not a Raft member. */

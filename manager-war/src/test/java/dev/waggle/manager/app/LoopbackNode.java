@@ -110,7 +110,8 @@ final class LoopbackNode implements AutoCloseable {
   }
 
   private HistorySettings history() {
-    return new HistorySettings(directory().resolve("history"), 1_000, Duration.ofDays(1), 1_000);
+    return new HistorySettings(
+        directory().resolve("history"), 1_000, Duration.ofDays(1), 1_000, Optional.empty());
   }
 
   /** Sets a listener that runs on the lifecycle's thread right after each step. */

@@ -21,7 +21,9 @@ public final class ClusterFixture implements Clusters.Part {
   ClusterFixture() {}
 
   public ClusterFixture historyLimit(long limit) {
-    spec = spec.withOrchestration(new OrchestrationConfig(Optional.of(limit), Extra.NONE));
+    spec =
+        spec.withOrchestration(
+            Optional.of(new OrchestrationConfig(Optional.of(limit), Extra.NONE)));
     return this;
   }
 

@@ -120,7 +120,8 @@ class RollingUpdatePropertyTest {
       case 2 -> world.rollback(service);
       case 3 -> world.update(service, t -> t);
       case 4 -> scale(service);
-      case 5 -> world.update(service, t -> t.withForceUpdate((long) random.nextInt(1_000)));
+      case 5 ->
+          world.update(service, t -> t.withForceUpdate(Optional.of((long) random.nextInt(1_000))));
       case 6 -> lose(node);
       case 7, 8 -> world.reconnectNode(node);
       case 9 -> world.setAvailability(node, anyAvailability());

@@ -41,7 +41,13 @@ class NodeDirectoryTest {
               new RaftSeat(
                   RaftSeat.raftId(NODE, 3),
                   List.of(new RaftSeat.Voter(NODE + ".3", "10.56.0.1:2378")))),
-          new Listeners("0.0.0.0:2377", "10.56.0.1:2377", "10.56.0.1:2378", Optional.empty()),
+          new Listeners(
+              "0.0.0.0:2377",
+              "10.56.0.1:2377",
+              "10.56.0.1:2378",
+              Optional.empty(),
+              Optional.empty(),
+              false),
           new Place("b1946ac92492d2347c6235b4d2611184", 64769, 1234567));
 
   @TempDir Path data;

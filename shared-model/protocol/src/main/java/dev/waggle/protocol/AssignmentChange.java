@@ -33,12 +33,6 @@ public record AssignmentChange(
     removedConfigs = Copies.of(removedConfigs);
   }
 
-  public static AssignmentChange ofTasks(
-      Fence fence, long sequence, List<AssignedTask> tasks, List<TaskId> removed) {
-    return new AssignmentChange(
-        fence, sequence, tasks, removed, List.of(), List.of(), List.of(), List.of());
-  }
-
   public boolean isEmpty() {
     return tasks.isEmpty()
         && removedTasks.isEmpty()

@@ -28,16 +28,4 @@ public record JoinGrant(
   public JoinGrant {
     managers = Copies.of(managers);
   }
-
-  public JoinGrant(
-      NodeId nodeId,
-      ClusterId clusterId,
-      Role role,
-      String certificate,
-      String addr,
-      Epoch epoch,
-      List<ManagerAddress> managers,
-      Optional<RaftSeat> seat) {
-    this(nodeId, clusterId, role, certificate, addr, epoch, managers, seat, Optional.empty());
-  }
 }

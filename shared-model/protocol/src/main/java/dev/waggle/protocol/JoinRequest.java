@@ -28,26 +28,6 @@ public record JoinRequest(
     OptionalLong readsFormat,
     OptionalLong patienceMillis) {
 
-  /** Creates a request as older versions send it. */
-  public JoinRequest(
-      String token,
-      String certificateRequest,
-      Optional<Availability> availability,
-      Optional<String> addr,
-      Optional<String> raftAddr,
-      Optional<String> dataPathAddr) {
-    this(
-        token,
-        certificateRequest,
-        availability,
-        addr,
-        raftAddr,
-        dataPathAddr,
-        Optional.empty(),
-        OptionalLong.empty(),
-        OptionalLong.empty());
-  }
-
   @Override
   public String toString() {
     return "JoinRequest[token ***, " + availability + ", " + addr + ", " + raftAddr + "]";

@@ -35,12 +35,6 @@ public sealed interface ManagerMessage {
     public SessionStarted {
       managers = Copies.of(managers);
     }
-
-    /** Creates the message as older managers send it. */
-    public SessionStarted(
-        int format, SessionId sessionId, Duration heartbeatPeriod, List<ManagerAddress> managers) {
-      this(format, sessionId, heartbeatPeriod, managers, Optional.empty(), false);
-    }
   }
 
   /** The first message of an assignment stream, and the first after a gap. */

@@ -74,11 +74,6 @@ public record NodeIdentity(
       Optional<String> asked,
       boolean elsewhere) {
 
-    /** Creates the addresses as older versions stored them. */
-    public Listeners(String listen, String advertise, String raft, Optional<String> dataPath) {
-      this(listen, advertise, raft, dataPath, Optional.empty(), false);
-    }
-
     /** The host and port at which this machine reaches its own cluster port. */
     public String localAddress() {
       int colon = listen.lastIndexOf(':');

@@ -30,14 +30,4 @@ public record RenewGrant(
   public RenewGrant {
     managers = Copies.of(managers);
   }
-
-  public RenewGrant(
-      Role role,
-      String certificate,
-      String root,
-      Epoch epoch,
-      List<ManagerAddress> managers,
-      Optional<RaftSeat> seat) {
-    this(role, certificate, root, epoch, managers, seat, Optional.empty(), OptionalLong.empty());
-  }
 }

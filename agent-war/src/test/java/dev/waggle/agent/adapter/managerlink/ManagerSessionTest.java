@@ -407,7 +407,10 @@ class ManagerSessionTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        true))
+                        true,
+                        List.of(),
+                        false,
+                        List.of()))
             .toList());
   }
 

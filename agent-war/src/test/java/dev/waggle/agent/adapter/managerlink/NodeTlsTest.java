@@ -153,7 +153,9 @@ class NodeTlsTest {
                             AgentMessage.FORMAT,
                             new SessionId("1".repeat(25)),
                             Duration.ofSeconds(1),
-                            List.of()),
+                            List.of(),
+                            Optional.empty(),
+                            false),
                         ManagerMessage.class);
             exchange.getRequestBody().readAllBytes();
             exchange.sendResponseHeaders(200, body.length);

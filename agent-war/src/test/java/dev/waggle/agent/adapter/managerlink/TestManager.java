@@ -163,7 +163,12 @@ public final class TestManager implements AutoCloseable {
         200,
         Optional.of(
             new ManagerMessage.SessionStarted(
-                AgentMessage.FORMAT, session(), Duration.ofMillis(100), List.of(address()))));
+                AgentMessage.FORMAT,
+                session(),
+                Duration.ofMillis(100),
+                List.of(address()),
+                Optional.empty(),
+                false)));
   }
 
   private void streamAssignments(HttpExchange exchange) throws IOException {

@@ -162,7 +162,10 @@ public final class TableBenchmark {
         Optional.of(address(INGRESS, 2 + number)),
         Optional.empty(),
         Optional.empty(),
-        true);
+        true,
+        List.of(),
+        false,
+        List.of());
   }
 
   private ServiceRow service(int number) {

@@ -49,7 +49,15 @@ class AssignmentReducerTest {
   void a_change_adds_and_removes_what_it_names_and_nothing_else() {
     AssignedWork work = after(set(fence(1, 5), ONE));
     AssignmentChange change =
-        AssignmentChange.ofTasks(fence(1, 6), 2, List.of(TWO), List.of(id(1)));
+        new AssignmentChange(
+            fence(1, 6),
+            2,
+            List.of(TWO),
+            List.of(id(1)),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
     Reduction.Applied taken = taken(AssignmentReducer.apply(work, change));
     assertThat(taken.withdrawn()).containsExactly(id(1));
     assertThat(taken.changed()).containsExactly(id(2));
@@ -61,12 +69,29 @@ class AssignmentReducerTest {
     AssignedWork work = after(set(fence(1, 5), ONE));
     assertThat(
             AssignmentReducer.apply(
-                work, AssignmentChange.ofTasks(fence(1, 7), 3, List.of(), List.of(id(1)))))
+                work,
+                new AssignmentChange(
+                    fence(1, 7),
+                    3,
+                    List.of(),
+                    List.of(id(1)),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of())))
         .isInstanceOf(Reduction.Gap.class);
     assertThat(
             AssignmentReducer.apply(
                 work.inNewSession(),
-                AssignmentChange.ofTasks(fence(1, 7), 1, List.of(), List.of(id(1)))))
+                new AssignmentChange(
+                    fence(1, 7),
+                    1,
+                    List.of(),
+                    List.of(id(1)),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of())))
         .as("a session begins with a complete set")
         .isInstanceOf(Reduction.Gap.class);
   }

@@ -55,7 +55,10 @@ public final class LocalSites {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        true);
+        true,
+        List.of(),
+        false,
+        List.of());
   }
 
   public static Site site(NetworkRow... networks) {

@@ -388,7 +388,17 @@ class NodeTasksTest {
     node.sessionStarted();
     effects.addAll(finish(new TaskAction.Await(), StepOutcome.done(RUNNING)));
     effects.addAll(
-        node.assign(AssignmentChange.ofTasks(fence(1, 6), 1, List.of(), List.of(id(1))), now()));
+        node.assign(
+            new AssignmentChange(
+                fence(1, 6),
+                1,
+                List.of(),
+                List.of(id(1)),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of()),
+            now()));
     assertThat(begun(effects)).containsExactly(new TaskAction.Await());
     List<Effect> complete = set(running.assigned(), ready.assigned());
     assertThat(begun(complete)).containsExactly(new TaskAction.Await());

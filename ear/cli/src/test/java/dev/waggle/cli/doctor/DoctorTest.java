@@ -247,7 +247,19 @@ class DoctorTest {
       boolean heardByManagers, PortReply cluster, PortReply probe, boolean off) {
     NodeId id = new NodeId("b".repeat(25));
     Optional<String> none = Optional.empty();
-    NodeRow row = new NodeRow(id, "b", 2, "192.0.2.2", none, none, none, heardByManagers);
+    NodeRow row =
+        new NodeRow(
+            id,
+            "b",
+            2,
+            "192.0.2.2",
+            none,
+            none,
+            none,
+            heardByManagers,
+            List.of(),
+            false,
+            List.of());
     KnownSwarm swarm =
         new KnownSwarm(
             Optional.empty(),

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.console;
 
-import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.meta.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class PageFile {
   private PageFile(String type, byte[] bytes) {
     this.type = type;
     this.bytes = bytes;
-    this.tag = '"' + RemoteClient.digest(bytes).substring(0, 32) + '"';
+    this.tag = '"' + Sha256.hex(bytes).substring(0, 32) + '"';
   }
 
   /**

@@ -32,8 +32,4 @@ public record HistorySettings(
       throw new IllegalArgumentException(maxRows + " rows, " + maxAge + ", " + queuedRows);
     }
   }
-
-  public HistorySettings(Path directory, long maxRows, Duration maxAge, int queuedRows) {
-    this(directory, maxRows, maxAge, queuedRows, Optional.empty());
-  }
 }

@@ -82,6 +82,6 @@ public final class NetworkRules {
   }
 
   private static RejectedException refused(String message) {
-    return new RejectedException(new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, message));
+    return new RejectedException(Rejection.system(message));
   }
 }

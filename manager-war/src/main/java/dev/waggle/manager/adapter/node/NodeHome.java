@@ -277,12 +277,10 @@ public final class NodeHome implements AutoCloseable {
     change(Map.of(NodeDirectory.IDENTITY, json(identity)));
   }
 
-  /** Makes the node a member atomically: saves identity and credentials, and ends the join. */
-  public void install(NodeIdentity identity, NodeCredentials credentials) {
-    install(identity, credentials, LockSetting.NONE);
-  }
-
-  /** Makes the node a member, with its keys stored under the autolock setting from the start. */
+  /**
+   * Makes the node a member atomically: saves identity and credentials, and ends the join. Its keys
+   * are stored under the autolock setting from the start.
+   */
   public synchronized void install(
       NodeIdentity identity, NodeCredentials credentials, LockSetting setting) {
     Map<String, Optional<byte[]>> updates = credentialFiles(credentials);
@@ -371,15 +369,8 @@ public final class NodeHome implements AutoCloseable {
 
   /**
    * Replaces the node's identity and credentials, and deletes its Raft log and log key. The change
-   * is atomic: no start finds the new identity with the old log.
-   */
-  public void replaceAndDropLog(NodeIdentity next, NodeCredentials credentials) {
-    replaceAndDropLog(next, credentials, LockSetting.NONE);
-  }
-
-  /**
-   * Like the other overload, with an autolock setting. A worker also deletes the damaged logs that
-   * were set aside. If autolock is switched off here, their encrypted keys are discarded.
+   * is atomic: no start finds the new identity with the old log. A worker also deletes the damaged
+   * logs that were set aside. If autolock is switched off here, their encrypted keys are discarded.
    */
   public synchronized void replaceAndDropLog(
       NodeIdentity next, NodeCredentials credentials, LockSetting setting) {

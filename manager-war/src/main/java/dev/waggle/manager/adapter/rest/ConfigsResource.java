@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
-import dev.waggle.manager.core.reading.lists.ConfigList;
+import dev.waggle.manager.core.reading.lists.PayloadList;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Config;
@@ -24,7 +24,7 @@ public class ConfigsResource extends PayloadResource {
 
   @GET
   public List<Config> list(@QueryParam("filters") @DefaultValue("") String filters) {
-    return ConfigList.of(proposals.read(), FilterParameter.parse(filters)).orThrow();
+    return PayloadList.configs(proposals.read(), FilterParameter.parse(filters)).orThrow();
   }
 
   @GET

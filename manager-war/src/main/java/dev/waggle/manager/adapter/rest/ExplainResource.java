@@ -10,7 +10,6 @@ import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.node.NodeState;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -38,15 +37,11 @@ public class ExplainResource {
     ClusterState state = proposals.read();
     SortedMap<NodeId, ShownStatus> statuses = managers.liveStatuses();
     Task task = References.task(state, id).orThrow();
-    PlacementReport report = PlacementReport.of(state, task, node -> isReady(statuses, node));
+    PlacementReport report =
+        PlacementReport.of(state, task, node -> ShownStatus.isReady(statuses, node));
     // An engine's error may quote the environment or the arguments.
     return caller.isUserInRole(ConsoleRole.ADMINISTRATOR.apiName())
         ? report
         : report.withErr(Texts.error(state, task));
-  }
-
-  private static boolean isReady(SortedMap<NodeId, ShownStatus> statuses, NodeId node) {
-    ShownStatus status = statuses.get(node);
-    return status == null || status.state() == NodeState.READY;
   }
 }

@@ -139,6 +139,6 @@ final class LogRequestCheck {
   }
 
   private static RejectedException failed(String message) {
-    return new RejectedException(new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, message));
+    return new RejectedException(Rejection.system(message));
   }
 }

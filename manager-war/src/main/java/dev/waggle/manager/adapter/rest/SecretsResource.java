@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
-import dev.waggle.manager.core.reading.lists.SecretList;
+import dev.waggle.manager.core.reading.lists.PayloadList;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Secret;
@@ -39,7 +39,7 @@ public class SecretsResource extends PayloadResource {
 
   @GET
   public List<Secret> list(@QueryParam("filters") @DefaultValue("") String filters) {
-    return SecretList.of(proposals.read(), FilterParameter.parse(filters)).orThrow();
+    return PayloadList.secrets(proposals.read(), FilterParameter.parse(filters)).orThrow();
   }
 
   @GET

@@ -22,11 +22,7 @@ public class SettingsResource {
 
   @GET
   public Cluster.Settings inspect() {
-    return proposals
-        .read()
-        .cluster()
-        .map(cluster -> cluster.bookkeeping().settings())
-        .orElse(Cluster.Settings.DEFAULT);
+    return proposals.read().settings();
   }
 
   /** Changes the settings that the body names, and returns all settings. */

@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.security;
 
+import dev.waggle.model.meta.Sha256;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
@@ -117,7 +117,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
     keys.init(store, noPassword);
     SSLContext context = SSLContext.getInstance(ReloadableTls.PROTOCOL);
     context.init(keys.getKeyManagers(), new TrustManager[0], null);
-    byte[] digest = MessageDigest.getInstance("SHA-256").digest(chain.get(0).getEncoded());
+    byte[] digest = Sha256.of(chain.get(0).getEncoded());
     return new ConsoleTls(
         context,
         Pem.certificate(chain.get(0)),

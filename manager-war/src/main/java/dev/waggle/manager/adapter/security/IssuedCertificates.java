@@ -56,7 +56,7 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
     return newest
         + Stream.concat(earlier.filter(next::lacks).limit(MAX_EARLIER_RENEWALS), base.stream())
             .filter(next::lacks)
-            .map(IssuedCertificates::text)
+            .map(Pem::certificate)
             .collect(Collectors.joining());
   }
 
@@ -90,13 +90,5 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
 
   private static boolean isSameKey(X509Certificate one, X509Certificate other) {
     return one.getPublicKey().equals(other.getPublicKey());
-  }
-
-  private static String text(X509Certificate certificate) {
-    try {
-      return Pem.certificate(certificate);
-    } catch (GeneralSecurityException e) {
-      throw new AssertionError("a certificate that was read can be written", e);
-    }
   }
 }

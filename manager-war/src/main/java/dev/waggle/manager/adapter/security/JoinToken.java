@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
  */
 public final class JoinToken {
   /** The error for a malformed token. */
-  public static final Rejection INVALID =
-      new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, "invalid join token");
+  public static final Rejection INVALID = Rejection.system("invalid join token");
 
   /** The error for a token that is missing or not one of this swarm's. */
   public static final Rejection REFUSED =

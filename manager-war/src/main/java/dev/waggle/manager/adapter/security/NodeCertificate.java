@@ -100,11 +100,7 @@ public final class NodeCertificate {
 
   /** The certificate itself as PEM text. */
   String pem() {
-    try {
-      return Pem.certificate(chain.get(0));
-    } catch (GeneralSecurityException e) {
-      throw new AssertionError("a certificate that was read can be written", e);
-    }
+    return Pem.certificate(chain.get(0));
   }
 
   /** Returns a copy with another leaf certificate of the same key, subject and issuer. */

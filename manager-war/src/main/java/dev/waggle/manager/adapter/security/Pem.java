@@ -28,8 +28,12 @@ final class Pem {
 
   private Pem() {}
 
-  static String certificate(X509Certificate certificate) throws CertificateException {
-    return text("CERTIFICATE", certificate.getEncoded());
+  static String certificate(X509Certificate certificate) {
+    try {
+      return text("CERTIFICATE", certificate.getEncoded());
+    } catch (CertificateException e) {
+      throw new AssertionError("a certificate that was read can be written", e);
+    }
   }
 
   static String privateKey(PrivateKey key) {

@@ -1,12 +1,11 @@
 package dev.waggle.manager.adapter.security;
 
+import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.node.CertificateChains;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
@@ -54,11 +53,7 @@ public final class RootCertificate {
 
   /** SHA-256 of the PEM text, 32 bytes. */
   public byte[] digest() {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(pem.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JDK has SHA-256", e);
-    }
+    return Sha256.of(pem.getBytes(StandardCharsets.UTF_8));
   }
 
   /** The {@code TLSInfo} that the API shows on the cluster and on each node. */

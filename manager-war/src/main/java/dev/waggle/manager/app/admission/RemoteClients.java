@@ -24,6 +24,7 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RemoteClient;
@@ -98,7 +99,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
             .flatMap(pem -> IssuedCertificates.of(pem).expiry())
             .map(end -> ClientCommands.capLifetime(request, Duration.between(clock.instant(), end)))
             .orElse(request);
-    proposals.submit(ClientCommands.add(granted, RemoteClient.digest(key.getEncoded())));
+    proposals.submit(ClientCommands.add(granted, Sha256.hex(key.getEncoded())));
     // The read also propagates the commit to the other managers before the client contacts them.
     ClusterState state = proposals.read();
     Cluster cluster = state.cluster().orElseThrow(RemoteClients::caChanged);

@@ -45,10 +45,7 @@ public final class OldSwarm {
             .distinct()
             .toList();
     this.managers = Queries.managers(client, knownManagers.stream().map(ManagerAddress::addr));
-    this.listening =
-        Queries.queryAll(unanswered(), OldSwarm::connect).values().stream()
-            .flatMap(result -> result.answer().stream())
-            .toList();
+    this.listening = Queries.answers(unanswered(), OldSwarm::connect).toList();
   }
 
   /** Returns the silent nodes, workers too, because one may have been promoted since the backup. */

@@ -56,6 +56,11 @@ final class Queries {
     }
   }
 
+  /** Queries all machines, and skips those that do not answer. */
+  static <K, V> Stream<V> answers(List<K> machines, Query<K, V> query) {
+    return queryAll(machines, query).values().stream().flatMap(result -> result.answer().stream());
+  }
+
   private static <V> Result<V> result(Future<V> query) throws InterruptedException {
     try {
       return new Result<>(Optional.of(query.get()), Optional.empty());
@@ -69,9 +74,7 @@ final class Queries {
 
   /** The managers that answer at these addresses. */
   static List<RestoreClient.Answered> managers(RestoreClient client, Stream<String> addresses) {
-    return queryAll(addresses.distinct().toList(), client::manager).values().stream()
-        .flatMap(result -> result.answer().stream())
-        .toList();
+    return answers(addresses.distinct().toList(), client::manager).toList();
   }
 
   /** Tries the node's advertised address, then the address of its last session. */

@@ -108,11 +108,7 @@ public final class Rejoin implements AutoCloseable {
     LongPredicate epochFilter = files.rule(self.nodeId()).ownEpochsBelow(belowEpoch);
     RestoreClient client = new RestoreClient(owner.tls());
     return Sighting.ofAll(
-        Queries.queryAll(managers, manager -> queryManager(client, manager, epochFilter))
-            .values()
-            .stream()
-            .flatMap(result -> result.answer().stream())
-            .toList());
+        Queries.answers(managers, manager -> queryManager(client, manager, epochFilter)).toList());
   }
 
   private static Sighting queryManager(

@@ -125,11 +125,8 @@ public final class RestoreCalls implements AutoCloseable {
   }
 
   private static Stream<String> managersOf(RestoreClient client, List<Node> refusing) {
-    return Queries.queryAll(
+    return Queries.answers(
             refusing, one -> Queries.queryNode(one, addr -> client.queryFollowed(one.id(), addr)))
-        .values()
-        .stream()
-        .flatMap(result -> result.answer().stream())
         .flatMap(reply -> reply.managers().stream().map(ManagerAddress::addr))
         .distinct()
         .limit(MAX_MANAGERS);

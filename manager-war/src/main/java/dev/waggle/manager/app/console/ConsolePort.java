@@ -114,8 +114,7 @@ public final class ConsolePort implements AutoCloseable {
         bound =
             Optional.of(options.listen().map(this::openWithTls).orElseGet(this::openOnLoopback));
       } catch (GateException | IllegalArgumentException e) {
-        throw new RejectedException(
-            new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, String.valueOf(e.getMessage())));
+        throw new RejectedException(Rejection.system(String.valueOf(e.getMessage())));
       }
       LOG.log(Level.INFO, "the console listens on " + Addressing.text(bound.get()));
       thread.wake();

@@ -2,7 +2,7 @@ package dev.waggle.manager.app.console;
 
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.Ids;
-import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.meta.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -50,7 +50,7 @@ final class Secrets {
    * {@code equals}: the timing reveals nothing about the secret.
    */
   static String hash(String secret) {
-    return RemoteClient.digest(secret.getBytes(StandardCharsets.UTF_8));
+    return Sha256.hex(secret.getBytes(StandardCharsets.UTF_8));
   }
 
   static String proof(String cookie, String key) {

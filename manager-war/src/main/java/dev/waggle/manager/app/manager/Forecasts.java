@@ -12,7 +12,6 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.node.NodeState;
 import dev.waggle.node.WorkLimiter;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -61,16 +60,11 @@ public final class Forecasts implements Forecaster {
         state,
         new Forecast.Environment(
             control.lastTurnContext(),
-            node -> isReady(statuses, node),
+            node -> ShownStatus.isReady(statuses, node),
             ControlLoop.limits(),
             ControlLoop::entryBytes,
             EngineJson::fieldName,
             () -> (processorNanos() - startNanos) / (double) BUDGET.toNanos()));
-  }
-
-  private static boolean isReady(SortedMap<NodeId, ShownStatus> statuses, NodeId node) {
-    ShownStatus status = statuses.get(node);
-    return status == null || status.state() == NodeState.READY;
   }
 
   /** Returns CPU time, so that load does not truncate a plan. Falls back to elapsed time. */

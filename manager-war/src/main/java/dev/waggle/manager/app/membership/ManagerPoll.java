@@ -3,7 +3,6 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.manager.CurrentManager;
-import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
@@ -144,12 +143,7 @@ final class ManagerPoll implements AutoCloseable {
         log.map(RaftStatus::lastIndex).orElse(0L),
         self.notOurs(),
         caller
-            .filter(
-                node ->
-                    current
-                        .localState()
-                        .filter(s -> FormerManagers.wasRemoved(s, node))
-                        .isPresent())
+            .filter(node -> current.localState().filter(s -> s.wasRemoved(node)).isPresent())
             .isPresent(),
         stopped || setAside || lost.isPresent()
             ? Optional.of(new LogFault(setAside, lost.filter(entry -> !stopped)))

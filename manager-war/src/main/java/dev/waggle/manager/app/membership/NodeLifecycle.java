@@ -216,6 +216,6 @@ final class NodeLifecycle implements SwarmMembership {
   }
 
   private static RejectedException systemError(String message) {
-    return new RejectedException(new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, message));
+    return new RejectedException(Rejection.system(message));
   }
 }

@@ -43,10 +43,6 @@ public sealed interface Change {
       requireVersion(priorVersion);
     }
 
-    public Remove(ObjectKind kind, String key, long priorVersion) {
-      this(kind, key, priorVersion, Optional.empty());
-    }
-
     @Override
     public ObjectRef ref() {
       return new ObjectRef(kind, key);

@@ -21,6 +21,7 @@ import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,17 @@ public final class ClusterState {
   /** The cluster object; empty before {@code swarm init} has written it. */
   public Optional<Cluster> cluster() {
     return tables.<String, Cluster>of(ObjectKind.CLUSTER).stream().findFirst();
+  }
+
+  public Cluster.Settings settings() {
+    return cluster().map(swarm -> swarm.bookkeeping().settings()).orElse(Cluster.Settings.DEFAULT);
+  }
+
+  /** Returns whether the node was removed from this swarm. Node ids are never reused. */
+  public boolean wasRemoved(NodeId node) {
+    return cluster()
+        .filter(swarm -> swarm.bookkeeping().removedNodes().containsKey(node.value()))
+        .isPresent();
   }
 
   public Table<NodeId, Node> nodes() {
@@ -174,6 +186,10 @@ public final class ClusterState {
   public Optional<RetainedSpec> specOf(Task task) {
     return task.serviceId()
         .flatMap(id -> retainedSpecs().get(RetainedSpec.key(id, task.bookkeeping().specVersion())));
+  }
+
+  public TaskSpec templateOf(Task task) {
+    return specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
   }
 
   /** Returns the task's spec with the swarm's current defaults, which affect new containers. */

@@ -107,4 +107,8 @@ public sealed interface Rejection {
   static Rejection unavailable(String message) {
     return new ByEngine(EngineKind.UNAVAILABLE, message);
   }
+
+  static Rejection system(String message) {
+    return new ByEngine(EngineKind.SYSTEM, message);
+  }
 }

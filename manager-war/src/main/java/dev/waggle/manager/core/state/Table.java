@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
@@ -23,16 +22,6 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
 
   public static <K extends Comparable<K>, V> Table<K, V> empty() {
     return new Table<K, V>(TreePMap.<Key<K>, V>empty());
-  }
-
-  /** A table of {@code values}, each under its key; of two with one key the later one stays. */
-  public static <K extends Comparable<K>, V> Table<K, V> of(
-      Collection<V> values, Function<V, K> key) {
-    TreePMap<Key<K>, V> rows = TreePMap.empty();
-    for (V value : values) {
-      rows = rows.plus(Key.of(key.apply(value)), value);
-    }
-    return new Table<>(rows);
   }
 
   public Optional<V> get(K key) {

@@ -38,9 +38,4 @@ public record Transaction(
   public Transaction withDecidedAt(Instant wallClock) {
     return withDecidedAt(Optional.of(wallClock));
   }
-
-  /** A transaction without changes, as a leader's first entry. */
-  public static Transaction empty(long term, long clusterMillis) {
-    return new Transaction(term, clusterMillis, List.of(), List.of());
-  }
 }

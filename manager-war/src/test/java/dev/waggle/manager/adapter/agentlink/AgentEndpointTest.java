@@ -74,7 +74,9 @@ class AgentEndpointTest {
 
   @Test
   void a_session_is_opened_for_the_node_of_the_certificate() throws Exception {
-    SessionStarted started = new SessionStarted(1, SESSION, Duration.ofSeconds(1), List.of(LEADER));
+    SessionStarted started =
+        new SessionStarted(
+            1, SESSION, Duration.ofSeconds(1), List.of(LEADER), Optional.empty(), false);
     dispatch.opened = now(Verdict.accepted(started));
 
     assertThat(post("/session", hello(NODE))).isEqualTo(200);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +55,7 @@ class FullHistoryIT {
 
   private static HistoryProjector projector(Path home) {
     return new HistoryProjector(
-        new HistorySettings(home, 100_000, HistorySettings.DEFAULT_AGE, 100_000),
+        new HistorySettings(home, 100_000, HistorySettings.DEFAULT_AGE, 100_000, Optional.empty()),
         "file:",
         InstantSource.fixed(EntryLog.START),
         System::nanoTime,

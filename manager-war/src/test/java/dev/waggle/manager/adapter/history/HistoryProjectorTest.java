@@ -77,7 +77,7 @@ class HistoryProjectorTest {
 
   private HistoryProjector projector(String scheme, long rows, int queued) {
     HistorySettings settings =
-        new HistorySettings(home(), rows, HistorySettings.DEFAULT_AGE, queued);
+        new HistorySettings(home(), rows, HistorySettings.DEFAULT_AGE, queued, Optional.empty());
     HistoryProjector projector =
         new HistoryProjector(settings, scheme, soonAfter, System::nanoTime, Duration.ofMillis(20));
     opened.add(projector);
@@ -301,7 +301,7 @@ class HistoryProjectorTest {
     AtomicLong running = new AtomicLong();
     HistoryProjector later =
         new HistoryProjector(
-            new HistorySettings(home(), 1_000, Duration.ofDays(1), 100),
+            new HistorySettings(home(), 1_000, Duration.ofDays(1), 100, Optional.empty()),
             "file:",
             InstantSource.fixed(EntryLog.START.plus(Duration.ofDays(2))),
             running::get,
@@ -498,7 +498,7 @@ class HistoryProjectorTest {
                     t.withContainerSpec(
                         t.containerOrEmpty()
                             .withEnv(List.of("PASSWORD=HIDDEN-env"))
-                            .withArgs(List.of("HIDDEN-arg"))))
+                            .withArgs(Optional.of(List.of("HIDDEN-arg")))))
             .build();
     SecretSpec spec =
         new SecretSpec(

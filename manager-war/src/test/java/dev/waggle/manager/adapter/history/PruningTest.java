@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,7 @@ class PruningTest {
     AtomicLong nanos = new AtomicLong();
     Pruning pruning =
         new Pruning(
-            new HistorySettings(directory, 10, HistorySettings.DEFAULT_AGE, 10),
+            new HistorySettings(directory, 10, HistorySettings.DEFAULT_AGE, 10, Optional.empty()),
             InstantSource.system(),
             nanos::get);
 

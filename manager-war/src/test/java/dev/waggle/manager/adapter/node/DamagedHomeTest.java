@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Place;
 import java.io.IOException;
@@ -35,7 +36,7 @@ class DamagedHomeTest {
 
   private byte[] member() throws IOException {
     try (NodeHome home = open()) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       home.save(Homes.JOIN);
       byte[] key = home.raftKey();
       Files.writeString(home.raftDirectory().resolve("log.1"), "entries");
@@ -103,7 +104,7 @@ class DamagedHomeTest {
       home.wipe();
       assertThat(home.identityLoss()).isEmpty();
       assertThat(hasEnded()).isTrue();
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       assertThat(hasEnded()).isFalse();
     }
   }

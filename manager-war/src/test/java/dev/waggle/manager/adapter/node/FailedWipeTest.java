@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.protocol.LockSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ class FailedWipeTest {
     Path log;
     try (NodeHome home = open()) {
       failToWipe(home);
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       log = writeLog(home);
     }
     try (NodeHome home = open()) {
@@ -83,7 +84,7 @@ class FailedWipeTest {
   void a_swarm_that_an_older_version_stored_beside_the_marker_survives() throws IOException {
     Path log;
     try (NodeHome home = open()) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       log = writeLog(home);
     }
     Path marker = Files.createFile(data.resolve(NodeHome.WIPING));
@@ -99,10 +100,10 @@ class FailedWipeTest {
   void a_change_of_role_counts_once_it_is_stored_and_its_new_log_survives() throws IOException {
     Path log;
     try (NodeHome home = open()) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       writeLog(home);
       disk.fullAfterDelete = true;
-      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT);
+      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT, LockSetting.NONE);
       assertThat(disk.full).isTrue();
       disk.fullAfterDelete = false;
       disk.full = false;

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.waggle.protocol.LockSetting;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ class FullHomeIT {
   void a_renewal_changes_all_files_or_none_and_says_why() throws IOException {
     try (SmallDisk disk = SmallDisk.mount(temp, 256);
         NodeHome home = NodeHome.open(disk.path().resolve("data"), false)) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       Map<String, String> before = files(home);
       int refusals = 0;
       while (isRefused(home, disk, refusals)) {

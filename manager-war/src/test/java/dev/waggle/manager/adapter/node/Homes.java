@@ -46,7 +46,13 @@ final class Homes {
         new Epoch(1, "abc"),
         List.of(new ManagerAddress(NODE, "10.56.0.1:2377")),
         Optional.of(new RaftSeat(RaftSeat.raftId(NODE, admission), List.of())),
-        new Listeners("0.0.0.0:2377", "10.56.0.1:2377", "10.56.0.1:2378", Optional.empty()),
+        new Listeners(
+            "0.0.0.0:2377",
+            "10.56.0.1:2377",
+            "10.56.0.1:2378",
+            Optional.empty(),
+            Optional.empty(),
+            false),
         Place.NONE);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeCredentials;
 import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.protocol.NodeIdentity.Place;
@@ -66,7 +67,7 @@ class NodeHomeCrashTest {
   void becoming_a_member_happens_at_once() throws IOException {
     killEverywhere(
         home -> home.save(Homes.JOIN),
-        home -> home.install(Homes.IDENTITY, Homes.CREDENTIALS),
+        home -> home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE),
         JOINING,
         new Found(
             Optional.of(Homes.IDENTITY),
@@ -105,7 +106,7 @@ class NodeHomeCrashTest {
   void another_member_never_finds_the_old_log() throws IOException {
     killEverywhere(
         NodeHomeCrashTest::becomeManager,
-        home -> home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT),
+        home -> home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT, LockSetting.NONE),
         MANAGER,
         new Found(
             Optional.of(Homes.RENEWED), Optional.of(Homes.NEXT), Optional.empty(), false, false));
@@ -145,9 +146,9 @@ class NodeHomeCrashTest {
     Path directory = prepared(NodeHomeCrashTest::becomeManager);
     try (NodeHome home = open(directory, new QuickDisk())) {
       home.setRaftAside(Instant.EPOCH);
-      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT);
+      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT, LockSetting.NONE);
       assertThat(aside(directory)).as("a manager with a new seat").hasSize(1);
-      home.replaceAndDropLog(worker, Homes.NEXT);
+      home.replaceAndDropLog(worker, Homes.NEXT, LockSetting.NONE);
       assertThat(aside(directory)).isEmpty();
     }
     Files.createDirectory(directory.resolve("raft.damaged-19700101T000000.000Z"));
@@ -230,7 +231,7 @@ class NodeHomeCrashTest {
   }
 
   private static void becomeManager(NodeHome home) {
-    home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+    home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
     home.raftKey();
     try {
       Files.createDirectories(home.raftDirectory().resolve("old"));

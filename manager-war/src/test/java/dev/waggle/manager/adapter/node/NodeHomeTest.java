@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.LockSetting;
 import dev.waggle.protocol.NodeIdentity.Place;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,7 +30,7 @@ class NodeHomeTest {
     Path directory = temp.resolve("a/b");
     try (NodeHome home = open(directory)) {
       home.save(Homes.JOIN);
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       home.raftKey();
       home.save(Homes.JOIN);
       try (Stream<Path> all = Files.walk(directory)) {
@@ -60,7 +61,7 @@ class NodeHomeTest {
   void what_was_kept_is_there_after_a_restart() {
     byte[] key;
     try (NodeHome home = open(temp.resolve("d"))) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       key = home.raftKey();
       assertThat(key).hasSize(32).isEqualTo(home.raftKey());
     }
@@ -178,7 +179,7 @@ class NodeHomeTest {
   void a_copy_is_refused_unless_it_was_moved_on_purpose() throws IOException {
     Path original = temp.resolve("original");
     try (NodeHome home = open(original)) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
     }
     Path copy = temp.resolve("copy");
     copyTree(original, copy);
@@ -195,7 +196,7 @@ class NodeHomeTest {
   void the_same_directory_on_another_machine_is_refused() {
     Path directory = temp.resolve("d");
     try (NodeHome home = open(directory)) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
     }
     assertThatThrownBy(() -> NodeHome.open(directory, false, new Disk(), "another"))
         .hasMessageContaining("was copied or moved");
@@ -204,7 +205,7 @@ class NodeHomeTest {
   @Test
   void a_disk_may_have_another_device_number_after_a_reboot() throws IOException {
     try (NodeHome home = open(temp)) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
     }
     Place here = Places.of(temp, Homes.MACHINE);
     Place before = new Place(here.machine(), here.device() + 1, here.inode());
@@ -245,7 +246,7 @@ class NodeHomeTest {
   @Test
   void a_wipe_leaves_lock_socket_and_what_is_not_the_managers() throws IOException {
     try (NodeHome home = open(temp)) {
-      home.install(Homes.IDENTITY, Homes.CREDENTIALS);
+      home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
       home.raftKey();
       Files.writeString(home.socket(), "");
       Files.createDirectory(temp.resolve("agent"));

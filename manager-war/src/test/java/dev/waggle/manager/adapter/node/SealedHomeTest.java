@@ -157,7 +157,7 @@ class SealedHomeTest {
     manager(temp, on(FIRST));
     try (NodeHome home = open(temp, new Disk())) {
       home.unlock(FIRST);
-      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT);
+      home.replaceAndDropLog(Homes.RENEWED, Homes.NEXT, LockSetting.NONE);
     }
     try (NodeHome home = open(temp, new Disk())) {
       assertThat(home.credentials()).contains(Homes.NEXT);

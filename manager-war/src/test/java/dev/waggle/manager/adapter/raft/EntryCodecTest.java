@@ -50,7 +50,7 @@ class EntryCodecTest {
             List.of(),
             List.of(
                 new Change.Put(NODE, 2, Optional.of("uid 0 @ n1")),
-                new Change.Remove(ObjectKind.TASK, "t1", 5)),
+                new Change.Remove(ObjectKind.TASK, "t1", 5, Optional.empty())),
             Optional.of(Instant.parse("2026-11-24T07:00:00.123456789Z")));
     assertThat(EntryCodec.decode(EntryCodec.encode(tx))).isEqualTo(tx);
   }
@@ -122,6 +122,8 @@ class EntryCodecTest {
                 3,
                 77,
                 List.of(),
-                List.of(new Change.Put(NODE, 2), new Change.Remove(ObjectKind.TASK, "t1", 5))));
+                List.of(
+                    new Change.Put(NODE, 2),
+                    new Change.Remove(ObjectKind.TASK, "t1", 5, Optional.empty()))));
   }
 }

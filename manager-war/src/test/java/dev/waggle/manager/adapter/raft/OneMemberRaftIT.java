@@ -148,7 +148,7 @@ class OneMemberRaftIT {
 
   private static Outcome outcome(JGroupsRaftLog log, long term) throws Exception {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    log.propose(Transaction.empty(term, 0), outcome::complete);
+    log.propose(new Transaction(term, 0, List.of(), List.of()), outcome::complete);
     return outcome.get(30, TimeUnit.SECONDS);
   }
 

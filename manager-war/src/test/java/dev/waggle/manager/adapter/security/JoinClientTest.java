@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -380,7 +381,9 @@ class JoinClientTest {
             swarm.authority.root().pem(),
             new Epoch(1, "abc"),
             List.of(),
-            Optional.of(new RaftSeat(asking.nodeId() + ".2", List.of()))));
+            Optional.of(new RaftSeat(asking.nodeId() + ".2", List.of())),
+            Optional.empty(),
+            OptionalLong.empty()));
   }
 
   private String signed(String request, Identity identity) throws GeneralSecurityException {
@@ -401,7 +404,8 @@ class JoinClientTest {
                 new RaftSeat(
                     RaftSeat.raftId(node, 1),
                     List.of(new RaftSeat.Voter(Swarm.NODE + ".1", "10.56.0.1:2378"))))
-            : Optional.empty());
+            : Optional.empty(),
+        Optional.empty());
   }
 
   private JoinRequest request(String token) {
@@ -411,7 +415,10 @@ class JoinClientTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        OptionalLong.empty(),
+        OptionalLong.empty());
   }
 
   private String address() {

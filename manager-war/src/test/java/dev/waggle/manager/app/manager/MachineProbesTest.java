@@ -54,7 +54,7 @@ class MachineProbesTest {
   private static final NodeId ASKED = new NodeId("ddddddddddddddddddddddddd");
 
   /** Has an empty address, so the local probe always fails. */
-  private static final ProbeRequest REQUEST = new ProbeRequest(ASKED, "", 4711);
+  private static final ProbeRequest REQUEST = new ProbeRequest(ASKED, "", 4711, false);
 
   private final List<ProbeResult> results = new CopyOnWriteArrayList<>();
   private final CertificateAuthority authority;
@@ -152,7 +152,9 @@ class MachineProbesTest {
     String open = "127.0.0.1:" + other.getAddress().getPort();
     NodeIdentity self = Identities.MANAGER.withManagers(List.of(new ManagerAddress(OTHER, open)));
     List<ProbeRequest> due =
-        IntStream.range(0, machines).mapToObj(n -> new ProbeRequest(ASKED, ":" + n, n)).toList();
+        IntStream.range(0, machines)
+            .mapToObj(n -> new ProbeRequest(ASKED, ":" + n, n, false))
+            .toList();
     Set<ProbeResult> opinions = ConcurrentHashMap.newKeySet();
     Consumer<ProbeResult> ofOther =
         result ->
@@ -178,10 +180,10 @@ class MachineProbesTest {
       for (int i = 0; i < 2; i++) {
         waiting.add(new Socket(full.getInetAddress(), full.getLocalPort()));
       }
-      ProbeRequest silent = new ProbeRequest(AWAY, "127.0.0.1:" + full.getLocalPort(), 1);
+      ProbeRequest silent = new ProbeRequest(AWAY, "127.0.0.1:" + full.getLocalPort(), 1, false);
       probes.probe(alone, Collections.nCopies(300, silent), results::add);
       String open = "127.0.0.1:" + other.getAddress().getPort();
-      probes.probe(alone, List.of(new ProbeRequest(ASKED, open, 1)), results::add);
+      probes.probe(alone, List.of(new ProbeRequest(ASKED, open, 1, false)), results::add);
 
       await().atMost(Duration.ofMinutes(1)).until(() -> results.size() == 301);
       assertThat(results).contains(new ProbeResult(ASKED, SELF, true, 1));

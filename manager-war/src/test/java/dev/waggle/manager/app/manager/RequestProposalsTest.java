@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 class RequestProposalsTest {
   private static final long INDEX = 7;
   private static final ClusterState STATE =
-      StateReducer.apply(ClusterState.empty(), INDEX, 1, Transaction.empty(1, 0)).state();
+      StateReducer.apply(
+              ClusterState.empty(), INDEX, 1, new Transaction(1, 0, List.of(), List.of()))
+          .state();
 
   private final List<Long> shown = new ArrayList<>();
   private final List<ForwardedRequest> sent = new ArrayList<>();

@@ -40,7 +40,11 @@ class KeyTest {
             .mapToObj(i -> new TaskId("%025d".formatted(i)))
             .flatMap(id -> Stream.of(id, new TaskId("zzzz" + id.value().substring(4))))
             .toList();
-    Table<TaskId, TaskId> table = Table.of(ids, id -> id);
+    Table<TaskId, TaskId> filled = Table.empty();
+    for (TaskId id : ids) {
+      filled = filled.with(id, id);
+    }
+    Table<TaskId, TaskId> table = filled;
 
     assertThat(table.keys()).containsExactlyElementsOf(ids.stream().sorted().toList());
     assertThat(ids).allSatisfy(id -> assertThat(table.get(id)).contains(id));

@@ -69,7 +69,10 @@ class StateReducerTest {
 
     Applied applied =
         StateReducer.apply(
-            state, 3, 1, tx(1, new Change.Remove(ObjectKind.SECRET, SECRET.key(), 1)));
+            state,
+            3,
+            1,
+            tx(1, new Change.Remove(ObjectKind.SECRET, SECRET.key(), 1, Optional.empty())));
 
     assertThat(applied.voidReason()).isPresent();
     assertThat(applied.state().secrets().size()).isEqualTo(1);
@@ -96,7 +99,10 @@ class StateReducerTest {
 
     Applied applied =
         StateReducer.apply(
-            state, 2, 1, tx(1, new Change.Remove(ObjectKind.SECRET, SECRET.key(), 1)));
+            state,
+            2,
+            1,
+            tx(1, new Change.Remove(ObjectKind.SECRET, SECRET.key(), 1, Optional.empty())));
 
     assertThat(applied.events()).hasSize(1);
     ClusterEvent event = applied.events().get(0);
@@ -150,7 +156,7 @@ class StateReducerTest {
       long prior = state.tasks().get(task.id()).map(t -> t.version().index()).orElse(0L);
       Change change =
           prior > 0 && random.nextInt(3) == 0
-              ? new Change.Remove(ObjectKind.TASK, stored.key(), prior)
+              ? new Change.Remove(ObjectKind.TASK, stored.key(), prior, Optional.empty())
               : new Change.Put(task, prior);
       state = applied(state, index, change);
     }

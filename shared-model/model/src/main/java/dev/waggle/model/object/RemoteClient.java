@@ -1,10 +1,7 @@
 package dev.waggle.model.object;
 
 import dev.waggle.model.meta.Copies;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -39,14 +36,5 @@ public record RemoteClient(
 
   public RemoteClient withoutRoot() {
     return new RemoteClient(name, key, "", hosts, createdAt, expiresAt, revoked);
-  }
-
-  /** SHA-256 as 64 hex digits. */
-  public static String digest(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JDK has SHA-256", e);
-    }
   }
 }

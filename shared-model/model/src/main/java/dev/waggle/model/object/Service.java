@@ -164,6 +164,14 @@ public record Service(
     return updateStatus().filter(s -> s.state() == UpdateState.ROLLBACK_STARTED).isPresent();
   }
 
+  /** Whether an update or a rollback has stopped half-way. */
+  public boolean isUpdatePaused() {
+    return updateStatus()
+        .map(UpdateStatus::state)
+        .filter(s -> s == UpdateState.PAUSED || s == UpdateState.ROLLBACK_PAUSED)
+        .isPresent();
+  }
+
   public boolean isRunClosed() {
     return bookkeeping.policy().filter(PolicyState::runClosed).isPresent();
   }

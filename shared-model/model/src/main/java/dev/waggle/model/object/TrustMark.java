@@ -1,9 +1,7 @@
 package dev.waggle.model.object;
 
+import dev.waggle.model.meta.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /**
  * A digest of the root that a node trusts and the cross-signed certificates that it presents. Nodes
@@ -17,10 +15,6 @@ public final class TrustMark {
    */
   public static String of(String rootPem, String intermediates) {
     byte[] both = (rootPem.strip() + intermediates.strip()).getBytes(StandardCharsets.UTF_8);
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(both));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JDK has SHA-256", e);
-    }
+    return Sha256.hex(both);
   }
 }

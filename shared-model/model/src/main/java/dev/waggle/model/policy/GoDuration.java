@@ -19,11 +19,11 @@ public final class GoDuration {
         .map(
             part ->
                 Duration.ofMillis(
-                    Math.round(Double.parseDouble(part.group(1)) * millis(part.group(2)))))
+                    Math.round(Double.parseDouble(part.group(1)) * unitMillis(part.group(2)))))
         .reduce(Duration::plus);
   }
 
-  private static long millis(String unit) {
+  public static long unitMillis(String unit) {
     return switch (unit) {
       case "h" -> 3_600_000;
       case "m" -> 60_000;

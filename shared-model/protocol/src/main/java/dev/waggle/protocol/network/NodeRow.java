@@ -38,27 +38,4 @@ public record NodeRow(
     otherAddresses = Copies.of(otherAddresses);
     broken = Copies.of(broken);
   }
-
-  public NodeRow(
-      NodeId id,
-      String hostname,
-      int number,
-      String address,
-      Optional<String> ingressAddress,
-      Optional<String> tunnelKey,
-      Optional<String> probe,
-      boolean reachable) {
-    this(
-        id,
-        hostname,
-        number,
-        address,
-        ingressAddress,
-        tunnelKey,
-        probe,
-        reachable,
-        List.of(),
-        false,
-        List.of());
-  }
 }

@@ -102,9 +102,9 @@ class ContainerSpecTranslatorTest {
   @Test
   void isolation_is_the_default_unless_another_is_asked_for() {
     assertThat(hostConfigOf(PLAIN).getIsolation().getValue()).isEqualTo("default");
-    assertThat(hostConfigOf(PLAIN.withIsolation("")).getIsolation().getValue())
+    assertThat(hostConfigOf(PLAIN.withIsolation(Optional.of(""))).getIsolation().getValue())
         .isEqualTo("default");
-    assertThat(hostConfigOf(PLAIN.withIsolation("hyperv")).getIsolation().getValue())
+    assertThat(hostConfigOf(PLAIN.withIsolation(Optional.of("hyperv"))).getIsolation().getValue())
         .isEqualTo("hyperv");
   }
 

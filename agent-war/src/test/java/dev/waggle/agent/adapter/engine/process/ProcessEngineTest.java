@@ -117,7 +117,8 @@ class ProcessEngineTest extends EngineContractTest {
 
   @Test
   void arguments_alone_are_a_command() {
-    ContainerSpec spec = ContainerSpec.of("alpine").withArgs(List.of("sh", "-c", "exit 4"));
+    ContainerSpec spec =
+        ContainerSpec.of("alpine").withArgs(Optional.of(List.of("sh", "-c", "exit 4")));
     assertThat(ended(started(task(spec))).exitCode()).isEqualTo(4);
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate.access;
 
 import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.RemoteClient;
@@ -128,8 +129,7 @@ public sealed interface Caller {
       Matcher subject = SUBJECT.matcher(certificate.getSubjectX500Principal().getName());
       return subject.matches()
           ? Optional.of(
-              new Client(
-                  subject.group(1), RemoteClient.digest(certificate.getPublicKey().getEncoded())))
+              new Client(subject.group(1), Sha256.hex(certificate.getPublicKey().getEncoded())))
           : Optional.empty();
     }
   }

@@ -18,7 +18,6 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.object.node.NodeState;
-import dev.waggle.model.object.service.VirtualIp;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -98,12 +97,7 @@ record NetworkDetails(ClusterState state, NetworkId network) {
           state.tasksOf(service.id()).stream()
               .flatMap(task -> address(task).map(ip -> toMember(task, ip)).stream())
               .toList();
-      Optional<String> vip =
-          service.endpoint().virtualIpsOrEmpty().stream()
-              .filter(on -> on.networkId().equals(network.value()))
-              .findFirst()
-              .flatMap(VirtualIp::addr)
-              .map(Ipv4::withoutLength);
+      Optional<String> vip = service.endpoint().vipOn(network).map(Ipv4::withoutLength);
       if (vip.isPresent() || !tasks.isEmpty()) {
         List<String> ports = ingress ? ports(service) : List.of();
         services.put(service.name(), new NetworkService(vip, ports, tasks).json());

@@ -8,8 +8,6 @@ import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.commands.service.ServiceUpdate.AuthFrom;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.Rejection.ByEngine;
-import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
@@ -120,8 +118,7 @@ public record ServiceWrite(
     if (rollback.equals("previous")) {
       return true;
     }
-    throw new RejectedException(
-        new ByEngine(EngineKind.SYSTEM, "unrecognized rollback option " + rollback));
+    throw new RejectedException(Rejection.system("unrecognized rollback option " + rollback));
   }
 
   private static AuthFrom authFrom(String value) {

@@ -68,7 +68,7 @@ public final class AssignmentFeed {
     List<NodeId> removed =
         colocated.stream()
             .filter(other -> !other.equals(node))
-            .filter(other -> NodeRegistration.wasRemoved(state, other))
+            .filter(other -> state.wasRemoved(other))
             .filter(sentRemovals::add)
             .toList();
     return removed.isEmpty()

@@ -153,7 +153,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   }
 
   private Verdict<ManagerMessage> unknownNode(ClusterState state, NodeId node) {
-    return NodeRegistration.wasRemoved(state, node)
+    return state.wasRemoved(node)
         ? Verdict.accepted(AssignmentPlanner.removalNotice(state, term))
         : Verdict.refused(new Rejection.ByStore(StoreCode.NOT_FOUND, "node not found"));
   }

@@ -34,12 +34,7 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
   static HeartbeatTimeouts of(ClusterState state) {
     Duration period =
         state.cluster().map(Cluster::spec).orElse(ClusterSpec.DEFAULT).heartbeatPeriod();
-    Duration grace =
-        state
-            .cluster()
-            .map(cluster -> cluster.bookkeeping().settings())
-            .orElse(Cluster.Settings.DEFAULT)
-            .grace();
+    Duration grace = state.settings().grace();
 
     return new HeartbeatTimeouts(Math.max(MIN_PERIOD, period.toMillis()), grace.toMillis());
   }

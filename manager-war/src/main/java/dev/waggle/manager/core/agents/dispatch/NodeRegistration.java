@@ -1,10 +1,8 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Stamps;
-import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Node.ProbeTarget;
 import dev.waggle.model.object.Task;
@@ -45,14 +43,6 @@ final class NodeRegistration {
     if (!registered.equals(node)) {
       draft.put(registered.withUpdatedAt(context.wallClock()));
     }
-  }
-
-  /** Returns whether the node was removed from this swarm. Node ids are never reused. */
-  static boolean wasRemoved(ClusterState state, NodeId node) {
-    return state
-        .cluster()
-        .filter(c -> c.bookkeeping().removedNodes().containsKey(node.value()))
-        .isPresent();
   }
 
   private static Node.Bookkeeping bookkeeping(Node.Bookkeeping stored, Hello hello) {

@@ -9,9 +9,4 @@ import dev.waggle.model.id.NodeId;
  * @param sentAtMillis identifies the probe when its results come back
  * @param alone whether only the leader probes, without reading the node's status banner
  */
-public record ProbeRequest(NodeId node, String address, long sentAtMillis, boolean alone) {
-  /** Creates a request for all managers. */
-  public ProbeRequest(NodeId node, String address, long sentAtMillis) {
-    this(node, address, sentAtMillis, false);
-  }
-}
+public record ProbeRequest(NodeId node, String address, long sentAtMillis, boolean alone) {}

@@ -7,6 +7,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.NodeStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -15,6 +16,11 @@ public record ShownStatus(NodeState state, String message) {
   /** Returns false if the node is Ready and only notes that its networks are in local mode. */
   public boolean isProblem() {
     return state != NodeState.READY || !message.equals(NetworkRemarks.LOCAL_MODE);
+  }
+
+  public static boolean isReady(Map<NodeId, ShownStatus> statuses, NodeId node) {
+    ShownStatus status = statuses.get(node);
+    return status == null || status.state() == NodeState.READY;
   }
 
   /** Returns the stored status, overridden by this state and message. */

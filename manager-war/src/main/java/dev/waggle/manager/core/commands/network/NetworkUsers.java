@@ -9,7 +9,6 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.spec.network.EndpointSpec;
-import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +57,7 @@ public final class NetworkUsers {
   }
 
   private static boolean usesIngress(Service service) {
-    return service.spec().endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().stream()
-        .anyMatch(port -> port.publishModeOrDefault() == PublishMode.INGRESS);
+    return service.spec().endpointSpec().orElse(EndpointSpec.EMPTY).needsIngress();
   }
 
   /** Returns Docker's message for why the network cannot be removed; empty if it can. */

@@ -81,9 +81,7 @@ record UpdateDecision(
         request.authFrom() == ServiceUpdate.AuthFrom.PREVIOUS_SPEC
             && request.registryAuth().isEmpty();
     return needed && service.previousSpec().isEmpty()
-        ? Optional.of(
-            new Rejection.ByEngine(
-                Rejection.EngineKind.SYSTEM, "service does not have a previous spec"))
+        ? Optional.of(Rejection.system("service does not have a previous spec"))
         : Optional.empty();
   }
 

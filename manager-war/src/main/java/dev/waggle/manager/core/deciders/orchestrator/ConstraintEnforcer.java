@@ -15,11 +15,8 @@ import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.UpdateState;
-import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.Resources;
@@ -179,17 +176,17 @@ public final class ConstraintEnforcer implements Decider {
   private static Stream<TaskSpec> specsInForce(ClusterState state, Task task) {
     Service service = task.serviceId().flatMap(state.services()::get).orElse(null);
     if (service == null) {
-      return Stream.of(ownSpec(state, task));
+      return Stream.of(state.templateOf(task));
     }
     TaskSpec current = service.spec().taskTemplateOrEmpty();
     if (!isUpdating(service) || isOfCurrentSpec(service, task)) {
       return Stream.of(
           TaskStaleness.isSameButForPlacement(state, service, task)
               ? current
-              : ownSpec(state, task));
+              : state.templateOf(task));
     }
     return Stream.concat(
-        Stream.of(ownSpec(state, task), current),
+        Stream.of(state.templateOf(task), current),
         service.previousSpec().map(ServiceSpec::taskTemplateOrEmpty).stream());
   }
 
@@ -199,16 +196,7 @@ public final class ConstraintEnforcer implements Decider {
 
   /** Whether an update is pending, in progress or paused. */
   private static boolean isUpdating(Service service) {
-    return service.bookkeeping().updateRun().isPresent()
-        || service
-            .updateStatus()
-            .map(UpdateStatus::state)
-            .filter(state -> state == UpdateState.PAUSED || state == UpdateState.ROLLBACK_PAUSED)
-            .isPresent();
-  }
-
-  private static TaskSpec ownSpec(ClusterState state, Task task) {
-    return state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
+    return service.bookkeeping().updateRun().isPresent() || service.isUpdatePaused();
   }
 
   private static boolean fits(ClusterState state, Node node, Task task, FreeResources free) {
@@ -219,7 +207,7 @@ public final class ConstraintEnforcer implements Decider {
   }
 
   private static Resources reservations(ClusterState state, Task task) {
-    return ownSpec(state, task).reservations();
+    return state.templateOf(task).reservations();
   }
 
   private static List<GenericResource> assignedResources(Task task) {

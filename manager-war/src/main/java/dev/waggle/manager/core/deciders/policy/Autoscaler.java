@@ -1,7 +1,6 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
-import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
@@ -104,7 +103,7 @@ public final class Autoscaler implements Decider {
 
   /** Whether a paused update left outdated tasks. The status stays paused even if none are. */
   public static boolean isHalfUpdated(ClusterState state, Service service) {
-    return UpdateFailure.hasPaused(service)
+    return service.isUpdatePaused()
         && state.tasksOf(service.id()).stream()
             .anyMatch(
                 task -> DesiredState.isWanted(task) && TaskStaleness.isDirty(state, service, task));

@@ -103,7 +103,7 @@ public record Dependencies(
     Optional<String> failure =
         service
             .updateStatus()
-            .filter(any -> UpdateFailure.hasPaused(service))
+            .filter(any -> service.isUpdatePaused())
             .map(UpdateStatus::message)
             .or(() -> failedRun(service));
     return why.map(text -> new Unready(name, failure.orElse(text), failure.isPresent()));

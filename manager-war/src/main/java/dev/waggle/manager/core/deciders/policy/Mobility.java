@@ -2,7 +2,6 @@ package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
-import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -103,7 +102,7 @@ public record Mobility(ClusterState state, Service service) {
   }
 
   public Optional<String> whyBusy() {
-    if (service.bookkeeping().updateRun().isPresent() || UpdateFailure.hasPaused(service)) {
+    if (service.bookkeeping().updateRun().isPresent() || service.isUpdatePaused()) {
       return Optional.of("its update is under way or paused");
     }
     List<Task> live =

@@ -94,7 +94,7 @@ public final class StartOrder implements Decider {
                           UpdateState.PAUSED,
                           "the run failed: " + UpdateFailure.ofTask(state, task),
                           context))
-              .orElse(UpdateFailure.hasPaused(job) ? job.withoutUpdateStatus() : job));
+              .orElse(job.isUpdatePaused() ? job.withoutUpdateStatus() : job));
     }
   }
 

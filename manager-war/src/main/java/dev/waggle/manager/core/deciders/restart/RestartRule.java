@@ -4,12 +4,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.RestartPolicy;
-import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.Comparator;
@@ -43,7 +41,7 @@ public final class RestartRule {
 
   /** Whether the policy allows a successor for {@code task}, which is one of {@code slot}. */
   public boolean mayRestart(ClusterState state, Task task, List<Task> slot, long nowMillis) {
-    RestartPolicy policy = specOf(state, task).restartOrDefault();
+    RestartPolicy policy = state.templateOf(task).restartOrDefault();
     boolean allowed =
         switch (policy.conditionOrDefault()) {
           case NONE -> false;
@@ -64,7 +62,7 @@ public final class RestartRule {
 
   /** How often the task's slot is tried again; 0 for no limit. */
   public static long maxAttempts(ClusterState state, Task task) {
-    return maxAttempts(specOf(state, task).restartOrDefault(), isCronTask(state, task));
+    return maxAttempts(state.templateOf(task).restartOrDefault(), isCronTask(state, task));
   }
 
   public static long maxAttempts(RestartPolicy policy, boolean isCron) {
@@ -142,7 +140,7 @@ public final class RestartRule {
   }
 
   static Duration delayOf(ClusterState state, Task task) {
-    return specOf(state, task).restartOrDefault().delayOrDefault();
+    return state.templateOf(task).restartOrDefault().delayOrDefault();
   }
 
   /** Whether the task exited with 0 by itself, and its policy does not restart it then. */
@@ -153,7 +151,7 @@ public final class RestartRule {
   }
 
   public static RestartCondition conditionOf(ClusterState state, Task task) {
-    return specOf(state, task).restartOrDefault().conditionOrDefault();
+    return state.templateOf(task).restartOrDefault().conditionOrDefault();
   }
 
   /** Whether the task completed, failed or was rejected without being stopped or evicted. */
@@ -199,10 +197,6 @@ public final class RestartRule {
     Task.Bookkeeping b = evicted.bookkeeping();
     long stopAt = b.desiredShutdownAtMillis().orElse(nowMillis);
     return evicted.withBookkeeping(b.withStatusAppliedAtMillis(Math.max(nowMillis, stopAt + 1)));
-  }
-
-  private static TaskSpec specOf(ClusterState state, Task task) {
-    return state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
   }
 
   public static boolean hasStarted(Task task) {

@@ -6,6 +6,8 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.model.constraint.Constraint;
 import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.policy.RunOptions;
@@ -51,8 +53,15 @@ record Demand(
             .toList(),
         placement,
         spec.policiesOrNone().run(),
-        SecretDriverFilter.isNeeded(state, spec),
+        usesSecretDriver(state, spec),
         spec.policiesOrNone().volumeRules().keepsAnonymous().orElse(false));
+  }
+
+  private static boolean usesSecretDriver(ClusterState state, RetainedSpec spec) {
+    return spec.taskTemplate().containerOrEmpty().secretsOrEmpty().stream()
+        .flatMap(used -> used.secretId().filter(Ids::isWellFormed).stream())
+        .flatMap(id -> state.secrets().get(new SecretId(id)).stream())
+        .anyMatch(secret -> secret.spec().driver().isPresent());
   }
 
   boolean reserves() {

@@ -66,7 +66,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             : service.spec().modeOrDefault().wantedTasks();
     long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
     // Paused alone is no failure: the status stays even if the task came up on a retry.
-    if (UpdateFailure.hasPaused(service) && (ready < wanted || !isStable())) {
+    if (service.isUpdatePaused() && (ready < wanted || !isStable())) {
       return progress(Rollout.FAILED, ready, wanted, updateMessage());
     }
     if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {
@@ -255,7 +255,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
   }
 
   private boolean isDone(Task task) {
-    return (UpdateFailure.hasPaused(service)
+    return (service.isUpdatePaused()
             ? UpdateRetry.isDone(state, task)
             : RestartRule.hasCompletedAsIntended(state, task))
         || (task.state() == TaskState.COMPLETE

@@ -102,7 +102,7 @@ public final class StackReport {
     }
     ServiceRollout rollout = rollout(stack, service);
     Part current = rollout.progress();
-    return UpdateFailure.wasRolledBack(service) || UpdateFailure.hasPaused(service)
+    return UpdateFailure.wasRolledBack(service) || service.isUpdatePaused()
         ? rollout.progress(
             Rollout.FAILED, current.ready(), current.wanted(), rollout.updateMessage())
         : new Part(

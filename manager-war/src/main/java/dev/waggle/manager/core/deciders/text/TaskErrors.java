@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.Healthcheck;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
 
 /** Redacts task errors. Engines and templates quote rejected values, which may be passwords. */
 public final class TaskErrors {
-  private static final String STACK = "com.docker.stack.namespace";
   private static final String ELLIPSIS = "…";
 
   /** Shorter values, such as {@code true} or a port, are in errors by chance. */
@@ -218,7 +218,7 @@ public final class TaskErrors {
             value -> Stream.of(value, SPACES.matcher(value).replaceAll(" ").strip()).distinct())
         .filter(value -> value.length() >= MIN_SECRET_LENGTH)
         .filter(value -> !container.imageOrEmpty().contains(value))
-        .filter(value -> !value.equals(spec.serviceLabels().get(STACK)))
+        .filter(value -> !value.equals(spec.serviceLabels().get(Labels.STACK)))
         .sorted(Comparator.comparingInt(String::length).reversed())
         .toList();
   }

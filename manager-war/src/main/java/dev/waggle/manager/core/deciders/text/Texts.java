@@ -7,6 +7,7 @@ import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.ExitMessages;
@@ -24,8 +25,6 @@ public final class Texts {
   /** Errors may be longer: the cause comes last, after a digest or in health check output. */
   private static final int MAX_ERROR_LENGTH = 600;
 
-  public static final String STACK = "com.docker.stack.namespace";
-
   private static final Pattern VALUE_IN_KEY = Pattern.compile("(?s)[:\\s].*");
 
   private Texts() {}
@@ -40,7 +39,9 @@ public final class Texts {
 
   /** Returns the stack's name, the only label value that is shown. */
   public static Optional<String> stack(Map<String, String> labels) {
-    return Optional.ofNullable(labels.get(STACK)).filter(name -> !name.isEmpty()).map(Texts::cut);
+    return Optional.ofNullable(labels.get(Labels.STACK))
+        .filter(name -> !name.isEmpty())
+        .map(Texts::cut);
   }
 
   /** Cuts a key at a colon or space: a mistyped {@code NAME:value} has its value in the key. */

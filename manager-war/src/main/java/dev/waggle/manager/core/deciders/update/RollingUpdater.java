@@ -81,7 +81,7 @@ public final class RollingUpdater implements Decider {
    */
   private static void catchUp(Draft draft, DecisionContext context, Service service) {
     if (service.spec().isGlobal()
-        && !UpdateFailure.hasPaused(service)
+        && !service.isUpdatePaused()
         && DirtyPlaces.tasks(draft, service.id()).stream()
             .anyMatch(task -> TaskStaleness.isDirty(draft.state(), service, task))) {
       SlotUpdate.of(draft, context, service).stream()

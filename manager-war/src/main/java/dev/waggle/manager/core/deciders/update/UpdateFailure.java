@@ -66,15 +66,6 @@ public final class UpdateFailure {
         .map(found -> TaskErrors.withoutTemplates(found.group(1)));
   }
 
-  /** Whether an update or a rollback has stopped half-way. */
-  public static boolean hasPaused(Service service) {
-    return service
-        .updateStatus()
-        .map(UpdateStatus::state)
-        .filter(s -> s == UpdateState.PAUSED || s == UpdateState.ROLLBACK_PAUSED)
-        .isPresent();
-  }
-
   /** Whether a failed update was rolled back. Only a manual rollback keeps a previous spec. */
   public static boolean wasRolledBack(Service service) {
     return service.previousSpec().isEmpty()

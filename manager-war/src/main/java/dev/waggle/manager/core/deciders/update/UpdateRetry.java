@@ -32,7 +32,7 @@ public final class UpdateRetry {
                                             && DesiredState.isWanted(task))
                                         || isDone(draft.state(), task)))
             .toList();
-    if (!UpdateFailure.hasPaused(service)
+    if (!service.isUpdatePaused()
         && UpdateRules.of(service).failureAction() != FailureAction.CONTINUE) {
       // No update has failed, so start none: its failure could roll back to a very old spec.
       failedSlots.stream()

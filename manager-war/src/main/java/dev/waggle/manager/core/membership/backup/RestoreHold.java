@@ -82,11 +82,7 @@ public final class RestoreHold implements Decider {
   }
 
   public static boolean isActive(ClusterState state) {
-    return state
-        .cluster()
-        .flatMap(cluster -> cluster.bookkeeping().restoration())
-        .filter(Cluster.Restoration::holding)
-        .isPresent();
+    return CallList.restoration(state).filter(Cluster.Restoration::holding).isPresent();
   }
 
   private static boolean isRehearsal(ClusterState state) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.api.ClientSummary;
 import dev.waggle.model.api.ClientSummary.State;
+import dev.waggle.model.meta.Sha256;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RemoteClient;
 import java.time.Instant;
@@ -66,7 +67,7 @@ public final class ClientRules {
    */
   public record Root(String certificate, String key) {
     String digest() {
-      return RemoteClient.digest(certificate.getBytes(UTF_8));
+      return Sha256.hex(certificate.getBytes(UTF_8));
     }
 
     @Override

@@ -45,9 +45,7 @@ final class ClusterSpecs {
       if (e.rejection() instanceof Rejection.ByStore store
           && store.code() == StoreCode.INVALID_ARGUMENT) {
         throw new RejectedException(
-            new Rejection.ByEngine(
-                Rejection.EngineKind.SYSTEM,
-                "error updating cluster settings: " + store.message()));
+            Rejection.system("error updating cluster settings: " + store.message()));
       }
       throw e;
     }

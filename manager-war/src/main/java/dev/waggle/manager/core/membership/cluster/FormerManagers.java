@@ -19,14 +19,6 @@ public final class FormerManagers {
         && state.nodes().get(node).map(Node::role).filter(Role.MANAGER::equals).isEmpty();
   }
 
-  /** Returns whether the node was removed from this swarm. Node ids are never reused. */
-  public static boolean wasRemoved(ClusterState state, NodeId node) {
-    return state
-        .cluster()
-        .filter(cluster -> cluster.bookkeeping().removedNodes().containsKey(node.value()))
-        .isPresent();
-  }
-
   /**
    * Returns whether the Raft port refuses the node. A voter is never refused, since its own removal
    * may need its vote. No node is refused while there is no leader: the local state may be

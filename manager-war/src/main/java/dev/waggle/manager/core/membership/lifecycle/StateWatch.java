@@ -3,7 +3,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
 import dev.waggle.manager.core.membership.cluster.EpochRule;
-import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.ConnectManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
@@ -37,7 +36,7 @@ final class StateWatch implements Flows.Watch {
 
   private Flow apply(ClusterState state) {
     NodeIdentity self = node.self();
-    if (FormerManagers.wasRemoved(state, self.nodeId())) {
+    if (state.wasRemoved(self.nodeId())) {
       return EpochWatch.supersede(EpochRule.REMOVED);
     }
     Roster roster = Roster.of(state);

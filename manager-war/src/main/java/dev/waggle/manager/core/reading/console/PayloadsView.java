@@ -8,6 +8,7 @@ import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
 import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -68,7 +69,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
         use.stack(),
         use.health(),
         Texts.names(
-            use.labels().stream().filter(name -> !name.equals(Texts.STACK)).map(Texts::key),
+            use.labels().stream().filter(name -> !name.equals(Labels.STACK)).map(Texts::key),
             MAX_LABELS),
         Some.of(use.services().stream().map(Service::name)),
         use.text(),

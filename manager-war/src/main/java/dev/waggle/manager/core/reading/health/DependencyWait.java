@@ -2,7 +2,6 @@ package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
-import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.history.PolicyRow;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -50,7 +49,7 @@ record DependencyWait(String text, Optional<String> remedy) {
         .serviceNamed(name)
         .filter(
             other ->
-                UpdateFailure.hasPaused(service.cron().isPresent() ? other : service)
+                (service.cron().isPresent() ? other : service).isUpdatePaused()
                     || wantsNoTask(state, other))
         .map(
             other ->

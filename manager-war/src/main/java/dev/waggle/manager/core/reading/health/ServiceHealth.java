@@ -4,7 +4,6 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.history.PolicyRow;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
@@ -114,7 +113,7 @@ public final class ServiceHealth {
         || byPhase.values().stream().anyMatch(some -> some.get(0).health().isProblem())) {
       return running() == 0 ? Health.BAD : Health.WARN;
     }
-    if (UpdateFailure.hasPaused(service)) {
+    if (service.isUpdatePaused()) {
       return Health.WARN;
     }
     if (dependency.isPresent()) {
@@ -214,7 +213,7 @@ public final class ServiceHealth {
                     .filter(
                         any ->
                             service.spec().isJob()
-                                && UpdateFailure.hasPaused(service)
+                                && service.isUpdatePaused()
                                 && dependency.isEmpty())
                     .map(status -> status.message().replaceFirst("^the run failed: ", "")));
   }
@@ -231,7 +230,7 @@ public final class ServiceHealth {
   /** Returns the rolling update's status, ignoring statuses set by cron or start order. */
   Optional<UpdateStatus> update() {
     boolean ofRun =
-        service.cron().isPresent() || (service.spec().isJob() && UpdateFailure.hasPaused(service));
+        service.cron().isPresent() || (service.spec().isJob() && service.isUpdatePaused());
     return service.updateStatus().filter(status -> !ofRun && !PolicyRow.isWait(status.message()));
   }
 

@@ -10,7 +10,6 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.node.NodeState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -180,7 +179,6 @@ public final class Survey {
 
   /** Whether the node has a session and reports that it is ready. */
   public boolean takesTasks(NodeId node) {
-    ShownStatus shown = facts.shown().get(node);
-    return shown == null || shown.state() == NodeState.READY;
+    return ShownStatus.isReady(facts.shown(), node);
   }
 }

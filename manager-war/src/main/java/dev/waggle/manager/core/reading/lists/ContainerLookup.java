@@ -1,12 +1,9 @@
 package dev.waggle.manager.core.reading.lists;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.lookup.TaskNames;
-import dev.waggle.model.id.Ids;
-import dev.waggle.model.id.TaskId;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Task;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,10 +16,11 @@ public final class ContainerLookup {
 
   /** Returns the tasks whose container has this name or id prefix. An id scans all tasks. */
   public static List<Task> tasksOf(ClusterState state, String reference) {
+    String name = reference.startsWith("/") ? reference.substring(1) : reference;
     Stream<Task> found =
         ID_PREFIX.matcher(reference).matches()
             ? state.tasks().stream().filter(task -> hasId(task, reference))
-            : named(state, reference.startsWith("/") ? reference.substring(1) : reference).stream();
+            : References.taskNamed(state, name).stream();
     return found.filter(task -> task.nodeId().isPresent()).toList();
   }
 
@@ -31,12 +29,5 @@ public final class ContainerLookup {
         .containerStatus()
         .filter(it -> it.containerId().startsWith(prefix))
         .isPresent();
-  }
-
-  private static Optional<Task> named(ClusterState state, String name) {
-    return Optional.of(name.substring(name.lastIndexOf('.') + 1))
-        .filter(Ids::isWellFormed)
-        .flatMap(id -> state.tasks().get(new TaskId(id)))
-        .filter(task -> TaskNames.of(state, task).equals(name));
   }
 }

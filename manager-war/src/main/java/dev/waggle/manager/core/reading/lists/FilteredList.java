@@ -1,8 +1,6 @@
 package dev.waggle.manager.core.reading.lists;
 
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.Rejection.ByEngine;
-import dev.waggle.manager.core.state.Rejection.EngineKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,10 +31,7 @@ final class FilteredList {
     return values(key).stream()
         .filter(known.negate())
         .findFirst()
-        .map(
-            word ->
-                new ByEngine(
-                    EngineKind.SYSTEM, "Invalid " + description + " filter: '" + word + "'"));
+        .map(word -> Rejection.system("Invalid " + description + " filter: '" + word + "'"));
   }
 
   List<String> values(String key) {

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.reading.lists;
 
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.policy.GoDuration;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -68,7 +69,8 @@ public final class PruneFilter {
       double millis =
           SPAN.matcher(text)
               .results()
-              .mapToDouble(part -> Double.parseDouble(part.group(1)) * millis(part.group(2)))
+              .mapToDouble(
+                  part -> Double.parseDouble(part.group(1)) * GoDuration.unitMillis(part.group(2)))
               .sum();
       return Optional.of(now.toInstant().minusMillis((long) millis));
     }
@@ -85,14 +87,5 @@ public final class PruneFilter {
     } catch (DateTimeException e) {
       return Optional.empty();
     }
-  }
-
-  private static int millis(String unit) {
-    return switch (unit) {
-      case "h" -> 3_600_000;
-      case "m" -> 60_000;
-      case "s" -> 1_000;
-      default -> 1;
-    };
   }
 }

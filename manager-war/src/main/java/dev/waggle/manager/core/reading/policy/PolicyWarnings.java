@@ -5,7 +5,6 @@ import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.Mobility;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
-import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.deciders.write.PolicyAdmission;
 import dev.waggle.manager.core.state.ClusterState;
@@ -161,9 +160,7 @@ public final class PolicyWarnings {
     Stream<String> waits =
         service
             .hold()
-            .filter(
-                hold ->
-                    UpdateFailure.hasPaused(service) || hold.since().plus(LONG_WAIT).isBefore(now))
+            .filter(hold -> service.isUpdatePaused() || hold.since().plus(LONG_WAIT).isBefore(now))
             .flatMap(
                 any ->
                     new Dependencies(state, node -> true, state.clusterMillis())

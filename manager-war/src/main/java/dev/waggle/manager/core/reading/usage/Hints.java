@@ -1,7 +1,6 @@
 package dev.waggle.manager.core.reading.usage;
 
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
-import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.usage.Figures;
 import dev.waggle.manager.core.state.usage.Hour;
@@ -52,7 +51,7 @@ record Hints(
     // During an update the samples mix two specs.
     if (tasks.isEmpty()
         || service.bookkeeping().updateRun().isPresent()
-        || UpdateFailure.hasPaused(service)) {
+        || service.isUpdatePaused()) {
       return List.of();
     }
     return Stream.of(Measure.MEMORY, Measure.CPU)

@@ -7,7 +7,6 @@ import dev.waggle.manager.core.state.usage.Hour;
 import dev.waggle.manager.core.state.usage.NodeSample;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -114,10 +113,7 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures usage, Instant n
 
   /** Each task has its own spec: an update may be under way. */
   private UsageFigure figure(List<Task> tasks, Measure measure) {
-    List<TaskSpec> specs =
-        tasks.stream()
-            .map(task -> state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY))
-            .toList();
+    List<TaskSpec> specs = tasks.stream().map(state::templateOf).toList();
     LongSummaryStatistics limits = specs.stream().mapToLong(measure::limit).summaryStatistics();
     return new UsageFigure(
         used(tasks, measure),

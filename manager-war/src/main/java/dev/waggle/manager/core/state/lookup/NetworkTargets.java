@@ -78,8 +78,7 @@ public final class NetworkTargets {
     if (matches.size() > 1) {
       return Optional.of(Rejection.ambiguous("network", target, matches.size()));
     } else if (matches.isEmpty()) { // Docker answers this with 500, not with 404.
-      return Optional.of(
-          new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, "network " + target + " not found"));
+      return Optional.of(Rejection.system("network " + target + " not found"));
     }
     return matches.get(0).spec().isIngress()
         ? Optional.of(

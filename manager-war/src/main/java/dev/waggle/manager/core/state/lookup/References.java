@@ -83,7 +83,7 @@ public final class References {
         .find(reference, state.configNamed(reference).stream().toList());
   }
 
-  private static Optional<Task> taskNamed(ClusterState state, String reference) {
+  public static Optional<Task> taskNamed(ClusterState state, String reference) {
     String last = reference.substring(reference.lastIndexOf('.') + 1);
     return Optional.of(last)
         .filter(Ids::isWellFormed)

@@ -4,7 +4,6 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
-import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
@@ -117,7 +116,7 @@ public final class NodeStanding {
       return false;
     }
     TaskData data = new TaskData(state, task);
-    TaskSpec spec = state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
+    TaskSpec spec = state.templateOf(task);
     return data.service().filter(Place::isGlobal).isEmpty()
         && spec.restartOrDefault().conditionOrDefault() != RestartCondition.NONE
         && !data.staysThroughShutdown();

@@ -164,7 +164,7 @@ public record TaskData(ClusterState state, Task task) {
 
   /** Whether local data, pinned or not, keeps the task on a node that shuts down. */
   boolean staysThroughShutdown() {
-    TaskSpec spec = state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
+    TaskSpec spec = state.templateOf(task);
     // A node reports the image's volumes together with the container.
     boolean knowsVolumes =
         task.status().containerStatus().filter(own -> !own.containerId().isEmpty()).isPresent();

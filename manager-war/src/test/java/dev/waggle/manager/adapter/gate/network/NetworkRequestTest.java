@@ -146,7 +146,10 @@ class NetworkRequestTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    true)),
+                    true,
+                    List.of(),
+                    false,
+                    List.of())),
             List.of(
                 new NetworkRow(
                     ov,

@@ -21,6 +21,7 @@ import dev.waggle.model.spec.cluster.EncryptionConfig;
 import dev.waggle.protocol.JoinRequest;
 import dev.waggle.protocol.LockSetting;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -155,7 +156,15 @@ class AutolockTest {
     update(true, false);
     JoinRequest old =
         new JoinRequest(
-            "t", "r", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            "t",
+            "r",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            OptionalLong.empty());
 
     assertThat(OlderNodes.refusal(world.state, old, Role.MANAGER)).isPresent();
     assertThat(OlderNodes.refusal(world.state, old, Role.WORKER)).isEmpty();

@@ -48,7 +48,7 @@ class NodeLivenessTest {
 
     world.pass(500);
     assertThat(world.probes)
-        .contains(new ProbeRequest(node("w1"), node("w1") + ":2377", world.now - 250));
+        .contains(new ProbeRequest(node("w1"), node("w1") + ":2377", world.now - 250, false));
   }
 
   @Test

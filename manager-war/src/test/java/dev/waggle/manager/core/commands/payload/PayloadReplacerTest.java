@@ -14,8 +14,7 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.deciders.reap.PayloadReaper;
-import dev.waggle.manager.core.reading.lists.ConfigList;
-import dev.waggle.manager.core.reading.lists.SecretList;
+import dev.waggle.manager.core.reading.lists.PayloadList;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.PayloadIds;
@@ -119,7 +118,7 @@ class PayloadReplacerTest {
     Replaced replaced = runner.done(replace("pw", "new"));
 
     ClusterState loaded = ClusterState.of(runner.state().snapshot());
-    assertThat(SecretList.of(loaded, Map.of()).orThrow()).containsExactly(current());
+    assertThat(PayloadList.secrets(loaded, Map.of()).orThrow()).containsExactly(current());
     assertThat(current().key()).isEqualTo(replaced.id()).isNotEqualTo(old.value());
     assertThat(current().spec().data()).contains(Payloads.bytes("new"));
     assertThat(current().spec().labelsOrEmpty()).containsEntry("a", "b");
@@ -143,7 +142,7 @@ class PayloadReplacerTest {
     Replaced replaced =
         runner.done(ConfigCommands.replace("page", Payloads.bytes("new"), Optional.empty()));
 
-    assertThat(ConfigList.of(runner.state(), Map.of()).orThrow())
+    assertThat(PayloadList.configs(runner.state(), Map.of()).orThrow())
         .extracting(Config::key)
         .containsExactly(replaced.id());
     assertThat(ids(service("web").spec())).containsExactly(replaced.id());

@@ -59,7 +59,7 @@ class TaskStalenessTest {
     assertThat(replaces(same().image("redis"), running())).isTrue();
     assertThat(replaces(same().reserve(1, 1), running())).isTrue();
     assertThat(replaces(same().restart("none"), running())).isTrue();
-    assertThat(replaces(same().task(t -> t.withForceUpdate(1L)), running())).isTrue();
+    assertThat(replaces(same().task(t -> t.withForceUpdate(Optional.of(1L))), running())).isTrue();
   }
 
   private static boolean replaces(String container, String rewritten) {

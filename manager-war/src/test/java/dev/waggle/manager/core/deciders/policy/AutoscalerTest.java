@@ -298,7 +298,7 @@ class AutoscalerTest {
     load(8, 200);
     world.deploy(
         API.withLabels(Map.of())
-            .withTaskTemplate(API.taskTemplateOrEmpty().withForceUpdate(1L))
+            .withTaskTemplate(API.taskTemplateOrEmpty().withForceUpdate(Optional.of(1L)))
             .withUpdateConfig(
                 Optional.of(
                     EngineJson.api()

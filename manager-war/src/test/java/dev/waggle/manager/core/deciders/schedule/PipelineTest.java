@@ -200,7 +200,7 @@ class PipelineTest {
   }
 
   private static ServiceFixture log(String name) {
-    return service("web").task(t -> t.withLogDriver(driver(name)));
+    return service("web").task(t -> t.withLogDriver(Optional.of(driver(name))));
   }
 
   @Test

@@ -42,7 +42,9 @@ class TaskErrorsTest {
         MountBuilder.builder().volumeOptions(Optional.of(volume)).extra(Extra.NONE).build();
     ContainerSpec container =
         ContainerSpec.of("app")
-            .withArgs(List.of("--code=hush-argument", "set -e\nlogin hush", "hush\n  and hush\n"))
+            .withArgs(
+                Optional.of(
+                    List.of("--code=hush-argument", "set -e\nlogin hush", "hush\n  and hush\n")))
             .withEnv(List.of("PEM=" + LONG, "DSN=hush-before{{.Task.Slot}}hush-behind"))
             .withMounts(List.of(mount));
     return spec(container);
@@ -50,7 +52,10 @@ class TaskErrorsTest {
 
   private static RetainedSpec spec(ContainerSpec container) {
     return service("web")
-        .task(task -> task.withContainerSpec(container).withLogDriver(driver("t", "hush-logs")))
+        .task(
+            task ->
+                task.withContainerSpec(container)
+                    .withLogDriver(Optional.of(driver("t", "hush-logs"))))
         .objects()
         .filter(RetainedSpec.class::isInstance)
         .map(RetainedSpec.class::cast)

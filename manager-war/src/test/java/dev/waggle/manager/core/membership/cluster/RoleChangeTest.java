@@ -42,12 +42,19 @@ class RoleChangeTest {
         epoch,
         List.of(),
         seat,
-        new Listeners("0.0.0.0:2377", "10.0.0.9:2377", "10.0.0.9:2378", Optional.empty()),
+        new Listeners(
+            "0.0.0.0:2377",
+            "10.0.0.9:2377",
+            "10.0.0.9:2378",
+            Optional.empty(),
+            Optional.empty(),
+            false),
         Place.NONE);
   }
 
   private static RenewGrant grant(Role role, Optional<RaftSeat> seat, Epoch epoch) {
-    return new RenewGrant(role, "cert", "root", epoch, MANAGERS, seat);
+    return new RenewGrant(
+        role, "cert", "root", epoch, MANAGERS, seat, Optional.empty(), OptionalLong.empty());
   }
 
   private static final NodeIdentity WORKER = node(Role.WORKER, Optional.empty(), FIRST);

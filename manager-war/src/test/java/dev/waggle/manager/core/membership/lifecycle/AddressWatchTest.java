@@ -60,7 +60,13 @@ class AddressWatchTest {
   @Test
   void a_start_notes_that_an_address_of_an_older_version_is_the_machines() {
     Listeners older =
-        new Listeners(BEFORE.listen(), BEFORE.advertise(), BEFORE.raft(), BEFORE.dataPath());
+        new Listeners(
+            BEFORE.listen(),
+            BEFORE.advertise(),
+            BEFORE.raft(),
+            BEFORE.dataPath(),
+            Optional.empty(),
+            false);
     machine = older;
     NodeHarness running = node(ALONE.withListeners(older));
     running.start();

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Identities, requests and grants. A certificate is just the text of its lifetime. */
 final class Members {
@@ -78,7 +79,8 @@ final class Members {
             OWN.addr(),
             self.epoch(),
             self.managers(),
-            self.seat());
+            self.seat(),
+            Optional.empty());
     return new JoinAnswer.Granted(grant, credentials, self.listeners());
   }
 
@@ -86,7 +88,14 @@ final class Members {
     NodeCredentials next = credentials(now, LIFETIME, root);
     RenewGrant grant =
         new RenewGrant(
-            self.role(), next.certificate(), root, self.epoch(), self.managers(), self.seat());
+            self.role(),
+            next.certificate(),
+            root,
+            self.epoch(),
+            self.managers(),
+            self.seat(),
+            Optional.empty(),
+            OptionalLong.empty());
     return Optional.of(new Issued(grant, next, validity(next)));
   }
 

@@ -277,7 +277,7 @@ class QueriesTest {
   }
 
   private static List<String> secrets(Map<String, List<String>> filters) {
-    return SecretList.of(PAYLOADS, filters).orThrow().stream().map(Secret::name).toList();
+    return PayloadList.secrets(PAYLOADS, filters).orThrow().stream().map(Secret::name).toList();
   }
 
   @Test
@@ -290,17 +290,17 @@ class QueriesTest {
     assertThat(secrets(Map.of("name", List.of("db"), "label", List.of("env=test"))))
         .containsExactly("db");
     assertThat(secrets(Map.of("name", List.of("no")))).isEmpty();
-    assertThat(message(SecretList.of(PAYLOADS, Map.of("bogus", List.of("1")))))
+    assertThat(message(PayloadList.secrets(PAYLOADS, Map.of("bogus", List.of("1")))))
         .isEqualTo("invalid filter 'bogus'");
   }
 
   @Test
   void configs_know_no_whole_names() {
     assertThat(
-            ConfigList.of(PAYLOADS, Map.of("label", List.of("env"))).orThrow().stream()
+            PayloadList.configs(PAYLOADS, Map.of("label", List.of("env"))).orThrow().stream()
                 .map(Config::name))
         .containsExactly("app");
-    assertThat(message(ConfigList.of(PAYLOADS, Map.of("names", List.of("app")))))
+    assertThat(message(PayloadList.configs(PAYLOADS, Map.of("names", List.of("app")))))
         .isEqualTo("invalid filter 'names'");
   }
 

@@ -81,10 +81,6 @@ public record ClusterSpec(
     return withName(Optional.of(name));
   }
 
-  public ClusterSpec withOrchestration(OrchestrationConfig orchestration) {
-    return withOrchestration(Optional.of(orchestration));
-  }
-
   public ClusterSpec withCaConfig(CaConfig caConfig) {
     return withCaConfig(Optional.of(caConfig));
   }

@@ -96,10 +96,6 @@ public record ContainerSpec(
     return withCommand(Optional.of(command));
   }
 
-  public ContainerSpec withArgs(List<String> args) {
-    return withArgs(Optional.of(args));
-  }
-
   public ContainerSpec withHostname(String hostname) {
     return withHostname(Optional.of(hostname));
   }
@@ -118,10 +114,6 @@ public record ContainerSpec(
 
   public ContainerSpec withConfigs(List<ConfigReference> configs) {
     return withConfigs(Optional.of(configs));
-  }
-
-  public ContainerSpec withIsolation(String isolation) {
-    return withIsolation(Optional.of(isolation));
   }
 
   public ContainerSpec withStopGracePeriod(Duration stopGracePeriod) {

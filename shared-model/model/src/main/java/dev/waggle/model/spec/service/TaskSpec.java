@@ -80,14 +80,6 @@ public record TaskSpec(
     return withNetworks(Optional.of(networks));
   }
 
-  public TaskSpec withLogDriver(Driver logDriver) {
-    return withLogDriver(Optional.of(logDriver));
-  }
-
-  public TaskSpec withForceUpdate(Long forceUpdate) {
-    return withForceUpdate(Optional.of(forceUpdate));
-  }
-
   /** Returns a copy without the runtime, as the API shows a task's spec. */
   public TaskSpec withoutRuntime() {
     return withRuntime(Optional.empty());

@@ -1,0 +1,40 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Words;
+import java.util.function.Predicate;
+
+/** Excludes nodes whose agent is too old for a feature that the task needs. */
+record FeatureFilter(String name, Feature feature, Predicate<Demand> isNeeded, String explanation)
+    implements PlacementFilter {
+  /** Older agents do not fetch a secret's value from its driver. */
+  static final FeatureFilter SECRET_DRIVERS =
+      new FeatureFilter(
+          "secret drivers",
+          Feature.SECRET_DRIVERS,
+          Demand::secretDrivers,
+          "secret drivers need a newer Waggle");
+
+  /** Older agents delete anonymous volumes with the task. */
+  static final FeatureFilter KEPT_VOLUMES =
+      new FeatureFilter(
+          "anonymous volumes",
+          Feature.LOCAL_DATA,
+          Demand::keepsAnonymous,
+          "keeping anonymous volumes needs a newer Waggle");
+
+  @Override
+  public boolean accepts(NodeView view, Demand demand) {
+    return !isNeeded.test(demand) || view.node().supports(feature);
+  }
+
+  @Override
+  public String detail(NodeView view, Demand demand) {
+    return "needs a newer Waggle on the node";
+  }
+
+  @Override
+  public String explain(long nodes) {
+    return explanation + " on " + Words.count(nodes, "node");
+  }
+}
