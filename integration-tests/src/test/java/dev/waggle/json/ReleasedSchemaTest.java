@@ -61,7 +61,7 @@ class ReleasedSchemaTest {
           "protocol.exec.ExecFrame$Ready",
           "protocol.exec.ExecFrame$Refusal",
           "protocol.exec.ExecFrame$Head",
-          "cli.UpPlan");
+          "cli.up.UpPlan");
 
   /** Maps class names of released versions to their current names. */
   private static final Map<String, String> RENAMED =
@@ -79,7 +79,7 @@ class ReleasedSchemaTest {
           "manager.adapter.node.PendingJoin",
           "manager.core.membership.lifecycle.PendingJoin",
           "up.UpPlan",
-          "cli.UpPlan",
+          "cli.up.UpPlan",
           "protocol.MovedDoors",
           "protocol.AddressChange");
 
