@@ -9,8 +9,9 @@ import java.util.Optional;
 /**
  * Restores full network tables from the leader's abridged messages. The node sends a digest of its
  * table when it opens a session, and the leader omits the unchanged rows. This class fills them in
- * from the digested table, even if the node holds another by then. It then applies every message,
- * even one that the agent refuses, because later messages refer to all that was sent. Thread-safe.
+ * from the digested table, even if the node holds another by then. It keeps a copy of the table
+ * with all updates, even those that the agent rejects, because the leader encodes each update
+ * against all that it has sent. Thread-safe.
  */
 final class OfferedTable {
   /** Smaller tables get no digest: sending them whole costs the leader little more. */

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the parts of one log stream into lines, because a frame starts with its length. Text that
- * exceeds one {@link LogPiece} is buffered in an unlinked temporary file.
+ * Joins the parts of one log stream into lines, because a line is sent with its length first. Text
+ * that exceeds one {@link LogPiece} is buffered in an unlinked temporary file.
  */
 final class LineJoiner implements Closeable {
   private final TaskId task;

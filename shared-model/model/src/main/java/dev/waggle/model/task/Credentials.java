@@ -3,7 +3,7 @@ package dev.waggle.model.task;
 import dev.waggle.model.meta.Printable;
 import java.util.regex.Pattern;
 
-/** Redacts credentials from another program's error by pattern, even if no spec has them. */
+/** Redacts whatever looks like a credential from another program's error message. */
 public final class Credentials {
   /** Matches an equals sign and the value after it. */
   public static final String VALUE = "=(?:[^\\s\":]|:(?=\\S))++";
