@@ -15,8 +15,8 @@ import dev.waggle.manager.adapter.gate.GateConfig;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.Certificates.Listing;
 import dev.waggle.manager.adapter.gate.access.Clients;
+import dev.waggle.manager.adapter.gate.access.ConsoleUsers;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
-import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
@@ -113,7 +113,7 @@ class HeartbeatStreamTest {
                 Optional::empty,
                 manager,
                 Clients.NONE,
-                People.NONE,
+                ConsoleUsers.NONE,
                 Optional::empty,
                 Optional.empty()),
             GateSecret.random());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
-import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.sim.check.Invariants;
@@ -108,7 +108,7 @@ class RepeatedWritesSimTest {
         .invariants()
         .require(
             verdict instanceof Verdict.Refused<ServiceId> refused
-                && Undecided.contains(refused.rejection()),
+                && LeaderErrors.contains(refused.rejection()),
             "refused: " + verdict);
   }
 }

@@ -6,7 +6,7 @@ import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.image.ImageStore;
-import dev.waggle.agent.core.volume.Storage;
+import dev.waggle.agent.core.volume.CsiStorage;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.protocol.NodeCredentials;
@@ -28,7 +28,7 @@ record AgentPorts(
     NetworkCoordinator networks,
     ImageStore images,
     UsageMeter meter,
-    Optional<Storage> storage) {
+    Optional<CsiStorage> storage) {
 
   /** Creates a client for the managers of a swarm. */
   interface Dialer {

@@ -11,9 +11,9 @@ import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.gate.GateSocket;
 import dev.waggle.agent.adapter.localnet.LocalPlane;
 import dev.waggle.agent.adapter.managerlink.HttpManagers;
+import dev.waggle.agent.adapter.managerlink.IdleConnections;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.NodeTls;
-import dev.waggle.agent.adapter.managerlink.Standby;
 import dev.waggle.agent.adapter.mesh.HostSurvey;
 import dev.waggle.agent.adapter.mesh.MeshPlane;
 import dev.waggle.agent.adapter.observe.AgentCondition;
@@ -159,8 +159,8 @@ public class AgentWiring {
     DataCalls data =
         new DataCalls(
             runtime instanceof DockerEngine docker ? docker::report : new ProcessDisks()::report);
-    Standby standby =
-        new Standby(
+    IdleConnections standby =
+        new IdleConnections(
             Map.of(
                 LogQuestion.CALL_TYPE,
                 logs,

@@ -2,7 +2,7 @@ package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
-import dev.waggle.agent.adapter.managerlink.Standby;
+import dev.waggle.agent.adapter.managerlink.IdleConnections;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.data.DataFrame;
@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Answers a manager's queries about local data with a full report or an error. Thread-safe. */
-final class DataCalls implements Standby.Callee {
+final class DataCalls implements IdleConnections.Callee {
   private static final Logger LOG = System.getLogger(DataCalls.class.getName());
   private static final int TIMEOUT_MILLIS = 5_000;
 

@@ -75,7 +75,7 @@ final class EffectRunner {
       pending.onWritten().forEach(effect -> begin(effect, node));
       return;
     }
-    PendingEffects.Refused failure = pending.onWriteFailed(nowMillis);
+    PendingEffects.WriteFailure failure = pending.onWriteFailed(nowMillis);
     failure.toStart().forEach(effect -> begin(effect, node));
     StepOutcome waitStatus = new StepOutcome.Progress("waiting for the node's disk", trouble);
     failure.newlyDelayed().forEach(delayed -> report(delayed, waitStatus));

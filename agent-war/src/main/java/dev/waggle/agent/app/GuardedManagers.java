@@ -1,8 +1,8 @@
 package dev.waggle.agent.app;
 
+import dev.waggle.agent.adapter.managerlink.IdleConnections;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.ManagerFailure;
-import dev.waggle.agent.adapter.managerlink.Standby;
 import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.protocol.AgentMessage;
@@ -33,7 +33,7 @@ public class GuardedManagers implements ManagerClient {
   private static final int MAX_REPORTS = 8;
 
   private volatile Optional<ManagerClient> managers = Optional.empty();
-  private volatile Optional<Standby> standby = Optional.empty();
+  private volatile Optional<IdleConnections> standby = Optional.empty();
 
   /** Sets the client for later calls. Running calls keep the old one. */
   public void use(ManagerClient client) {
@@ -47,7 +47,7 @@ public class GuardedManagers implements ManagerClient {
   }
 
   /** Sets the handler of calls from managers. It outlives a change of the certificate. */
-  public void setCallHandler(Standby handler) {
+  public void setCallHandler(IdleConnections handler) {
     standby = Optional.of(handler);
   }
 

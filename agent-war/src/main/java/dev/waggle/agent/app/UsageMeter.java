@@ -61,11 +61,11 @@ final class UsageMeter implements AutoCloseable {
 
   private final AtomicLong samples = new AtomicLong();
 
-  private volatile Optional<Order> order = Optional.empty();
+  private volatile Optional<SampleRequest> order = Optional.empty();
 
   private record Backoff(long askedInSample, int doublings) {}
 
-  private record Order(Collection<LocalTask> tasks, Consumer<UsageReport> sink) {}
+  private record SampleRequest(Collection<LocalTask> tasks, Consumer<UsageReport> sink) {}
 
   UsageMeter(Gauges gauges, Duration period) {
     this.gauges = gauges;
@@ -83,7 +83,7 @@ final class UsageMeter implements AutoCloseable {
    * @param sink called on the meter's thread
    */
   void measure(Collection<LocalTask> tasks, Consumer<UsageReport> sink) {
-    order = Optional.of(new Order(tasks, sink));
+    order = Optional.of(new SampleRequest(tasks, sink));
   }
 
   @Override
@@ -98,7 +98,7 @@ final class UsageMeter implements AutoCloseable {
       while (true) {
         TimeUnit.NANOSECONDS.sleep(Math.max(1, due - System.nanoTime()));
         due = System.nanoTime() + periodNanos;
-        Optional<Order> current = order;
+        Optional<SampleRequest> current = order;
         try {
           if (current.isPresent()) {
             current.get().sink().accept(sample(UsageRates.running(current.get().tasks())));

@@ -2,9 +2,9 @@ package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.store.VolumeFile;
 import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.agent.core.volume.CsiStorage;
+import dev.waggle.agent.core.volume.CsiStorage.Plugin;
 import dev.waggle.agent.core.volume.NodeVolumes;
-import dev.waggle.agent.core.volume.Storage;
-import dev.waggle.agent.core.volume.Storage.Plugin;
 import dev.waggle.agent.core.volume.VolumeCall;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.node.CsiInfo;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  */
 final class VolumeRunner {
   private static final long LIST_MILLIS = 20_000;
-  private final Optional<Storage> storage;
+  private final Optional<CsiStorage> storage;
   private final VolumeFile file;
   private final NodeVolumes volumes;
   private final Executor worker;
@@ -45,7 +45,7 @@ final class VolumeRunner {
   private Optional<String> warning = Optional.empty();
 
   VolumeRunner(
-      Path data, Optional<Storage> storage, Executor worker, Executor loop, LongSupplier clock) {
+      Path data, Optional<CsiStorage> storage, Executor worker, Executor loop, LongSupplier clock) {
     this.storage = storage;
     this.file = new VolumeFile(data);
     VolumeFile.KeptVolumes stored = file.read();
@@ -72,7 +72,7 @@ final class VolumeRunner {
       volumes.onEngineDown();
       return;
     }
-    Storage csi = storage.get();
+    CsiStorage csi = storage.get();
     long now = clock.getAsLong();
     if (now >= listAtMillis) {
       listAtMillis = now + LIST_MILLIS;
@@ -99,7 +99,7 @@ final class VolumeRunner {
   }
 
   /** A failing plugin keeps its last description, so that its error shows in a task's status. */
-  private void onPluginsListed(Storage csi, List<Plugin> all) {
+  private void onPluginsListed(CsiStorage csi, List<Plugin> all) {
     hasUnsavedPlugins |= !Set.copyOf(all).equals(Set.copyOf(plugins));
     plugins = all;
     infoByPlugin.keySet().retainAll(all.stream().map(Plugin::name).toList());

@@ -42,7 +42,7 @@ public final class Programs {
       work -> Threads.daemon("waggle-network-pipe", work).start();
 
   /** How a program ended. */
-  public record Ended(String program, int status, String out, String err) {
+  public record ExitResult(String program, int status, String out, String err) {
     public boolean succeeded() {
       return status == 0;
     }
@@ -100,15 +100,15 @@ public final class Programs {
   }
 
   /** Runs a command whose words are separated by blanks; no shell reads it. */
-  public static Ended run(String command) {
+  public static ExitResult run(String command) {
     return run(command, "");
   }
 
-  public static Ended run(String command, String input) {
+  public static ExitResult run(String command, String input) {
     return run(List.of(command.split(" ")), input);
   }
 
-  public static Ended run(List<String> command, String input) {
+  public static ExitResult run(List<String> command, String input) {
     String program = command.get(0);
     List<String> found = new ArrayList<>(command);
     found.set(0, path(program));
@@ -127,7 +127,7 @@ public final class Programs {
     }
   }
 
-  private static Ended awaitExit(String program, Process process, String input)
+  private static ExitResult awaitExit(String program, Process process, String input)
       throws InterruptedException, ExecutionException, TimeoutException {
     try {
       CompletableFuture<String> out = read(process.getInputStream());
@@ -140,7 +140,7 @@ public final class Programs {
       if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
         throw new TimeoutException();
       }
-      return new Ended(
+      return new ExitResult(
           program,
           process.exitValue(),
           out.get(LIMIT_SECONDS, TimeUnit.SECONDS),

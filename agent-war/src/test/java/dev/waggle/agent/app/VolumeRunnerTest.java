@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.store.VolumeFile;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.volume.Storage;
+import dev.waggle.agent.core.volume.CsiStorage;
 import dev.waggle.agent.core.volume.VolumeCall;
 import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.object.node.CsiInfo;
@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class VolumeRunnerTest implements Storage {
+class VolumeRunnerTest implements CsiStorage {
   private static final VolumeOrder.Subject DATA =
       new VolumeOrder.Subject(
           new VolumeId("v".repeat(25)),

@@ -35,7 +35,7 @@ final class StartGuard {
 
   private void exitIfNoSocket(Thread starter) {
     try {
-      if (!opensItsSocket(starter)) {
+      if (!awaitSocket(starter)) {
         Console.print(
             "the server runs, but the node in it did not start; see "
                 + data.resolve("log/server.0.log"));
@@ -52,7 +52,7 @@ final class StartGuard {
    *
    * @return whether the socket appeared in time
    */
-  boolean opensItsSocket(Thread starter) throws InterruptedException {
+  boolean awaitSocket(Thread starter) throws InterruptedException {
     starter.join();
     long lastProgress = System.nanoTime();
     Duration lastCpuTime = processorTime();

@@ -19,7 +19,7 @@ class StartGuardTest {
     Thread ended = new Thread(() -> {});
     ended.start();
 
-    assertThat(new StartGuard(data, Duration.ofMillis(50)).opensItsSocket(ended)).isFalse();
+    assertThat(new StartGuard(data, Duration.ofMillis(50)).awaitSocket(ended)).isFalse();
   }
 
   @Test
@@ -40,6 +40,6 @@ class StartGuardTest {
     starter.start();
     new Thread(asked::countDown).start();
 
-    assertThat(new StartGuard(data, Duration.ZERO).opensItsSocket(starter)).isTrue();
+    assertThat(new StartGuard(data, Duration.ZERO).awaitSocket(starter)).isTrue();
   }
 }

@@ -7,7 +7,7 @@ import dev.waggle.it.container.UnixHttp.Answer;
 import dev.waggle.it.linear.Request;
 import dev.waggle.it.linear.Response.Outcome;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -20,10 +20,11 @@ class ConfigApiTest {
 
   @Test
   void only_an_error_that_says_so_leaves_a_write_open() {
-    assertThat(outcome(WRITE, 500, Undecided.DEADLINE.message())).isEqualTo(Outcome.UNKNOWN);
-    assertThat(outcome(WRITE, 500, Undecided.NO_LEADER.message())).isEqualTo(Outcome.FAILED);
-    assertThat(outcome(WRITE, 500, Undecided.LOST_LEADERSHIP.message())).isEqualTo(Outcome.FAILED);
-    assertThat(outcome(Request.list(), 500, Undecided.DEADLINE.message()))
+    assertThat(outcome(WRITE, 500, LeaderErrors.DEADLINE.message())).isEqualTo(Outcome.UNKNOWN);
+    assertThat(outcome(WRITE, 500, LeaderErrors.NO_LEADER.message())).isEqualTo(Outcome.FAILED);
+    assertThat(outcome(WRITE, 500, LeaderErrors.LOST_LEADERSHIP.message()))
+        .isEqualTo(Outcome.FAILED);
+    assertThat(outcome(Request.list(), 500, LeaderErrors.DEADLINE.message()))
         .isEqualTo(Outcome.FAILED);
   }
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.it.compat.Command;
 import dev.waggle.it.container.Trees;
 import dev.waggle.it.container.UnixHttp;
-import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +124,7 @@ final class UpSwarm implements AutoCloseable {
 
   private static boolean metElection(UnixHttp.Answer answer) {
     return answer.status() >= 500
-        && Stream.of(Undecided.NO_LEADER, Undecided.LOST_LEADERSHIP)
+        && Stream.of(LeaderErrors.NO_LEADER, LeaderErrors.LOST_LEADERSHIP)
             .anyMatch(refusal -> answer.body().contains(refusal.message()));
   }
 

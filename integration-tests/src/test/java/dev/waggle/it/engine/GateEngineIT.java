@@ -8,8 +8,8 @@ import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.GateConfig;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.Clients;
+import dev.waggle.manager.adapter.gate.access.ConsoleUsers;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
-import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
@@ -74,7 +74,7 @@ class GateEngineIT {
                 Optional::empty,
                 shown -> Certificates.CertificateStatus.VALID,
                 Clients.NONE,
-                People.NONE,
+                ConsoleUsers.NONE,
                 () -> Optional.of("ours"),
                 Optional.empty()),
             GateSecret.random());

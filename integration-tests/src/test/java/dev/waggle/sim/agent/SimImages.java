@@ -86,7 +86,7 @@ public final class SimImages {
     if (image.startsWith(REGISTRY)) {
       released.remove(image);
       sweeper.onPulled(
-          new ImageStore.Pulled(image, image, List.of(image), 1, present.add(image)),
+          new ImageStore.PullResult(image, image, List.of(image), 1, present.add(image)),
           host.millis());
       if (!ticks) {
         tick();

@@ -1,7 +1,7 @@
 package dev.waggle.sim.agent;
 
 import dev.waggle.agent.core.mesh.MeshPlan;
-import dev.waggle.agent.core.network.Reach;
+import dev.waggle.agent.core.network.PeerProbes;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.network.TableCorrections;
 import dev.waggle.manager.core.state.Overlay;
@@ -67,7 +67,7 @@ public final class SimKernel {
     if (told.table().nodes().stream().noneMatch(node -> node.id().equals(told.self()))) {
       return;
     }
-    NetworkTable table = TableCorrections.withBestMembers(told, ended, blind, Reach.UNKNOWN);
+    NetworkTable table = TableCorrections.withBestMembers(told, ended, blind, PeerProbes.UNKNOWN);
     MeshPlan plan = MeshPlan.of(told.with(table));
     leads = new HashMap<>();
     balanced = new HashMap<>();

@@ -4,8 +4,8 @@ import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.membership.lifecycle.JoinAnswer;
+import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
-import dev.waggle.manager.core.membership.lifecycle.Roster;
 import dev.waggle.manager.core.membership.lifecycle.Validity;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -66,7 +66,7 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
                     signed.certificate(),
                     caller.listeners().advertise(),
                     log().epoch(),
-                    Roster.of(leader.state()).managers(),
+                    ManagerRoster.of(leader.state()).managers(),
                     admitted.raftId().map(this::seat),
                     Optional.empty()),
                 signed,
@@ -92,7 +92,7 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
                     signed.certificate(),
                     signed.root(),
                     log().epoch(),
-                    Roster.of(leader.state()).managers(),
+                    ManagerRoster.of(leader.state()).managers(),
                     kept.raftId().map(this::seat),
                     Optional.empty(),
                     OptionalLong.of(kept.demotedEpoch().orElse(0))),
@@ -144,7 +144,7 @@ public record SimAdmission(Simulation world, SimManager leader, SimHost caller) 
   private RaftSeat seat(String raftId) {
     return new RaftSeat(
         raftId,
-        Roster.of(leader.state()).voters().stream()
+        ManagerRoster.of(leader.state()).voters().stream()
             .filter(voter -> members().voters().contains(voter.raftId()))
             .toList());
   }

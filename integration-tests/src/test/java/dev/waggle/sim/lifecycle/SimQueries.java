@@ -1,7 +1,7 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.manager.core.membership.cluster.Leaderless;
-import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Condition;
 import dev.waggle.manager.core.membership.lifecycle.JoinAnswer;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AddressCheck;
@@ -27,8 +27,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.EpochStatus;
@@ -94,7 +94,7 @@ final class SimQueries {
   }
 
   private void submit(Command<?> command, SimNode.Job job) {
-    host.later(SUBMIT_TIMEOUT, () -> job.failed(new RejectedException(Undecided.DEADLINE)));
+    host.later(SUBMIT_TIMEOUT, () -> job.failed(new RejectedException(LeaderErrors.DEADLINE)));
     host.manager()
         .orElseThrow()
         .submit(
@@ -156,15 +156,15 @@ final class SimQueries {
     }
   }
 
-  private static List<Leaderless.Voter> survey(
+  private static List<NoLeaderAdvice.Voter> survey(
       NodeIdentity self, Map<ManagerAddress, EpochStatus> told) {
     return self.managers().stream()
         .map(
             one ->
                 told.containsKey(one)
-                    ? Leaderless.Voter.of(
+                    ? NoLeaderAdvice.Voter.of(
                         one.nodeId(), one.addr(), told.get(one), self.epoch(), self.notOurs())
-                    : Leaderless.Voter.of(one.nodeId(), one.addr(), Condition.OFF))
+                    : NoLeaderAdvice.Voter.of(one.nodeId(), one.addr(), Condition.OFF))
         .toList();
   }
 }

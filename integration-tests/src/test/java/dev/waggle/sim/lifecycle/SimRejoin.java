@@ -2,9 +2,9 @@ package dev.waggle.sim.lifecycle;
 
 import dev.waggle.manager.core.membership.backup.BackupCommands;
 import dev.waggle.manager.core.membership.backup.CallList;
-import dev.waggle.manager.core.membership.backup.Outlived;
+import dev.waggle.manager.core.membership.backup.LeaderAfterRestore;
+import dev.waggle.manager.core.membership.backup.OldSwarmSigns;
 import dev.waggle.manager.core.membership.backup.RejoinRule;
-import dev.waggle.manager.core.membership.backup.Sighting;
 import dev.waggle.model.object.Node;
 import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.Followed;
@@ -94,14 +94,14 @@ public final class SimRejoin {
     if (!host.listens()) {
       return;
     }
-    Outlived outlived =
+    LeaderAfterRestore outlived =
         lastLeader
             .filter(last -> last.epoch() == rule().agentEpoch())
             .map(
                 last ->
-                    Outlived.of(
+                    LeaderAfterRestore.of(
                         call, last.at(), !last.bootId().equals(host.bootId()), host.wallClock()))
-            .orElse(Outlived.NO);
+            .orElse(LeaderAfterRestore.NO);
     rule()
         .precheck(restored, outlived, host.wallClock())
         .ifPresentOrElse(
@@ -112,20 +112,22 @@ public final class SimRejoin {
                     own -> apply(rule().decide(restored, outlived, own, host.wallClock()))));
   }
 
-  private void sight(RestoredManager restored, Consumer<Sighting> then) {
+  private void sight(RestoredManager restored, Consumer<OldSwarmSigns> then) {
     LongPredicate counts = rule().ownEpochsBelow(restored.epoch());
     List<ManagerAddress> managers = host.knownManagers();
-    List<Sighting> all = new ArrayList<>();
+    List<OldSwarmSigns> all = new ArrayList<>();
     calls.epochStatuses(
         managers,
         true,
         statuses -> {
-          statuses.forEach((by, status) -> all.add(Sighting.ofAnswer(by.addr(), status, counts)));
+          statuses.forEach(
+              (by, status) -> all.add(OldSwarmSigns.ofAnswer(by.addr(), status, counts)));
           calls.locked(
               managers,
               locked -> {
-                locked.forEach((by, epoch) -> all.add(Sighting.ofLocked(by.addr(), epoch, counts)));
-                then.accept(Sighting.ofAll(all));
+                locked.forEach(
+                    (by, epoch) -> all.add(OldSwarmSigns.ofLocked(by.addr(), epoch, counts)));
+                then.accept(OldSwarmSigns.ofAll(all));
               });
         });
   }

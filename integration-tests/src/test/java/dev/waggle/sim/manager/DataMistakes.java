@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.object.Task;
@@ -34,7 +34,7 @@ record DataMistakes(Simulation world) implements Decider {
               task ->
                   task.bookkeeping().awaitUntilMillis().orElse(Long.MAX_VALUE)
                       <= context.clusterMillis())
-          .forEach(task -> draft.put(Stamps.desired(task, DesiredState.of(task), context)));
+          .forEach(task -> draft.put(TaskStamps.desired(task, DesiredState.of(task), context)));
     }
     if (world.has(Bug.EVICTED_WRITER_REAPED)) {
       state.tasks().stream().filter(RestartRule::wasEvicted).forEach(draft::remove);

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.service.PolicyState;
@@ -24,7 +24,7 @@ record PolicyMistakes(Simulation world) implements Decider {
       state.tasks().stream()
           .filter(state::isMovingAway)
           .filter(old -> !NodeStanding.losesTasks(state, old.nodeId().orElseThrow()))
-          .forEach(old -> draft.put(Stamps.desired(old, TaskState.SHUTDOWN, context)));
+          .forEach(old -> draft.put(TaskStamps.desired(old, TaskState.SHUTDOWN, context)));
     }
     if (world.has(Bug.DRAIN_WAITS_ANEW) && draft.isFullCheck()) {
       state

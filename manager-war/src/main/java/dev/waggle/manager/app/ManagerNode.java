@@ -27,8 +27,8 @@ import dev.waggle.manager.app.manager.DataSearcher;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
 import dev.waggle.manager.app.membership.Steps;
-import dev.waggle.manager.core.commands.session.Asker;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
+import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.membership.backup.BackupService;
 import dev.waggle.manager.core.membership.cluster.Admission;
@@ -269,7 +269,7 @@ final class ManagerNode implements AutoCloseable {
   }
 
   /** The console's links and sessions, for one request. */
-  ConsoleLogins console(Asker asker) {
+  ConsoleLogins console(Requester asker) {
     return new LoginService(console, asker);
   }
 

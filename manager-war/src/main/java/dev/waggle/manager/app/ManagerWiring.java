@@ -9,8 +9,8 @@ import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.Forecasts;
 import dev.waggle.manager.app.manager.RequestProposals;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
-import dev.waggle.manager.core.commands.session.Asker;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
+import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.membership.backup.BackupService;
 import dev.waggle.manager.core.membership.cluster.Admission;
@@ -97,7 +97,8 @@ public class ManagerWiring {
   @RequestScoped
   ConsoleLogins consoleLogins(HttpServletRequest request) {
     return node()
-        .console(new Asker(actor(request).map(node()::qualifyActor).orElse(""), session(request)));
+        .console(
+            new Requester(actor(request).map(node()::qualifyActor).orElse(""), session(request)));
   }
 
   private static Optional<ConsoleSessionId> session(HttpServletRequest request) {

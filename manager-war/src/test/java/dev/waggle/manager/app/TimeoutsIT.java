@@ -11,7 +11,7 @@ import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeKey;
-import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.JoinGrant;
@@ -135,9 +135,9 @@ class TimeoutsIT {
   void errors_and_delays_decide_no_join_force_new_cluster_or_leave() {
     try (LoopbackNode other = new LoopbackNode(dir, "m2").start()) {
       leader.failOnce(Paths.ROOT, 502, "this node's server broke off before it answered");
-      leader.failOnce(Paths.JOIN, 500, Undecided.NO_LEADER.message());
-      leader.failOnce(Paths.JOIN, 500, Undecided.DEADLINE.message());
-      leader.failOnce(Paths.TAKE_SEAT, 500, Undecided.DEADLINE.message());
+      leader.failOnce(Paths.JOIN, 500, LeaderErrors.NO_LEADER.message());
+      leader.failOnce(Paths.JOIN, 500, LeaderErrors.DEADLINE.message());
+      leader.failOnce(Paths.TAKE_SEAT, 500, LeaderErrors.DEADLINE.message());
       other.join(leader, Role.MANAGER);
       assertThat(leader.current().log().voters()).hasSize(2);
 

@@ -23,15 +23,15 @@ public final class ComposeLoader {
   /**
    * @param yaml the project as one file, without secrets' bytes; empty if it is refused
    */
-  public record Rendered(Loaded loaded, String yaml) {}
+  public record Rendered(LoadedStack loaded, String yaml) {}
 
   private final Notes notes = new Notes();
-  private final Recording recording;
+  private final InputRecorder recording;
   private final ProjectLoader loader;
   private Optional<Project> project = Optional.empty();
 
   private ComposeLoader(Dialect dialect, StackSource request, Sources sources) {
-    recording = new Recording(sources, notes);
+    recording = new InputRecorder(sources, notes);
     loader = new ProjectLoader(request, dialect, recording, notes);
   }
 
@@ -39,7 +39,7 @@ public final class ComposeLoader {
    * @param name by default {@code COMPOSE_PROJECT_NAME}, the files' {@code name}, or the
    *     directory's
    */
-  public static Loaded load(
+  public static LoadedStack load(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
     return new ComposeLoader(dialect, request, sources).run(name, Set.of());
   }
@@ -47,7 +47,7 @@ public final class ComposeLoader {
   /**
    * @param priorBinds relative bind sources of earlier deploys; writable ones stay bind mounts
    */
-  public static Loaded load(
+  public static LoadedStack load(
       String name, Dialect dialect, StackSource request, Sources sources, Set<String> priorBinds) {
     return new ComposeLoader(dialect, request, sources).run(Optional.of(name), priorBinds);
   }
@@ -55,7 +55,7 @@ public final class ComposeLoader {
   public static Rendered config(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
     ComposeLoader composeLoader = new ComposeLoader(dialect, request, sources);
-    Loaded loaded = composeLoader.run(name, Set.of());
+    LoadedStack loaded = composeLoader.run(name, Set.of());
     return new Rendered(
         loaded,
         loaded.isRefused()
@@ -64,7 +64,7 @@ public final class ComposeLoader {
                 + YamlText.of(composeLoader.project.orElseThrow().root()));
   }
 
-  private Loaded run(Optional<String> name, Set<String> priorBinds) {
+  private LoadedStack run(Optional<String> name, Set<String> priorBinds) {
     var result =
         new Converted(
             new StackSpecs(List.of(), List.of(), List.of(), List.of()),
@@ -79,7 +79,7 @@ public final class ComposeLoader {
     } catch (LoadException e) {
       e.addTo(notes);
     }
-    return new Loaded(
+    return new LoadedStack(
         name.orElse(loader.name()),
         result.specs(),
         notes.all(),

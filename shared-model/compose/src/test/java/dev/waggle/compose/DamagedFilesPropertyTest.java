@@ -126,7 +126,7 @@ class DamagedFilesPropertyTest {
       String text = new String(Objects.requireNonNull(folder.files.get(path)).bytes(), ISO_8859_1);
       folder.file(path, damaged(text, random).getBytes(ISO_8859_1));
     }
-    Loaded loaded = folder.load();
+    LoadedStack loaded = folder.load();
     assertThat(loaded.notes() + " " + loaded.missing()).doesNotContain("hunter2");
     if (!loaded.isRefused()) {
       assertThat(loaded.missing()).isEmpty();

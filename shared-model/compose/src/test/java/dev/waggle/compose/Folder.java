@@ -57,12 +57,12 @@ final class Folder implements Sources {
     return this;
   }
 
-  Loaded load() {
+  LoadedStack load() {
     return ComposeLoader.load(Optional.empty(), dialect, request, this);
   }
 
   /** Loads the project from the sent sources alone, as a manager does. */
-  Loaded load(StackSource sent) {
+  LoadedStack load(StackSource sent) {
     return ComposeLoader.load(Optional.empty(), dialect, sent, Sources.of(sent));
   }
 

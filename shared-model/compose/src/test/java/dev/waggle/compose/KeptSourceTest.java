@@ -7,8 +7,8 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSource;
-import dev.waggle.model.stack.Supply;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,12 +25,12 @@ class KeptSourceTest {
             .set("V", "v")
             .set("UNUSED", "x")
             .file(".env", "P=old\nPART='hunter\n2'\nexport P=$PART$SHELL_PART$U\nU=u\n");
-    Loaded loaded = folder.load();
+    LoadedStack loaded = folder.load();
     StackSource kept = loaded.kept().source();
     assertThat(kept.variables()).containsOnlyKeys("V");
     assertThat(kept.files()).containsEntry(".env", Payload.of("\n\n\n\nU=u\n".getBytes(UTF_8)));
     assertThat(loaded.kept().supplies())
-        .containsExactly(new Supply(new Input(Input.Kind.VARIABLE, "P"), true, "myshop_s"));
+        .containsExactly(new PayloadOrigin(new Input(Input.Kind.VARIABLE, "P"), true, "myshop_s"));
     assertThat(folder.load(kept.withVariables(Map.of("V", "v", "P", "hunter\n2hunter1"))).specs())
         .isEqualTo(loaded.specs());
     assertThat(folder.yaml()).doesNotContain("hunter");
@@ -59,7 +59,7 @@ class KeptSourceTest {
 
   @Test
   void two_secrets_of_one_variables_name_are_never_restored_as_one() {
-    Loaded loaded =
+    LoadedStack loaded =
         Folder.of(Folder.WEB + "include: [a/c, b/c]")
             .file("a/c", SECRET)
             .file("b/c", SECRET.replace("{s:", "{t:"))

@@ -100,7 +100,7 @@ class MergingTest {
 
   @Test
   void missing_compose_files_are_the_only_errors() {
-    Loaded loaded =
+    LoadedStack loaded =
         Folder.of("include: [a]\nservices: {web: {extends: {file: b, service: s}}}").load();
     assertThat(loaded.missing()).extracting(Input::name).containsExactly("a", "b");
     assertThat(loaded.notes()).hasSize(2);

@@ -99,7 +99,7 @@ class VariablesTest {
 
   @Test
   void a_password_in_place_of_its_variables_name_is_not_shown() {
-    Loaded loaded =
+    LoadedStack loaded =
         Folder.of(Folder.WEB + "secrets: {s: {environment: $P}}").set("P", "hunter2").load();
     assertThat(loaded.notes() + " " + loaded.missing())
         .contains("without $")

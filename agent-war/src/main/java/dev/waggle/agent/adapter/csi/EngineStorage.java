@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.csi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.waggle.agent.core.volume.Storage;
+import dev.waggle.agent.core.volume.CsiStorage;
 import dev.waggle.agent.core.volume.VolumeCall;
 import dev.waggle.agent.core.volume.VolumeCall.Result;
 import dev.waggle.json.EngineJson;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The CSI plugins of the host's engine. gRPC's classes are loaded only if there is a plugin. */
-public final class EngineStorage implements Storage {
+public final class EngineStorage implements CsiStorage {
   private static final Logger LOG = System.getLogger(EngineStorage.class.getName());
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
 

@@ -31,19 +31,19 @@ public interface TaskOutput extends Closeable {
   }
 
   /** The result of a read: it got data, no data is available now, or the log has ended. */
-  enum Flow {
+  enum ReadResult {
     DATA,
     IDLE,
     ENDED
   }
 
   /** Passes some of the available output to {@code sink}. */
-  Flow read(Sink sink) throws IOException;
+  ReadResult read(Sink sink) throws IOException;
 
   @Override
   default void close() throws IOException {}
 
   static TaskOutput none() {
-    return sink -> Flow.ENDED;
+    return sink -> ReadResult.ENDED;
   }
 }

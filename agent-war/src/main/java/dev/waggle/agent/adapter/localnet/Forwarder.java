@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.localnet;
 
 import dev.waggle.agent.core.localnet.Forwarding;
-import dev.waggle.agent.core.localnet.Forwarding.Entrance;
+import dev.waggle.agent.core.localnet.Forwarding.ListenPort;
 import dev.waggle.agent.core.localnet.LocalLimits;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.model.spec.network.PortProtocol;
@@ -37,7 +37,7 @@ final class Forwarder {
   /** Nodes bind a port right after claiming it, so an older claim without a listener is void. */
   private static final Duration CLAIM_GRACE = Duration.ofSeconds(2);
 
-  private record Held(@Nullable DatagramChannel claim, SelectorHandler port) {
+  private record OpenPort(@Nullable DatagramChannel claim, SelectorHandler port) {
     void close() {
       port.close();
       SelectorHandler.close(claim);
@@ -47,12 +47,12 @@ final class Forwarder {
   private final Runnable onChange;
   private final ClientLimit limit;
   private final ByteBuffer datagram = ByteBuffer.allocate(64 << 10);
-  private final Map<Entrance, Held> boundPorts = new HashMap<>();
+  private final Map<ListenPort, OpenPort> boundPorts = new HashMap<>();
 
   /** Since when each port that this node does not hold has been claimed by another. */
-  private final Map<Entrance, Long> claimedSince = new HashMap<>();
+  private final Map<ListenPort, Long> claimedSince = new HashMap<>();
 
-  private Map<Entrance, Forwarding> wantedPorts = Map.of();
+  private Map<ListenPort, Forwarding> wantedPorts = Map.of();
   private List<String> troubles = List.of();
   private @Nullable Selector selector;
   private boolean notifyPending;
@@ -70,7 +70,7 @@ final class Forwarder {
   }
 
   /** Sets the ports and targets for new clients. Open connections keep their tasks. */
-  synchronized void serve(Map<Entrance, Forwarding> ports) {
+  synchronized void serve(Map<ListenPort, Forwarding> ports) {
     wantedPorts = ports;
     if (selector == null && !ports.isEmpty()) {
       selector = startThread();
@@ -91,7 +91,7 @@ final class Forwarder {
 
   /** Closes all ports and cuts all connections. */
   synchronized void close() {
-    boundPorts.values().forEach(Held::close);
+    boundPorts.values().forEach(OpenPort::close);
     boundPorts.clear();
     if (selector != null) {
       handlers(selector).forEach(SelectorHandler::close);
@@ -187,11 +187,12 @@ final class Forwarder {
     troubles = List.copyOf(lines);
   }
 
-  private void open(Selector ownSelector, Entrance entrance) throws IOException {
-    Held port = boundPorts.get(entrance);
+  private void open(Selector ownSelector, ListenPort entrance) throws IOException {
+    OpenPort port = boundPorts.get(entrance);
     if (port != null) {
       if (port.claim() == null) {
-        boundPorts.put(entrance, new Held(PortClaim.tryClaim(entrance).orElse(null), port.port()));
+        boundPorts.put(
+            entrance, new OpenPort(PortClaim.tryClaim(entrance).orElse(null), port.port()));
       }
       return;
     }
@@ -202,7 +203,7 @@ final class Forwarder {
     }
     claimedSince.remove(entrance);
     try {
-      boundPorts.put(entrance, new Held(claim.get(), bind(ownSelector, entrance)));
+      boundPorts.put(entrance, new OpenPort(claim.get(), bind(ownSelector, entrance)));
     } catch (IOException e) {
       claim.get().close();
       throw e;
@@ -210,22 +211,22 @@ final class Forwarder {
   }
 
   /** Binds a port despite another's claim, if the claim is old and nothing listens on the port. */
-  private void openIfUnserved(Selector ownSelector, Entrance entrance) throws IOException {
+  private void openIfUnserved(Selector ownSelector, ListenPort entrance) throws IOException {
     long now = System.nanoTime();
     if (now - claimedSince.computeIfAbsent(entrance, first -> now) < CLAIM_GRACE.toNanos()) {
       return;
     }
     try {
-      boundPorts.put(entrance, new Held(null, bind(ownSelector, entrance)));
+      boundPorts.put(entrance, new OpenPort(null, bind(ownSelector, entrance)));
       claimedSince.remove(entrance);
     } catch (BindException served) {
       claimedSince.put(entrance, now);
     }
   }
 
-  private SelectorHandler bind(Selector ownSelector, Entrance entrance) throws IOException {
+  private SelectorHandler bind(Selector ownSelector, ListenPort entrance) throws IOException {
     InetSocketAddress address = new InetSocketAddress(entrance.address(), entrance.port());
-    Rotation tasks = new Rotation(() -> wantedPorts.getOrDefault(entrance, Forwarding.NOWHERE));
+    RoundRobin tasks = new RoundRobin(() -> wantedPorts.getOrDefault(entrance, Forwarding.NOWHERE));
     return entrance.protocol() == PortProtocol.TCP
         ? new TcpPort(ownSelector, address, tasks, limit)
         : new UdpPort(ownSelector, address, tasks, limit, datagram);

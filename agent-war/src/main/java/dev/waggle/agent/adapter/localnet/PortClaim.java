@@ -23,7 +23,7 @@ final class PortClaim {
   private PortClaim() {}
 
   /** The claim lasts until the channel is closed. Empty if another node has it. */
-  static Optional<DatagramChannel> tryClaim(Forwarding.Entrance entrance) throws IOException {
+  static Optional<DatagramChannel> tryClaim(Forwarding.ListenPort entrance) throws IOException {
     String first = entrance.protocol() == PortProtocol.TCP ? "127.187.0.0" : "127.188.0.0";
     int port = FIRST_PORT + Math.floorMod(entrance.swarm().value().hashCode(), PORTS);
     DatagramChannel claim = DatagramChannel.open(StandardProtocolFamily.INET);

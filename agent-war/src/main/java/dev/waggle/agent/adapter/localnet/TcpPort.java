@@ -13,10 +13,10 @@ final class TcpPort implements SelectorHandler {
 
   private final ServerSocketChannel channel;
   private final SelectionKey acceptKey;
-  private final Rotation tasks;
+  private final RoundRobin tasks;
   private final ClientLimit limit;
 
-  TcpPort(Selector selector, InetSocketAddress address, Rotation tasks, ClientLimit limit)
+  TcpPort(Selector selector, InetSocketAddress address, RoundRobin tasks, ClientLimit limit)
       throws IOException {
     this.tasks = tasks;
     this.limit = limit;

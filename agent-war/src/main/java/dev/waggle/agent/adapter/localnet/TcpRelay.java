@@ -31,7 +31,7 @@ final class TcpRelay implements SelectorHandler {
 
   private final Selector selector;
   private final SocketChannel client;
-  private final Rotation tasks;
+  private final RoundRobin tasks;
   private final ClientLimit limit;
   private final Direction request = new Direction();
   private final Direction response = new Direction();
@@ -40,7 +40,7 @@ final class TcpRelay implements SelectorHandler {
   private long attemptNanos;
   private @Nullable SocketChannel task;
 
-  TcpRelay(Selector selector, SocketChannel client, Rotation tasks, ClientLimit limit) {
+  TcpRelay(Selector selector, SocketChannel client, RoundRobin tasks, ClientLimit limit) {
     this.selector = selector;
     this.client = client;
     this.tasks = tasks;

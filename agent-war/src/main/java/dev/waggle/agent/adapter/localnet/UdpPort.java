@@ -23,14 +23,14 @@ final class UdpPort implements SelectorHandler {
   private final ByteBuffer datagram;
 
   private final DatagramChannel channel;
-  private final Rotation tasks;
+  private final RoundRobin tasks;
   private final ClientLimit limit;
   private final Map<SocketAddress, Sender> senders = new HashMap<>();
 
   UdpPort(
       Selector selector,
       InetSocketAddress address,
-      Rotation tasks,
+      RoundRobin tasks,
       ClientLimit limit,
       ByteBuffer datagram)
       throws IOException {

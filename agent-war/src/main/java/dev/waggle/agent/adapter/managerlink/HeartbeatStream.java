@@ -31,7 +31,7 @@ final class HeartbeatStream {
   private static final int BEATS_BEFORE_REDIAL = 30;
 
   private final Session session;
-  private final Standby.Handshake handshake;
+  private final IdleConnections.Handshake handshake;
   private @Nullable Connection connection; // guarded by this
   private boolean closed; // guarded by this
   private int beatsUntilRedial;
@@ -42,7 +42,7 @@ final class HeartbeatStream {
   private record Connection(
       Socket plain, CompletableFuture<OutputStream> out, HeartbeatCodec codec) {}
 
-  HeartbeatStream(Session session, Standby.Handshake handshake) {
+  HeartbeatStream(Session session, IdleConnections.Handshake handshake) {
     this.session = session;
     this.handshake = handshake;
   }
@@ -86,9 +86,9 @@ final class HeartbeatStream {
             "waggle-agent-heartbeats",
             () -> {
               try {
-                Standby.connect(next.plain(), session.route().manager());
+                IdleConnections.connect(next.plain(), session.route().manager());
                 Socket tls = handshake.wrap(next.plain());
-                Standby.upgrade(tls, HttpManagers.path(session, Paths.HEARTBEAT));
+                IdleConnections.upgrade(tls, HttpManagers.path(session, Paths.HEARTBEAT));
                 next.out().complete(tls.getOutputStream());
               } catch (IOException | RuntimeException e) {
                 next.out().completeExceptionally(e);

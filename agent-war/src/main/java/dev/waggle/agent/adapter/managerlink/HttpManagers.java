@@ -47,12 +47,12 @@ public final class HttpManagers implements ManagerClient {
   private static final int TOO_MANY = 429;
 
   private final Optional<SSLContext> tls;
-  private final Standby.Handshake handshake;
+  private final IdleConnections.Handshake handshake;
   private @Nullable HeartbeatStream stream; // guarded by this
   private volatile HttpCalls client;
   private volatile Duration leeway = Duration.ZERO;
 
-  HttpManagers(Optional<SSLContext> tls, Standby.Handshake handshake) {
+  HttpManagers(Optional<SSLContext> tls, IdleConnections.Handshake handshake) {
     this.handshake = handshake;
     this.tls = tls;
     this.client = new HttpCalls(tls, SessionStepper.connectTimeout(leeway), HttpCalls.MAX_BYTES);

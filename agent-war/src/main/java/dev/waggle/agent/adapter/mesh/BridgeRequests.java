@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
-import dev.waggle.agent.core.network.Bridges.Kept;
+import dev.waggle.agent.core.network.Bridges.Reconciled;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.PinnedName;
@@ -50,7 +50,7 @@ final class BridgeRequests {
   private volatile Optional<Site> lastRequest = Optional.empty();
   private volatile BridgeOutcome outcome =
       new BridgeOutcome(
-          Set.of(), List.of(), Kept.NOTHING, List.of(), Audit.CLEAN, Optional.empty());
+          Set.of(), List.of(), Reconciled.NOTHING, List.of(), Audit.CLEAN, Optional.empty());
   private volatile Runnable onChange = () -> {};
   private final EngineRestart restart = new EngineRestart(() -> onChange.run());
 
@@ -67,7 +67,7 @@ final class BridgeRequests {
   record BridgeOutcome(
       Set<NetworkId> covered,
       List<NetworkId> idle,
-      Kept kept,
+      Reconciled reconciled,
       List<MemberRow> standalone,
       Audit audit,
       Optional<String> fault) {}
@@ -92,7 +92,12 @@ final class BridgeRequests {
       clients.load();
       outcome =
           new BridgeOutcome(
-              Set.of(), List.of(), Kept.NOTHING, List.of(), lastAudit.read(), Optional.empty());
+              Set.of(),
+              List.of(),
+              Reconciled.NOTHING,
+              List.of(),
+              lastAudit.read(),
+              Optional.empty());
     }
     boolean unchanged =
         lastRequest
@@ -104,7 +109,7 @@ final class BridgeRequests {
                         && before.table().networks().equals(site.table().networks()))
             .isPresent();
     lastRequest = Optional.of(site);
-    if (repair || !unchanged || !outcome.kept().unready().isEmpty()) {
+    if (repair || !unchanged || !outcome.reconciled().unready().isEmpty()) {
       resubmit();
     }
     if (neverAudited) {
@@ -181,28 +186,28 @@ final class BridgeRequests {
     boolean clientsChanged = false;
     try {
       long breaks = restart.breaks();
-      Kept kept = bridges.reconcile(site);
+      Reconciled reconciled = bridges.reconcile(site);
       restart.onResponse(breaks);
-      clientsChanged = clients.refresh(bridges, kept);
+      clientsChanged = clients.refresh(bridges, reconciled);
       Set<NetworkId> covered =
           site.table().networks().stream()
               .map(NetworkRow::id)
-              .filter(id -> !site.idle().contains(id) || kept.names().containsValue(id))
+              .filter(id -> !site.idle().contains(id) || reconciled.names().containsValue(id))
               .collect(Collectors.toSet());
       outcome =
           new BridgeOutcome(
               covered,
               site.idle(),
-              kept,
+              reconciled,
               bridges.standaloneContainers(site),
-              audit(site, kept, before.audit()),
+              audit(site, reconciled, before.audit()),
               Optional.empty());
     } catch (RuntimeException e) {
       outcome =
           new BridgeOutcome(
               before.covered(),
               before.idle(),
-              before.kept(),
+              before.reconciled(),
               before.standalone(),
               before.audit(),
               Optional.of(String.valueOf(e.getMessage())));
@@ -210,7 +215,7 @@ final class BridgeRequests {
     // A bridge that was recreated has its old name.
     boolean bridgesChanged =
         !devices.equals(HostSurvey.devices(Devices.BRIDGES))
-            || !outcome.kept().ids().equals(before.kept().ids());
+            || !outcome.reconciled().ids().equals(before.reconciled().ids());
     devicesChanged.compareAndSet(false, bridgesChanged);
     if (bridgesChanged || clientsChanged || !outcome.equals(before)) {
       onChange.run();
@@ -218,10 +223,10 @@ final class BridgeRequests {
   }
 
   /** Returns the previous audit if this one fails. The bridges remain usable. */
-  private Audit audit(Site site, Kept kept, Audit last) {
+  private Audit audit(Site site, Reconciled reconciled, Audit last) {
     Audit audit = last;
     try {
-      audit = bridges.audit(site, kept);
+      audit = bridges.audit(site, reconciled);
       lastAudit.write(audit);
       auditFailed = false;
     } catch (RuntimeException e) {

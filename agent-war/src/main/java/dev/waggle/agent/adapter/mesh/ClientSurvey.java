@@ -39,7 +39,7 @@ final class ClientSurvey {
   }
 
   /** Returns whether the clients have changed. Keeps the old value if the engine fails. */
-  boolean refresh(Bridges bridges, Bridges.Kept kept) {
+  boolean refresh(Bridges bridges, Bridges.Reconciled kept) {
     Optional<DnsClients> before = last;
     try {
       last = bridges.dnsClients(kept);

@@ -127,7 +127,7 @@ final class Detours {
     }
   }
 
-  private static Programs.Ended change(Detour detour, String rules, boolean on) {
+  private static Programs.ExitResult change(Detour detour, String rules, boolean on) {
     String namespace = "--net=" + procFile(detour, "ns/net");
     return Programs.run(
         List.of("nsenter", namespace, "sh", "-ec", CHANGE_SCRIPT, detour.ip(), on ? "1" : "0"),

@@ -97,7 +97,8 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     quiet.addAll(command);
     if (!Programs.run(quiet, "").succeeded()) {
       command.set(0, "dnsmasq");
-      Programs.Ended verboseRun = Programs.run(command, ""); // again with stderr, to get the error
+      Programs.ExitResult verboseRun =
+          Programs.run(command, ""); // again with stderr, to get the error
       if (!verboseRun.succeeded()) {
         throw new NetworkFailure(failureReason(verboseRun, HostNeeds.CONFINEMENT));
       }
@@ -106,7 +107,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
         .orElseThrow(() -> new NetworkFailure("dnsmasq exited immediately"));
   }
 
-  static String failureReason(Programs.Ended failed, Confinement confinement) {
+  static String failureReason(Programs.ExitResult failed, Confinement confinement) {
     return confinement
         .dnsmasqProblem()
         .filter(any -> failed.err().contains("Permission denied"))

@@ -97,7 +97,7 @@ final class HostNeeds {
     if (!hasCapability(SYS_ADMIN) || Programs.find("unshare").isEmpty()) {
       return Optional.empty();
     }
-    Programs.Ended result = Programs.run(trial.command(Programs::path), trial.input());
+    Programs.ExitResult result = Programs.run(trial.command(Programs::path), trial.input());
     return result
         .err()
         .lines()

@@ -4,7 +4,7 @@ import dev.waggle.agent.core.mesh.HostRoutes;
 import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
-import dev.waggle.agent.core.network.HostAddresses.Owned;
+import dev.waggle.agent.core.network.HostAddresses.DeviceAddress;
 import dev.waggle.agent.core.network.HostAddresses.OwnedIpv6;
 import dev.waggle.agent.core.network.HostAddresses.Routed;
 import dev.waggle.agent.core.network.NetworkFailure;
@@ -44,7 +44,7 @@ public final class HostSurvey {
   }
 
   static HostAddresses scan(IpListings ip) {
-    List<Owned> addresses = new ArrayList<>();
+    List<DeviceAddress> addresses = new ArrayList<>();
     List<OwnedIpv6> ipv6 = new ArrayList<>();
     try {
       NetworkInterface.networkInterfaces().forEach(device -> add(device, addresses, ipv6));
@@ -100,7 +100,7 @@ public final class HostSurvey {
   }
 
   /** Returns the mesh's subnets. The engine refuses a second network on them, for any swarm. */
-  private static Stream<Routed> meshSubnets(List<Owned> addresses, IpListings ip) {
+  private static Stream<Routed> meshSubnets(List<DeviceAddress> addresses, IpListings ip) {
     if (addresses.stream().noneMatch(owned -> owned.ip().equals(Wiring.HOST))) {
       return Stream.empty();
     }
@@ -124,13 +124,14 @@ public final class HostSurvey {
         .toList();
   }
 
-  private static void add(NetworkInterface device, List<Owned> addresses, List<OwnedIpv6> ipv6) {
+  private static void add(
+      NetworkInterface device, List<DeviceAddress> addresses, List<OwnedIpv6> ipv6) {
     try {
       for (InterfaceAddress address : device.getInterfaceAddresses()) {
         if (address.getAddress() instanceof Inet4Address own) {
           String ip = own.getHostAddress();
           addresses.add(
-              new Owned(
+              new DeviceAddress(
                   device.getName(),
                   ip,
                   new Subnet(Ipv4.number(ip), address.getNetworkPrefixLength()),

@@ -56,7 +56,7 @@ final class IpListings {
   static IpListings ofAll(boolean withNeighbours) {
     List<Query> queries =
         Stream.of(Query.values()).filter(one -> withNeighbours || one != Query.NEIGHBOURS).toList();
-    Programs.Ended result =
+    Programs.ExitResult result =
         Programs.run(
             "ip -j -N -d -4 -batch -",
             queries.stream().map(one -> one.subcommand + "\n").collect(Collectors.joining()));
@@ -92,7 +92,7 @@ final class IpListings {
       return Optional.empty();
     }
     cache.clear();
-    Programs.Ended result =
+    Programs.ExitResult result =
         Programs.run(program + " -force -batch -", String.join("\n", steps) + "\n");
     Matcher line = Pattern.compile("Command failed -:([0-9]+)").matcher(result.err());
     String step = line.find() ? " (" + steps.get(Integer.parseInt(line.group(1)) - 1) + ")" : "";

@@ -64,14 +64,14 @@ final class Iptables {
   }
 
   /** Runs the commands in one transaction, so that a rule that moves is never missing. */
-  private Programs.Ended commit(List<String> commands) {
+  private Programs.ExitResult commit(List<String> commands) {
     return Programs.run(
         program + "-restore -w 5 --noflush",
         "*filter\n" + String.join("\n", commands) + "\nCOMMIT\n");
   }
 
   private FirewallLines list() {
-    Programs.Ended listed = Programs.run(program + " -w 5 -S");
+    Programs.ExitResult listed = Programs.run(program + " -w 5 -S");
     if (listed.err().contains("incompatible")) {
       throw new NetworkFailure(
           ("%1$s cannot read the rules that nft has loaded into its tables, nor can an engine: move your own"

@@ -8,7 +8,7 @@ import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.RoutingRules;
 import dev.waggle.agent.core.mesh.Wiring;
-import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.NetworkFailure;
@@ -50,7 +50,7 @@ final class KernelRoutes {
     HostRoutes found = held.orElseGet(() -> readRoutes(wanted, ip));
     for (NetworkRow network : plan.networks()) {
       String bridge = Devices.bridge(network.id());
-      if (found.addresses().contains(new At(bridge, gatewayCidr(network)))) {
+      if (found.addresses().contains(new DeviceAddress(bridge, gatewayCidr(network)))) {
         adopt(network, bridge);
       }
     }
@@ -89,13 +89,16 @@ final class KernelRoutes {
 
   /** Reads the kernel's state. Skips other bridges' gateways, which may serve local mode. */
   private static HostRoutes readRoutes(HostRoutes wanted, IpListings ip) {
-    Set<At> addresses = new HashSet<>();
+    Set<DeviceAddress> addresses = new HashSet<>();
     String hostCidr = Wiring.HOST + "/32";
     for (JsonNode link : ip.of(Query.ADDRESSES)) {
       String name = link.path("ifname").asText();
       for (JsonNode held : link.path("addr_info")) {
-        At at = new At(name, held.path("local").asText() + "/" + held.path("prefixlen").asInt());
-        if (at.address().equals(hostCidr) || wanted.addresses().contains(new At(name, hostCidr))) {
+        DeviceAddress at =
+            new DeviceAddress(
+                name, held.path("local").asText() + "/" + held.path("prefixlen").asInt());
+        if (at.address().equals(hostCidr)
+            || wanted.addresses().contains(new DeviceAddress(name, hostCidr))) {
           addresses.add(at);
         }
       }

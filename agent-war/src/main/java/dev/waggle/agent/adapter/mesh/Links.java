@@ -6,7 +6,7 @@ import dev.waggle.agent.adapter.mesh.IpListings.Query;
 import dev.waggle.agent.core.mesh.PlannedWiring;
 import dev.waggle.agent.core.mesh.Rewiring;
 import dev.waggle.agent.core.mesh.Wiring;
-import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.os.Programs;
 import java.lang.System.Logger;
@@ -99,7 +99,7 @@ final class Links {
         && allExist("bridge", "fdb get %s dev %s self\n", sample.fdb().keySet());
   }
 
-  private static boolean allExist(String program, String query, Set<At> entries) {
+  private static boolean allExist(String program, String query, Set<DeviceAddress> entries) {
     return Programs.run(
             program + " -batch -",
             entries.stream()
@@ -144,7 +144,7 @@ final class Links {
         vxlans.put(
             name,
             new Wiring.Vxlan(
-                text(link, "ifalias").flatMap(Wiring.Shape::ofAlias),
+                text(link, "ifalias").flatMap(Wiring.VxlanSettings::ofAlias),
                 link.path("mtu").asInt(),
                 text(link, "master").filter(bridge -> isUp(link))));
       }
@@ -158,16 +158,16 @@ final class Links {
 
   private static Wiring scan(IpListings ip, boolean ipv6) {
     Wiring devices = devices(ip);
-    Map<At, String> arp = arp(ip, ipv6);
+    Map<DeviceAddress, String> arp = arp(ip, ipv6);
     AtomicBoolean hasReturnMac = new AtomicBoolean();
-    Map<At, String> fdb =
+    Map<DeviceAddress, String> fdb =
         fdb(mac -> hasReturnMac.compareAndSet(false, mac.equals(Wiring.RETURN_MAC)));
     Optional<String> returnBridge =
         ip.of(Query.ROUTES)
             .valueStream()
             .filter(route -> hasReturnMac.get() && route.path("dst").asText().equals("default"))
             .map(route -> route.path("dev").asText())
-            .filter(device -> arp.containsKey(new At(device, Wiring.RETURN_HOP)))
+            .filter(device -> arp.containsKey(new DeviceAddress(device, Wiring.RETURN_HOP)))
             .findFirst();
     return new Wiring(devices.bridges(), devices.vxlans(), arp, fdb, returnBridge);
   }
@@ -176,8 +176,8 @@ final class Links {
     return link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"));
   }
 
-  private static Map<At, String> arp(IpListings ip, boolean ipv6) {
-    Map<At, String> entries = new HashMap<>();
+  private static Map<DeviceAddress, String> arp(IpListings ip, boolean ipv6) {
+    Map<DeviceAddress, String> entries = new HashMap<>();
     Consumer<JsonNode> add = entry -> put(entries, entry, "dev", "dst", "lladdr");
     ip.cached(Query.NEIGHBOURS)
         .ifPresentOrElse(
@@ -191,8 +191,8 @@ final class Links {
   /**
    * @param macs receives the MAC of every entry, even one without a remote destination
    */
-  private static Map<At, String> fdb(Consumer<String> macs) {
-    Map<At, String> entries = new HashMap<>();
+  private static Map<DeviceAddress, String> fdb(Consumer<String> macs) {
+    Map<DeviceAddress, String> entries = new HashMap<>();
     forEachEntry(
         "bridge -j fdb show",
         entry -> {
@@ -214,12 +214,14 @@ final class Links {
   }
 
   private static void put(
-      Map<At, String> entries, JsonNode entry, String device, String key, String value) {
+      Map<DeviceAddress, String> entries, JsonNode entry, String device, String key, String value) {
     text(entry, value)
         .map(to -> to + text(entry, "viaIf").map(" via "::concat).orElse(""))
         .ifPresent(
             text ->
-                entries.put(new At(entry.path(device).asText(), entry.path(key).asText()), text));
+                entries.put(
+                    new DeviceAddress(entry.path(device).asText(), entry.path(key).asText()),
+                    text));
   }
 
   private static Optional<String> text(JsonNode object, String field) {

@@ -100,7 +100,8 @@ public final class MeshPlane implements DataPlane {
       if (absent.contains(id) || outcome.idle().contains(id)) {
         unready.put(id, outcome.fault().orElse(IN_PROGRESS));
       }
-      Optional.ofNullable(outcome.kept().unready().get(id)).ifPresent(why -> unready.put(id, why));
+      Optional.ofNullable(outcome.reconciled().unready().get(id))
+          .ifPresent(why -> unready.put(id, why));
     }
     List<MemberRow> localMembers = Machine.members(site);
     List<MemberRow> fromLeader =
@@ -127,7 +128,7 @@ public final class MeshPlane implements DataPlane {
                 bridges.takeBridgeChange() || repair,
                 bridges.mayBeRestarting()));
     withoutVxlan(kernel.plan()).forEach(id -> unready.putIfAbsent(id, NO_VXLAN));
-    troubles.addAll(outcome.kept().troubles());
+    troubles.addAll(outcome.reconciled().troubles());
     troubles.addAll(outcome.audit().troubles());
     lock.saveAppliedIds(Stream.concat(ids(site.swarm(), kernel.plan()), leases.stream()));
     return new Result(unready, troubles, standalone, names.namesPending());

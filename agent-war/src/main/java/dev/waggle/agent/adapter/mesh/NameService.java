@@ -3,8 +3,8 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.NameRules;
 import dev.waggle.agent.core.mesh.NameRules.QuerySource;
-import dev.waggle.agent.core.names.Catalog;
 import dev.waggle.agent.core.names.Detour;
+import dev.waggle.agent.core.names.DnsCatalog;
 import dev.waggle.agent.core.names.FirstLookups;
 import dev.waggle.agent.core.names.NameView;
 import dev.waggle.agent.core.names.Views;
@@ -34,7 +34,7 @@ final class NameService {
   private final Set<Detour> readyDetours = new HashSet<>();
   private Optional<Dnsmasq> program = Optional.empty();
   private List<String> nameservers = List.of();
-  private Catalog catalog = Catalog.EMPTY;
+  private DnsCatalog catalog = DnsCatalog.EMPTY;
   private boolean namesPending;
   private final StartingContainers starting = new StartingContainers();
 
@@ -130,7 +130,7 @@ final class NameService {
   }
 
   void resetCatalog() {
-    catalog = Catalog.EMPTY;
+    catalog = DnsCatalog.EMPTY;
   }
 
   void remove() {

@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.waggle.agent.core.mesh.RuleTable;
-import dev.waggle.agent.core.mesh.RuleTable.Found;
+import dev.waggle.agent.core.mesh.RuleTable.KernelTable;
 import dev.waggle.agent.os.Programs;
 import java.io.IOException;
 import java.util.HashMap;
@@ -14,18 +14,18 @@ import java.util.Map;
  *
  * @param packets packet counts by counter name
  */
-record NftListing(Found found, Map<String, Long> packets) {
-  static final NftListing NOTHING = new NftListing(Found.NOTHING, Map.of());
+record NftListing(KernelTable found, Map<String, Long> packets) {
+  static final NftListing NOTHING = new NftListing(KernelTable.NOTHING, Map.of());
 
   static NftListing of(String family) {
-    Programs.Ended listed = Programs.run("nft -j list table " + family + " " + RuleTable.NAME);
+    Programs.ExitResult listed = Programs.run("nft -j list table " + family + " " + RuleTable.NAME);
     return !listed.succeeded() && listed.err().contains("No such file")
         ? NOTHING
         : byFamily(listed).getOrDefault(family, NOTHING);
   }
 
   /** Parses the mesh's tables from the output of {@code nft -j list}. */
-  static Map<String, NftListing> byFamily(Programs.Ended listed) {
+  static Map<String, NftListing> byFamily(Programs.ExitResult listed) {
     Map<String, NftListing> tables = new HashMap<>();
     listed.parse(
         json -> {
@@ -63,7 +63,8 @@ record NftListing(Found found, Map<String, Long> packets) {
     NftListing table =
         tables.computeIfAbsent(
             fields.getOrDefault("family", ""),
-            none -> new NftListing(new Found(new HashMap<>(), new HashMap<>()), new HashMap<>()));
+            none ->
+                new NftListing(new KernelTable(new HashMap<>(), new HashMap<>()), new HashMap<>()));
     String name = fields.getOrDefault("name", "");
     switch (kind) {
       case "chain" -> table.found.rules().putIfAbsent(name, 0);

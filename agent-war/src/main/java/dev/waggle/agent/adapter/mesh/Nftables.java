@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.RuleTable;
-import dev.waggle.agent.core.mesh.RuleTable.Found;
+import dev.waggle.agent.core.mesh.RuleTable.KernelTable;
 import dev.waggle.agent.core.mesh.TunnelCheck;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
@@ -55,7 +55,7 @@ final class Nftables {
     for (RuleTable table : tables) {
       // After an agent restart, assume the wanted table; the check below finds any difference.
       RuleTable before = lastWritten.getOrDefault(table.family(), table);
-      Optional<Found> mismatch =
+      Optional<KernelTable> mismatch =
           repair || lastWritten.isEmpty() ? findMismatch(before, ruleset) : Optional.empty();
       change.append(mismatch.map(table::rewriteScript).orElseGet(() -> table.updateScript(before)));
       rewritten |= mismatch.isPresent();
@@ -66,14 +66,16 @@ final class Nftables {
           "another program changed the nftables rules of overlay networks; restoring them");
     }
     lastWritten.clear();
-    Optional<Programs.Ended> failure =
+    Optional<Programs.ExitResult> failure =
         Optional.of(change.toString())
             .filter(text -> !text.isEmpty())
             .map(this::load)
             .filter(ended -> !ended.succeeded());
     if (failure.isPresent()) {
       load(tables.stream()
-              .map(table -> RuleTable.deletion(table.family()) + table.rewriteScript(Found.NOTHING))
+              .map(
+                  table ->
+                      RuleTable.deletion(table.family()) + table.rewriteScript(KernelTable.NOTHING))
               .collect(Collectors.joining()))
           .orThrow();
       LOG.log(
@@ -97,14 +99,15 @@ final class Nftables {
   }
 
   /** Uses a file: from a pipe, nft would commit a partial script if this process were killed. */
-  private Programs.Ended load(String text) {
+  private Programs.ExitResult load(String text) {
     HostFiles.replace(script, text);
     return Programs.run("nft -f " + script);
   }
 
   /** Returns the kernel's version of the table if it differs from this one. */
-  private Optional<Found> findMismatch(RuleTable table, Optional<Map<String, NftListing>> ruleset) {
-    Found expected = table.expectedCounts();
+  private Optional<KernelTable> findMismatch(
+      RuleTable table, Optional<Map<String, NftListing>> ruleset) {
+    KernelTable expected = table.expectedCounts();
     if (isLarge(expected) && !lastWritten.isEmpty() && seemsIntact(table, expected)) {
       return Optional.empty();
     }
@@ -117,20 +120,20 @@ final class Nftables {
     return Optional.of(listing.found()).filter(found -> !found.equals(expected));
   }
 
-  private static boolean isLarge(Found table) {
+  private static boolean isLarge(KernelTable table) {
     return table.rules().size() > FEW_CHAINS
         || table.elements().values().stream().mapToInt(count -> count).sum() > FEW_ELEMENTS;
   }
 
   /** Detects a flush or restore at once, and smaller changes by a background listing. */
-  private boolean seemsIntact(RuleTable table, Found expected) {
+  private boolean seemsIntact(RuleTable table, KernelTable expected) {
     Optional<CheckResult> earlier =
         listings
             .computeIfAbsent(table.family(), none -> new SlowListings<>(System::nanoTime))
             .poll(
                 () -> {
                   NftListing listing = NftListing.of(table.family());
-                  Found found = listing.found();
+                  KernelTable found = listing.found();
                   return new CheckResult(
                       listing.packets(), table.isVersionIn(found) && !found.equals(expected));
                 });
@@ -151,7 +154,7 @@ final class Nftables {
       return Optional.empty();
     }
     try {
-      Programs.Ended listed = Programs.run("nft -j list ruleset");
+      Programs.ExitResult listed = Programs.run("nft -j list ruleset");
       listsRuleset = listed.out().length() <= SHORT_RULESET;
       return Optional.of(listed).filter(any -> listsRuleset).map(NftListing::byFamily);
     } catch (NetworkFailure e) {

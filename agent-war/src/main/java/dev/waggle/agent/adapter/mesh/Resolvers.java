@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.adapter.mesh.Resolver.Content;
 import dev.waggle.agent.adapter.mesh.Resolver.Role;
 import dev.waggle.agent.core.mesh.Wiring;
-import dev.waggle.agent.core.names.Catalog;
+import dev.waggle.agent.core.names.DnsCatalog;
 import dev.waggle.agent.core.names.NameView;
 import dev.waggle.agent.core.network.NetworkFailure;
 import java.io.IOException;
@@ -69,7 +69,7 @@ final class Resolvers {
    * @return the port of each view
    */
   Map<NameView, Integer> start(
-      Dnsmasq program, Set<NameView> views, Catalog catalog, boolean repair) {
+      Dnsmasq program, Set<NameView> views, DnsCatalog catalog, boolean repair) {
     if (repair) {
       findRunning();
       upgrades.findOutdated();
@@ -111,7 +111,7 @@ final class Resolvers {
    * @param repair whether to stop unused resolvers; those just in use may finish their queries
    * @return whether a resolver was still loading, so that the call must be repeated soon
    */
-  boolean update(Dnsmasq program, Catalog catalog, boolean repair) {
+  boolean update(Dnsmasq program, DnsCatalog catalog, boolean repair) {
     // Shared resolvers go last, so that a stack's own names already override their new ones.
     boolean postponed = updateEach(program, catalog, role -> !role.shared());
     postponed |= updateEach(program, catalog, Role::shared);
@@ -123,7 +123,7 @@ final class Resolvers {
     return postponed;
   }
 
-  private boolean updateEach(Dnsmasq program, Catalog catalog, Predicate<Role> roleFilter) {
+  private boolean updateEach(Dnsmasq program, DnsCatalog catalog, Predicate<Role> roleFilter) {
     List<ProcessHandle> outdated = new ArrayList<>();
     Map<Resolver, Content> updated = new HashMap<>();
     boolean postponed = false;
@@ -157,7 +157,7 @@ final class Resolvers {
   }
 
   private Optional<Resolver> ensureRunning(
-      Dnsmasq program, Role role, Catalog catalog, String errorPrefix) {
+      Dnsmasq program, Role role, DnsCatalog catalog, String errorPrefix) {
     List<String> options = program.options(role.view().outside().size());
     // The file name depends on the options, so an older version's resolvers get replaced.
     String kind = role.toString() + options + (role.shared() ? "parts by address" : "");
@@ -174,7 +174,7 @@ final class Resolvers {
   }
 
   private Resolver start(
-      Dnsmasq program, String name, List<String> common, Role role, Catalog catalog) {
+      Dnsmasq program, String name, List<String> common, Role role, DnsCatalog catalog) {
     if (role.shared() && lacksWatches) {
       throw new NetworkFailure(NO_WATCH);
     }
@@ -202,7 +202,7 @@ final class Resolvers {
     }
   }
 
-  private Content content(Role role, Catalog catalog) {
+  private Content content(Role role, DnsCatalog catalog) {
     Optional<NameView> shared = catalog.sharedView(role.view()).filter(any -> !role.shared());
     Optional<Resolver> sharedResolver = shared.map(view -> used.get(new Role(view, true)));
     return new Content(

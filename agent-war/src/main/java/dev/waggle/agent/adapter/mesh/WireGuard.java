@@ -52,7 +52,7 @@ final class WireGuard {
       publicKey = Optional.empty();
     }
     if (publicKey.isEmpty() && isInstalled()) {
-      Programs.Ended derived = Programs.run("wg pubkey", HostFiles.read(keyFile));
+      Programs.ExitResult derived = Programs.run("wg pubkey", HostFiles.read(keyFile));
       publicKey =
           Optional.of(
               (derived.succeeded() ? derived : Programs.run("wg pubkey", newKey()))

@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.store;
 
-import dev.waggle.agent.core.volume.Storage;
+import dev.waggle.agent.core.volume.CsiStorage;
 import dev.waggle.json.SummedJson;
 import dev.waggle.model.object.node.CsiInfo;
 import dev.waggle.node.AgentDirectory;
@@ -20,7 +20,7 @@ public final class VolumeFile {
    * @param plugins saved so that the node's description keeps them across a restart
    */
   public record KeptVolumes(
-      int format, List<Subject> volumes, List<Storage.Plugin> plugins, List<CsiInfo> infos) {}
+      int format, List<Subject> volumes, List<CsiStorage.Plugin> plugins, List<CsiInfo> infos) {}
 
   public VolumeFile(Path data) {
     directory = data.resolve(AgentDirectory.NAME);
@@ -31,7 +31,7 @@ public final class VolumeFile {
         .orElse(new KeptVolumes(LocalTaskStore.FORMAT, List.of(), List.of(), List.of()));
   }
 
-  public void write(List<Subject> volumes, List<Storage.Plugin> plugins, List<CsiInfo> infos)
+  public void write(List<Subject> volumes, List<CsiStorage.Plugin> plugins, List<CsiInfo> infos)
       throws IOException {
     WholeFile.replaceDurably(
         directory,

@@ -3,7 +3,7 @@ package dev.waggle.agent.app.exec;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskRef;
-import dev.waggle.agent.adapter.managerlink.Standby;
+import dev.waggle.agent.adapter.managerlink.IdleConnections;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.exec.ContainerOperation;
 import dev.waggle.protocol.exec.ExecFrame;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * Answers calls about containers, and decides what reaches the engine: a {@link ContainerOperation}
  * on the container of one of this node's tasks. Shared between threads.
  */
-public final class ContainerCalls implements Standby.Callee {
+public final class ContainerCalls implements IdleConnections.Callee {
   private static final Pattern EXEC_ID = Pattern.compile("[0-9a-f]{64}");
 
   /** On the words "not supported", {@code docker inspect} falls back to the task of that name. */

@@ -21,14 +21,14 @@ final class LineJoiner implements Closeable {
   private final TaskId task;
   private final LogPiece.Kind kind;
   private final Path scratch;
-  private final Consumer<Outgoing> out;
+  private final Consumer<PendingLine> out;
   private ByteBuffer first = ByteBuffer.allocate(0);
   private @Nullable FileChannel rest;
   private int length;
   private long nanos;
   private String details = "";
 
-  LineJoiner(TaskId task, LogPiece.Kind kind, Path scratch, Consumer<Outgoing> out) {
+  LineJoiner(TaskId task, LogPiece.Kind kind, Path scratch, Consumer<PendingLine> out) {
     this.task = task;
     this.kind = kind;
     this.scratch = scratch;
@@ -82,8 +82,8 @@ final class LineJoiner implements Closeable {
       return;
     }
     int more = length - first.remaining();
-    Outgoing line =
-        new Outgoing(
+    PendingLine line =
+        new PendingLine(
             new LogPiece(kind, task, nanos, more, details, first), Optional.ofNullable(rest));
     rest = null;
     close();

@@ -1,9 +1,9 @@
 package dev.waggle.agent.app.logs;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
+import dev.waggle.agent.adapter.engine.TaskOutput.ReadResult;
 import dev.waggle.agent.adapter.engine.TaskRef;
-import dev.waggle.agent.adapter.managerlink.Standby;
+import dev.waggle.agent.adapter.managerlink.IdleConnections;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.logs.LogPiece;
 import dev.waggle.protocol.logs.LogQuestion;
@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * The agent's side of {@code docker service logs}. One thread reads all tasks of a call in turn,
  * and blocks while the manager reads nothing. Shared between threads.
  */
-public final class LogSender implements Standby.Callee {
+public final class LogSender implements IdleConnections.Callee {
   /** The limit across all calls. Each reader holds a socket or two files, and 8 KB. */
   private static final int MAX_READERS = 4_000;
 
@@ -171,9 +171,9 @@ public final class LogSender implements Standby.Callee {
       }
       boolean hadOutput = sorted.step(this::sendKeepAlive);
       for (TaskReader reader : List.copyOf(readers)) {
-        Flow flow = includeIdle || !reader.isIdle() ? reader.step() : Flow.IDLE;
-        hadOutput |= flow != Flow.IDLE;
-        if (flow == Flow.ENDED) {
+        ReadResult flow = includeIdle || !reader.isIdle() ? reader.step() : ReadResult.IDLE;
+        hadOutput |= flow != ReadResult.IDLE;
+        if (flow == ReadResult.ENDED) {
           readers.remove(reader);
           release(reader);
         }
@@ -190,7 +190,7 @@ public final class LogSender implements Standby.Callee {
     }
 
     @Override
-    public Optional<TaskReader> open(LogQuestion question, Consumer<Outgoing> lines) {
+    public Optional<TaskReader> open(LogQuestion question, Consumer<PendingLine> lines) {
       if (readerPermits.tryAcquire()) {
         TaskRef task = new TaskRef(self, question.task());
         return Optional.of(

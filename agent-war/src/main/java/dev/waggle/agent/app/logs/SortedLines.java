@@ -25,7 +25,7 @@ final class SortedLines {
     boolean mayOpenAnother(int open);
 
     /** Opens a reader. At the node's limit it sends the task's end marker and returns empty. */
-    Optional<TaskReader> open(LogQuestion question, Consumer<Outgoing> out);
+    Optional<TaskReader> open(LogQuestion question, Consumer<PendingLine> out);
 
     void release(TaskReader reader);
   }
@@ -35,7 +35,7 @@ final class SortedLines {
    *
    * @param rank decides between lines of the same time
    */
-  private record Log(TaskReader reader, Deque<Outgoing> lines, int rank) {
+  private record Log(TaskReader reader, Deque<PendingLine> lines, int rank) {
     /** A task's end marker has time 0, so it is sent at once. */
     long nanos() {
       return lines.getFirst().first().nanos();
@@ -78,13 +78,13 @@ final class SortedLines {
     }
     boolean progressed = false;
     while (mayOpen()) {
-      Deque<Outgoing> lines = new ArrayDeque<>();
+      Deque<PendingLine> lines = new ArrayDeque<>();
       readers
           .open(unopened.removeFirst(), lines::add)
           .ifPresent(reader -> needingRead.add(new Log(reader, lines, openedCount++)));
     }
     for (Log log : List.copyOf(needingRead)) {
-      progressed |= log.reader().step() != TaskOutput.Flow.IDLE;
+      progressed |= log.reader().step() != TaskOutput.ReadResult.IDLE;
       if (!log.lines().isEmpty()) {
         needingRead.remove(log);
         ready.add(log);
@@ -104,7 +104,7 @@ final class SortedLines {
 
   private void sendOldest() {
     Log log = ready.remove();
-    Outgoing next = log.lines().removeFirst();
+    PendingLine next = log.lines().removeFirst();
     // Update the bookkeeping before the write, which fails if the manager has disconnected.
     if (next.first().kind() == LogPiece.Kind.END) {
       readers.release(log.reader());
@@ -118,7 +118,7 @@ final class SortedLines {
 
   void close() {
     for (Log log : Stream.concat(needingRead.stream(), ready.stream()).toList()) {
-      log.lines().forEach(Outgoing::close);
+      log.lines().forEach(PendingLine::close);
       readers.release(log.reader());
     }
   }

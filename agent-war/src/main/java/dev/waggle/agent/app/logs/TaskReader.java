@@ -2,7 +2,7 @@ package dev.waggle.agent.app.logs;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
+import dev.waggle.agent.adapter.engine.TaskOutput.ReadResult;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.protocol.logs.LogPiece;
 import dev.waggle.protocol.logs.LogSelection;
@@ -32,7 +32,7 @@ final class TaskReader {
 
   private final TaskRef task;
   private final TaskOutput.Source source;
-  private final Consumer<Outgoing> out;
+  private final Consumer<PendingLine> out;
   private final LongSupplier nanoTime;
   private final LineJoiner stdout;
   private final LineJoiner stderr;
@@ -48,7 +48,7 @@ final class TaskReader {
       LogSelection selection,
       TaskOutput.Source source,
       Path scratch,
-      Consumer<Outgoing> out,
+      Consumer<PendingLine> out,
       LongSupplier nanoTime) {
     this.task = task;
     this.selection = selection;
@@ -77,16 +77,16 @@ final class TaskReader {
   }
 
   /** Sends the available lines, or the end marker once the log has ended. */
-  Flow step() {
+  ReadResult step() {
     String fault = "";
     try {
       boolean wasOpen = output.isPresent();
-      Flow flow = wasOpen ? read(output.get()) : open();
-      if (flow != Flow.ENDED) {
-        if (hadOutput && flow == Flow.DATA && wasOpen) {
+      ReadResult flow = wasOpen ? read(output.get()) : open();
+      if (flow != ReadResult.ENDED) {
+        if (hadOutput && flow == ReadResult.DATA && wasOpen) {
           busyUntilNanos = nanoTime.getAsLong() + REFILL.toNanos();
         }
-        hadOutput = flow == Flow.DATA;
+        hadOutput = flow == ReadResult.DATA;
         return flow;
       }
       stdout.flush();
@@ -94,19 +94,19 @@ final class TaskReader {
     } catch (IOException | EngineFailure e) {
       fault = Objects.requireNonNullElse(e.getMessage(), e.toString());
     }
-    out.accept(Outgoing.end(task.task(), fault));
-    return Flow.ENDED;
+    out.accept(PendingLine.end(task.task(), fault));
+    return ReadResult.ENDED;
   }
 
-  private Flow open() throws IOException {
+  private ReadResult open() throws IOException {
     long now = nanoTime.getAsLong();
     if (now - pollNanos < 0) {
-      return Flow.IDLE;
+      return ReadResult.IDLE;
     }
     output = source.output(task, selection);
     if (output.isPresent()) {
       lastOutputNanos = nanoTime.getAsLong();
-      return Flow.DATA;
+      return ReadResult.DATA;
     }
     // Back off: a container whose start has failed never produces output.
     pollNanos =
@@ -115,14 +115,14 @@ final class TaskReader {
                 FIRST_POLL.toNanos(),
                 Math.min((now - lastOutputNanos) / 10, LONGEST_POLL.toNanos()));
     selection = selection.allSince(0);
-    return selection.follow() ? Flow.IDLE : Flow.ENDED;
+    return selection.follow() ? ReadResult.IDLE : ReadResult.ENDED;
   }
 
-  private Flow read(TaskOutput from) throws IOException {
-    Flow flow =
+  private ReadResult read(TaskOutput from) throws IOException {
+    ReadResult flow =
         from.read(
             (error, nanos, details, text) -> (error ? stderr : stdout).add(nanos, details, text));
-    if (flow != Flow.IDLE) {
+    if (flow != ReadResult.IDLE) {
       lastOutputNanos = nanoTime.getAsLong();
     } else if (!selection.follow()
         && nanoTime.getAsLong() - lastOutputNanos > READ_TIMEOUT.toNanos()) {

@@ -2,7 +2,7 @@ package dev.waggle.agent.app.network;
 
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.network.FailedNetworks;
-import dev.waggle.agent.core.network.Reach;
+import dev.waggle.agent.core.network.PeerProbes;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.model.id.NetworkId;
@@ -46,7 +46,7 @@ public final class NetworkCoordinator {
           Set.of(),
           Set.of(),
           false,
-          Reach.UNKNOWN,
+          PeerProbes.UNKNOWN,
           List.of(),
           Set.of(),
           0);
@@ -98,7 +98,7 @@ public final class NetworkCoordinator {
       Set<String> ended,
       Set<String> stopping,
       boolean blind,
-      Reach reach,
+      PeerProbes reach,
       List<String> pathWarnings,
       Set<NetworkId> awaited,
       long hints)
@@ -267,7 +267,7 @@ public final class NetworkCoordinator {
     setDesired(desired.withHints(desired.hints() + 1));
   }
 
-  synchronized void setProbeResults(Reach reach, List<String> pathWarnings) {
+  synchronized void setProbeResults(PeerProbes reach, List<String> pathWarnings) {
     setDesired(desired.with().reach(reach).pathWarnings(pathWarnings).build());
   }
 

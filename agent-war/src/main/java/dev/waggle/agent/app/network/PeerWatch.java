@@ -1,9 +1,9 @@
 package dev.waggle.agent.app.network;
 
-import dev.waggle.agent.adapter.mesh.Connects;
+import dev.waggle.agent.adapter.mesh.TcpProbes;
 import dev.waggle.agent.core.mesh.PeerChecks;
 import dev.waggle.agent.core.mesh.PeerChecks.Check;
-import dev.waggle.agent.core.network.Reach;
+import dev.waggle.agent.core.network.PeerProbes;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -52,9 +52,9 @@ final class PeerWatch implements AutoCloseable {
       List<Check> due =
           coordinator.appliedSite().map(site -> checks.due(site, hasLeader)).orElse(List.of());
       if (due.isEmpty()) {
-        coordinator.setProbeResults(Reach.UNKNOWN, List.of());
+        coordinator.setProbeResults(PeerProbes.UNKNOWN, List.of());
       } else {
-        checks.recordResults(due, Connects.probe(due));
+        checks.recordResults(due, TcpProbes.probe(due));
         coordinator.setProbeResults(checks.reach(), checks.troubles());
       }
     } catch (RuntimeException e) {

@@ -24,9 +24,9 @@ public final class AssignmentReducer {
   private AssignmentReducer() {}
 
   /** Applies a complete set. Tasks that it does not list are withdrawn. */
-  public static Reduction apply(AssignedWork work, AssignmentSet set) {
+  public static AssignResult apply(AssignedWork work, AssignmentSet set) {
     if (!isAdmitted(work, set.fence())) {
-      return new Reduction.Refused(set.fence(), work.highest().orElseThrow());
+      return new AssignResult.Refused(set.fence(), work.highest().orElseThrow());
     }
     SortedMap<TaskId, AssignedTask> tasks = new TreeMap<>();
     SortedSet<TaskId> changed = new TreeSet<>();
@@ -41,16 +41,16 @@ public final class AssignmentReducer {
             tasks,
             secrets(Map.of(), set.secrets(), List.of()),
             configs(Map.of(), set.configs(), List.of()));
-    return new Reduction.Applied(next, changed, withdrawn);
+    return new AssignResult.Applied(next, changed, withdrawn);
   }
 
   /** Applies an incremental change, if it has the next sequence number. */
-  public static Reduction apply(AssignedWork work, AssignmentChange change) {
+  public static AssignResult apply(AssignedWork work, AssignmentChange change) {
     if (!isAdmitted(work, change.fence())) {
-      return new Reduction.Refused(change.fence(), work.highest().orElseThrow());
+      return new AssignResult.Refused(change.fence(), work.highest().orElseThrow());
     }
     if (work.sequence().isEmpty() || work.sequence().getAsLong() + 1 != change.sequence()) {
-      return new Reduction.Gap(work.sequence(), change.sequence());
+      return new AssignResult.Gap(work.sequence(), change.sequence());
     }
     SortedMap<TaskId, AssignedTask> tasks = new TreeMap<>(work.tasks());
     SortedSet<TaskId> changed = new TreeSet<>();
@@ -67,7 +67,7 @@ public final class AssignmentReducer {
             tasks,
             secrets(work.secrets(), change.secrets(), change.removedSecrets()),
             configs(work.configs(), change.configs(), change.removedConfigs()));
-    return new Reduction.Applied(next, changed, withdrawn);
+    return new AssignResult.Applied(next, changed, withdrawn);
   }
 
   /** Rejects deposed leaders: the fence must be of this swarm and not below the highest so far. */

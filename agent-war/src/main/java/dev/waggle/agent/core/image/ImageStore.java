@@ -9,7 +9,7 @@ public interface ImageStore {
   ImageStore NONE =
       new ImageStore() {
         @Override
-        public List<Pulled> takePulls() {
+        public List<PullResult> takePulls() {
           return List.of();
         }
 
@@ -26,7 +26,7 @@ public interface ImageStore {
    * @param added the names that the pull has given to the image
    * @param isNew whether the engine did not have the image before
    */
-  record Pulled(String id, String key, List<String> added, long bytes, boolean isNew) {}
+  record PullResult(String id, String key, List<String> added, long bytes, boolean isNew) {}
 
   /**
    * An image to remove.
@@ -46,7 +46,7 @@ public interface ImageStore {
   }
 
   /** The pulls since the last call. Does not block. */
-  List<Pulled> takePulls();
+  List<PullResult> takePulls();
 
   /** Removes the image without force. Blocks, and makes pulls of its names wait meanwhile. */
   Result remove(Removal removal);

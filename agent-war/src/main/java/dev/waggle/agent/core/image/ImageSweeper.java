@@ -55,7 +55,7 @@ public final class ImageSweeper {
     saveAtMillis = nowMillis + SAVE_MILLIS;
   }
 
-  public void onPulled(ImageStore.Pulled pull, long nowMillis) {
+  public void onPulled(ImageStore.PullResult pull, long nowMillis) {
     images.onPulled(pull, nowMillis);
   }
 

@@ -63,7 +63,7 @@ final class PulledImages {
     changed = false;
   }
 
-  void onPulled(ImageStore.Pulled pull, long nowMillis) {
+  void onPulled(ImageStore.PullResult pull, long nowMillis) {
     Image former = byKey.get(pull.key());
     if (former != null && !former.id.equals(pull.id())) { // the tag has moved
       former.keys.remove(pull.key());

@@ -27,7 +27,7 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
   public static final Forwarding NOWHERE = new Forwarding("", List.of(), false);
 
   /** The listening address of one of a swarm's published ports. */
-  public record Entrance(ClusterId swarm, PortProtocol protocol, String address, int port) {
+  public record ListenPort(ClusterId swarm, PortProtocol protocol, String address, int port) {
     @Override
     public String toString() {
       return port + "/" + protocol.apiName();
@@ -42,11 +42,11 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
    *
    * @param readyTasks ids of the tasks that have finished connecting to their networks
    */
-  public static Map<Entrance, Forwarding> of(
+  public static Map<ListenPort, Forwarding> of(
       Site site, List<NetworkId> ingress, Set<String> readyTasks) {
     String address = Machine.isOnLoopback(site) ? "127.0.0.1" : "0.0.0.0";
     List<MemberRow> tasks = Machine.tasks(site);
-    Map<Entrance, Forwarding> all = new HashMap<>();
+    Map<ListenPort, Forwarding> all = new HashMap<>();
     for (ServiceRow service : site.table().services()) {
       for (MeshPort port : service.ports()) {
         if (port.protocol() != PortProtocol.SCTP) {
@@ -58,7 +58,7 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
                   .flatMap(task -> targets(task, ingress, port))
                   .toList();
           all.put(
-              new Entrance(site.swarm(), port.protocol(), address, port.published()),
+              new ListenPort(site.swarm(), port.protocol(), address, port.published()),
               new Forwarding(service.name(), targets, !own.isEmpty()));
         }
       }

@@ -54,7 +54,7 @@ public final class LocalLimits {
    * @param why the operating system's error message
    */
   public static String bindWarning(
-      Forwarding.Entrance entrance, String service, boolean inUse, String why) {
+      Forwarding.ListenPort entrance, String service, boolean inUse, String why) {
     String port = "port " + entrance + " of service " + service;
     if (inUse) {
       return port

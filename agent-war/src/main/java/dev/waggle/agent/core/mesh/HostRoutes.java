@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.protocol.network.NetworkRow;
 import java.util.HashSet;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param addresses each with its prefix length
  */
-public record HostRoutes(Set<At> addresses, Set<Route> routes) {
+public record HostRoutes(Set<DeviceAddress> addresses, Set<Route> routes) {
   public static final HostRoutes NOTHING = new HostRoutes(Set.of(), Set.of());
 
   /** The table of the overlays, for marked packets only. */
@@ -44,12 +44,12 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
 
   /** Returns the addresses and routes that must exist before the rules and the resolvers. */
   public static HostRoutes ofNetworks(MeshPlan plan) {
-    Set<At> addresses = new HashSet<>();
+    Set<DeviceAddress> addresses = new HashSet<>();
     Set<Route> routes = new HashSet<>();
     for (NetworkRow network : plan.networks()) {
       String bridge = Devices.bridge(network.id());
       // A device without any address fails every reverse path filter.
-      addresses.add(new At(bridge, Wiring.HOST + "/32"));
+      addresses.add(new DeviceAddress(bridge, Wiring.HOST + "/32"));
       network.subnets().forEach(subnet -> routes.add(new Route(OVERLAYS, false, subnet, bridge)));
       routes.add(new Route(OVERLAYS, true, network.gateway(), bridge));
       routes.add(new Route(DEAD_ENDS, false, network.subnet(), bridge));
@@ -96,7 +96,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
     return these.stream().filter(one -> !from.contains(one));
   }
 
-  private static String on(At at) {
+  private static String on(DeviceAddress at) {
     return at.address() + " dev " + at.device();
   }
 }

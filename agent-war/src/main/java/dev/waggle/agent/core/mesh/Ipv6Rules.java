@@ -49,7 +49,7 @@ final class Ipv6Rules {
     Consumer<String> allVips = ip6.set("answered", "type ipv6_addr");
     Balancer balancer = new Balancer(ip6, Balancer.VIRTUAL.forIpv6(), timeoutRule);
     for (DualStack network : networks) {
-      for (MeshPlan.Virtual one : plan.virtualsOn(network.row().id())) {
+      for (MeshPlan.VirtualIp one : plan.virtualsOn(network.row().id())) {
         String address = network.pool().address(one.ip());
         allVips.accept(address);
         if (!one.targets().isEmpty()) {

@@ -27,7 +27,7 @@ public record MeshPlan(
     List<NetworkRow> networks,
     List<MemberRow> localMembers,
     Endpoints endpoints,
-    List<Virtual> virtuals,
+    List<VirtualIp> virtuals,
     List<Published> published,
     List<String> troubles) {
 
@@ -39,7 +39,7 @@ public record MeshPlan(
   public record Neighbour(NetworkId network, String ip, String mac, String via) {}
 
   /** A service's virtual IP, and the task addresses that it balances over. */
-  public record Virtual(NetworkId network, String ip, List<String> targets) {}
+  public record VirtualIp(NetworkId network, String ip, List<String> targets) {}
 
   /** A network that has IPv6, too. */
   public record DualStack(NetworkRow row, Ipv6Pool pool) {
@@ -105,7 +105,7 @@ public record MeshPlan(
         : List.of();
   }
 
-  List<Virtual> virtualsOn(NetworkId network) {
+  List<VirtualIp> virtualsOn(NetworkId network) {
     return virtuals.stream().filter(one -> one.network().equals(network)).toList();
   }
 
@@ -137,15 +137,16 @@ public record MeshPlan(
   }
 
   /** Returns the virtual IPs and the machine's ingress address, for which the host answers ARP. */
-  List<Wiring.At> arpAddresses() {
-    List<Wiring.At> all = new ArrayList<>();
-    virtuals.forEach(one -> all.add(new Wiring.At(Devices.bridge(one.network()), one.ip())));
+  List<Wiring.DeviceAddress> arpAddresses() {
+    List<Wiring.DeviceAddress> all = new ArrayList<>();
+    virtuals.forEach(
+        one -> all.add(new Wiring.DeviceAddress(Devices.bridge(one.network()), one.ip())));
     for (NetworkRow ingress : ingresses()) {
       machines
           .here()
           .ingressAddress()
           .filter(ingress::has)
-          .ifPresent(ip -> all.add(new Wiring.At(Devices.bridge(ingress.id()), ip)));
+          .ifPresent(ip -> all.add(new Wiring.DeviceAddress(Devices.bridge(ingress.id()), ip)));
     }
     return all;
   }

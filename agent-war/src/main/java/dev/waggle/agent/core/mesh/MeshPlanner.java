@@ -2,7 +2,7 @@ package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.agent.core.mesh.MeshPlan.Published;
-import dev.waggle.agent.core.mesh.MeshPlan.Virtual;
+import dev.waggle.agent.core.mesh.MeshPlan.VirtualIp;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.protocol.network.MemberRow;
@@ -31,7 +31,7 @@ final class MeshPlanner {
 
   MeshPlan plan() {
     endpoints.localMembers().forEach(this::checkAddresses);
-    List<Virtual> virtuals = new ArrayList<>();
+    List<VirtualIp> virtuals = new ArrayList<>();
     table.services().forEach(service -> addVirtuals(service, virtuals));
     Map<HostPort, Published> published = new LinkedHashMap<>();
     if (!layout.ingress().isEmpty() && layout.machines().here().ingressAddress().isPresent()) {
@@ -59,12 +59,12 @@ final class MeshPlanner {
     }
   }
 
-  private void addVirtuals(ServiceRow service, List<Virtual> virtuals) {
+  private void addVirtuals(ServiceRow service, List<VirtualIp> virtuals) {
     for (ServiceRow.Presence presence : service.networks()) {
       NetworkId on = presence.network();
       if (layout.network(on).filter(network -> !network.ingress()).isPresent()
           && presence.vip().isPresent()) {
-        virtuals.add(new Virtual(on, presence.vip().get(), endpoints.targets(service.id(), on)));
+        virtuals.add(new VirtualIp(on, presence.vip().get(), endpoints.targets(service.id(), on)));
       }
     }
   }

@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.agent.core.mesh.MeshPlan.Virtual;
+import dev.waggle.agent.core.mesh.MeshPlan.VirtualIp;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
@@ -196,7 +196,7 @@ public final class MeshRules {
   private void addVipRules() {
     BiConsumer<String, String> vips = ip.map("vips", "type ifname . ipv4_addr : verdict");
     Balancer balancer = new Balancer(ip, Balancer.VIRTUAL, timeoutRule);
-    for (Virtual one : plan.virtuals()) {
+    for (VirtualIp one : plan.virtuals()) {
       if (!one.targets().isEmpty()) {
         String chain = "v-" + one.ip();
         vips.accept(device(one.network()) + " . " + one.ip(), "goto " + chain);

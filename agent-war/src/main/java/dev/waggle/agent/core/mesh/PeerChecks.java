@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.agent.core.network.Reach;
+import dev.waggle.agent.core.network.PeerProbes;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -105,8 +105,8 @@ public final class PeerChecks {
   }
 
   /** Returns the probe results that override the leader's view of reachability. */
-  public Reach reach() {
-    return new Reach(alive(false), alive(true));
+  public PeerProbes reach() {
+    return new PeerProbes(alive(false), alive(true));
   }
 
   private Map<String, Boolean> alive(boolean tunnelled) {

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
-import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
 import dev.waggle.agent.core.network.Bag;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.model.id.NetworkId;
@@ -109,27 +109,30 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
   }
 
   /** Returns the host's entries that are wrong, missing or surplus. */
-  public Wiring differences(Map<At, String> arp, Map<At, String> fdb) {
+  public Wiring differences(Map<DeviceAddress, String> arp, Map<DeviceAddress, String> fdb) {
     Wiring full = full();
-    Predicate<At> own = at -> full.vxlans().containsKey(at.device());
+    Predicate<DeviceAddress> own = at -> full.vxlans().containsKey(at.device());
     return full.with(differing(full.arp(), arp, own), differing(full.fdb(), fdb, own));
   }
 
-  private static Map<At, String> differing(
-      Map<At, String> wanted, Map<At, String> found, Predicate<At> own) {
-    Map<At, String> differing = new HashMap<>();
+  private static Map<DeviceAddress, String> differing(
+      Map<DeviceAddress, String> wanted,
+      Map<DeviceAddress, String> found,
+      Predicate<DeviceAddress> own) {
+    Map<DeviceAddress, String> differing = new HashMap<>();
     Stream.concat(wanted.keySet().stream(), found.keySet().stream())
         .filter(at -> own.test(at) && !Objects.equals(wanted.get(at), found.get(at)))
         .forEach(at -> differing.put(at, ""));
     return differing;
   }
 
-  private static Map<At, String> blanked(Map<At, String> entries) {
+  private static Map<DeviceAddress, String> blanked(Map<DeviceAddress, String> entries) {
     return entries.keySet().stream().collect(Collectors.toMap(at -> at, at -> ""));
   }
 
-  private static Map<At, String> only(Map<At, String> all, Map<At, String> keys) {
-    Map<At, String> some = new HashMap<>(all);
+  private static Map<DeviceAddress, String> only(
+      Map<DeviceAddress, String> all, Map<DeviceAddress, String> keys) {
+    Map<DeviceAddress, String> some = new HashMap<>(all);
     some.keySet().retainAll(keys.keySet());
     return some;
   }

@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.agent.core.mesh.Wiring.At;
-import dev.waggle.agent.core.mesh.Wiring.Shape;
+import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
 import dev.waggle.agent.core.mesh.Wiring.Vxlan;
+import dev.waggle.agent.core.mesh.Wiring.VxlanSettings;
 import dev.waggle.agent.core.network.Devices;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -104,7 +104,7 @@ public final class Rewiring {
    * Creates the VXLAN device, or adopts an older version's without interrupting traffic. Its name
    * fixes VNI and port, and it is deleted with its tunnel, so only the local address can differ.
    */
-  private void createOrAdopt(String name, Shape shape, boolean exists) {
+  private void createOrAdopt(String name, VxlanSettings shape, boolean exists) {
     ip.add(
         exists
             ? "link set " + name + " type vxlan local " + shape.local().orElse("0.0.0.0")
@@ -113,10 +113,10 @@ public final class Rewiring {
   }
 
   private void diffEntries(
-      Map<At, String> current,
-      Map<At, String> needed,
-      Consumer<At> delete,
-      BiConsumer<At, String> put) {
+      Map<DeviceAddress, String> current,
+      Map<DeviceAddress, String> needed,
+      Consumer<DeviceAddress> delete,
+      BiConsumer<DeviceAddress, String> put) {
     current.keySet().stream()
         .filter(at -> !needed.containsKey(at) && keptVxlans.contains(at.device()))
         .forEach(delete);
@@ -140,7 +140,7 @@ public final class Rewiring {
             .formatted(Wiring.RETURN_MAC, ingress.replace(Devices.BRIDGES, Devices.VXLANS)));
   }
 
-  private static String on(At at) {
+  private static String on(DeviceAddress at) {
     return at.address() + " dev " + at.device();
   }
 }

@@ -45,8 +45,8 @@ public final class RuleTable {
    * @param rules how many each chain has
    * @param elements how many each set and map has
    */
-  public record Found(Map<String, Integer> rules, Map<String, Integer> elements) {
-    public static final Found NOTHING = new Found(Map.of(), Map.of());
+  public record KernelTable(Map<String, Integer> rules, Map<String, Integer> elements) {
+    public static final KernelTable NOTHING = new KernelTable(Map.of(), Map.of());
   }
 
   RuleTable(String family) {
@@ -116,13 +116,13 @@ public final class RuleTable {
   }
 
   /** Returns the counts that a listing of this table shows if nobody has changed it. */
-  public Found expectedCounts() {
+  public KernelTable expectedCounts() {
     Map<String, Integer> rules = new HashMap<>(Map.of(STAMP, 1, STAMPED, 0, versionChain(), 0));
     chains.forEach((name, chain) -> rules.put(name, chain.rules().size()));
     Map<String, Integer> elements = new HashMap<>();
     sets.forEach(
         (name, set) -> elements.put(name, set.byKey().size() + taskElements(name).count()));
-    return new Found(rules, elements);
+    return new KernelTable(rules, elements);
   }
 
   /**
@@ -135,7 +135,7 @@ public final class RuleTable {
   }
 
   /** Whether the kernel has this version of the table, even if it was changed since. */
-  public boolean isVersionIn(Found found) {
+  public boolean isVersionIn(KernelTable found) {
     return found.rules().containsKey(versionChain());
   }
 
@@ -145,7 +145,7 @@ public final class RuleTable {
   }
 
   /** Returns a script that rewrites the whole table. Hooks and conntrack timeouts stay. */
-  public String rewriteScript(Found found) {
+  public String rewriteScript(KernelTable found) {
     StringBuilder script = new StringBuilder("table " + family + " " + NAME + " {\n");
     objects.forEach(object -> script.append(object).append('\n'));
     sets.forEach(
@@ -153,7 +153,7 @@ public final class RuleTable {
     script.append("chain " + STAMP + " {\n}\n}\n");
     RuleTable emptied = new RuleTable(family);
     emptied.objects.addAll(objects);
-    if (!found.equals(Found.NOTHING)) {
+    if (!found.equals(KernelTable.NOTHING)) {
       appendCommand(script, "flush table", "");
     }
     found.elements().keySet().stream()

@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 public record Wiring(
     Map<String, String> bridges,
     Map<String, Vxlan> vxlans,
-    Map<At, String> arp,
-    Map<At, String> fdb,
+    Map<DeviceAddress, String> arp,
+    Map<DeviceAddress, String> fdb,
     Optional<String> returnBridge) {
   public static final Wiring NOTHING =
       new Wiring(Map.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
@@ -44,7 +44,7 @@ public record Wiring(
   public static final String RETURN_MAC = "02:57:ff:ff:ff:ff";
 
   /** An address on a device. */
-  public record At(String device, String address) {}
+  public record DeviceAddress(String device, String address) {}
 
   /**
    * The settings that are fixed when a VXLAN device is created.
@@ -52,7 +52,7 @@ public record Wiring(
    * @param local the source of its packets; empty for the kernel's choice
    * @param tunnel its lower device, with which the kernel deletes it
    */
-  public record Shape(int vni, int port, Optional<String> local, Optional<String> tunnel) {
+  public record VxlanSettings(int vni, int port, Optional<String> local, Optional<String> tunnel) {
     private static final Pattern OPTIONS =
         Pattern.compile("id ([0-9]{1,8}) dstport ([0-9]{1,5})(?: local (\\S+))?(?: dev (\\S+))?");
 
@@ -70,12 +70,12 @@ public record Wiring(
     }
 
     /** Parses the options from a device's alias; empty if it has none. */
-    public static Optional<Shape> ofAlias(String alias) {
+    public static Optional<VxlanSettings> ofAlias(String alias) {
       return Optional.of(OPTIONS.matcher(alias))
           .filter(Matcher::matches)
           .map(
               parts ->
-                  new Shape(
+                  new VxlanSettings(
                       Integer.parseInt(parts.group(1)),
                       Integer.parseInt(parts.group(2)),
                       Optional.ofNullable(parts.group(3)),
@@ -87,7 +87,7 @@ public record Wiring(
    * @param shape empty for a device that an older version has made
    * @param bridge the device's master; empty if it has none or is down
    */
-  public record Vxlan(Optional<Shape> shape, int mtu, Optional<String> bridge) {}
+  public record Vxlan(Optional<VxlanSettings> shape, int mtu, Optional<String> bridge) {}
 
   /**
    * Returns the wiring that a plan needs.
@@ -114,11 +114,11 @@ public record Wiring(
       bridges.put(bridge, Machines.mac(here));
       // A machine that is alone opens no port for others.
       if (!plan.machines().others().isEmpty() && (!network.encrypted() || tunnel.isPresent())) {
-        Shape shape =
+        VxlanSettings shape =
             network.encrypted()
-                ? new Shape(
+                ? new VxlanSettings(
                     network.vni(), port(network), Optional.of(Machines.tunnelAddress(here)), tunnel)
-                : new Shape(
+                : new VxlanSettings(
                     network.vni(),
                     port(network),
                     ownsAddress ? Optional.of(here.address()) : anySource,
@@ -132,20 +132,22 @@ public record Wiring(
             new Vxlan(Optional.of(shape), network.mtu(), Optional.of(bridge)));
       }
     }
-    Map<At, String> arp = new HashMap<>();
-    Map<At, String> fdb = new HashMap<>();
+    Map<DeviceAddress, String> arp = new HashMap<>();
+    Map<DeviceAddress, String> fdb = new HashMap<>();
     Map<NetworkId, Ipv6Pool> ipv6 = new HashMap<>();
     plan.dualStacks().forEach(network -> ipv6.put(network.row().id(), network.pool()));
     for (Neighbour one : neighbours) {
       String device = devices.get(one.network());
       if (device != null) {
-        arp.put(new At(device, one.ip()), one.mac());
+        arp.put(new DeviceAddress(device, one.ip()), one.mac());
         Ipv6Pool pool = ipv6.get(one.network());
         // A machine has its one address on all ingress networks.
         if (pool != null && pool.maps(one.ip())) {
-          arp.put(new At(device, pool.address(one.ip())), one.mac());
+          arp.put(new DeviceAddress(device, pool.address(one.ip())), one.mac());
         }
-        fdb.put(new At(device, one.mac()), one.via() + viaSuffixes.getOrDefault(one.network(), ""));
+        fdb.put(
+            new DeviceAddress(device, one.mac()),
+            one.via() + viaSuffixes.getOrDefault(one.network(), ""));
       }
     }
     Optional<NetworkId> ingress = plan.ingress().map(NetworkRow::id);
@@ -153,7 +155,7 @@ public record Wiring(
         bridges, vxlans, arp, fdb, ingress.filter(devices::containsKey).map(Devices::bridge));
   }
 
-  public Wiring with(Map<At, String> otherArp, Map<At, String> otherFdb) {
+  public Wiring with(Map<DeviceAddress, String> otherArp, Map<DeviceAddress, String> otherFdb) {
     return new Wiring(bridges, vxlans, otherArp, otherFdb, returnBridge);
   }
 

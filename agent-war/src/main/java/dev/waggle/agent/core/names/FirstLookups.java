@@ -49,7 +49,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
   static FirstLookups of(
       Collection<NameView> views,
       List<String> senders,
-      Catalog catalog,
+      DnsCatalog catalog,
       Map<NameView, Integer> resolvers) {
     SortedMap<String, Integer> names = new TreeMap<>();
     for (NameView view : views) {

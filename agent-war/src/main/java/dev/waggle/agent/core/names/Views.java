@@ -42,7 +42,7 @@ public final class Views {
   private static final int MAX_DETOURS = 64;
 
   private final Map<NetworkId, NetworkRow> networks = new LinkedHashMap<>();
-  private final Catalog catalog;
+  private final DnsCatalog catalog;
   private final Host host;
   private final HiddenNames hidden;
   private final Map<QuerySource, NameView> knownSenders = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ public final class Views {
       boolean canRefuse,
       Set<Detour> detoured) {}
 
-  public Views(MeshPlan plan, List<ServiceRow> services, Catalog catalog, Host host) {
+  public Views(MeshPlan plan, List<ServiceRow> services, DnsCatalog catalog, Host host) {
     plan.networks().forEach(network -> networks.put(network.id(), network));
     this.catalog = catalog;
     this.host = host;

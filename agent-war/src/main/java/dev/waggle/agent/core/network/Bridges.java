@@ -22,14 +22,14 @@ public interface Bridges {
    * @param names the networks that have a bridge, by the runtime's own names
    * @param troubles what else is wrong, each with what to do about it
    */
-  record Kept(
+  record Reconciled(
       Map<NetworkId, String> unready,
       Set<String> ids,
       Map<String, NetworkId> names,
       List<String> troubles) {
-    public static final Kept NOTHING = of(Map.of());
+    public static final Reconciled NOTHING = of(Map.of());
 
-    public Kept {
+    public Reconciled {
       unready = Map.copyOf(unready);
       ids = Set.copyOf(ids);
       names = Map.copyOf(names);
@@ -37,8 +37,8 @@ public interface Bridges {
     }
 
     /** For a runtime without ids and names of its own. */
-    public static Kept of(Map<NetworkId, String> unready) {
-      return new Kept(unready, Set.of(), Map.of(), List.of());
+    public static Reconciled of(Map<NetworkId, String> unready) {
+      return new Reconciled(unready, Set.of(), Map.of(), List.of());
     }
   }
 
@@ -46,7 +46,7 @@ public interface Bridges {
    * Makes the bridges of the site's networks, and removes this swarm's other ones. One that is
    * still in use stays until a later call.
    */
-  Kept reconcile(Site site);
+  Reconciled reconcile(Site site);
 
   /** Runs calls of this interface that may share one list of networks and one of containers. */
   default void withCachedLists(Runnable calls) {
@@ -57,12 +57,12 @@ public interface Bridges {
   List<MemberRow> standaloneContainers(Site site);
 
   /** Checks the running containers against the site. */
-  default Audit audit(Site site, Kept kept) {
+  default Audit audit(Site site, Reconciled kept) {
     return Audit.CLEAN;
   }
 
   /** Returns the containers' DNS settings; empty if the runtime has no resolver of its own. */
-  default Optional<DnsClients> dnsClients(Kept kept) {
+  default Optional<DnsClients> dnsClients(Reconciled kept) {
     return Optional.empty();
   }
 

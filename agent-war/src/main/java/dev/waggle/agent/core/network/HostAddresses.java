@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  * @param ipv6 its routable IPv6 addresses
  */
 public record HostAddresses(
-    List<Owned> addresses, List<Routed> routes, List<String> nameservers, List<OwnedIpv6> ipv6) {
+    List<DeviceAddress> addresses,
+    List<Routed> routes,
+    List<String> nameservers,
+    List<OwnedIpv6> ipv6) {
   public static final HostAddresses NONE = new HostAddresses(List.of(), List.of(), List.of());
 
   private static final int ETHERNET_MTU = 1500;
@@ -47,13 +50,14 @@ public record HostAddresses(
    *
    * @param mtu of the device, in bytes
    */
-  public record Owned(String device, String ip, Subnet subnet, int mtu) {}
+  public record DeviceAddress(String device, String ip, Subnet subnet, int mtu) {}
 
   /** An IPv6 address of a device. */
   public record OwnedIpv6(String device, String ip, int mtu) {}
 
   /** For a host without IPv6. */
-  public HostAddresses(List<Owned> addresses, List<Routed> routes, List<String> nameservers) {
+  public HostAddresses(
+      List<DeviceAddress> addresses, List<Routed> routes, List<String> nameservers) {
     this(addresses, routes, nameservers, List.of());
   }
 
@@ -75,13 +79,13 @@ public record HostAddresses(
    * 1500, because jumbo frames seldom work end to end.
    */
   public int mtu(String ip) {
-    Stream<Owned> ofDefault =
+    Stream<DeviceAddress> ofDefault =
         external().filter(owned -> routes.contains(new Routed(owned.device(), new Subnet(0, 0))));
     return Math.min(
         ETHERNET_MTU,
         Stream.concat(external().filter(owned -> owned.ip().equals(ip)), ofDefault)
             .findFirst()
-            .map(Owned::mtu)
+            .map(DeviceAddress::mtu)
             .filter(any -> !Ipv6.isIpv6(ip))
             .or(() -> ipv6(ip).map(OwnedIpv6::mtu))
             .orElse(ETHERNET_MTU));
@@ -120,7 +124,9 @@ public record HostAddresses(
   /** Returns the host's other addresses that other machines may see as its source. */
   public List<String> otherAddresses(String ip) {
     return Stream.concat(
-            external().filter(owned -> !INTERNAL.matcher(owned.device()).matches()).map(Owned::ip),
+            external()
+                .filter(owned -> !INTERNAL.matcher(owned.device()).matches())
+                .map(DeviceAddress::ip),
             ipv6.stream()
                 .filter(owned -> Ipv6.isIpv6(ip) && !INTERNAL.matcher(owned.device()).matches())
                 .map(OwnedIpv6::ip))
@@ -145,7 +151,7 @@ public record HostAddresses(
     List<Subnet> overlaySubnets =
         addresses.stream()
             .filter(owned -> ours.contains(owned.device()))
-            .map(Owned::subnet)
+            .map(DeviceAddress::subnet)
             .toList();
     return used(ours::contains).stream()
         .flatMap(subnet -> subtract(subnet, overlaySubnets))
@@ -206,7 +212,7 @@ public record HostAddresses(
   public Map<NetworkId, String> clashes(List<NetworkRow> networks) {
     Map<NetworkId, String> clashes = new HashMap<>();
     List<Subnet> used = usedBesideOverlays();
-    Set<String> devices = addresses.stream().map(Owned::device).collect(Collectors.toSet());
+    Set<String> devices = addresses.stream().map(DeviceAddress::device).collect(Collectors.toSet());
     for (NetworkRow network : networks) {
       if (!devices.contains(Devices.bridge(network.id()))) {
         used.stream()
@@ -228,14 +234,14 @@ public record HostAddresses(
           .filter(
               any ->
                   addresses.stream()
-                      .map(Owned::device)
+                      .map(DeviceAddress::device)
                       .noneMatch(Devices.bridge(network.id())::equals))
           .ifPresent(pool -> clashes.put(network.id(), pool.subnet() + OWN_NETWORK));
     }
     return clashes;
   }
 
-  private Stream<Owned> external() {
+  private Stream<DeviceAddress> external() {
     return addresses.stream()
         .filter(
             owned ->

@@ -25,7 +25,7 @@ final class MemberRanks {
   private final Predicate<NodeRow> isHere;
   private final boolean hasIngress;
   private final boolean localDoubted;
-  private final Reach reach;
+  private final PeerProbes reach;
 
   /** Best first. DOUBTED means that nobody can confirm that the task still runs. */
   private enum Rank {
@@ -39,7 +39,7 @@ final class MemberRanks {
    */
   private record Group(Optional<ServiceId> service, Optional<NetworkId> network) {}
 
-  MemberRanks(Site site, boolean localDoubted, Reach reach) {
+  MemberRanks(Site site, boolean localDoubted, PeerProbes reach) {
     site.table().nodes().forEach(node -> nodes.put(node.id(), node));
     site.table().networks().forEach(network -> networks.put(network.id(), network));
     this.self = site.self();

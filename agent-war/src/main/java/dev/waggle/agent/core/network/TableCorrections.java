@@ -62,7 +62,7 @@ public final class TableCorrections {
    * @param engineDown whether this node's engine does not answer
    */
   public static NetworkTable withBestMembers(
-      Site site, Set<String> ended, boolean engineDown, Reach reach) {
+      Site site, Set<String> ended, boolean engineDown, PeerProbes reach) {
     NetworkTable table = site.table();
     MemberRanks ranks = new MemberRanks(site, engineDown, reach);
     List<MemberRow> fromLeader = table.members();

@@ -1,9 +1,9 @@
 package dev.waggle.agent.core.node;
 
+import dev.waggle.agent.core.assign.AssignResult;
 import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.assign.FollowedEpoch;
-import dev.waggle.agent.core.assign.Reduction;
 import dev.waggle.agent.core.report.StatusOutbox;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
@@ -299,21 +299,21 @@ public final class NodeTasks {
     return work;
   }
 
-  private List<Effect> handleResult(Reduction reduction, Tick now) {
-    if (reduction instanceof Reduction.Refused lower) {
+  private List<Effect> handleResult(AssignResult reduction, Tick now) {
+    if (reduction instanceof AssignResult.Refused lower) {
       refusingFence = Optional.of(lower.held());
       return List.of();
     }
-    if (reduction instanceof Reduction.Gap) {
+    if (reduction instanceof AssignResult.Gap) {
       return List.of(new Effect.Resync());
     }
-    if (reduction instanceof Reduction.Applied applied) {
+    if (reduction instanceof AssignResult.Applied applied) {
       return applyWork(applied, now);
     }
     throw new AssertionError("no such reduction: " + reduction);
   }
 
-  private List<Effect> applyWork(Reduction.Applied applied, Tick now) {
+  private List<Effect> applyWork(AssignResult.Applied applied, Tick now) {
     List<Effect> effects = new ArrayList<>();
     if (!applied.work().highest().equals(work.highest())) {
       effects.add(new Effect.StoreFence(applied.work().highest()));

@@ -27,10 +27,10 @@ public final class PendingEffects {
   private final SortedMap<TaskId, Optional<LocalTask>> tasks = new TreeMap<>();
   private final Set<TaskId> savedTasks = new HashSet<>();
   private final List<Effect> newEffects = new ArrayList<>();
-  private final List<Held> delayed = new ArrayList<>();
+  private final List<Delayed> delayed = new ArrayList<>();
   private Optional<Effect.StoreFence> fence = Optional.empty();
 
-  private record Held(Effect.Begin begin, long sinceMillis) {}
+  private record Delayed(Effect.Begin begin, long sinceMillis) {}
 
   /** Creates an empty buffer. {@code stored} has the tasks that are already on disk. */
   public PendingEffects(Collection<LocalTask> stored) {
@@ -96,19 +96,19 @@ public final class PendingEffects {
    * @param cancelled waiting actions that were cancelled, and end without running
    * @param timedOut actions that have waited too long, and fail without running
    */
-  public record Refused(
+  public record WriteFailure(
       List<Effect> toStart,
       List<Effect.Begin> newlyDelayed,
       List<Effect.Begin> cancelled,
       List<Effect.Begin> timedOut) {}
 
   /** Records that the write has failed. The pending writes stay for the next attempt. */
-  public Refused onWriteFailed(long nowMillis) {
+  public WriteFailure onWriteFailed(long nowMillis) {
     List<Effect> toStart = new ArrayList<>();
     List<Effect.Begin> cancelled = new ArrayList<>();
     for (Effect effect : newEffects) {
       if (effect instanceof Effect.Begin begin && createsUnsavedTask(begin)) {
-        delayed.add(new Held(begin, nowMillis));
+        delayed.add(new Delayed(begin, nowMillis));
       } else if (effect instanceof Effect.Cancel cancel && isDelayed(cancel.task())) {
         cancelled.addAll(release(one -> isOf(one, cancel.task())));
       } else {
@@ -117,7 +117,7 @@ public final class PendingEffects {
     }
     List<Effect.Begin> newlyDelayed = delayedActions(one -> newEffects.contains(one.begin()));
     newEffects.clear();
-    return new Refused(
+    return new WriteFailure(
         toStart,
         newlyDelayed,
         cancelled,
@@ -133,17 +133,17 @@ public final class PendingEffects {
     return delayed.stream().anyMatch(one -> isOf(one, task));
   }
 
-  private static boolean isOf(Held one, TaskId task) {
+  private static boolean isOf(Delayed one, TaskId task) {
     return one.begin().task().id().equals(task);
   }
 
-  private List<Effect.Begin> release(Predicate<Held> which) {
+  private List<Effect.Begin> release(Predicate<Delayed> which) {
     List<Effect.Begin> released = delayedActions(which);
     delayed.removeIf(which);
     return released;
   }
 
-  private List<Effect.Begin> delayedActions(Predicate<Held> which) {
-    return delayed.stream().filter(which).map(Held::begin).toList();
+  private List<Effect.Begin> delayedActions(Predicate<Delayed> which) {
+    return delayed.stream().filter(which).map(Delayed::begin).toList();
   }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
  * the time of an ended process passes to its parent only if that waits for it.
  */
 public final class FamilyTime {
-  private Map<String, Spent> last = Map.of();
+  private Map<String, ProcessTime> last = Map.of();
   private long total;
 
   /** Time already counted for exited processes, which their parents have yet to show as reaped. */
@@ -19,17 +19,17 @@ public final class FamilyTime {
    * @param reaped the time of its reaped children
    * @param orphan whether its parent is not a process of the task
    */
-  public record Spent(long own, long reaped, boolean orphan) {}
+  public record ProcessTime(long own, long reaped, boolean orphan) {}
 
   /**
    * Updates and returns the counter.
    *
    * @param processes the running processes, by a key that is never reused
    */
-  public long next(Map<String, Spent> processes) {
+  public long next(Map<String, ProcessTime> processes) {
     long reaped = 0;
-    for (Map.Entry<String, Spent> now : processes.entrySet()) {
-      Spent before = last.getOrDefault(now.getKey(), new Spent(0, 0, false));
+    for (Map.Entry<String, ProcessTime> now : processes.entrySet()) {
+      ProcessTime before = last.getOrDefault(now.getKey(), new ProcessTime(0, 0, false));
       total += Math.max(0, now.getValue().own() - before.own());
       reaped += now.getValue().reaped() - before.reaped();
     }

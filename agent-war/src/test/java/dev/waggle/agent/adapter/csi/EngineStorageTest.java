@@ -4,7 +4,7 @@ import static dev.waggle.agent.adapter.csi.Proto.EMPTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.waggle.agent.core.volume.Storage;
+import dev.waggle.agent.core.volume.CsiStorage;
 import dev.waggle.agent.core.volume.VolumeCall;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.VolumeId;
@@ -213,7 +213,7 @@ class EngineStorageTest {
 
   @Test
   void a_huge_description_does_not_become_part_of_the_node() {
-    Storage.Plugin plugin = new Storage.Plugin("p", "dir:latest", List.of());
+    CsiStorage.Plugin plugin = new CsiStorage.Plugin("p", "dir:latest", List.of());
     info = EMPTY.with(1, "n");
     assertThat(storage.describe(plugin)).isPresent();
     info = EMPTY.with(1, "n".repeat(9_000));

@@ -18,11 +18,11 @@ public final class ReadLines implements TaskOutput.Sink {
   /** Reads the output to its end and closes it. */
   public static ReadLines of(TaskOutput output) throws IOException {
     try (output) {
-      return new ReadLines().until(output, TaskOutput.Flow.ENDED);
+      return new ReadLines().until(output, TaskOutput.ReadResult.ENDED);
     }
   }
 
-  public ReadLines until(TaskOutput output, TaskOutput.Flow awaited) {
+  public ReadLines until(TaskOutput output, TaskOutput.ReadResult awaited) {
     Awaitility.await()
         .pollInterval(Duration.ofMillis(1))
         .atMost(EngineContractTest.BUDGET)

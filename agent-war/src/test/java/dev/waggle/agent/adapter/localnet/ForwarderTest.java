@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.Forwarding;
-import dev.waggle.agent.core.localnet.Forwarding.Entrance;
+import dev.waggle.agent.core.localnet.Forwarding.ListenPort;
 import dev.waggle.agent.core.localnet.Forwarding.Target;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.node.Threads;
@@ -48,10 +48,10 @@ class ForwarderTest {
     net.close();
   }
 
-  private Map<Entrance, Forwarding> to(PortProtocol protocol, int... tasks) {
+  private Map<ListenPort, Forwarding> to(PortProtocol protocol, int... tasks) {
     List<Target> targets = IntStream.of(tasks).mapToObj(p -> new Target(Loopback.HERE, p)).toList();
     return Map.of(
-        new Entrance(TestTasks.SWARM, protocol, Loopback.HERE, port),
+        new ListenPort(TestTasks.SWARM, protocol, Loopback.HERE, port),
         new Forwarding("web", targets, tasks.length > 0));
   }
 

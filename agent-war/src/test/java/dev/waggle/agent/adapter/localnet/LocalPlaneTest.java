@@ -141,11 +141,11 @@ class LocalPlaneTest {
     }
 
     @Override
-    public Kept reconcile(Site site) {
+    public Reconciled reconcile(Site site) {
       if (silent) {
         throw new NetworkFailure("the engine does not answer");
       }
-      return Kept.NOTHING;
+      return Reconciled.NOTHING;
     }
 
     @Override

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.adapter.mesh.BridgeRequests.BridgeOutcome;
 import dev.waggle.agent.core.network.Audit;
-import dev.waggle.agent.core.network.Bridges.Kept;
+import dev.waggle.agent.core.network.Bridges.Reconciled;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.protocol.network.NetworkTable;
@@ -30,7 +30,7 @@ class BridgeRequestsTest {
           List.of("docker0"),
           List.of());
 
-  private final FakeBridges engine = new FakeBridges(site -> Kept.NOTHING);
+  private final FakeBridges engine = new FakeBridges(site -> Reconciled.NOTHING);
   private final Path directory;
   private BridgeRequests orders;
 

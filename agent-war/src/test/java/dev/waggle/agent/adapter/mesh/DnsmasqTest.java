@@ -31,9 +31,10 @@ class DnsmasqTest {
 
   @Test
   void a_start_that_apparmor_forbids_says_what_to_type() {
-    Programs.Ended denied =
-        new Programs.Ended("dnsmasq", 3, "", "failed to open pidfile a.pid: Permission denied");
-    Programs.Ended taken = new Programs.Ended("dnsmasq", 2, "", "Address already in use");
+    Programs.ExitResult denied =
+        new Programs.ExitResult(
+            "dnsmasq", 3, "", "failed to open pidfile a.pid: Permission denied");
+    Programs.ExitResult taken = new Programs.ExitResult("dnsmasq", 2, "", "Address already in use");
     Confinement enforced = new Confinement(file -> "dnsmasq (enforce)\n");
 
     assertThat(Dnsmasq.failureReason(denied, enforced))

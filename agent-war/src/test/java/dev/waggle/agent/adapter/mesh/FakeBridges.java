@@ -20,11 +20,11 @@ final class FakeBridges implements Bridges {
   /** A file with the {@link DnsClients}. Without the file this acts as the process runtime. */
   volatile Optional<Path> clients = Optional.empty();
 
-  private final Function<Site, Kept> maker;
+  private final Function<Site, Reconciled> maker;
   private volatile boolean stopped;
   private volatile Runnable broken = () -> {};
 
-  FakeBridges(Function<Site, Kept> maker) {
+  FakeBridges(Function<Site, Reconciled> maker) {
     this.maker = maker;
   }
 
@@ -42,7 +42,7 @@ final class FakeBridges implements Bridges {
   }
 
   @Override
-  public Kept reconcile(Site site) {
+  public Reconciled reconcile(Site site) {
     if (stopped) {
       throw new NetworkFailure("the engine does not answer");
     }
@@ -55,12 +55,12 @@ final class FakeBridges implements Bridges {
   }
 
   @Override
-  public Audit audit(Site site, Kept kept) {
+  public Audit audit(Site site, Reconciled kept) {
     return audit.orElseThrow(() -> new NetworkFailure("the engine lists no containers"));
   }
 
   @Override
-  public Optional<DnsClients> dnsClients(Kept kept) {
+  public Optional<DnsClients> dnsClients(Reconciled kept) {
     return clients
         .map(HostFiles::read)
         .filter(json -> !json.isEmpty())

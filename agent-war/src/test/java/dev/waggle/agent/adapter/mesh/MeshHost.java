@@ -211,7 +211,7 @@ final class MeshHost implements AutoCloseable {
           }
           case CHECK_PEERS -> {
             List<Check> due = new PeerChecks().due(asked.site(), true);
-            due.removeAll(Connects.probe(due));
+            due.removeAll(TcpProbes.probe(due));
             due.forEach(check -> System.out.println(check.to()));
           }
           case IPV6_MTUS -> HostSurvey.scan().ipv6().forEach(own -> System.out.println(own.mtu()));

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
+import dev.waggle.agent.adapter.engine.TaskOutput.ReadResult;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.protocol.logs.LogPiece;
@@ -47,12 +47,12 @@ class LogSenderTest {
             if (++loudPolls == POLLS) {
               manager.shutdownOutput();
             }
-            return loudPolls % 10 == 0 ? Flow.IDLE : Flow.DATA;
+            return loudPolls % 10 == 0 ? ReadResult.IDLE : ReadResult.DATA;
           };
       TaskOutput quiet =
           sink -> {
             quietPolls++;
-            return Flow.IDLE;
+            return ReadResult.IDLE;
           };
       manager.getOutputStream().write(new LogQuestion(QUIET, FOLLOW).encoded());
       manager.getOutputStream().write(new LogQuestion(LOUD, FOLLOW).encoded());
@@ -121,11 +121,11 @@ class LogSenderTest {
     return sink -> {
       int read = reads.getAndIncrement();
       if (read % 2 == 0) {
-        return read == 6 ? Flow.ENDED : Flow.IDLE;
+        return read == 6 ? ReadResult.ENDED : ReadResult.IDLE;
       }
       sink.write(
           true, read / 2 * 1_000L + n, "", UTF_8.encode("x".repeat(n == 7 ? 40_000 : 0) + "\n"));
-      return Flow.DATA;
+      return ReadResult.DATA;
     };
   }
 }

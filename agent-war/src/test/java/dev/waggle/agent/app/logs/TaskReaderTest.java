@@ -3,7 +3,7 @@ package dev.waggle.agent.app.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
+import dev.waggle.agent.adapter.engine.TaskOutput.ReadResult;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -21,24 +21,24 @@ class TaskReaderTest {
 
   @Test
   void the_silence_of_an_engine_counts_from_the_request_and_not_from_a_clients_pause() {
-    output = Optional.of(sink -> Flow.IDLE);
+    output = Optional.of(sink -> ReadResult.IDLE);
     TaskReader reader = reader(false);
     now = Duration.ofMinutes(3);
-    assertThat(reader.step()).isEqualTo(Flow.DATA);
-    assertThat(reader.step()).isEqualTo(Flow.IDLE);
+    assertThat(reader.step()).isEqualTo(ReadResult.DATA);
+    assertThat(reader.step()).isEqualTo(ReadResult.IDLE);
     now = Duration.ofMinutes(6);
-    assertThat(reader.step()).isEqualTo(Flow.ENDED);
+    assertThat(reader.step()).isEqualTo(ReadResult.ENDED);
   }
 
   @Test
   void a_container_that_never_started_is_soon_found_gone_also_after_hours() {
     TaskReader reader = reader(true);
     now = Duration.ofHours(10);
-    assertThat(reader.step()).isEqualTo(Flow.IDLE);
+    assertThat(reader.step()).isEqualTo(ReadResult.IDLE);
     output = Optional.of(TaskOutput.none());
     now = now.plusSeconds(10);
-    assertThat(reader.step()).isEqualTo(Flow.DATA);
-    assertThat(reader.step()).isEqualTo(Flow.ENDED);
+    assertThat(reader.step()).isEqualTo(ReadResult.DATA);
+    assertThat(reader.step()).isEqualTo(ReadResult.ENDED);
   }
 
   private TaskReader reader(boolean follow) {
@@ -47,7 +47,7 @@ class TaskReaderTest {
         new LogSelection(true, true, follow, 0, LogSelection.ALL),
         (task, selection) -> output,
         scratch,
-        Outgoing::close,
+        PendingLine::close,
         () -> now.toNanos());
   }
 }

@@ -49,7 +49,7 @@ class NetworkKeeperTest {
   private static final HostAddresses HOST =
       new HostAddresses(
           List.of(
-              new HostAddresses.Owned(
+              new HostAddresses.DeviceAddress(
                   Devices.bridge(Shop.FRONT.id()),
                   "10.200.1.1",
                   Subnet.of(Shop.FRONT.subnet()),

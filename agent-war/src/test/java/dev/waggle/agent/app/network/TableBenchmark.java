@@ -212,7 +212,7 @@ public final class TableBenchmark {
   /** The process runtime's bridges, with DNS served as it is for a Docker Engine. */
   private record EngineLike(Bridges real) implements Bridges {
     @Override
-    public Kept reconcile(Site site) {
+    public Reconciled reconcile(Site site) {
       return real.reconcile(site);
     }
 
@@ -222,7 +222,7 @@ public final class TableBenchmark {
     }
 
     @Override
-    public Optional<DnsClients> dnsClients(Kept kept) {
+    public Optional<DnsClients> dnsClients(Reconciled kept) {
       return Optional.of(new DnsClients(List.of(), List.of()));
     }
 

@@ -26,9 +26,9 @@ class AssignmentReducerTest {
     return new AssignmentSet(fence, 1, List.of(tasks), List.of(), List.of());
   }
 
-  private static Reduction.Applied taken(Reduction reduction) {
-    assertThat(reduction).isInstanceOf(Reduction.Applied.class);
-    return (Reduction.Applied) reduction;
+  private static AssignResult.Applied taken(AssignResult reduction) {
+    assertThat(reduction).isInstanceOf(AssignResult.Applied.class);
+    return (AssignResult.Applied) reduction;
   }
 
   private static AssignedWork after(AssignmentSet set) {
@@ -38,7 +38,7 @@ class AssignmentReducerTest {
   @Test
   void a_complete_set_withdraws_what_it_does_not_name() {
     AssignedWork kept = AssignedWork.resumed(Optional.empty(), Map.of(id(1), ONE, id(2), TWO));
-    Reduction.Applied taken = taken(AssignmentReducer.apply(kept, set(fence(1, 5), TWO)));
+    AssignResult.Applied taken = taken(AssignmentReducer.apply(kept, set(fence(1, 5), TWO)));
     assertThat(taken.withdrawn()).containsExactly(id(1));
     assertThat(taken.changed()).as("known and unchanged").isEmpty();
     assertThat(taken.work().tasks()).containsOnlyKeys(id(2));
@@ -58,7 +58,7 @@ class AssignmentReducerTest {
             List.of(),
             List.of(),
             List.of());
-    Reduction.Applied taken = taken(AssignmentReducer.apply(work, change));
+    AssignResult.Applied taken = taken(AssignmentReducer.apply(work, change));
     assertThat(taken.withdrawn()).containsExactly(id(1));
     assertThat(taken.changed()).containsExactly(id(2));
     assertThat(taken.work().tasks()).containsOnlyKeys(id(2));
@@ -79,7 +79,7 @@ class AssignmentReducerTest {
                     List.of(),
                     List.of(),
                     List.of())))
-        .isInstanceOf(Reduction.Gap.class);
+        .isInstanceOf(AssignResult.Gap.class);
     assertThat(
             AssignmentReducer.apply(
                 work.inNewSession(),
@@ -93,7 +93,7 @@ class AssignmentReducerTest {
                     List.of(),
                     List.of())))
         .as("a session begins with a complete set")
-        .isInstanceOf(Reduction.Gap.class);
+        .isInstanceOf(AssignResult.Gap.class);
   }
 
   @Test
@@ -101,23 +101,24 @@ class AssignmentReducerTest {
     AssignedWork work = after(set(fence(3, 50), ONE));
     for (Fence lower : List.of(fence(2, 99), fence(3, 49), fence(1, 1))) {
       assertThat(AssignmentReducer.apply(work, set(lower)))
-          .isEqualTo(new Reduction.Refused(lower, fence(3, 50)));
+          .isEqualTo(new AssignResult.Refused(lower, fence(3, 50)));
     }
     Fence forced = new Fence(SWARM, 1, 1, 1);
-    assertThat(AssignmentReducer.apply(work, set(forced))).isInstanceOf(Reduction.Applied.class);
+    assertThat(AssignmentReducer.apply(work, set(forced))).isInstanceOf(AssignResult.Applied.class);
   }
 
   @Test
   void another_swarm_has_nothing_to_say() {
     AssignedWork work = after(set(fence(3, 50), ONE));
     Fence foreign = new Fence(new ClusterId("x".repeat(25)), 9, 9, 99);
-    assertThat(AssignmentReducer.apply(work, set(foreign))).isInstanceOf(Reduction.Refused.class);
+    assertThat(AssignmentReducer.apply(work, set(foreign)))
+        .isInstanceOf(AssignResult.Refused.class);
   }
 
   @Test
   void a_desired_state_is_never_lowered() {
     AssignedWork work = after(set(fence(1, 5), assigned(1, TaskState.SHUTDOWN)));
-    Reduction.Applied taken = taken(AssignmentReducer.apply(work, set(fence(1, 6), ONE)));
+    AssignResult.Applied taken = taken(AssignmentReducer.apply(work, set(fence(1, 6), ONE)));
     assertThat(taken.work().tasks().get(id(1)).desiredState()).isEqualTo(TaskState.SHUTDOWN);
     assertThat(taken.changed()).isEmpty();
   }

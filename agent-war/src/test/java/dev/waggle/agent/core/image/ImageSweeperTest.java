@@ -33,7 +33,7 @@ class ImageSweeperTest {
 
   private void pull(String id, String name, boolean fresh) {
     String key = ImageReference.key(name);
-    sweeper.onPulled(new ImageStore.Pulled(id, key, List.of(key), 100, fresh), now++);
+    sweeper.onPulled(new ImageStore.PullResult(id, key, List.of(key), 100, fresh), now++);
   }
 
   private void pull(String... ids) {

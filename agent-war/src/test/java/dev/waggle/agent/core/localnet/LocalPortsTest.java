@@ -6,7 +6,7 @@ import static dev.waggle.agent.core.localnet.LocalSites.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.agent.core.localnet.Forwarding.Entrance;
+import dev.waggle.agent.core.localnet.Forwarding.ListenPort;
 import dev.waggle.agent.core.localnet.Forwarding.Target;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NodeId;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 
 class LocalPortsTest {
   private static final MeshPort WEB = new MeshPort(PortProtocol.TCP, 80, 8000);
-  private static final Entrance OPEN =
-      new Entrance(TestTasks.SWARM, PortProtocol.TCP, "0.0.0.0", 80);
+  private static final ListenPort OPEN =
+      new ListenPort(TestTasks.SWARM, PortProtocol.TCP, "0.0.0.0", 80);
   private static final NodeId FAR = new NodeId("f".repeat(25));
 
   @Test
@@ -52,7 +52,7 @@ class LocalPortsTest {
             .table()
             .withNodes(List.of(LocalSites.node(TestTasks.NODE, "127.0.0.1")));
     assertThat(Forwarding.of(LocalSites.site(table), List.of(INGRESS.id()), Set.of()).keySet())
-        .extracting(Entrance::address)
+        .extracting(ListenPort::address)
         .containsExactly("127.0.0.1");
   }
 

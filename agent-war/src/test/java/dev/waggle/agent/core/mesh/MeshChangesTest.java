@@ -80,13 +80,13 @@ class MeshChangesTest {
                     new MeshRules.Host(
                         true, true, audit, host, Optional.empty(), false, false, Set.of()))
                 .get(0)
-                .rewriteScript(RuleTable.Found.NOTHING))
+                .rewriteScript(RuleTable.KernelTable.NOTHING))
         .contains("engine { \"docker0\", \"shop0\" }");
   }
 
   @Test
   void no_service_has_a_map_of_its_own() {
-    String rules = rules(Shop.TABLE).rewriteScript(RuleTable.Found.NOTHING);
+    String rules = rules(Shop.TABLE).rewriteScript(RuleTable.KernelTable.NOTHING);
     assertThat(rules.lines().filter(line -> line.matches("add rule ip waggle [vp]-.*")))
         .hasSizeGreaterThan(4)
         .noneMatch(rule -> rule.contains("{"));
@@ -99,7 +99,7 @@ class MeshChangesTest {
     String rules =
         PlainRules.of(plan(Shop.TABLE), PlainRules.host(true, true, audit))
             .get(MeshRules.FAMILIES.indexOf("bridge"))
-            .rewriteScript(RuleTable.Found.NOTHING);
+            .rewriteScript(RuleTable.KernelTable.NOTHING);
     assertThat(rules)
         .contains("02:42:0a:c8:00:0b : 02:42:0a:c8:00:0b", "02:42:0a:c8:01:0b : 6a:01:02:03:04:05");
   }

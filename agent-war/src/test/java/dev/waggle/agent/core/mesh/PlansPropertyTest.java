@@ -2,10 +2,10 @@ package dev.waggle.agent.core.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.agent.core.mesh.Wiring.At;
+import dev.waggle.agent.core.mesh.Wiring.DeviceAddress;
 import dev.waggle.agent.core.network.Audit;
+import dev.waggle.agent.core.network.PeerProbes;
 import dev.waggle.agent.core.network.RandomTables;
-import dev.waggle.agent.core.network.Reach;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.network.TableCorrections;
@@ -49,7 +49,8 @@ class PlansPropertyTest {
     Kernel kernel = new Kernel(plan, rules);
     for (int step = 0; step < 20; step++) {
       Site told = Shop.site(1, tables.next());
-      Site site = told.with(TableCorrections.withBestMembers(told, Set.of(), false, Reach.UNKNOWN));
+      Site site =
+          told.with(TableCorrections.withBestMembers(told, Set.of(), false, PeerProbes.UNKNOWN));
       MeshPlan next = plan.next(site);
       RuleTable nextRules = rules(next, Optional.of(rules));
       kernel.load(nextRules.updateScript(rules));
@@ -108,10 +109,10 @@ class PlansPropertyTest {
   @Test
   void entries_that_a_listing_doubts_are_set_as_they_should_be_by_now() {
     PlannedWiring listed = wiring(MeshPlan.of(Shop.site(1, Shop.TABLE)));
-    Map<At, String> arp = new HashMap<>(listed.full().arp());
-    arp.remove(new At("wx-front0000000", "10.200.1.12"));
-    arp.remove(new At("wx-front0000000", "10.200.1.14"));
-    arp.put(new At("eth0", "192.0.2.1"), "02:00:00:00:00:01");
+    Map<DeviceAddress, String> arp = new HashMap<>(listed.full().arp());
+    arp.remove(new DeviceAddress("wx-front0000000", "10.200.1.12"));
+    arp.remove(new DeviceAddress("wx-front0000000", "10.200.1.14"));
+    arp.put(new DeviceAddress("eth0", "192.0.2.1"), "02:00:00:00:00:01");
     NetworkTable later = Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("web2")));
 
     Rewiring steps =
@@ -144,10 +145,10 @@ class PlansPropertyTest {
   private static final class Kernel {
     private final Map<String, String> elements = new HashMap<>();
     private final Map<String, List<String>> chains = new HashMap<>();
-    private final Map<At, String> entries = new HashMap<>();
+    private final Map<DeviceAddress, String> entries = new HashMap<>();
 
     Kernel(MeshPlan plan, RuleTable rules) {
-      load(rules.rewriteScript(RuleTable.Found.NOTHING));
+      load(rules.rewriteScript(RuleTable.KernelTable.NOTHING));
       run(new Rewiring(Wiring.NOTHING, wiring(plan).full()));
     }
 
@@ -183,9 +184,9 @@ class PlansPropertyTest {
         if (line.startsWith("link del")) {
           entries.keySet().removeIf(at -> at.device().equals(words[2]));
         } else if (line.startsWith("neigh del") || line.startsWith("fdb del")) {
-          assertThat(entries.remove(new At(words[4], words[2]))).as(line).isNotNull();
+          assertThat(entries.remove(new DeviceAddress(words[4], words[2]))).as(line).isNotNull();
         } else if (line.endsWith("permanent") && !words[2].equals(Wiring.RETURN_HOP)) {
-          entries.put(new At(words[4], words[2]), words[5]);
+          entries.put(new DeviceAddress(words[4], words[2]), words[5]);
         }
       }
     }

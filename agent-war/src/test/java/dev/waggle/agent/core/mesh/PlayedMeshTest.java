@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.agent.core.names.Catalog;
+import dev.waggle.agent.core.names.DnsCatalog;
 import dev.waggle.agent.core.names.NameView;
 import dev.waggle.agent.core.names.Views;
 import dev.waggle.agent.core.network.Devices;
@@ -48,7 +48,7 @@ class PlayedMeshTest extends MeshContract {
   @Override
   protected List<String> resolve(String task, String name) {
     MemberRow.Address own = Shop.member(table, task).addresses().get(0);
-    Catalog catalog = Catalog.EMPTY.next(table);
+    DnsCatalog catalog = DnsCatalog.EMPTY.next(table);
     Views.Host host = new Views.Host(Optional.empty(), List.of(), true, Set.of());
     NameView view =
         new Views(planOf(task), table.services(), catalog, host)
@@ -92,7 +92,7 @@ class PlayedMeshTest extends MeshContract {
     Optional<List<String>> targets =
         plan.virtuals().stream()
             .filter(one -> one.ip().equals(address))
-            .map(MeshPlan.Virtual::targets)
+            .map(MeshPlan.VirtualIp::targets)
             .findFirst();
     if (own.isEmpty()) {
       return Stream.of(SILENCE);
@@ -107,8 +107,8 @@ class PlayedMeshTest extends MeshContract {
     Wiring wiring = Wiring.of(from, true, Optional.of("tunnel"));
     String device = Devices.vxlan(networkOf(ip).id());
     MeshPlan there =
-        Optional.ofNullable(wiring.arp().get(new Wiring.At(device, ip)))
-            .map(mac -> wiring.fdb().get(new Wiring.At(device, mac)))
+        Optional.ofNullable(wiring.arp().get(new Wiring.DeviceAddress(device, ip)))
+            .map(mac -> wiring.fdb().get(new Wiring.DeviceAddress(device, mac)))
             .flatMap(via -> planAt(via.split(" ")[0]))
             .orElse(from);
     return there.localMembers().stream()

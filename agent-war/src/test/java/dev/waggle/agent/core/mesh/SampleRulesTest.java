@@ -76,7 +76,7 @@ class SampleRulesTest {
                     new MeshPlan.HostPort(PortProtocol.TCP, 80), true, List.of(task, task))),
             List.of());
     return PlainRules.of(plan, PlainRules.host(true, false, Audit.CLEAN)).stream()
-        .map(table -> table.rewriteScript(RuleTable.Found.NOTHING))
+        .map(table -> table.rewriteScript(RuleTable.KernelTable.NOTHING))
         .collect(Collectors.joining());
   }
 }

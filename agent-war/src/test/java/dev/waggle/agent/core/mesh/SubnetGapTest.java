@@ -54,7 +54,7 @@ class SubnetGapTest {
     RuleTable ip = PlainRules.of(plan, PlainRules.host(true, true, Audit.CLEAN)).get(0);
 
     assertThat(
-            ip.rewriteScript(RuleTable.Found.NOTHING)
+            ip.rewriteScript(RuleTable.KernelTable.NOTHING)
                 .lines()
                 .filter(line -> line.contains("forged iifname")))
         .singleElement()

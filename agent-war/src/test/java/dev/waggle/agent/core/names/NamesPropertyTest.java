@@ -34,11 +34,11 @@ class NamesPropertyTest {
   @Tag(SeedShare.TAG)
   void the_parts_that_are_written_add_up_to_the_names_of_the_last_table(long seed) {
     RandomTables tables = new RandomTables(seed);
-    Catalog catalog = Catalog.EMPTY.next(tables.table());
+    DnsCatalog catalog = DnsCatalog.EMPTY.next(tables.table());
     Map<Integer, String> written = new TreeMap<>(catalog.zone(SHARED).files().parts());
     Zone.Overrides overrides = overrides(catalog, Optional.empty());
     for (int step = 0; step < 15; step++) {
-      Catalog next = catalog.next(tables.next());
+      DnsCatalog next = catalog.next(tables.next());
       Optional<Map<Integer, String>> parts = next.zone(SHARED).partsSince(catalog.zone(SHARED));
       if (parts.isEmpty()) {
         written.clear();
@@ -47,7 +47,7 @@ class NamesPropertyTest {
       written.values().removeIf(String::isEmpty);
       overrides = overrides(next, Optional.of(overrides));
 
-      Catalog anew = Catalog.EMPTY.next(tables.table());
+      DnsCatalog anew = DnsCatalog.EMPTY.next(tables.table());
       Zone.Overrides overridesAnew = overrides(anew, Optional.empty());
       assertThat(written).as("step %s", step).isEqualTo(anew.zone(SHARED).files().parts());
       assertThat(overrides.names()).containsAll(overridesAnew.names());
@@ -73,11 +73,14 @@ class NamesPropertyTest {
             .toList();
 
     assertThat(
-            Catalog.EMPTY.next(Shop.TABLE.withMembers(tasks)).zone(SHARED).addresses("tasks.web"))
+            DnsCatalog.EMPTY
+                .next(Shop.TABLE.withMembers(tasks))
+                .zone(SHARED)
+                .addresses("tasks.web"))
         .hasSize(NetworkNames.MAX_ADDRESSES);
   }
 
-  private static Zone.Overrides overrides(Catalog catalog, Optional<Zone.Overrides> earlier) {
+  private static Zone.Overrides overrides(DnsCatalog catalog, Optional<Zone.Overrides> earlier) {
     return catalog.zone(OF_STACK).overrides(catalog.zone(SHARED), earlier);
   }
 }

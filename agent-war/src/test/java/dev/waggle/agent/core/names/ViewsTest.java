@@ -232,7 +232,8 @@ class ViewsTest {
   void a_link_stands_for_its_target() {
     Client linked = standalone(7, List.of(FRONT.gateway(), "192.0.2.2"), at(FRONT, "10.200.1.99"));
 
-    Zone zone = Catalog.EMPTY.next(TABLE).zone(views(TABLE, linked).knownSenders().get(STANDALONE));
+    Zone zone =
+        DnsCatalog.EMPTY.next(TABLE).zone(views(TABLE, linked).knownSenders().get(STANDALONE));
 
     assertThat(zone.files().hosts()).contains("10.200.1.2 site\n");
   }
@@ -314,7 +315,7 @@ class ViewsTest {
     return new Views(
         MeshPlan.of(Shop.site(2, table)),
         table.services(),
-        Catalog.EMPTY.next(table),
+        DnsCatalog.EMPTY.next(table),
         new Views.Host(engine, OF_HOST, canRefuse, detoured));
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the files generated for DNS resolvers. */
 class ZoneTest {
-  private static final Catalog SHOP = Catalog.EMPTY.next(Shop.TABLE);
+  private static final DnsCatalog SHOP = DnsCatalog.EMPTY.next(Shop.TABLE);
 
   @Test
   void a_host_name_has_its_networks_form_and_a_reverse_lookup_gives_the_containers() {
@@ -48,7 +48,7 @@ class ZoneTest {
     NameView blog = view("blog", FRONT);
     NameView shared = view(null, FRONT);
     Zone.Overrides before = SHOP.zone(blog).overrides(SHOP.zone(shared), Optional.empty());
-    Catalog next = SHOP.next(Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("sshop_db"))));
+    DnsCatalog next = SHOP.next(Shop.TABLE.apply(NetworkTable.EMPTY, List.of(Shop.id("sshop_db"))));
 
     assertThat(next.zone(blog).overrides(next.zone(shared), Optional.of(before)).files().hosts())
         .contains("10.200.1.4 db\n");
@@ -56,7 +56,7 @@ class ZoneTest {
 
   @Test
   void an_own_service_without_a_task_is_not_looked_for_in_the_shared_one() {
-    Catalog catalog = Catalog.EMPTY.next(Shop.with("blogdb", Duty.LEAVING));
+    DnsCatalog catalog = DnsCatalog.EMPTY.next(Shop.with("blogdb", Duty.LEAVING));
 
     ZoneFiles files =
         catalog
@@ -72,10 +72,10 @@ class ZoneTest {
   @Test
   void only_large_networks_are_shared_and_only_by_views_that_refuse() {
     String[] many =
-        IntStream.range(0, Catalog.LARGE_NETWORK_NAMES)
+        IntStream.range(0, DnsCatalog.LARGE_NETWORK_NAMES)
             .mapToObj(i -> "n" + i)
             .toArray(String[]::new);
-    Catalog large = Catalog.EMPTY.next(named("web1", many));
+    DnsCatalog large = DnsCatalog.EMPTY.next(named("web1", many));
     NameView view = view("shop", BACK, FRONT);
 
     assertThat(SHOP.sharedView(view)).isEmpty();
@@ -85,7 +85,7 @@ class ZoneTest {
 
   @Test
   void a_task_changes_only_the_part_of_its_address_and_the_zones_of_its_networks() {
-    Catalog next = SHOP.next(Shop.with("web2", Duty.LEAVING));
+    DnsCatalog next = SHOP.next(Shop.with("web2", Duty.LEAVING));
 
     assertThat(next.zone(view(null, FRONT)).partsSince(SHOP.zone(view(null, FRONT))).orElseThrow())
         .containsOnlyKeys(ZoneFiles.part("10.200.1.12"));
@@ -132,7 +132,7 @@ class ZoneTest {
   }
 
   private static Zone zone(NetworkTable table, NameView view) {
-    return Catalog.EMPTY.next(table).zone(view);
+    return DnsCatalog.EMPTY.next(table).zone(view);
   }
 
   private static NameView view(@Nullable String stack, NetworkRow... networks) {

@@ -2,7 +2,7 @@ package dev.waggle.agent.core.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.agent.core.network.HostAddresses.Owned;
+import dev.waggle.agent.core.network.HostAddresses.DeviceAddress;
 import dev.waggle.agent.core.network.HostAddresses.Routed;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.Ipv4;
@@ -30,8 +30,8 @@ class HostAddressesTest {
               new Routed("tun0", Subnet.of("10.200.0.0/23"))),
           List.of("10.0.0.2", "127.0.0.53", "fe80::1"));
 
-  private static Owned owned(String device, String cidr, int mtu) {
-    return new Owned(device, Ipv4.withoutLength(cidr), Subnet.of(cidr), mtu);
+  private static DeviceAddress owned(String device, String cidr, int mtu) {
+    return new DeviceAddress(device, Ipv4.withoutLength(cidr), Subnet.of(cidr), mtu);
   }
 
   @Test

@@ -15,7 +15,7 @@ class TableCorrectionsTest {
   private static List<String> leaving(
       NetworkTable table, Set<String> ended, Map<String, Boolean> alive) {
     return TableCorrections.withBestMembers(
-            Shop.site(1, table), ended, false, new Reach(alive, alive))
+            Shop.site(1, table), ended, false, new PeerProbes(alive, alive))
         .members()
         .stream()
         .filter(member -> member.duty() == Duty.LEAVING)
@@ -55,7 +55,7 @@ class TableCorrectionsTest {
     assertThat(leaving(Shop.TABLE, Set.of(), Map.of("10.71.0.2", false))).containsOnly("web2");
   }
 
-  private static List<String> serving(NetworkTable table, boolean blind, Reach reach) {
+  private static List<String> serving(NetworkTable table, boolean blind, PeerProbes reach) {
     return TableCorrections.withBestMembers(Shop.site(1, table), Set.of(), blind, reach)
         .members()
         .stream()
@@ -69,10 +69,10 @@ class TableCorrectionsTest {
     NetworkTable told = Shop.with(Shop.machine(2).withDoubted(true));
     assertThat(leaving(told, Set.of(), Map.of())).containsOnly("web2");
 
-    assertThat(serving(Shop.TABLE, true, Reach.UNKNOWN))
+    assertThat(serving(Shop.TABLE, true, PeerProbes.UNKNOWN))
         .contains("10.200.0.12", "10.200.1.13")
         .doesNotContain("10.200.0.11");
-    assertThat(serving(Shop.TABLE, true, new Reach(Map.of("10.71.0.2", false), Map.of())))
+    assertThat(serving(Shop.TABLE, true, new PeerProbes(Map.of("10.71.0.2", false), Map.of())))
         .contains("10.200.0.11")
         .doesNotContain("10.200.0.12");
   }
@@ -80,12 +80,12 @@ class TableCorrectionsTest {
   @Test
   void a_network_that_is_broken_on_a_machine_takes_its_tasks_out_of_that_network_alone() {
     NetworkTable told = Shop.with(Shop.machine(2).withBroken(List.of(Shop.FRONT.id())));
-    assertThat(serving(told, false, Reach.UNKNOWN))
+    assertThat(serving(told, false, PeerProbes.UNKNOWN))
         .contains("10.200.0.12")
         .doesNotContain("10.200.1.12");
 
     told = Shop.with(Shop.machine(2).withIngressAddress(Optional.empty()));
-    assertThat(serving(told, false, Reach.UNKNOWN))
+    assertThat(serving(told, false, PeerProbes.UNKNOWN))
         .contains("10.200.1.12")
         .doesNotContain("10.200.0.12");
   }
@@ -113,10 +113,10 @@ class TableCorrectionsTest {
             row -> row.withService(Shop.member(Shop.TABLE, "shopdb").service()));
     Map<String, Boolean> closed = Map.of("10.71.0.3", false);
 
-    assertThat(serving(told, false, new Reach(Map.of(), closed)))
+    assertThat(serving(told, false, new PeerProbes(Map.of(), closed)))
         .contains("10.200.1.14")
         .doesNotContain("10.200.3.14");
-    assertThat(serving(told, false, new Reach(closed, Map.of())))
+    assertThat(serving(told, false, new PeerProbes(closed, Map.of())))
         .contains("10.200.3.14")
         .doesNotContain("10.200.1.14");
   }

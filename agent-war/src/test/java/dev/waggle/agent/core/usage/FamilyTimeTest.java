@@ -2,7 +2,7 @@ package dev.waggle.agent.core.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.agent.core.usage.FamilyTime.Spent;
+import dev.waggle.agent.core.usage.FamilyTime.ProcessTime;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -11,12 +11,17 @@ class FamilyTimeTest {
 
   private void withChild(boolean orphan) {
     assertThat(
-            time.next(Map.of("first", new Spent(0, 0, true), "child", new Spent(100, 0, orphan))))
+            time.next(
+                Map.of(
+                    "first",
+                    new ProcessTime(0, 0, true),
+                    "child",
+                    new ProcessTime(100, 0, orphan))))
         .isEqualTo(100);
   }
 
   private long alone(long own, long reaped) {
-    return time.next(Map.of("first", new Spent(own, reaped, true)));
+    return time.next(Map.of("first", new ProcessTime(own, reaped, true)));
   }
 
   @Test

@@ -33,7 +33,8 @@ public final class BackupCommand extends SwarmCommand {
     NodeSocket node = new NodeSocket(target.localSocket(call));
     Backups backups = new Backups(node, new Passphrase(passphraseFile), call.terminal().out());
     if (keep.isPresent()) {
-      Series series = new Series(Path.of(file), node.shortSwarmId(), Integer.parseInt(keep.get()));
+      BackupSeries series =
+          new BackupSeries(Path.of(file), node.shortSwarmId(), Integer.parseInt(keep.get()));
       backups.backup(series, Instant.now(), unlockKey);
     } else {
       backups.backup(Path.of(file), unlockKey);

@@ -33,7 +33,7 @@ record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
   private static final int PART_BYTES = 1 << 20;
 
   /** Nothing is deleted until the new backup is complete and on the disk. */
-  void backup(Series series, Instant now, boolean byUnlockKey) {
+  void backup(BackupSeries series, Instant now, boolean byUnlockKey) {
     Path file = series.next(now);
     backup(file, byUnlockKey);
     for (Path old : series.surplus(file, Backups::isIntact)) {

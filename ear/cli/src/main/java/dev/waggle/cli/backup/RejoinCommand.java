@@ -16,13 +16,14 @@ public final class RejoinCommand extends SwarmCommand {
   String address = "";
 
   @Option(names = "--back")
-  boolean back;
+  boolean toOriginalSwarm;
 
   @Override
   public int run(Invocation call) {
-    new NodeSocket(target.localSocket(call)).post(Paths.REJOIN, new RejoinRequest(address, back));
+    new NodeSocket(target.localSocket(call))
+        .post(Paths.REJOIN, new RejoinRequest(address, toOriginalSwarm));
     String result =
-        back
+        toOriginalSwarm
             ? "This node goes back to the swarm at "
                 + address
                 + ", and keeps the containers that this swarm still wants."

@@ -68,7 +68,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
         "overlay traffic from " + from,
         List.of(nft(family + " saddr " + from + " udp dport " + port)),
         List.of("-s " + from + " -p udp --dport " + port),
-        Verdicts.acceptOption("udp", from, port));
+        PortFindings.acceptOption("udp", from, port));
   }
 
   private Finding dnsFinding() {
@@ -121,7 +121,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
                 rule.map(one -> "the rule '" + one + "'").orElse("the policy"), chain, table, what);
     List<String> remedy = forNft;
     if (table.endsWith(" firewalld")) {
-      remedy = List.of(Verdicts.firewallCmd(forFirewalld));
+      remedy = List.of(PortFindings.firewallCmd(forFirewalld));
     } else if (table.matches("ip6? filter") && !chain.matches("input|forward")) {
       String insert = table.replace(" filter", "tables -I ") + Finding.quoted(chain);
       remedy = forIptables.stream().map(match -> insert + " " + match + " -j ACCEPT").toList();

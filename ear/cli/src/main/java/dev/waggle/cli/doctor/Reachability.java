@@ -1,8 +1,8 @@
 package dev.waggle.cli.doctor;
 
 import dev.waggle.cli.doctor.Finding.Level;
-import dev.waggle.cli.doctor.Verdicts.Firewall;
-import dev.waggle.cli.doctor.Verdicts.Listens;
+import dev.waggle.cli.doctor.PortFindings.Firewall;
+import dev.waggle.cli.doctor.PortFindings.Listens;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.network.NetworkRow;
@@ -115,7 +115,7 @@ record Reachability(
   }
 
   private Finding dataPath(NodeRow other, boolean encrypted) {
-    Verdicts verdicts = udp(other.hostname(), other.address(), encrypted);
+    PortFindings verdicts = udp(other.hostname(), other.address(), encrypted);
     String purpose = encrypted ? ENCRYPTED : OVERLAYS;
     boolean hasContainer = swarm.hasContainer(other.id(), encrypted);
     Optional<Probes.PortReply> innerReply = probeThroughNetwork(other, encrypted);
@@ -173,7 +173,7 @@ record Reachability(
   }
 
   /** Probes a UDP port. A blocked WireGuard port only warns until a network uses it. */
-  private static Finding probeUdp(Verdicts verdicts, boolean encrypted, Listens listens) {
+  private static Finding probeUdp(PortFindings verdicts, boolean encrypted, Listens listens) {
     return verdicts.datagram(
         encrypted ? ENCRYPTED : OVERLAYS,
         Probes.udp(verdicts.at()),
@@ -181,11 +181,12 @@ record Reachability(
         encrypted && listens != Listens.YES ? Level.WARN : Level.FAIL);
   }
 
-  private Verdicts udp(String name, String host, boolean encrypted) {
+  private PortFindings udp(String name, String host, boolean encrypted) {
     return verdicts(name, new Endpoint(host, encrypted ? TUNNEL_PORT : swarm.dataPathPort()));
   }
 
-  private Verdicts verdicts(String name, Endpoint at) {
-    return new Verdicts(name, at, Firewall.of(machine), Probes.sourceTowards(at).orElse("ADDRESS"));
+  private PortFindings verdicts(String name, Endpoint at) {
+    return new PortFindings(
+        name, at, Firewall.of(machine), Probes.sourceTowards(at).orElse("ADDRESS"));
   }
 }

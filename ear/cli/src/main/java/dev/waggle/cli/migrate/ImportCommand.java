@@ -117,7 +117,9 @@ public final class ImportCommand extends SwarmCommand {
     report.steps(outcome.refused());
     report.line("Applied " + Words.count(outcome.done().size(), "change") + ".");
     long stopped =
-        importer.inventory().services().stream().filter(it -> Stopped.isStopped(it.spec())).count();
+        importer.inventory().services().stream()
+            .filter(it -> StoppedServices.isStopped(it.spec()))
+            .count();
     if (stopped > 0) {
       report.line(
           "Still stopped: " + Words.count(stopped, "service") + ". See: waggle import --start");

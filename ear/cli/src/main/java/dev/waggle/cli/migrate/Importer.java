@@ -62,7 +62,7 @@ final class Importer {
     Outcome outcome = applyWithRetries(plan, planner);
     List<String> toStart =
         outcome.done().stream()
-            .filter(step -> step.service().filter(Stopped::isStarting).isPresent())
+            .filter(step -> step.service().filter(StoppedServices::isStarting).isPresent())
             .map(step -> step.subject().name())
             .toList();
     if (toStart.isEmpty()) {

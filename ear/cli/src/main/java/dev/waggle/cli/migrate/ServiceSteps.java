@@ -57,14 +57,14 @@ final class ServiceSteps {
   }
 
   private Step existingStep(Service target, Pins pins, boolean same) {
-    if (Stopped.isStarting(target.spec()) && !plan.stopped()) {
+    if (StoppedServices.isStarting(target.spec()) && !plan.stopped()) {
       return StartPlan.step(target.withSpec(pins.spec()), true, waggle);
     }
     if (!pins.spec().equals(target.spec())) {
       return Step.of(Kind.SERVICE, target.name(), Action.UPDATE, "pin by the new id")
           .withWrites(Step.Write.update(target, pins.spec()));
     }
-    boolean stopped = Stopped.isStopped(target.spec());
+    boolean stopped = StoppedServices.isStopped(target.spec());
     Action unchanged = stopped || pins.unresolved() ? Action.LATER : Action.SAME;
     return Step.of(
         Kind.SERVICE, target.name(), same ? unchanged : Action.DIFFERS, stopped ? "stopped" : "");
@@ -74,12 +74,12 @@ final class ServiceSteps {
   private ServiceSpec comparable(Service service, Inventory swarm) {
     ServiceSpec named =
         Constraints.byHostname(Constraints.byHostname(portable(service, swarm), swarm), docker);
-    ServiceSpec spec = Stopped.withChosenPorts(named, service.endpoint());
+    ServiceSpec spec = StoppedServices.withChosenPorts(named, service.endpoint());
     return SpecDefaults.service(SpecNormalizer.service(spec, service::name));
   }
 
   private static ServiceSpec portable(Service service, Inventory swarm) {
-    return References.byName(Stopped.start(service.spec()), swarm);
+    return References.byName(StoppedServices.start(service.spec()), swarm);
   }
 
   private Step missingStep(Service old) {
@@ -89,7 +89,7 @@ final class ServiceSteps {
         SpecValidator.service(spec)
             .map(Violation::text)
             .or(() -> ambiguousNode(old.spec()))
-            .or(() -> takenPort(Stopped.withChosenPorts(spec, old.endpoint())));
+            .or(() -> takenPort(StoppedServices.withChosenPorts(spec, old.endpoint())));
     if (refusal.isPresent()) {
       return Step.of(Kind.SERVICE, old.name(), Action.REFUSED, refusal.get());
     }
@@ -119,30 +119,32 @@ final class ServiceSteps {
   private Step createStep(Service old, ServiceSpec spec) {
     Map<String, String> conditions = startConditions(old);
     boolean staysStopped = plan.stopped() || !conditions.isEmpty();
-    boolean createStopped = staysStopped || !Stopped.chosenPorts(spec, old.endpoint()).isEmpty();
+    boolean createStopped =
+        staysStopped || !StoppedServices.chosenPorts(spec, old.endpoint()).isEmpty();
     if (createStopped && !staysStopped) {
-      conditions.put(Stopped.STARTING, "true");
+      conditions.put(StoppedServices.STARTING, "true");
     }
     List<String> notes = new ArrayList<>();
-    if (conditions.containsKey(Stopped.VOLUMES)) {
+    if (conditions.containsKey(StoppedServices.VOLUMES)) {
       notes.add(
           "It has data on %s, in %s. Start it when Docker has stopped it there."
-              .formatted(conditions.get(Stopped.VOLUMES), String.join(", ", Volumes.local(spec))));
+              .formatted(
+                  conditions.get(StoppedServices.VOLUMES), String.join(", ", Volumes.local(spec))));
     }
-    if (conditions.containsKey(Stopped.BY_NAME)) {
-      notes.add("It starts only if you name it: " + conditions.get(Stopped.BY_NAME) + ".");
+    if (conditions.containsKey(StoppedServices.BY_NAME)) {
+      notes.add("It starts only if you name it: " + conditions.get(StoppedServices.BY_NAME) + ".");
     }
-    String summary = Stopped.size(spec) + (staysStopped ? ", stopped" : "");
+    String summary = StoppedServices.size(spec) + (staysStopped ? ", stopped" : "");
     return Step.of(Kind.SERVICE, old.name(), Action.CREATE, summary)
         .withNotes(notes)
-        .withService(createStopped ? Stopped.stop(spec, old.endpoint(), conditions) : spec);
+        .withService(createStopped ? StoppedServices.stop(spec, old.endpoint(), conditions) : spec);
   }
 
-  /** Returns the reasons not to start the service yet, as labels of {@link Stopped}. */
+  /** Returns the reasons not to start the service yet, as labels of {@link StoppedServices}. */
   private Map<String, String> startConditions(Service old) {
     ServiceSpec spec = old.spec();
     Map<String, String> conditions = new TreeMap<>();
-    if (Stopped.isScalable(spec) && spec.modeOrDefault().wantedTasks() == 0) {
+    if (StoppedServices.isScalable(spec) && spec.modeOrDefault().wantedTasks() == 0) {
       return conditions;
     }
     if (!Volumes.local(spec).isEmpty()) {
@@ -153,25 +155,26 @@ final class ServiceSteps {
               .sorted()
               .collect(Collectors.joining(","));
       if (hosts.isEmpty()) {
-        conditions.put(Stopped.BY_NAME, "no task in Docker shows where its volumes are");
+        conditions.put(StoppedServices.BY_NAME, "no task in Docker shows where its volumes are");
       } else {
-        conditions.put(Stopped.VOLUMES, hosts);
+        conditions.put(StoppedServices.VOLUMES, hosts);
       }
       if (hosts.contains(",") && Volumes.local(spec).stream().anyMatch(it -> it.contains("{{"))) {
-        conditions.put(Stopped.BY_NAME, "a slot may start on another host than its volume's");
+        conditions.put(
+            StoppedServices.BY_NAME, "a slot may start on another host than its volume's");
       }
     }
 
     boolean mayEnd =
         spec.taskTemplateOrEmpty().restartOrDefault().conditionOrDefault() != RestartCondition.ANY;
     if (spec.isJob()) {
-      conditions.put(Stopped.BY_NAME, "it is a job, and would run again");
+      conditions.put(StoppedServices.BY_NAME, "it is a job, and would run again");
     } else if (mayEnd && old.serviceStatus().filter(it -> it.runningTasks() == 0).isPresent()) {
-      conditions.put(Stopped.BY_NAME, "Docker runs no task of it, so it may have finished");
+      conditions.put(StoppedServices.BY_NAME, "Docker runs no task of it, so it may have finished");
     }
     if (!ClusterVolumeSteps.dependencies(spec, docker).isEmpty()) {
       conditions.merge(
-          Stopped.BY_NAME,
+          StoppedServices.BY_NAME,
           "Docker must have released its cluster volumes",
           (one, other) -> one + "; " + other);
     }
@@ -192,11 +195,14 @@ final class ServiceSteps {
   }
 
   private Optional<String> takenPort(ServiceSpec spec) {
-    for (PortConfig port : Stopped.ports(spec)) {
+    for (PortConfig port : StoppedServices.ports(spec)) {
       for (Service target : waggle.services()) {
         if (target.endpoint().portsOrEmpty().stream().anyMatch(taken -> collide(port, taken))) {
           return Optional.of(
-              "the service " + target.name() + " has port " + Stopped.publishedPortKey(port));
+              "the service "
+                  + target.name()
+                  + " has port "
+                  + StoppedServices.publishedPortKey(port));
         }
       }
     }
@@ -205,7 +211,7 @@ final class ServiceSteps {
 
   private static boolean collide(PortConfig one, PortConfig other) {
     return one.publishedPortOrZero() != 0
-        && Stopped.publishedPortKey(one).equals(Stopped.publishedPortKey(other))
+        && StoppedServices.publishedPortKey(one).equals(StoppedServices.publishedPortKey(other))
         && (one.publishModeOrDefault() == PublishMode.INGRESS
             || other.publishModeOrDefault() == PublishMode.INGRESS);
   }

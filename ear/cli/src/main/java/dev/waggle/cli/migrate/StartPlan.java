@@ -26,12 +26,12 @@ final class StartPlan {
       }
     }
     return waggle.services().stream()
-        .filter(service -> Stopped.isStopped(service.spec()))
+        .filter(service -> StoppedServices.isStopped(service.spec()))
         .filter(service -> names.isEmpty() || names.stream().anyMatch(n -> matches(service, n)))
         .map(
             service ->
                 step(service, names.contains(service.name()), waggle)
-                    .withNotes(Pins.unsatisfiable(Stopped.start(service.spec()), waggle)))
+                    .withNotes(Pins.unsatisfiable(StoppedServices.start(service.spec()), waggle)))
         .toList();
   }
 
@@ -41,9 +41,9 @@ final class StartPlan {
   }
 
   static Step step(Service service, boolean isNamed, Inventory waggle) {
-    ServiceSpec started = Stopped.start(service.spec());
-    String size = Stopped.size(started);
-    String reason = service.spec().labelsOrEmpty().getOrDefault(Stopped.BY_NAME, "");
+    ServiceSpec started = StoppedServices.start(service.spec());
+    String size = StoppedServices.size(started);
+    String reason = service.spec().labelsOrEmpty().getOrDefault(StoppedServices.BY_NAME, "");
     if (!isNamed && !reason.isEmpty()) {
       return Step.of(Kind.SERVICE, service.name(), Action.LATER, size)
           .withNotes(List.of("It starts only if you name it: " + reason + "."));

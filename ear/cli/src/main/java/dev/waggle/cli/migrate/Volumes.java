@@ -27,7 +27,7 @@ final class Volumes {
   /** Returns the local volumes' names. None for a global service, whose tasks never move. */
   static List<String> local(ServiceSpec spec) {
     return References.container(spec).mountsOrEmpty().stream()
-        .filter(mount -> Stopped.isScalable(spec) && isLocal(mount))
+        .filter(mount -> StoppedServices.isScalable(spec) && isLocal(mount))
         .flatMap(mount -> mount.source().filter(name -> !name.isEmpty()).stream())
         .distinct()
         .toList();
@@ -49,19 +49,20 @@ final class Volumes {
 
   /** Explains how a stopped service could start without its data; empty if it is safe. */
   static List<String> risk(ServiceSpec stopped, Inventory waggle) {
-    String label = stopped.labelsOrEmpty().getOrDefault(Stopped.VOLUMES, "");
+    String label = stopped.labelsOrEmpty().getOrDefault(StoppedServices.VOLUMES, "");
     if (label.isEmpty()) {
       return List.of();
     }
     Set<String> hosts = new TreeSet<>(List.of(label.split(",", -1)));
-    ServiceSpec started = Stopped.start(stopped);
+    ServiceSpec started = StoppedServices.start(stopped);
     Set<String> allowed =
         waggle.nodes().stream()
             .filter(node -> Constraints.allow(started, node))
             .map(Node::hostname)
             .collect(Collectors.toCollection(TreeSet::new));
     String update = "  docker service update --detach ";
-    String overrideCommand = update + "--label-rm " + Stopped.VOLUMES + " " + stopped.nameOrEmpty();
+    String overrideCommand =
+        update + "--label-rm " + StoppedServices.VOLUMES + " " + stopped.nameOrEmpty();
     String data = "Its volumes are on " + String.join(", ", hosts);
     List<String> duplicates =
         hosts.stream()

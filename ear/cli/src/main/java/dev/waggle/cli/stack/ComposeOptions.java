@@ -2,7 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Terminal;
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import java.util.ArrayList;
@@ -38,12 +38,12 @@ class ComposeOptions {
     return dialect.flatMap(Dialect::fromApi).orElse(otherwise);
   }
 
-  List<Note> notes(Loaded loaded) {
+  List<Note> notes(LoadedStack loaded) {
     return loaded.notes().stream().map(note -> strict ? note.strict() : note).toList();
   }
 
   /** Prints the loader's notes, and fails if one is an error. */
-  void report(Loaded loaded, Terminal terminal) {
+  void report(LoadedStack loaded, Terminal terminal) {
     terminal.printErr(notes(loaded));
     StackApi.requireNoError(notes(loaded));
   }

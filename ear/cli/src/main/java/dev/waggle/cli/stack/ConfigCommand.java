@@ -3,7 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.compose.ComposeLoader;
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.spec.ConfigSpec;
@@ -41,7 +41,7 @@ public final class ConfigCommand extends StackCommand {
     Project project = new Project(options, call.caller(), terminal.in());
     Dialect dialect = options.dialectOr(Dialect.COMPOSE);
     if (format.equals("json")) {
-      Loaded loaded = project.load(options.name, dialect);
+      LoadedStack loaded = project.load(options.name, dialect);
       StackSpecs specs = loaded.specs();
       terminal.printDocument(
           EngineJson.api()

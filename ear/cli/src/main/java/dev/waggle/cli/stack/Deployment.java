@@ -132,6 +132,6 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
     }
     return options.detach
         ? Exit.DONE
-        : new Follower(api, terminal, progress).follow(stack, deployed.revision());
+        : new RolloutFollower(api, terminal, progress).follow(stack, deployed.revision());
   }
 }

@@ -3,7 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import java.util.Locale;
@@ -28,7 +28,7 @@ final class PlanOptions extends ComposeOptions {
     Project project = new Project(this, call.caller(), terminal.in());
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
-    Loaded loaded = project.load(Optional.of(stack), chosen);
+    LoadedStack loaded = project.load(Optional.of(stack), chosen);
     if (loaded.isRefused()) {
       report(loaded, terminal); // if not refused, the plan prints the notes
     }
@@ -47,7 +47,7 @@ final class PlanOptions extends ComposeOptions {
   }
 
   private String nameOf(Project project, Terminal terminal) {
-    Loaded loaded = project.load(Optional.empty(), dialectOr(Dialect.COMPOSE));
+    LoadedStack loaded = project.load(Optional.empty(), dialectOr(Dialect.COMPOSE));
     if (!loaded.name().matches(StackCommand.PATH_SAFE)) {
       report(loaded, terminal);
       throw Failure.usage("give the stack a name, like shop");

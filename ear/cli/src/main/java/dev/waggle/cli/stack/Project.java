@@ -4,7 +4,7 @@ import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Target;
 import dev.waggle.compose.ComposeLoader;
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
@@ -104,7 +104,7 @@ final class Project implements Sources {
     }
   }
 
-  Loaded load(Optional<String> name, Dialect dialect) {
+  LoadedStack load(Optional<String> name, Dialect dialect) {
     files.clear();
     variables.clear();
     return ComposeLoader.load(name, dialect, request, this);

@@ -124,7 +124,7 @@ class BackupCommandTest {
     assertThat(text).contains("web").doesNotContain("\u001b", "\r", "\nforged");
   }
 
-  private void takes(Series series, int day, String status, byte[] body) throws Exception {
+  private void takes(BackupSeries series, int day, String status, byte[] body) throws Exception {
     CompletableFuture<Void> sent = responds(status, body);
     try {
       command().backup(series, Instant.EPOCH.plus(Duration.ofDays(day - 1L)), false);
@@ -142,13 +142,13 @@ class BackupCommandTest {
     Path kept = dir.resolve("kept");
     byte[] whole = backup(100);
     for (int day = 1; day <= 3; day++) {
-      takes(new Series(kept, "new", 2), day, "200 OK", whole);
+      takes(new BackupSeries(kept, "new", 2), day, "200 OK", whole);
     }
     assertThat(kept.toFile().list()).containsExactlyInAnyOrder(ofDay(2), ofDay(3));
     assertThat(Files.getPosixFilePermissions(kept))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
 
-    Series one = new Series(kept, "new", 1);
+    BackupSeries one = new BackupSeries(kept, "new", 1);
     assertThatThrownBy(() -> takes(one, 4, "200 OK", Arrays.copyOf(whole, 120)))
         .hasMessageContaining("incomplete");
     assertThatThrownBy(() -> takes(one, 5, "503 No", "{\"message\":\"no\"}".getBytes(UTF_8)))
@@ -167,7 +167,7 @@ class BackupCommandTest {
     Files.write(kept.resolve(ofDay(3)), Arrays.copyOf(whole, 120));
     Files.createSymbolicLink(kept.resolve(ofDay(4)), kept.resolve(ofDay(1)));
 
-    takes(new Series(kept, "new", 2), 5, "200 OK", whole);
+    takes(new BackupSeries(kept, "new", 2), 5, "200 OK", whole);
 
     assertThat(kept.toFile().list())
         .containsExactlyInAnyOrder(
@@ -176,7 +176,8 @@ class BackupCommandTest {
 
   @Test
   void a_series_is_not_begun_on_a_disk_that_is_not_mounted() {
-    assertThatThrownBy(() -> new Series(dir.resolve("mnt/backups"), "new", 2).next(Instant.EPOCH))
+    assertThatThrownBy(
+            () -> new BackupSeries(dir.resolve("mnt/backups"), "new", 2).next(Instant.EPOCH))
         .hasMessageContaining("no such file or directory");
   }
 

@@ -3,9 +3,9 @@ package dev.waggle.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.cli.doctor.Finding.Level;
+import dev.waggle.cli.doctor.PortFindings.Firewall;
+import dev.waggle.cli.doctor.PortFindings.Listens;
 import dev.waggle.cli.doctor.Probes.PortReply;
-import dev.waggle.cli.doctor.Verdicts.Firewall;
-import dev.waggle.cli.doctor.Verdicts.Listens;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.host.Confinement;
 import dev.waggle.protocol.network.NetworkTable;
@@ -267,7 +267,8 @@ class DoctorTest {
             NetworkTable.EMPTY.withNodes(List.of(row)),
             List.of(),
             none);
-    Verdicts port = new Verdicts("b", new Endpoint("192.0.2.2", 2377), Firewall.UFW, "192.0.2.1");
+    PortFindings port =
+        new PortFindings("b", new Endpoint("192.0.2.2", 2377), Firewall.UFW, "192.0.2.1");
     List<Finding> each =
         List.of(
             port.listener("cluster port", cluster),
@@ -348,8 +349,8 @@ class DoctorTest {
   })
   void silence_on_udp_is_never_ok_and_fails_only_if_an_answer_was_due(
       PortReply echo, Listens listens, Level level) {
-    Verdicts verdicts =
-        new Verdicts("b", new Endpoint("192.0.2.2", 4789), Firewall.UFW, "192.0.2.1");
+    PortFindings verdicts =
+        new PortFindings("b", new Endpoint("192.0.2.2", 4789), Firewall.UFW, "192.0.2.1");
     Finding finding = verdicts.datagram("overlays", echo, listens, Level.FAIL);
 
     assertThat(finding.level()).isEqualTo(level);
@@ -403,13 +404,13 @@ class DoctorTest {
     Endpoint probes = new Endpoint("2001:db8::2", 40_000);
 
     assertThat(
-            new Verdicts("b", probes, Firewall.IPTABLES, "2001:db8::1")
+            new PortFindings("b", probes, Firewall.IPTABLES, "2001:db8::1")
                 .probe(Probes.PortReply.SILENCE)
                 .remedy()
                 .get(0))
         .startsWith("ip6tables -I INPUT");
     assertThat(
-            new Verdicts("b", probes, Firewall.FIREWALLD, "2001:db8::1")
+            new PortFindings("b", probes, Firewall.FIREWALLD, "2001:db8::1")
                 .probe(Probes.PortReply.SILENCE)
                 .remedy()
                 .get(0))

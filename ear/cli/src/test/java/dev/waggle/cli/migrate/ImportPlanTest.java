@@ -90,23 +90,26 @@ class ImportPlanTest {
   @Test
   void a_stopped_service_has_no_place_for_a_task_and_starts_as_it_was() {
     for (Service old : docker.services()) {
-      ServiceSpec stopped = Stopped.stop(old.spec(), old.endpoint(), Map.of(Stopped.VOLUMES, "a"));
+      ServiceSpec stopped =
+          StoppedServices.stop(old.spec(), old.endpoint(), Map.of(StoppedServices.VOLUMES, "a"));
 
       assertThat(stopped.modeOrDefault().wantedTasks()).isZero();
       assertThat(docker.nodes())
-          .noneMatch(node -> !Stopped.isScalable(stopped) && Constraints.allow(stopped, node));
-      assertThat(Differences.between(old.spec(), Stopped.start(stopped))).isEmpty();
+          .noneMatch(
+              node -> !StoppedServices.isScalable(stopped) && Constraints.allow(stopped, node));
+      assertThat(Differences.between(old.spec(), StoppedServices.start(stopped))).isEmpty();
     }
   }
 
   @Test
   void a_count_that_the_operator_has_set_since_is_kept() throws Exception {
-    assertThat(Stopped.start(spec("shop_web").withReplicas(7)).replicas()).isEqualTo(7);
+    assertThat(StoppedServices.start(spec("shop_web").withReplicas(7)).replicas()).isEqualTo(7);
   }
 
   @Test
   void a_port_that_docker_chose_is_claimed_and_an_interrupted_claim_is_finished() throws Exception {
-    assertThat(Stopped.ports(spec("shop_web")).stream().map(Stopped::publishedPortKey))
+    assertThat(
+            StoppedServices.ports(spec("shop_web")).stream().map(StoppedServices::publishedPortKey))
         .containsExactlyInAnyOrder("8080/tcp", "30000/tcp");
     Inventory here = here(docker, List.of(), created("shop_web"));
 

@@ -141,7 +141,8 @@ class NodePinsTest {
   @Test
   void a_start_reports_a_pin_that_names_no_node() throws Exception {
     Service waiting = created();
-    Service stopped = waiting.withSpec(Stopped.stop(waiting.spec(), waiting.endpoint(), Map.of()));
+    Service stopped =
+        waiting.withSpec(StoppedServices.stop(waiting.spec(), waiting.endpoint(), Map.of()));
 
     Step start = StartPlan.of(here(docker, List.of(machine), stopped), List.of()).get(0);
 

@@ -2,8 +2,8 @@ package dev.waggle.manager.adapter.gate;
 
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.Clients;
+import dev.waggle.manager.adapter.gate.access.ConsoleUsers;
 import dev.waggle.manager.adapter.gate.access.Managers;
-import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.agents.Assignments;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.events.EventSources;
@@ -47,6 +47,6 @@ public record GateConfig(
     Supplier<Optional<SSLContext>> clientTls,
     Certificates certificates,
     Clients clients,
-    People people,
+    ConsoleUsers people,
     Supplier<Optional<String>> swarm,
     Optional<Path> data) {}

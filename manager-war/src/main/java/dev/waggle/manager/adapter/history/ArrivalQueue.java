@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ArrivalQueue {
   private final int limit;
-  private final Deque<Arrival> queue = new ArrayDeque<>();
+  private final Deque<QueuedEntry> queue = new ArrayDeque<>();
   private int weight;
   private int wakeWeight = 1;
 
@@ -35,7 +35,7 @@ final class ArrivalQueue {
   }
 
   /** Adds the arrival. Returns false if full or closed. An empty queue accepts any size. */
-  synchronized boolean offer(Arrival arrival) {
+  synchronized boolean offer(QueuedEntry arrival) {
     if (closed || weight > 0 && weight + arrival.weight() > limit) {
       return false;
     }
@@ -53,7 +53,7 @@ final class ArrivalQueue {
    * for more unless a reader is waiting. Returns an empty list if nothing has arrived by the
    * timeout, {@link #wake} or {@link #close}.
    */
-  synchronized List<Arrival> take(int rows, long waitMillis, long gatherMillis)
+  synchronized List<QueuedEntry> take(int rows, long waitMillis, long gatherMillis)
       throws InterruptedException {
     awaitWeight(1, waitMillis);
     if (weight > 0) {
@@ -64,13 +64,13 @@ final class ArrivalQueue {
   }
 
   /** Like {@link #take}, without waiting. */
-  synchronized List<Arrival> poll(int rows) {
-    List<Arrival> batch = new ArrayList<>();
+  synchronized List<QueuedEntry> poll(int rows) {
+    List<QueuedEntry> batch = new ArrayList<>();
     int batchWeight = 0;
     while (!queue.isEmpty()
         && batchWeight < rows
         && (batch.isEmpty() || batch.get(0).line().equals(queue.getFirst().line()))) {
-      Arrival next = queue.removeFirst();
+      QueuedEntry next = queue.removeFirst();
       weight -= next.weight();
       batchWeight += next.weight();
       batch.add(next);

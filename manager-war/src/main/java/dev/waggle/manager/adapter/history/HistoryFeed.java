@@ -33,7 +33,8 @@ public final class HistoryFeed {
     long index = entry.state().appliedIndex();
     lastIndex = index;
     try {
-      queue.offer(new Arrival(line, index, false, HistoryRows.of(line, entry, clock.instant())));
+      queue.offer(
+          new QueuedEntry(line, index, false, HistoryRows.of(line, entry, clock.instant())));
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, "cannot record log entry " + index + " in the history", e);
     }
@@ -41,7 +42,7 @@ public final class HistoryFeed {
 
   public void onRestored(ClusterState state) {
     lastIndex = state.appliedIndex();
-    queue.offer(new Arrival(line, state.appliedIndex(), true, List.of()));
+    queue.offer(new QueuedEntry(line, state.appliedIndex(), true, List.of()));
   }
 
   HistoryLine line() {

@@ -34,7 +34,7 @@ final class HistoryWriter {
   private final Pruning pruning;
   private final InstantSource clock;
   private final RecentWrites recent = new RecentWrites();
-  private List<Arrival> pending = List.of();
+  private List<QueuedEntry> pending = List.of();
   private boolean wasQuiet;
   private int attempts;
 
@@ -121,7 +121,7 @@ final class HistoryWriter {
     }
   }
 
-  private void write(HistoryDatabase db, List<Arrival> batch) {
+  private void write(HistoryDatabase db, List<QueuedEntry> batch) {
     pruning.addRows(new Projection(db).write(batch, clock.instant()));
   }
 

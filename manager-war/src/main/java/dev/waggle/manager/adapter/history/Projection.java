@@ -19,13 +19,13 @@ final class Projection {
   }
 
   /** Writes a batch, which must belong to one log. Returns the number of rows written. */
-  int write(List<Arrival> batch, Instant now) {
+  int write(List<QueuedEntry> batch, Instant now) {
     HistoryLine line = batch.get(0).line();
     Instant at = now.truncatedTo(ChronoUnit.MICROS);
     long stored = database.lastIndex(line);
     long lastIndex = stored;
     List<HistoryRow> rows = new ArrayList<>();
-    for (Arrival arrival : batch) {
+    for (QueuedEntry arrival : batch) {
       if (arrival.index() <= lastIndex) {
         continue;
       }
@@ -42,7 +42,7 @@ final class Projection {
     return rows.size();
   }
 
-  private static String gapReason(Arrival arrival) {
+  private static String gapReason(QueuedEntry arrival) {
     return arrival.snapshot()
         ? "are missing: this manager received them as a snapshot"
         : "are missing: they could not be written in time";

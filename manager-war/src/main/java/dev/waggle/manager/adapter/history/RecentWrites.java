@@ -17,15 +17,15 @@ final class RecentWrites {
   private static final int CHECKPOINT_ROWS = 5_000;
 
   /** Batches are kept for two checkpoints, because the first may return before H2 has written. */
-  private List<List<Arrival>> older = List.of();
+  private List<List<QueuedEntry>> older = List.of();
 
-  private List<List<Arrival>> newer = new ArrayList<>();
+  private List<List<QueuedEntry>> newer = new ArrayList<>();
   private int newerWeight;
   private long checkedNanos = System.nanoTime();
 
-  void add(List<Arrival> batch) {
+  void add(List<QueuedEntry> batch) {
     newer.add(batch);
-    newerWeight += batch.stream().mapToInt(Arrival::weight).sum();
+    newerWeight += batch.stream().mapToInt(QueuedEntry::weight).sum();
   }
 
   boolean isEmpty() {
@@ -33,7 +33,7 @@ final class RecentWrites {
   }
 
   /** Returns the batches in write order. */
-  List<List<Arrival>> batches() {
+  List<List<QueuedEntry>> batches() {
     return Stream.concat(older.stream(), newer.stream()).toList();
   }
 

@@ -88,7 +88,7 @@ public final class NodeHome implements AutoCloseable {
    *     version, a copy, or its path is too long for the socket
    */
   public static NodeHome open(Path directory, boolean moved) {
-    return open(directory, moved, new Disk(), Places.machineId());
+    return open(directory, moved, new Disk(), DiskIdentities.machineId());
   }
 
   static NodeHome open(Path directory, boolean moved, Disk disk, String machine) {
@@ -112,7 +112,7 @@ public final class NodeHome implements AutoCloseable {
   private static NodeHome recover(
       Path home, HomeLock lock, boolean moved, Disk disk, String machine) throws IOException {
     boolean isFormat1 = HomeCheck.requireKnownFormat(home, disk) < MembershipFile.FORMAT;
-    NodeHome nodeHome = new NodeHome(home, lock, disk, Places.of(home, machine));
+    NodeHome nodeHome = new NodeHome(home, lock, disk, DiskIdentities.of(home, machine));
     for (String name : MEMBERSHIP) {
       Disk.ensureDirectory(home.resolve(name));
     }
@@ -140,7 +140,7 @@ public final class NodeHome implements AutoCloseable {
     if (identity.isEmpty() || identity.get().place().equals(place)) {
       return;
     }
-    if (!moved && !Places.same(identity.get().place(), place)) {
+    if (!moved && !DiskIdentities.same(identity.get().place(), place)) {
       throw new HomeRefused(
           "data directory "
               + directory

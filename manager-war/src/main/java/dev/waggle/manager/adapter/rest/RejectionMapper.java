@@ -3,8 +3,8 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.ByStore;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.protocol.Headers;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -26,7 +26,7 @@ public final class RejectionMapper implements ExceptionMapper<RejectedException>
           .header(Headers.MISSING_NETWORK, network.group(1))
           .build();
     }
-    return Undecided.contains(e.rejection())
+    return LeaderErrors.contains(e.rejection())
         ? Response.fromResponse(answer).header(Headers.UNDECIDED, "true").build()
         : answer;
   }

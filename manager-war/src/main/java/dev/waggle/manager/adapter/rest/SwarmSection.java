@@ -14,8 +14,8 @@ import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.Proposals;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.id.NodeId;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -73,7 +73,7 @@ public class SwarmSection {
   /** Reads the local state, so that {@code /info} also answers without a quorum. */
   private void describeCluster(Map<String, @Nullable Object> section) {
     if (view.leaderNode().isEmpty()) {
-      section.put("Error", (Undecided.NO_LEADER.message() + " " + view.whyNoLeader()).strip());
+      section.put("Error", (LeaderErrors.NO_LEADER.message() + " " + view.whyNoLeader()).strip());
       section.put("Cluster", unknownCluster());
       return;
     }

@@ -36,12 +36,12 @@ public final class NamedCertificate {
   /** The hosts of all callers, so that one certificate serves each address and the console. */
   private final Set<String> allHosts = new LinkedHashSet<>();
 
-  private volatile Optional<Held> cached = Optional.empty();
+  private volatile Optional<Cached> cached = Optional.empty();
   private volatile Optional<Thread> fetcher = Optional.empty();
   private volatile long retryNanos = System.nanoTime();
   private volatile Optional<String> lastError = Optional.empty();
 
-  private record Held(NodeCertificate plain, NodeCertificate named, List<String> hosts) {}
+  private record Cached(NodeCertificate plain, NodeCertificate named, List<String> hosts) {}
 
   public NamedCertificate(ExternalSigner signer, Path directory, InstantSource clock) {
     this.signer = signer;
@@ -51,7 +51,7 @@ public final class NamedCertificate {
 
   /** Returns the certificate with host names, or {@code own} until it is fetched. Never blocks. */
   public synchronized NodeCertificate of(Cluster cluster, NodeCertificate own, List<String> hosts) {
-    Optional<Held> usable = cached.filter(one -> canServeFor(one.named(), own));
+    Optional<Cached> usable = cached.filter(one -> canServeFor(one.named(), own));
     boolean mayFetch =
         fetcher.filter(Thread::isAlive).isEmpty() && System.nanoTime() - retryNanos >= 0;
     if (allHosts.size() > MAX_HOSTS) {
@@ -68,7 +68,7 @@ public final class NamedCertificate {
               root ->
                   start(ExternalRoot.of(root.certificate(), cluster), own, List.copyOf(allHosts)));
     }
-    return usable.map(Held::named).orElse(own);
+    return usable.map(Cached::named).orElse(own);
   }
 
   /** Waits briefly for a running fetch to finish. */
@@ -105,7 +105,7 @@ public final class NamedCertificate {
     try {
       CaOrder order = CaOrder.forOwnKey(NodeKey.of(own), own.identity(), hosts);
       String pem = readCached(root, order).orElseGet(() -> writeCached(signer.sign(root, order)));
-      cached = Optional.of(new Held(own, own.withLeaf(Pem.certificates(pem).get(0)), hosts));
+      cached = Optional.of(new Cached(own, own.withLeaf(Pem.certificates(pem).get(0)), hosts));
       lastError = Optional.empty();
     } catch (GeneralSecurityException | RuntimeException e) {
       retryNanos = System.nanoTime() + RETRY_DELAY.toNanos();

@@ -37,7 +37,7 @@ public final class RestoreClient {
   private final ManagerCall nodes;
 
   /** A manager, known by its certificate, and its epoch. */
-  public record Answered(ManagerAddress manager, EpochStatus status) {}
+  public record ManagerEpoch(ManagerAddress manager, EpochStatus status) {}
 
   public RestoreClient(ReloadableTls tls) {
     this.managers =
@@ -49,9 +49,9 @@ public final class RestoreClient {
   }
 
   /** Queries the identity and epoch of the manager at {@code address} (host and port). */
-  public Answered manager(String address) throws IOException, InterruptedException {
+  public ManagerEpoch manager(String address) throws IOException, InterruptedException {
     Identified peer = managers.at(address).getIdentified(Paths.EPOCH);
-    return new Answered(
+    return new ManagerEpoch(
         new ManagerAddress(node(peer), address), read(peer.answer(), EpochStatus.class));
   }
 

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.membership.cluster.NewNode;
 import dev.waggle.manager.core.membership.cluster.OlderNodes;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.membership.cluster.RootCommands;
-import dev.waggle.manager.core.membership.lifecycle.Roster;
+import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -131,7 +131,7 @@ public final class LeaderAdmission implements Admission {
                     cluster,
                     OlderNodes.withFormatCheck(
                         role, request.readsFormat(), admitOnce(joining, sameKey))));
-    Roster roster = Roster.of(runtime.current().stale());
+    ManagerRoster roster = ManagerRoster.of(runtime.current().stale());
     return new JoinGrant(
         id,
         cluster.id(),
@@ -191,7 +191,7 @@ public final class LeaderAdmission implements Admission {
     Node node = LeaderSeats.node(state, id);
     request.raftAddr().ifPresent(LeaderAdmission::requireAddress);
     String certificate = certificates.renew(state, node, request, runtime::isOwnCertificate);
-    Roster roster = Roster.of(runtime.current().stale());
+    ManagerRoster roster = ManagerRoster.of(runtime.current().stale());
     return new RenewGrant(
         node.role(),
         certificate + cluster.bookkeeping().intermediates(),

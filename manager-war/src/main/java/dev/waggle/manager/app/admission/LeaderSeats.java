@@ -4,7 +4,7 @@ import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.membership.cluster.Admitted;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
-import dev.waggle.manager.core.membership.lifecycle.Roster;
+import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
 import dev.waggle.manager.core.membership.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -29,7 +29,7 @@ final class LeaderSeats {
   }
 
   /** Returns the current voters, without managers that are still being admitted. */
-  List<RaftSeat.Voter> currentVoters(Roster roster) {
+  List<RaftSeat.Voter> currentVoters(ManagerRoster roster) {
     List<String> voting = group().status().voters();
     return roster.voters().stream().filter(voter -> voting.contains(voter.raftId())).toList();
   }
@@ -62,7 +62,7 @@ final class LeaderSeats {
     Admitted admitted = current.submit(RoleCommands.readmit(manager));
     return new RaftSeat(
         admitted.raftId().orElseThrow(() -> new AssertionError(manager + " without a raft id")),
-        currentVoters(Roster.of(current.stale())));
+        currentVoters(ManagerRoster.of(current.stale())));
   }
 
   /** Takes a manager out of the voters, if the rest has a majority. */

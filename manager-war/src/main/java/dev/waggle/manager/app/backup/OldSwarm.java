@@ -2,7 +2,7 @@ package dev.waggle.manager.app.backup;
 
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.RestoreClient;
-import dev.waggle.manager.adapter.security.RestoreClient.Answered;
+import dev.waggle.manager.adapter.security.RestoreClient.ManagerEpoch;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.id.NodeId;
@@ -29,7 +29,7 @@ public final class OldSwarm {
   private final Map<Node, Queries.Result<Followed>> nodes;
   private final List<ManagerAddress> knownManagers;
   private final List<ManagerAddress> listening;
-  private final List<Answered> managers;
+  private final List<ManagerEpoch> managers;
 
   /** Queries all nodes but {@code self}, then all managers that the backup or a node names. */
   public OldSwarm(ClusterState backup, NodeId self, RestoreClient client) {

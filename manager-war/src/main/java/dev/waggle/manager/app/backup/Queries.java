@@ -73,7 +73,7 @@ final class Queries {
   }
 
   /** The managers that answer at these addresses. */
-  static List<RestoreClient.Answered> managers(RestoreClient client, Stream<String> addresses) {
+  static List<RestoreClient.ManagerEpoch> managers(RestoreClient client, Stream<String> addresses) {
     return answers(addresses.distinct().toList(), client::manager).toList();
   }
 

@@ -4,10 +4,10 @@ import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.adapter.security.RestoreClient;
-import dev.waggle.manager.adapter.security.RestoreClient.Answered;
-import dev.waggle.manager.core.membership.backup.Outlived;
+import dev.waggle.manager.adapter.security.RestoreClient.ManagerEpoch;
+import dev.waggle.manager.core.membership.backup.LeaderAfterRestore;
+import dev.waggle.manager.core.membership.backup.OldSwarmSigns;
 import dev.waggle.manager.core.membership.backup.RefusedCalls;
-import dev.waggle.manager.core.membership.backup.Sighting;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
@@ -85,48 +85,50 @@ public final class Rejoin implements AutoCloseable {
     if (request.back()) {
       goBack(self, request.addr());
     } else {
-      decideRejoin(self, restoredAt(self, request.addr(), true), Outlived.NO);
+      decideRejoin(self, restoredAt(self, request.addr(), true), LeaderAfterRestore.NO);
     }
   }
 
   private RestoredManager restoredAt(NodeIdentity self, String address, boolean byOperator) {
-    Answered reply = managerAt(address);
+    ManagerEpoch reply = managerAt(address);
     long epoch = reply.status().count();
     return new RestoredManager(
         RestoredManager.FORMAT, self.nodeId(), epoch, reply.manager(), byOperator);
   }
 
-  private void decideRejoin(NodeIdentity self, RestoredManager restored, Outlived outlived) {
+  private void decideRejoin(
+      NodeIdentity self, RestoredManager restored, LeaderAfterRestore outlived) {
     if (!files.decideLocally(restored, outlived)) {
-      Sighting oldSwarm = pollManagers(self, files.managers(self), restored.epoch());
+      OldSwarmSigns oldSwarm = pollManagers(self, files.managers(self), restored.epoch());
       files.apply(self.nodeId(), rule -> rule.decide(restored, outlived, oldSwarm, Instant.now()));
     }
   }
 
   /** Asks the managers in parallel whether the old swarm still runs. */
-  private Sighting pollManagers(NodeIdentity self, List<ManagerAddress> managers, long belowEpoch) {
+  private OldSwarmSigns pollManagers(
+      NodeIdentity self, List<ManagerAddress> managers, long belowEpoch) {
     LongPredicate epochFilter = files.rule(self.nodeId()).ownEpochsBelow(belowEpoch);
     RestoreClient client = new RestoreClient(owner.tls());
-    return Sighting.ofAll(
+    return OldSwarmSigns.ofAll(
         Queries.answers(managers, manager -> queryManager(client, manager, epochFilter)).toList());
   }
 
-  private static Sighting queryManager(
+  private static OldSwarmSigns queryManager(
       RestoreClient client, ManagerAddress manager, LongPredicate epochFilter)
       throws InterruptedException {
     String addr = manager.addr();
     try {
-      return Sighting.ofAnswer(addr, client.manager(addr).status(), epochFilter);
+      return OldSwarmSigns.ofAnswer(addr, client.manager(addr).status(), epochFilter);
     } catch (IOException e) {
       return LockedGreeting.read(manager.nodeId(), addr, GREETING_TIMEOUT)
-          .map(greeting -> Sighting.ofLocked(addr, greeting.epoch(), epochFilter))
-          .orElse(Sighting.NONE);
+          .map(greeting -> OldSwarmSigns.ofLocked(addr, greeting.epoch(), epochFilter))
+          .orElse(OldSwarmSigns.NONE);
     }
   }
 
   /** Returns to the original swarm: lowers the agent's stored epoch, then the identity's. */
   private void goBack(NodeIdentity self, String address) {
-    Answered original = managerAt(address);
+    ManagerEpoch original = managerAt(address);
     EpochStatus status = original.status();
     long restoredEpoch = Math.max(files.agentEpoch(), self.epoch().count());
     if (status.count() >= restoredEpoch) {
@@ -168,7 +170,7 @@ public final class Rejoin implements AutoCloseable {
     }
   }
 
-  private Answered managerAt(String address) {
+  private ManagerEpoch managerAt(String address) {
     return queryOrThrow(address, new RestoreClient(owner.tls())::manager);
   }
 
@@ -204,7 +206,7 @@ public final class Rejoin implements AutoCloseable {
 
   private void check(NodeIdentity self, RestoredManager pending) {
     try {
-      Sighting oldSwarm = pollManagers(self, files.managers(self), pending.epoch());
+      OldSwarmSigns oldSwarm = pollManagers(self, files.managers(self), pending.epoch());
       files.apply(self.nodeId(), rule -> rule.check(pending, oldSwarm, Instant.now()));
     } catch (RejectedException e) {
       LOG.log(

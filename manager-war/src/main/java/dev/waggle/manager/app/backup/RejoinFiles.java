@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.backup;
 
-import dev.waggle.manager.core.membership.backup.Outlived;
+import dev.waggle.manager.core.membership.backup.LeaderAfterRestore;
 import dev.waggle.manager.core.membership.backup.RejoinRule;
 import dev.waggle.manager.core.membership.backup.RejoinRule.Decision;
 import dev.waggle.manager.core.state.Rejection;
@@ -79,13 +79,13 @@ final class RejoinFiles {
   }
 
   /** Judges by the last leader contact whether the old swarm ran on after the restore. */
-  Outlived outlived(NodeId self, Followed.Call call) {
+  LeaderAfterRestore outlived(NodeId self, Followed.Call call) {
     Instant now = Instant.now();
     return LastLeader.file(data)
         .read()
         .filter(last -> last.node().equals(self) && last.epoch() == agentEpoch())
-        .map(last -> Outlived.of(call, last.corrected(now), !last.isOfThisBoot(), now))
-        .orElse(Outlived.NO);
+        .map(last -> LeaderAfterRestore.of(call, last.corrected(now), !last.isOfThisBoot(), now))
+        .orElse(LeaderAfterRestore.NO);
   }
 
   RejoinRule rule(NodeId self) {
@@ -93,7 +93,7 @@ final class RejoinFiles {
   }
 
   /** Returns whether the local files alone decide the call. Throws if it is rejected. */
-  synchronized boolean decideLocally(RestoredManager restored, Outlived outlived) {
+  synchronized boolean decideLocally(RestoredManager restored, LeaderAfterRestore outlived) {
     Optional<Decision> decision = rule(restored.node()).precheck(restored, outlived, Instant.now());
     decision.ifPresent(this::perform);
     return decision.isPresent();

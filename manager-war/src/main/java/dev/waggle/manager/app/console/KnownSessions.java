@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.console;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
-import dev.waggle.manager.adapter.gate.access.People;
+import dev.waggle.manager.adapter.gate.access.ConsoleUsers;
 import dev.waggle.manager.core.commands.session.LinkTerms;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.state.ClusterState;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * The valid login links and console sessions that this manager knows, without a quorum: those in
  * its own copy of the state, and the local ones in its memory. Thread-safe; no call blocks.
  */
-public final class KnownSessions implements People {
+public final class KnownSessions implements ConsoleUsers {
   private static final Logger LOG = System.getLogger(KnownSessions.class.getName());
   private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 

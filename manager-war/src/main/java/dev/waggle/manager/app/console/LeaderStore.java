@@ -7,8 +7,8 @@ import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.commands.session.SessionChange;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.protocol.ManagerAddress;
@@ -39,7 +39,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
   /**
    * Returns when the change is committed.
    *
-   * @throws RejectedException with the leader's refusal, or one of {@link Undecided}
+   * @throws RejectedException with the leader's refusal, or one of {@link LeaderErrors}
    */
   @Override
   public void accept(SessionChange change) {
@@ -51,7 +51,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
       } catch (RejectedException e) {
         boolean timedOut =
             System.nanoTime() - start > TIMEOUT.toNanos() || Thread.currentThread().isInterrupted();
-        if (timedOut || !Undecided.contains(e.rejection())) {
+        if (timedOut || !LeaderErrors.contains(e.rejection())) {
           throw e;
         }
         LockSupport.parkNanos(PAUSE.toNanos());
@@ -66,8 +66,8 @@ public final class LeaderStore implements Consumer<SessionChange> {
       return;
     }
     ManagerAddress leader =
-        manager.remoteLeader().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
-    byte[] body = EngineJson.api().toJsonBytes(new SessionChange.Sent(change));
+        manager.remoteLeader().orElseThrow(() -> new RejectedException(LeaderErrors.NO_LEADER));
+    byte[] body = EngineJson.api().toJsonBytes(new SessionChange.RequestBody(change));
     HttpAnswer answer;
     try {
       answer =
@@ -77,12 +77,12 @@ public final class LeaderStore implements Consumer<SessionChange> {
                   Paths.CONSOLE_CHANGES,
                   TIMEOUT,
                   HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.ofByteArray(body)))
-              .orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
+              .orElseThrow(() -> new RejectedException(LeaderErrors.NO_LEADER));
     } catch (IOException e) {
-      throw new RejectedException(Undecided.DEADLINE);
+      throw new RejectedException(LeaderErrors.DEADLINE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RejectedException(Undecided.DEADLINE);
+      throw new RejectedException(LeaderErrors.DEADLINE);
     }
     if (answer.status() != 204) {
       throw new RejectedException(refusal(answer.status(), answer.body()));
@@ -92,7 +92,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
   /** Converts the leader's error response back into a rejection. */
   static Rejection refusal(int status, byte[] body) {
     if (status >= 500) {
-      return Undecided.DEADLINE;
+      return LeaderErrors.DEADLINE;
     }
     if (status == 404) {
       return Rejection.failedPrecondition(

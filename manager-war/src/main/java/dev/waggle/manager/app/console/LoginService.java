@@ -1,10 +1,10 @@
 package dev.waggle.manager.app.console;
 
-import dev.waggle.manager.adapter.gate.access.People;
+import dev.waggle.manager.adapter.gate.access.ConsoleUsers;
 import dev.waggle.manager.adapter.node.Addressing;
-import dev.waggle.manager.core.commands.session.Asker;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.LinkTerms;
+import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.commands.session.SessionChange;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.commands.session.SessionSummary;
@@ -13,8 +13,8 @@ import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.id.ConsoleSessionId;
@@ -62,10 +62,10 @@ public final class LoginService implements ConsoleLogins {
 
   private final Parts parts;
   private final KnownSessions sessions;
-  private final Asker caller;
+  private final Requester caller;
   private final Secrets secrets = new Secrets();
 
-  public LoginService(Parts parts, Asker caller) {
+  public LoginService(Parts parts, Requester caller) {
     this.parts = parts;
     this.sessions = parts.sessions();
     this.caller = caller;
@@ -104,7 +104,7 @@ public final class LoginService implements ConsoleLogins {
   }
 
   private static Optional<String> fallbackReason(Rejection refusal) {
-    if (Undecided.contains(refusal)) {
+    if (LeaderErrors.contains(refusal)) {
       return Optional.of(
           "no leader answers; start more than half of the managers, then ask for a new link");
     }
@@ -191,7 +191,7 @@ public final class LoginService implements ConsoleLogins {
 
   /** The cookie is named after this node: cookies ignore ports, and nodes may share a host. */
   private String setCookie(String value, ConsoleSession session, boolean secure) {
-    return (secure ? People.SECURE_COOKIE : People.COOKIE)
+    return (secure ? ConsoleUsers.SECURE_COOKIE : ConsoleUsers.COOKIE)
         + nodeId()
         + "="
         + value
@@ -248,7 +248,7 @@ public final class LoginService implements ConsoleLogins {
     return sessions
         .find(id)
         .filter(done)
-        .orElseThrow(() -> new RejectedException(Undecided.DEADLINE));
+        .orElseThrow(() -> new RejectedException(LeaderErrors.DEADLINE));
   }
 
   static void await(BooleanSupplier applied) {

@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.console;
 
-import dev.waggle.manager.core.commands.session.Asker;
-import dev.waggle.manager.core.commands.session.Makers;
+import dev.waggle.manager.core.commands.session.LinkCreators;
+import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.commands.session.SessionChange;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -22,9 +22,9 @@ final class SessionEnding {
 
   private final LoginService.Parts parts;
   private final KnownSessions sessions;
-  private final Asker caller;
+  private final Requester caller;
 
-  SessionEnding(LoginService.Parts parts, Asker caller) {
+  SessionEnding(LoginService.Parts parts, Requester caller) {
     this.parts = parts;
     this.sessions = parts.sessions();
     this.caller = caller;
@@ -35,7 +35,7 @@ final class SessionEnding {
     ConsoleSessionId target =
         sessions
             .all()
-            .flatMap(one -> Stream.concat(Stream.of(one.id()), Makers.of(one).stream()))
+            .flatMap(one -> Stream.concat(Stream.of(one.id()), LinkCreators.of(one).stream()))
             .filter(candidate -> candidate.value().equals(id))
             .findFirst()
             .orElseThrow(() -> new RejectedException(notFound(id)));
@@ -51,7 +51,7 @@ final class SessionEnding {
     if (!keepDerived) {
       endEach(
           () ->
-              Makers.madeBy(target, parent, sessions.all()).stream()
+              LinkCreators.madeBy(target, parent, sessions.all()).stream()
                   .map(ConsoleSession::id)
                   .toList());
     }
@@ -59,7 +59,7 @@ final class SessionEnding {
 
   private Rejection notFound(String id) {
     Rejection plain = Rejection.notFound("session", id);
-    return sessions.all().noneMatch(Makers::hasUnknownMakers)
+    return sessions.all().noneMatch(LinkCreators::hasUnknownMakers)
         ? plain
         : new Rejection.ByEngine(
             Rejection.EngineKind.NOT_FOUND,
@@ -71,7 +71,7 @@ final class SessionEnding {
   /** Ends the derived sessions one by one, because an older leader does not cascade. */
   private void endEach(Supplier<List<ConsoleSessionId>> remaining) {
     // The leader has just authorized the caller, whose own session may have ended since.
-    Asker authorized = new Asker(caller.actor(), Optional.empty());
+    Requester authorized = new Requester(caller.actor(), Optional.empty());
     List<ConsoleSessionId> ids = remaining.get();
     for (int round = 0; round < ROUNDS && !ids.isEmpty(); round++) {
       ids.forEach(

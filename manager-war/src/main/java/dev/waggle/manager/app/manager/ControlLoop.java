@@ -13,7 +13,7 @@ import dev.waggle.manager.core.leader.ClusterClock;
 import dev.waggle.manager.core.leader.ControlLimits;
 import dev.waggle.manager.core.leader.Leader;
 import dev.waggle.manager.core.leader.Proposal;
-import dev.waggle.manager.core.reading.monitor.Durations;
+import dev.waggle.manager.core.reading.monitor.Histogram;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
@@ -22,7 +22,7 @@ import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.manager.core.state.decision.Outcome;
 import dev.waggle.manager.core.state.decision.ProposalLog;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.Threads;
@@ -96,11 +96,11 @@ final class ControlLoop implements AutoCloseable {
   private long nextTurnMillis;
   private long readAtMillis = Long.MAX_VALUE;
   private volatile SortedMap<NodeId, ShownStatus> liveStatuses = new TreeMap<>();
-  private volatile Figures usage = Figures.NONE;
+  private volatile UsageSnapshot usage = UsageSnapshot.NONE;
   private volatile long highestEpoch;
   private volatile long lastTurnMillis;
   private volatile long lastTurnNanos;
-  private volatile Durations commitTimes = Durations.NONE;
+  private volatile Histogram commitTimes = Histogram.NONE;
   private final AtomicLong failedProposals = new AtomicLong();
   private volatile boolean isLargeSwarm;
   private volatile boolean closed;
@@ -148,8 +148,8 @@ final class ControlLoop implements AutoCloseable {
   }
 
   /** Returns resource usage as of the last turn. The figures expire even if a turn hangs. */
-  Figures usage() {
-    Figures last = usage;
+  UsageSnapshot usage() {
+    UsageSnapshot last = usage;
     return last.at(last.nowMillis() + sinceLastTurn().toMillis());
   }
 
@@ -168,7 +168,7 @@ final class ControlLoop implements AutoCloseable {
     return Duration.ofNanos(nanoTime.getAsLong() - lastTurnNanos);
   }
 
-  Durations commitTimes() {
+  Histogram commitTimes() {
     return commitTimes;
   }
 
@@ -335,7 +335,7 @@ final class ControlLoop implements AutoCloseable {
 
   private void onProposalDone(long number, Outcome outcome, long nanos) {
     if (outcome instanceof Outcome.Committed) {
-      Durations before = commitTimes; // only this thread writes it
+      Histogram before = commitTimes; // only this thread writes it
       commitTimes = before.plus(nanos);
     } else {
       failedProposals.incrementAndGet();

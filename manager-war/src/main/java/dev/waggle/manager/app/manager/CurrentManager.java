@@ -11,10 +11,10 @@ import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.agents.dispatch.WriteBudget;
 import dev.waggle.manager.core.leader.Leader;
 import dev.waggle.manager.core.membership.cluster.FormerManagers;
-import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.ManagerView;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState;
 import dev.waggle.manager.core.membership.lifecycle.LocalStatus;
 import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
@@ -27,10 +27,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
@@ -111,7 +111,7 @@ public final class CurrentManager
   }
 
   /** Stores the managers' last polled conditions, for {@link #whyNoLeader}. */
-  public void setSurvey(List<Leaderless.Voter> managers) {
+  public void setSurvey(List<NoLeaderAdvice.Voter> managers) {
     runtime.ifPresent(running -> running.setSurvey(managers));
   }
 
@@ -168,7 +168,7 @@ public final class CurrentManager
   /** Rejects writes during --force-new-cluster, because a rollback would lose them. */
   private void requireNotForcing() {
     if (status.get().state() instanceof LocalNodeState.Forcing) {
-      throw new RejectedException(Undecided.NO_LEADER);
+      throw new RejectedException(LeaderErrors.NO_LEADER);
     }
   }
 
@@ -214,13 +214,15 @@ public final class CurrentManager
     try {
       return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      throw new RejectedException(Undecided.DEADLINE);
+      throw new RejectedException(LeaderErrors.DEADLINE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RejectedException(Undecided.DEADLINE);
+      throw new RejectedException(LeaderErrors.DEADLINE);
     } catch (ExecutionException e) {
       throw new RejectedException(
-          e.getCause() instanceof NotLeaderException ? Undecided.NO_LEADER : Undecided.DEADLINE);
+          e.getCause() instanceof NotLeaderException
+              ? LeaderErrors.NO_LEADER
+              : LeaderErrors.DEADLINE);
     }
   }
 
@@ -291,8 +293,8 @@ public final class CurrentManager
         .isPresent();
   }
 
-  Figures usage() {
-    return runtime.map(running -> running.control().usage()).orElse(Figures.NONE);
+  UsageSnapshot usage() {
+    return runtime.map(running -> running.control().usage()).orElse(UsageSnapshot.NONE);
   }
 
   /** Returns no metrics unless this manager leads. */
@@ -334,7 +336,7 @@ public final class CurrentManager
     leaderLoop()
         .ifPresentOrElse(
             control -> control.openSession(hello, from).thenAccept(answer),
-            () -> answer.accept(Verdict.refused(Undecided.NO_LEADER)));
+            () -> answer.accept(Verdict.refused(LeaderErrors.NO_LEADER)));
   }
 
   /** Handles a node's heartbeat. Only the leader has sessions. */
@@ -360,7 +362,7 @@ public final class CurrentManager
     leaderLoop()
         .ifPresentOrElse(
             control -> control.report(node, session, statuses).thenAccept(answer),
-            () -> answer.accept(Verdict.refused(Undecided.NO_LEADER)));
+            () -> answer.accept(Verdict.refused(LeaderErrors.NO_LEADER)));
   }
 
   @Override

@@ -9,8 +9,8 @@ import dev.waggle.manager.core.reading.forecast.WhatIf;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.WorkLimiter;
 import java.lang.management.ManagementFactory;
@@ -53,7 +53,7 @@ public final class Forecasts implements Forecaster {
   private Forecast forecast() {
     ClusterState state = manager.read();
     ControlLoop control =
-        manager.leaderLoop().orElseThrow(() -> new RejectedException(Undecided.NO_LEADER));
+        manager.leaderLoop().orElseThrow(() -> new RejectedException(LeaderErrors.NO_LEADER));
     SortedMap<NodeId, ShownStatus> statuses = control.liveStatuses();
     long startNanos = processorNanos();
     return new Forecast(

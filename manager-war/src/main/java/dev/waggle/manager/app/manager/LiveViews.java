@@ -7,12 +7,12 @@ import dev.waggle.manager.core.reading.console.ViewAnswer;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import java.lang.ref.WeakReference;
 import java.util.Map;
@@ -33,7 +33,7 @@ public final class LiveViews implements ViewSource {
   }
 
   @Override
-  public Figures usage() {
+  public UsageSnapshot usage() {
     return current.usage();
   }
 
@@ -54,10 +54,10 @@ public final class LiveViews implements ViewSource {
       throw new RejectedException(Rejection.unavailable(LocalSwarm.MANAGER_NOT_READY));
     }
     return cachedViews(
-        state, new Facts(Optional.of(manager.managers()), statuses, manager.authors()));
+        state, new RuntimeFacts(Optional.of(manager.managers()), statuses, manager.authors()));
   }
 
-  private synchronized Moment cachedViews(ClusterState state, Facts facts) {
+  private synchronized Moment cachedViews(ClusterState state, RuntimeFacts facts) {
     Shared cached = last.get();
     if (cached == null || !cached.state.equals(state) || !cached.facts.equals(facts)) {
       cached = new Shared(state, facts);
@@ -68,10 +68,10 @@ public final class LiveViews implements ViewSource {
 
   private static final class Shared implements Moment {
     private final ClusterState state;
-    private final Facts facts;
+    private final RuntimeFacts facts;
     private final Views views;
 
-    Shared(ClusterState state, Facts facts) {
+    Shared(ClusterState state, RuntimeFacts facts) {
       this.state = state;
       this.facts = facts;
       this.views = new Views(state, facts);

@@ -6,14 +6,14 @@ import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
 import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
 import dev.waggle.manager.core.agents.dispatch.ProbeResult;
-import dev.waggle.manager.core.membership.cluster.Leaderless;
-import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
-import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Condition;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Voter;
 import dev.waggle.manager.core.membership.raft.Leadership;
 import dev.waggle.manager.core.membership.raft.RaftStatus;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.monitor.LogCondition;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
@@ -146,7 +146,8 @@ public final class ManagerRuntime implements AutoCloseable {
 
   String whyNoLeader() {
     RaftStatus status = group.status();
-    return Leaderless.advice(status.voters().stream().map(id -> voter(id, status)).toList(), self);
+    return NoLeaderAdvice.advice(
+        status.voters().stream().map(id -> voter(id, status)).toList(), self);
   }
 
   /** Combines Raft's status, which is newer, with the survey, which has more detail. */
@@ -154,7 +155,7 @@ public final class ManagerRuntime implements AutoCloseable {
     NodeId id = nodeOf(raftId);
     boolean reached = status.reachable().contains(raftId);
     Optional<Voter> fromSurvey = survey.stream().filter(one -> one.id().equals(id)).findFirst();
-    String name = Leaderless.name(Optional.of(state()), id, clusterAddress(id));
+    String name = NoLeaderAdvice.name(Optional.of(state()), id, clusterAddress(id));
     Voter found =
         fromSurvey
             .filter(one -> !reached || !one.is(Condition.OFF, Condition.LOCKED))
@@ -163,10 +164,10 @@ public final class ManagerRuntime implements AutoCloseable {
   }
 
   /** The managers as this one sees them. */
-  Facts.Managers managers() {
+  RuntimeFacts.Managers managers() {
     RaftStatus status = group.status();
     Optional<NodeId> leader = leader();
-    return new Facts.Managers(
+    return new RuntimeFacts.Managers(
         self,
         leader,
         leaderLostAt,

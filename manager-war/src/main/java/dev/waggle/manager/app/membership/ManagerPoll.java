@@ -3,11 +3,11 @@ package dev.waggle.manager.app.membership;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.manager.CurrentManager;
-import dev.waggle.manager.core.membership.cluster.Leaderless;
-import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
-import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Condition;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Voter;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
-import dev.waggle.manager.core.membership.lifecycle.Roster;
+import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
 import dev.waggle.manager.core.membership.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
@@ -93,7 +93,7 @@ final class ManagerPoll implements AutoCloseable {
     // Prefer the state, because the identity file lags behind it.
     List<ManagerAddress> others =
         Stream.concat(
-                state.stream().flatMap(snapshot -> Roster.of(snapshot).managers().stream()),
+                state.stream().flatMap(snapshot -> ManagerRoster.of(snapshot).managers().stream()),
                 self.managers().stream())
             .filter(manager -> !manager.nodeId().equals(self.nodeId()))
             .collect(
@@ -113,7 +113,7 @@ final class ManagerPoll implements AutoCloseable {
     epochStatuses.put(own, epochStatus(runtime, self, Optional.empty()));
     List<Voter> voters = new ArrayList<>();
     for (ManagerAddress one : Stream.concat(Stream.of(own), others.stream()).toList()) {
-      String name = Leaderless.name(state, one.nodeId(), Optional.of(one.addr()));
+      String name = NoLeaderAdvice.name(state, one.nodeId(), Optional.of(one.addr()));
       EpochStatus epochStatus = epochStatuses.get(one);
       voters.add(
           epochStatus != null

@@ -11,8 +11,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeEvent;
 import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
 import dev.waggle.manager.core.membership.lifecycle.Preconditions;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.api.SwarmInitRequest;
@@ -144,14 +144,14 @@ final class NodeLifecycle implements SwarmMembership {
   @Override
   public void unlock(String key) {
     runtime.lock().requireLocked();
-    await(new NodeRequest.Unlock(new OpenKeys(key)), CHANGE_WAIT, () -> Undecided.DEADLINE);
+    await(new NodeRequest.Unlock(new OpenKeys(key)), CHANGE_WAIT, () -> LeaderErrors.DEADLINE);
     // Wait for the manager to start. Ignore a timeout, because other managers may still be locked.
     tryAwait(new NodeRequest.ApplyAutolock(), JOIN_WAIT);
   }
 
   @Override
   public void awaitSealed() {
-    await(new NodeRequest.ApplyAutolock(), CHANGE_WAIT, () -> Undecided.DEADLINE);
+    await(new NodeRequest.ApplyAutolock(), CHANGE_WAIT, () -> LeaderErrors.DEADLINE);
     Optional<String> failure = runtime.lock().warning();
     if (failure.isPresent()) {
       throw systemError("The swarm was updated. " + failure.get());
@@ -175,7 +175,7 @@ final class NodeLifecycle implements SwarmMembership {
 
   private boolean tryAwait(NodeRequest request, Duration timeout) {
     try {
-      await(request, timeout, () -> Undecided.DEADLINE);
+      await(request, timeout, () -> LeaderErrors.DEADLINE);
       return true;
     } catch (RejectedException e) {
       return false;
@@ -200,7 +200,7 @@ final class NodeLifecycle implements SwarmMembership {
       return preparation.call();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RejectedException(Undecided.DEADLINE);
+      throw new RejectedException(LeaderErrors.DEADLINE);
     } catch (Exception e) {
       throw refusal(e);
     }

@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.membership;
 
 import dev.waggle.manager.core.membership.cluster.Admission;
-import dev.waggle.manager.core.membership.cluster.Leaderless;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AddressCheck;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
@@ -126,7 +126,7 @@ final class NodeQueries implements NodeLoop.Answers {
     } else if (query instanceof LockedManagers q) {
       return q.answer(poll.findLocked(q.managers(), q.beforeForce()));
     } else if (query instanceof SurveyManagers q) {
-      List<Leaderless.Voter> voters = poll.survey(q.self(), runtime);
+      List<NoLeaderAdvice.Voter> voters = poll.survey(q.self(), runtime);
       runtime.current().setSurvey(voters);
       return q.answer(voters);
     }

@@ -14,9 +14,9 @@ import dev.waggle.manager.core.membership.backup.Rehearsal;
 import dev.waggle.manager.core.membership.backup.RestoredState;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.cluster.NewNode;
+import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
-import dev.waggle.manager.core.membership.lifecycle.Roster;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -208,7 +208,7 @@ final class RestoreRequests {
 
   private static NodeIdentity identity(
       ClusterState state, NodeId id, Epoch epoch, Listeners listeners) {
-    Roster roster = Roster.of(state);
+    ManagerRoster roster = ManagerRoster.of(state);
     return new NodeIdentity(
         NodeIdentity.FORMAT,
         id,

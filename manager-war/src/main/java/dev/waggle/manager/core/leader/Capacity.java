@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.leader;
 
-import dev.waggle.manager.core.membership.cluster.Leaderless;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -108,6 +108,6 @@ record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
   }
 
   private static String name(ClusterState state, NodeId id) {
-    return Leaderless.name(Optional.of(state), id, Optional.empty());
+    return NoLeaderAdvice.name(Optional.of(state), id, Optional.empty());
   }
 }

@@ -11,9 +11,9 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.Outcome;
 import dev.waggle.manager.core.state.decision.SoftState;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import java.util.ArrayList;
@@ -125,7 +125,7 @@ public final class ControlPlane {
   /** Called when this node no longer leads. Proposals in flight still get their outcome. */
   public void onDeposed() {
     term = Optional.empty();
-    queue.stream().forEach(waiting -> waiting.reject(Undecided.LOST_LEADERSHIP));
+    queue.stream().forEach(waiting -> waiting.reject(LeaderErrors.LOST_LEADERSHIP));
     queue.removeAnswered();
   }
 
@@ -154,7 +154,7 @@ public final class ControlPlane {
       Optional<ForwardedRequest> forwarded,
       long nowMillis) {
     if (!isLeading()) {
-      answer.accept(Verdict.refused(Undecided.NO_LEADER));
+      answer.accept(Verdict.refused(LeaderErrors.NO_LEADER));
     } else if (queue.size(lane) >= limits.queuedCommands()) {
       answer.accept(Verdict.refused(Refusals.queueFull(limits.queuedCommands())));
     } else {
@@ -184,7 +184,7 @@ public final class ControlPlane {
     } else if (outcome instanceof Outcome.Void) {
       drop(round, Rejection.outOfSequence());
     } else if (outcome instanceof Outcome.NotDone) {
-      drop(round, Undecided.LOST_LEADERSHIP);
+      drop(round, LeaderErrors.LOST_LEADERSHIP);
     } else {
       round.onOutcomeUnknown();
       inFlight.removeIf(r -> r == round && !isOfThisTerm(r));
@@ -264,7 +264,7 @@ public final class ControlPlane {
     } finally {
       if (!done) {
         changed.addEverything();
-        round.decided().forEach(waiting -> waiting.reject(Undecided.LOST_LEADERSHIP));
+        round.decided().forEach(waiting -> waiting.reject(LeaderErrors.LOST_LEADERSHIP));
       }
     }
     if (parts.isEmpty()) {
@@ -304,7 +304,7 @@ public final class ControlPlane {
     waiting()
         .filter(waiting -> waiting.deadlineMillis() <= nowMillis)
         .toList()
-        .forEach(waiting -> waiting.reject(Undecided.DEADLINE));
+        .forEach(waiting -> waiting.reject(LeaderErrors.DEADLINE));
     queue.removeAnswered();
     inFlight.removeIf(
         f -> !isOfThisTerm(f) && f.waiting().stream().allMatch(WaitingCommand::isAnswered));

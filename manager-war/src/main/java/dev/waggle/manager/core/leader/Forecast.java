@@ -61,7 +61,7 @@ public final class Forecast {
    * @throws RejectedException with the refusal that the leader would give
    */
   public Plan plan(Command<?> command) {
-    Playback simulation = new Playback(state, env);
+    DryRun simulation = new DryRun(state, env);
     Draft request = decideCommand(command, simulation.context());
     Changes changes = Changes.collect(request, env.apiName());
     simulation.simulate(request, FIRST_SHARE);
@@ -82,7 +82,7 @@ public final class Forecast {
   public Plan whatIf(WhatIf question, LogMembers log) {
     WhatIf.Nodes nodes = question.resolve(state);
     ManagersLeft managers = ManagersLeft.after(log, nodes.lost());
-    Playback simulation = new Playback(state, env);
+    DryRun simulation = new DryRun(state, env);
     Draft request = new Draft(state);
     nodes.decide(request, simulation.context()).orThrow();
     if (managers.quorum()) {
@@ -113,8 +113,8 @@ public final class Forecast {
     return round.draft();
   }
 
-  private Effects effects(Playback simulation, boolean needsBaseline) {
-    Playback baseline = new Playback(state, env);
+  private Effects effects(DryRun simulation, boolean needsBaseline) {
+    DryRun baseline = new DryRun(state, env);
     if (needsBaseline) {
       baseline.simulateBaseline(simulation.trace().tracked());
     }

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.leader;
 
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Transaction;
-import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -92,7 +92,7 @@ final class InFlightRound {
 
   void onOutcomeUnknown() {
     outcomeUnknown = true;
-    rejectAll(Undecided.DEADLINE);
+    rejectAll(LeaderErrors.DEADLINE);
   }
 
   boolean isOutcomeUnknown() {

@@ -20,7 +20,7 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.manager.core.state.decision.Outcome;
 import dev.waggle.manager.core.state.decision.Verdict;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.AgentMessage.Heartbeat;
 import dev.waggle.protocol.AgentMessage.Hello;
@@ -344,7 +344,7 @@ public final class Leader {
     return dispatcher.highestEpoch();
   }
 
-  public Figures usage(long nowMillis) {
+  public UsageSnapshot usage(long nowMillis) {
     return dispatcher.usage().at(nowMillis);
   }
 }

@@ -36,7 +36,7 @@ public final class Draft {
   private ClusterState working;
   private final LinkedHashMap<ObjectRef, Change> changes;
   private final List<AnsweredRequest> answered;
-  private final Marks marks;
+  private final DirtyMarks marks;
   private final Set<ServiceId> writtenServices = new HashSet<>();
   private final Map<ServiceId, DataHint> dataHints = new HashMap<>();
 
@@ -54,7 +54,7 @@ public final class Draft {
           .thenComparing(change -> change.ref().kind());
 
   public Draft(ClusterState base) {
-    this(base, base, new LinkedHashMap<>(), new ArrayList<>(), new Marks(), new ArrayList<>());
+    this(base, base, new LinkedHashMap<>(), new ArrayList<>(), new DirtyMarks(), new ArrayList<>());
   }
 
   private Draft(
@@ -62,7 +62,7 @@ public final class Draft {
       ClusterState working,
       LinkedHashMap<ObjectRef, Change> changes,
       List<AnsweredRequest> answered,
-      Marks marks,
+      DirtyMarks marks,
       List<ClusterEvent> events) {
     this.base = base;
     this.working = working;

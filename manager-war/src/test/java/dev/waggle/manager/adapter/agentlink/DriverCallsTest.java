@@ -11,9 +11,9 @@ import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.membership.cluster.SecretDrivers;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.protocol.SecretValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ class DriverCallsTest implements Proposals, SecretDrivers {
   @Override
   public ClusterState read() {
     if (deposed) {
-      throw new RejectedException(Undecided.NO_LEADER);
+      throw new RejectedException(LeaderErrors.NO_LEADER);
     }
     return stale();
   }

@@ -4,8 +4,8 @@ import static dev.waggle.manager.core.agents.dispatch.Dispatcher.HeartbeatResult
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.gate.access.Certificates;
+import dev.waggle.manager.adapter.gate.access.ConsoleUsers;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
-import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.agents.Assignments;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
@@ -95,10 +95,10 @@ public final class TestNode implements AutoCloseable {
   }
 
   public TestNode(String name, GateLimits limits) throws IOException {
-    this(name, limits, People.NONE);
+    this(name, limits, ConsoleUsers.NONE);
   }
 
-  public TestNode(String name, GateLimits limits, People people) throws IOException {
+  public TestNode(String name, GateLimits limits, ConsoleUsers people) throws IOException {
     dir = Files.createTempDirectory("gate");
     server = new FakeServer(secret, name);
     engine = new FakeEngine(dir.resolve("engine.sock"));

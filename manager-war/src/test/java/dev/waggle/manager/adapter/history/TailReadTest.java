@@ -52,8 +52,8 @@ class TailReadTest {
   }
 
   private void write(Applied entry) {
-    Arrival arrival =
-        new Arrival(
+    QueuedEntry arrival =
+        new QueuedEntry(
             LINE, log.state().appliedIndex(), false, HistoryRows.of(LINE, entry, EntryLog.START));
     new Projection(database).write(List.of(arrival), EntryLog.START);
   }

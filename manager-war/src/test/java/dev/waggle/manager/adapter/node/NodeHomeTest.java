@@ -207,7 +207,7 @@ class NodeHomeTest {
     try (NodeHome home = open(temp)) {
       home.install(Homes.IDENTITY, Homes.CREDENTIALS, LockSetting.NONE);
     }
-    Place here = Places.of(temp, Homes.MACHINE);
+    Place here = DiskIdentities.of(temp, Homes.MACHINE);
     Place before = new Place(here.machine(), here.device() + 1, here.inode());
     FileSet files = new FileSet(temp.resolve(NodeDirectory.NAME), NodeHome.FILES, new Disk());
     files.open(false);

@@ -5,16 +5,16 @@ import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.commands.session.Asker;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
+import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.commands.session.SessionChange;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.commands.session.SignIn;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.object.ConsoleRole;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** A manager's console with a real gate. Its leader is the real commands, on a state in memory. */
 final class ConsoleManager implements AutoCloseable {
-  static final Asker ROOT = new Asker("uid 0 @ " + Clusters.id("leader"), Optional.empty());
+  static final Requester ROOT = new Requester("uid 0 @ " + Clusters.id("leader"), Optional.empty());
 
   /** A session's cookie and key, as header lines. */
   record Browser(String id, String cookie, String key) {
@@ -67,7 +67,7 @@ final class ConsoleManager implements AutoCloseable {
             new ConsoleCertificate(options, directory, names -> Optional.empty()));
   }
 
-  ConsoleLogins logins(Asker asker) {
+  ConsoleLogins logins(Requester asker) {
     LocalSwarm self =
         new LocalSwarm(
             LocalSwarm.State.ACTIVE,
@@ -83,7 +83,7 @@ final class ConsoleManager implements AutoCloseable {
 
   private void store(SessionChange change) {
     if (!hasLeader) {
-      throw new RejectedException(Undecided.NO_LEADER);
+      throw new RejectedException(LeaderErrors.NO_LEADER);
     }
     sent.add(change);
     Draft draft = new Draft(state);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.commands.session.Asker;
+import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.commands.session.SessionSummary;
 import dev.waggle.manager.core.commands.session.SignIn;
@@ -53,23 +53,23 @@ class EndedSessionsTest {
     manager.close();
   }
 
-  private String link(String name, Asker by) {
+  private String link(String name, Requester by) {
     return manager
         .logins(by)
         .createLink(new LinkRequest(Optional.of(name), Optional.empty(), Optional.empty()))
         .code();
   }
 
-  private void session(String name, Asker by) {
+  private void session(String name, Requester by) {
     ids.put(
         name, manager.logins(ROOT).open(new SignIn(link(name, by), false, false)).session().id());
   }
 
-  private Asker as(String name) {
-    return new Asker(name + " @ host1", Optional.ofNullable(ids.get(name)));
+  private Requester as(String name) {
+    return new Requester(name + " @ host1", Optional.ofNullable(ids.get(name)));
   }
 
-  private void end(String name, Asker by) {
+  private void end(String name, Requester by) {
     manager.logins(by).end(ids.get(name).value(), false);
   }
 
@@ -195,10 +195,11 @@ class EndedSessionsTest {
     String last = "anna";
     for (int i = 0; i < 16; i++) {
       String name = i + "x".repeat(60);
-      session(name, new Asker(last + " @ " + "h".repeat(64), Optional.ofNullable(ids.get(last))));
+      session(
+          name, new Requester(last + " @ " + "h".repeat(64), Optional.ofNullable(ids.get(last))));
       last = name;
     }
-    Asker deepest = as(last);
+    Requester deepest = as(last);
 
     assertThatThrownBy(() -> link("more", deepest)).hasMessageContaining("chain of 16");
     assertThat(manager.logins(ROOT).list())

@@ -11,8 +11,8 @@ import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.commands.session.Asker;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
+import dev.waggle.manager.core.commands.session.Requester;
 import dev.waggle.manager.core.commands.session.SessionChange;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.commands.session.SessionSummary;
@@ -172,10 +172,10 @@ class LoginServiceTest {
             opened.session().key().orElseThrow(),
             opened.setCookie().replaceAll("^[^=]*=|;.*", ""));
     for (SessionChange change : manager.sent) {
-      SessionChange.Sent body = new SessionChange.Sent(change);
+      SessionChange.RequestBody body = new SessionChange.RequestBody(change);
       assertThat(
               EngineJson.api()
-                  .fromClient(EngineJson.api().toJsonBytes(body), SessionChange.Sent.class))
+                  .fromClient(EngineJson.api().toJsonBytes(body), SessionChange.RequestBody.class))
           .isEqualTo(body);
     }
   }
@@ -218,7 +218,7 @@ class LoginServiceTest {
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.ADMINISTRATOR);
     manager.hasLeader = false;
     ConsoleLogins logins =
-        manager.logins(new Asker("anna @ host1", Optional.of(new ConsoleSessionId(anna.id()))));
+        manager.logins(new Requester("anna @ host1", Optional.of(new ConsoleSessionId(anna.id()))));
 
     assertThat(logins.callerSession().role()).isEqualTo(ConsoleRole.ADMINISTRATOR);
     assertThatThrownBy(

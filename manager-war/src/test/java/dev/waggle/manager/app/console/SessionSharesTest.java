@@ -23,7 +23,7 @@ import dev.waggle.manager.core.reading.console.ViewAnswer;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.history.HistoryCursor;
 import dev.waggle.manager.core.reading.history.HistoryTail;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
@@ -177,7 +177,7 @@ class SessionSharesTest {
 
   @Test
   void viewers_leave_streams_of_views_to_the_others() throws IOException {
-    Views views = new Views(manager.state, Facts.NONE);
+    Views views = new Views(manager.state, RuntimeFacts.NONE);
     ViewSource.Moment moment =
         new ViewSource.Moment() {
           @Override

@@ -10,8 +10,8 @@ import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.manager.core.state.decision.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,17 +92,17 @@ class RequestProposalsTest {
     @Override
     public <R> R submit(Command<R> command, Optional<ForwardedRequest> forwarded) {
       forwarded.ifPresent(sent::add);
-      throw new RejectedException(Undecided.NO_LEADER);
+      throw new RejectedException(LeaderErrors.NO_LEADER);
     }
 
     @Override
     public <R> R submit(Command<R> command) {
-      throw new RejectedException(Undecided.NO_LEADER);
+      throw new RejectedException(LeaderErrors.NO_LEADER);
     }
 
     @Override
     public ClusterState read() {
-      throw new RejectedException(Undecided.NO_LEADER);
+      throw new RejectedException(LeaderErrors.NO_LEADER);
     }
 
     @Override

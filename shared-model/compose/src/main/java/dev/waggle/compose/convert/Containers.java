@@ -78,7 +78,7 @@ record Containers(Conversion stack) {
       stack.warning(
           command, "Compose splits it into other words: write a list, or use sh -c '...'");
     }
-    stack.spend(command.node(), 32L * words.all().size());
+    stack.countSize(command.node(), 32L * words.all().size());
     return words.all();
   }
 
@@ -105,7 +105,7 @@ record Containers(Conversion stack) {
     List<String> lines = new ArrayList<>();
     for (var host : hosts.entries().entrySet()) {
       for (Value address : host.getValue().items()) {
-        stack.spend(address.node(), host.getKey());
+        stack.countSize(address.node(), host.getKey());
         lines.add(host.getKey() + ":" + address.text());
       }
     }

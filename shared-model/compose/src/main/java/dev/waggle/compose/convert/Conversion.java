@@ -28,7 +28,7 @@ final class Conversion {
 
   Conversion(Project project) {
     this.project = project;
-    spend(project.root());
+    countSize(project.root());
     reader = new ValueReader(project.notes(), project.dialect());
     root = reader.read(project.root(), "root");
   }
@@ -48,7 +48,7 @@ final class Conversion {
   /** Returns the name that a network, volume, secret or config has in the swarm. */
   String name(String key, Value definition) {
     Value name = definition.get("external.name").or(definition.get("name"));
-    spend(name.node(), name.text());
+    countSize(name.node(), name.text());
     return name.isPresent() ? name.text() : isExternal(definition) ? key : scoped(key);
   }
 
@@ -68,20 +68,20 @@ final class Conversion {
   }
 
   /** Charges the size of a tree to the budget. Call it before copying the tree. */
-  void spend(Node tree) {
-    spend(tree, tree.name());
-    spend(tree, tree.raw());
-    spend(tree, BYTES_PER_VALUE + (long) BYTES_PER_ITEM * tree.items().size());
-    tree.children().forEach(this::spend);
+  void countSize(Node tree) {
+    countSize(tree, tree.name());
+    countSize(tree, tree.raw());
+    countSize(tree, BYTES_PER_VALUE + (long) BYTES_PER_ITEM * tree.items().size());
+    tree.children().forEach(this::countSize);
   }
 
   /** Charges a text's size after escaping by JSON and by the quoting of {@link RunLabel}. */
-  void spend(Node at, String text) {
-    spend(at, text.chars().map(c -> c < ' ' || c == '\'' ? 6 : c < 128 ? 1 : 3).sum());
+  void countSize(Node at, String text) {
+    countSize(at, text.chars().map(c -> c < ' ' || c == '\'' ? 6 : c < 128 ? 1 : 3).sum());
   }
 
   /** Charges the budget for a step that expands its input: a port range, file or repeated name. */
-  void spend(Node at, long bytes) {
+  void countSize(Node at, long bytes) {
     spentBytes += bytes;
     if (spentBytes > MAX_BYTES) {
       throw new LoadException(

@@ -4,8 +4,8 @@ import dev.waggle.compose.project.Project;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSpecs;
-import dev.waggle.model.stack.Supply;
 import dev.waggle.model.stack.WrittenBind;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class Converter {
    */
   public record Converted(
       StackSpecs specs,
-      List<Supply> supplies,
+      List<PayloadOrigin> supplies,
       Map<String, Note> places,
       List<String> mountedConfigs,
       List<WrittenBind> binds) {}

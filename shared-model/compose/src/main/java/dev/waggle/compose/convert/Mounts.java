@@ -76,7 +76,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     if (Conversion.isExternal(volume)) {
       stack.warnNoEffect(mount.get("volume.labels"), "on what is external");
     } else {
-      stack.spend(volume.node());
+      stack.countSize(volume.node());
       Map<String, String> labels = mount.get("volume.labels").pairs();
       labels.putAll(stack.labels(volume));
       options.merge(volume.body()).put("Labels", labels);
@@ -131,7 +131,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
       stack.warning(mount, WrittenBind.NOT_COPIED);
       body.put("BindOptions.CreateMountpoint", !mount.get("bind.create_host_path").is(false));
     }
-    stack.spend(mount.node(), directory);
+    stack.countSize(mount.node(), directory);
     binds.add(owner, mount, Optional.of(path));
     return Optional.of(body.put("Source", ProjectPaths.resolve(directory, path)));
   }

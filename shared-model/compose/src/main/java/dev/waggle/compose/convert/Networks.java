@@ -52,7 +52,7 @@ final class Networks {
       used.put(name, network);
     }
     List<String> aliases = new ArrayList<>(use.get("aliases").texts());
-    stack.spend(use.node(), service + alias.text());
+    stack.countSize(use.node(), service + alias.text());
     if (!PREDEFINED.contains(name) && !name.equals("default")) {
       aliases.add(service);
       if (alias.isPresent() && !aliases.contains(alias.text())) {

@@ -11,7 +11,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.stack.Input;
-import dev.waggle.model.stack.Supply;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.validation.SpecValidator;
 import dev.waggle.model.validation.Violation;
 import java.text.Normalizer;
@@ -38,7 +38,7 @@ final class Payloads {
   private final Conversion stack;
   private final Map<String, SecretSpec> secrets = new TreeMap<>();
   private final Map<String, ConfigSpec> configs = new TreeMap<>();
-  private final Set<Supply> supplies = new LinkedHashSet<>();
+  private final Set<PayloadOrigin> supplies = new LinkedHashSet<>();
   private final Map<String, Long> modes = new HashMap<>();
 
   Payloads(Conversion stack) {
@@ -59,7 +59,7 @@ final class Payloads {
     return modes.keySet().stream().map(this::configName).sorted().toList();
   }
 
-  List<Supply> supplies() {
+  List<PayloadOrigin> supplies() {
     return List.copyOf(supplies);
   }
 
@@ -86,9 +86,9 @@ final class Payloads {
       if (bytes == null || bytes.size() == 0) {
         return Optional.empty();
       }
-      stack.spend(mount.node(), bytes.size());
+      stack.countSize(mount.node(), bytes.size());
       add(mount, Body.of("Name", name).put("Data", bytes), false);
-      supplies.add(new Supply(new Input(Input.Kind.FILE, path), false, name));
+      supplies.add(new PayloadOrigin(new Input(Input.Kind.FILE, path), false, name));
       modes.put(path, isExecutable(path, bytes) ? 0555L : 0444L);
     }
     if (mount.get("read_only").is(true)) {
@@ -139,7 +139,7 @@ final class Payloads {
       bytes(setOrigins.get(0).node(), secret, name)
           .ifPresent(
               bytes -> {
-                stack.spend(definition.node(), bytes.size());
+                stack.countSize(definition.node(), bytes.size());
                 add(definition, body.put("Data", bytes), secret);
               });
     }
@@ -149,11 +149,11 @@ final class Payloads {
     Project.Reader reader = stack.project.reader();
     Optional<String> text = Optional.of(origin.raw());
     if (origin.name().equals("file")) {
-      supplies.add(new Supply(new Input(Input.Kind.FILE, origin.text()), secret, name));
+      supplies.add(new PayloadOrigin(new Input(Input.Kind.FILE, origin.text()), secret, name));
       return reader.file(
           origin, secret ? SpecValidator.SECRET_LIMIT - 1 : MAX_CONFIG_BYTES, secret);
     } else if (origin.name().equals("environment")) {
-      supplies.add(new Supply(new Input(Input.Kind.VARIABLE, origin.text()), secret, name));
+      supplies.add(new PayloadOrigin(new Input(Input.Kind.VARIABLE, origin.text()), secret, name));
       text = reader.variable(origin, secret);
     }
     return text.map(content -> Payload.owning(content.getBytes(UTF_8)));

@@ -57,8 +57,8 @@ record Ports(Conversion stack) {
     if (target.size() > 1 && target.size() != published.size()) {
       stack.error(port, "must have as many published ports as targets");
     }
-    stack.spend(port.node(), BYTES_PER_PORT * published.size());
-    stack.spend(port.node(), port.text("name").length() * published.size());
+    stack.countSize(port.node(), BYTES_PER_PORT * published.size());
+    stack.countSize(port.node(), port.text("name").length() * published.size());
     return LongStream.range(0, published.size())
         .mapToObj(
             i ->

@@ -1,7 +1,7 @@
 package dev.waggle.compose.export;
 
 import dev.waggle.compose.ComposeLoader;
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.compose.tree.YamlText;
 import dev.waggle.model.spec.Payload;
@@ -51,7 +51,7 @@ public final class ComposeExport {
     // docker stack deploy refuses this key.
     String name = dialect == Dialect.COMPOSE ? YamlText.of(Map.of("name", stack)) : "";
     String yaml = name + YamlText.of(ComposeWriter.tree(stack, dialect, running));
-    Loaded reloaded = load(stack, dialect, yaml);
+    LoadedStack reloaded = load(stack, dialect, yaml);
     return header(dialect, reloaded, lostFields(running, reloaded)) + yaml;
   }
 
@@ -72,7 +72,7 @@ public final class ComposeExport {
         .values()
         .forEach(ComposeExport::removeEmpty);
     String yaml = YamlText.of(tree);
-    Loaded reloaded = load(scope, dialect, yaml);
+    LoadedStack reloaded = load(scope, dialect, yaml);
     Stream<String> lostFields =
         reloaded.specs().services().stream()
             .flatMap(loaded -> ApiTree.differences("", canonical(scoped), canonical(loaded)))
@@ -97,14 +97,14 @@ public final class ComposeExport {
     return ApiTree.sortLists(ApiTree.prune(ApiTree.of(filled)));
   }
 
-  private static Loaded load(String stack, Dialect dialect, String yaml) {
+  private static LoadedStack load(String stack, Dialect dialect, String yaml) {
     Map<String, Payload> files = Map.of(FILE, Payload.of(yaml.getBytes(StandardCharsets.UTF_8)));
     StackSource source =
         new StackSource(List.of(FILE), List.of(), List.of(), Optional.empty(), files, Map.of());
     return ComposeLoader.load(Optional.of(stack), dialect, source, Sources.of(source));
   }
 
-  private static String header(Dialect dialect, Loaded reloaded, Stream<String> lostFields) {
+  private static String header(Dialect dialect, LoadedStack reloaded, Stream<String> lostFields) {
     return "# Dialect: %s. Secrets and configs are external.\n".formatted(dialect.apiName())
         + comment(
             "Mend these keys before you deploy this file:",
@@ -114,7 +114,7 @@ public final class ComposeExport {
         + comment("This file cannot say these fields as they are now:", lostFields);
   }
 
-  private static Stream<String> lostFields(StackSpecs running, Loaded reloaded) {
+  private static Stream<String> lostFields(StackSpecs running, LoadedStack reloaded) {
     Map<String, Object> loaded = trees(reloaded.specs());
     return trees(running).entrySet().stream()
         .flatMap(

@@ -128,7 +128,7 @@ final class LoadContext {
   }
 
   private String text(String path, Payload bytes, Need need) {
-    Decoded decoded = Decoded.of(bytes);
+    DecodedText decoded = DecodedText.of(bytes);
     if (decoded.invalidLine() > 0 && need != Need.PROBE) {
       notes.warning(
           Node.at(path, decoded.invalidLine()),

@@ -10,10 +10,10 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackSource;
-import dev.waggle.model.stack.Supply;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -97,7 +97,7 @@ public final class ProjectLoader implements Project.Reader {
 
   /** Returns the inputs that a stack revision stores. */
   public KeptSource keptSource(
-      Map<String, Payload> contents, Map<String, String> values, List<Supply> supplies) {
+      Map<String, Payload> contents, Map<String, String> values, List<PayloadOrigin> supplies) {
     return context.usage.keptSource(
         request.withCompose(files).withFiles(contents).withVariables(values), supplies);
   }

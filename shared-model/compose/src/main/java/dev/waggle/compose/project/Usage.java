@@ -3,8 +3,8 @@ package dev.waggle.compose.project;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSource;
-import dev.waggle.model.stack.Supply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -48,7 +48,7 @@ final class Usage {
   /** Whether a Compose file could not be read. */
   boolean incomplete;
 
-  KeptSource keptSource(StackSource source, List<Supply> supplies) {
+  KeptSource keptSource(StackSource source, List<PayloadOrigin> supplies) {
     Set<String> secretOnly = withReferences(secretVariables);
     secretOnly.removeAll(withReferences(specVariables));
     Set<String> used = withReferences(extensionVariables);
@@ -59,7 +59,7 @@ final class Usage {
     Set<Input> restored =
         supplies.stream()
             .filter(supply -> !supply.secret())
-            .map(Supply::input)
+            .map(PayloadOrigin::input)
             .collect(Collectors.toSet());
     Map<String, Payload> files = new TreeMap<>();
     source

@@ -54,7 +54,7 @@ public final class YamlReader {
   private YamlReader(String file, String text, Budget budget, Notes notes) {
     // With a smaller buffer, the time for a long value grows with the square of its length.
     LoadSettings settings = LoadSettings.builder().setBufferSize(text.length() + 1).build();
-    this.parser = new ParserImpl(settings, new StreamReader(settings, Masks.mask(text)));
+    this.parser = new ParserImpl(settings, new StreamReader(settings, YamlMasks.mask(text)));
     this.file = file;
     this.budget = budget;
     this.notes = notes;
@@ -65,7 +65,7 @@ public final class YamlReader {
     int line = 1;
     for (char c : text.toCharArray()) {
       line += c == '\n' ? 1 : 0;
-      if (Masks.isMask(c) || !(Character.isSurrogate(c) || StreamReader.isPrintable(c))) {
+      if (YamlMasks.isMask(c) || !(Character.isSurrogate(c) || StreamReader.isPrintable(c))) {
         throw new LoadException(Node.at(file, line), "has a control character; remove it");
       }
     }
@@ -128,7 +128,7 @@ public final class YamlReader {
 
   private Node scalar(ScalarEvent event) {
     String tag = event.getTag().orElse("");
-    String raw = Masks.unmask(event.getValue(), event.isDQuoted());
+    String raw = YamlMasks.unmask(event.getValue(), event.isDQuoted());
     if (tag.equals(STANDARD + "binary")) {
       raw = new String(Base64.getMimeDecoder().decode(raw), StandardCharsets.UTF_8);
     }

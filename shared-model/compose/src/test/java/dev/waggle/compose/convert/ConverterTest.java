@@ -8,15 +8,15 @@ import static dev.waggle.model.stack.Dialect.COMPOSE;
 import static dev.waggle.model.stack.Dialect.DOCKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
-import dev.waggle.model.stack.Supply;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import java.io.IOException;
@@ -32,7 +32,8 @@ class ConverterTest {
   @ParameterizedTest
   @EnumSource
   void the_specs_are_those_of_docker_stack_deploy(Dialect dialect) throws IOException {
-    Loaded loaded = load(dialect, source(Stacks.resource("docker-keys.yaml"), "f.txt", "hello\n"));
+    LoadedStack loaded =
+        load(dialect, source(Stacks.resource("docker-keys.yaml"), "f.txt", "hello\n"));
     StackSpecs sent =
         EngineJson.api().fromJson(Stacks.resource("docker-keys.json"), StackSpecs.class);
 
@@ -70,7 +71,7 @@ class ConverterTest {
       """)
   void what_docker_refuses_works_in_both_dialects(String entry, String part) {
     for (Dialect dialect : Dialect.values()) {
-      Loaded loaded = load(dialect, source(with(entry)));
+      LoadedStack loaded = load(dialect, source(with(entry)));
 
       assertThat(loaded.notes()).allMatch(note -> note.level() == Note.Level.INFO);
       assertThat(json(loaded)).contains(part);
@@ -101,8 +102,8 @@ class ConverterTest {
       /networks: {default: {driver: bridge}} | Driver:overlay
       """)
   void dialect_docker_warns_where_compose_differs(String entry, String part) {
-    Loaded docker = load(DOCKER, source(with(entry)));
-    Loaded compose = load(COMPOSE, source(with(entry)));
+    LoadedStack docker = load(DOCKER, source(with(entry)));
+    LoadedStack compose = load(COMPOSE, source(with(entry)));
 
     assertThat(compose.notes()).noneMatch(Note::isError);
     assertThat(json(compose)).contains(part);
@@ -123,18 +124,19 @@ class ConverterTest {
 
   @Test
   void a_variable_supplies_a_secret() {
-    Loaded loaded = load(COMPOSE, source(with("/secrets: {a: {environment: TOKEN}}")));
+    LoadedStack loaded = load(COMPOSE, source(with("/secrets: {a: {environment: TOKEN}}")));
 
     assertThat(loaded.specs().secrets().get(0).data()).contains(Stacks.bytes("hunter2"));
     assertThat(loaded.kept().supplies())
-        .containsExactly(new Supply(new Input(Input.Kind.VARIABLE, "TOKEN"), true, "demo_a"));
+        .containsExactly(
+            new PayloadOrigin(new Input(Input.Kind.VARIABLE, "TOKEN"), true, "demo_a"));
   }
 
   @ParameterizedTest
   @CsvSource({"é t.conf, a, 444", "start, #!/bin/sh, 555", "a.sh, echo, 555", "app, \177ELF, 555"})
   void a_mounted_file_becomes_one_config_and_a_program_stays_runnable(
       String path, String content, String mode) {
-    Loaded loaded =
+    LoadedStack loaded =
         load(
             COMPOSE,
             source(with("volumes: [./%1$s:/a:ro, ./%1$s:/b]".formatted(path)), path, content));
@@ -155,7 +157,7 @@ class ConverterTest {
   void names_of_mounted_files_are_valid_distinct_and_stable() {
     String name = "x".repeat(99);
     String yaml = with("volumes: [./é t.conf:/a, ./a/%1$s:/b, ./b/%1$s:/c]".formatted(name));
-    Loaded loaded =
+    LoadedStack loaded =
         load(COMPOSE, source(yaml, "é t.conf", "1", "a/" + name, "1", "b/" + name, "1"));
 
     assertThat(loaded.specs().configs())
@@ -168,7 +170,8 @@ class ConverterTest {
   @Test
   void a_file_that_is_empty_too_large_or_outside_stays_a_bind() {
     String yaml = with("volumes: [./a:/a, ./b:/b, ../c:/c]");
-    Loaded loaded = load(COMPOSE, source(yaml, "a", "", "b", "x".repeat(1_024_000), "../c", "1"));
+    LoadedStack loaded =
+        load(COMPOSE, source(yaml, "a", "", "b", "x".repeat(1_024_000), "../c", "1"));
 
     assertThat(json(loaded))
         .contains("Source:/project/a,", "Source:/project/b,", "Source:/c,", "Configs:[]");
@@ -177,7 +180,7 @@ class ConverterTest {
   @Test
   void pasted_text_has_no_relative_binds_but_asks_for_files() {
     StackSource source = source(with("volumes: [./data:/a, ./app.conf:/b]"));
-    Loaded loaded = load(COMPOSE, source.withDirectory(Optional.empty()));
+    LoadedStack loaded = load(COMPOSE, source.withDirectory(Optional.empty()));
 
     assertThat(loaded.notes())
         .allMatch(Note::isError)
@@ -191,7 +194,7 @@ class ConverterTest {
     String yaml =
         with(
             "volumes: [{type: cluster, source: v, target: /v}, {type: cluster, source: 'group:g', target: /g}] + /volumes: {v: {x-cluster-spec: {group: g}}}");
-    Loaded loaded = load(COMPOSE, source(yaml));
+    LoadedStack loaded = load(COMPOSE, source(yaml));
     assertThat(json(loaded))
         .contains(
             "{Type:cluster,Source:demo_v,Target:/v}", "{Type:cluster,Source:group:g,Target:/g}");

@@ -3,7 +3,7 @@ package dev.waggle.compose.convert;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.compose.ComposeLoader;
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.spec.Payload;
@@ -19,7 +19,7 @@ import java.util.Optional;
 final class Stacks {
   private Stacks() {}
 
-  static Loaded load(Dialect dialect, StackSource source) {
+  static LoadedStack load(Dialect dialect, StackSource source) {
     return ComposeLoader.load(Optional.of("demo"), dialect, source, Sources.of(source));
   }
 
@@ -55,7 +55,7 @@ final class Stacks {
   }
 
   /** JSON without quotes. */
-  static String json(Loaded loaded) {
+  static String json(LoadedStack loaded) {
     return EngineJson.api().toJson(loaded.specs()).replace("\"", "");
   }
 }

@@ -3,7 +3,7 @@ package dev.waggle.compose.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.compose.ComposeLoader;
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.spec.Payload;
@@ -211,7 +211,8 @@ class ComposeExportTest {
             Optional.of("/shop"),
             files,
             Map.of("KEY", "squeamish"));
-    Loaded loaded = ComposeLoader.load(Optional.of("shop"), dialect, source, Sources.of(source));
+    LoadedStack loaded =
+        ComposeLoader.load(Optional.of("shop"), dialect, source, Sources.of(source));
     assertThat(loaded.notes()).filteredOn(Note::isError).isEmpty();
     return loaded
         .specs()

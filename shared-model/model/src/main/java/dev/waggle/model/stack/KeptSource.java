@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param source the files and variables that were used, without the bytes of secrets and configs
  * @param composeFiles the files that were read as YAML: the only ones that are ever returned
  */
-public record KeptSource(StackSource source, List<String> composeFiles, List<Supply> supplies) {
+public record KeptSource(
+    StackSource source, List<String> composeFiles, List<PayloadOrigin> supplies) {
   public static final KeptSource NONE =
       new KeptSource(
           new StackSource(List.of(), List.of(), List.of(), Optional.empty(), Map.of(), Map.of()),

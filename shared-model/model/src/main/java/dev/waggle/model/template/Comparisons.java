@@ -16,14 +16,14 @@ final class Comparisons {
 
   private Comparisons() {}
 
-  static boolean equalsAny(Value value, List<Value> others, Work work) {
+  static boolean equalsAny(Value value, List<Value> others, WorkBudget work) {
     if (others.isEmpty()) {
       throw new IllegalArgumentException("missing argument for comparison");
     }
     return others.stream().anyMatch(other -> areEqual(value, other, work));
   }
 
-  private static boolean areEqual(Value a, Value b, Work work) {
+  private static boolean areEqual(Value a, Value b, WorkBudget work) {
     if (a instanceof Nil || b instanceof Nil) {
       return isNil(a) && isNil(b);
     }
@@ -37,7 +37,7 @@ final class Comparisons {
     return a instanceof GoBool ? a.equals(b) : order(a, b) == 0;
   }
 
-  private static boolean areSame(Value a, Value b, Work work) {
+  private static boolean areSame(Value a, Value b, WorkBudget work) {
     if (a.getClass() != b.getClass()) {
       throw new IllegalArgumentException(
           Printf.of("non-comparable types %v: %[1]T, %T: %[2]v", List.of(a, b), work));

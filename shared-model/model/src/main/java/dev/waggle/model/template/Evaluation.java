@@ -16,10 +16,10 @@ import java.util.Optional;
 /** Executes the blocks of a template, and collects the result. */
 final class Evaluation {
   private final Map<String, List<TemplatePart>> templates;
-  private final Work work;
+  private final WorkBudget work;
   private final StringBuilder out = new StringBuilder();
 
-  Evaluation(Map<String, List<TemplatePart>> templates, Work work) {
+  Evaluation(Map<String, List<TemplatePart>> templates, WorkBudget work) {
     this.templates = templates;
     this.work = work;
   }
@@ -31,7 +31,7 @@ final class Evaluation {
 
   /** Returns the jump that has ended the walk early, if any. */
   private Optional<Jump> walk(List<TemplatePart> parts, Frame frame, Value dot) {
-    work.descend(Work.BLOCK);
+    work.descend(WorkBudget.BLOCK);
     Optional<Jump> jump = Optional.empty();
     for (int i = 0; i < parts.size() && jump.isEmpty(); i++) {
       work.step(0);
@@ -51,7 +51,7 @@ final class Evaluation {
         jump = Optional.of((Jump) part);
       }
     }
-    work.ascend(Work.BLOCK);
+    work.ascend(WorkBudget.BLOCK);
     return jump;
   }
 

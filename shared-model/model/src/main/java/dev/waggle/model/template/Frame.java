@@ -28,7 +28,7 @@ final class Frame {
   private final String input;
   private final String template;
   private final TemplateScope scope;
-  private final Work work;
+  private final WorkBudget work;
   private final Variables variables;
 
   /** The node evaluated last. As in Go, errors point to it. */
@@ -45,7 +45,7 @@ final class Frame {
     }
   }
 
-  Frame(String input, String template, TemplateScope scope, Work work, Value data) {
+  Frame(String input, String template, TemplateScope scope, WorkBudget work, Value data) {
     this.input = input;
     this.template = template;
     this.scope = scope;
@@ -73,7 +73,7 @@ final class Frame {
   }
 
   Value value(Pipeline pipeline, Value dot) {
-    work.descend(Work.PIPELINE);
+    work.descend(WorkBudget.PIPELINE);
     last = pipeline;
     Optional<Value> piped = Optional.empty();
     for (Command command : pipeline.commands()) {
@@ -96,7 +96,7 @@ final class Frame {
         assign(name, value);
       }
     }
-    work.ascend(Work.PIPELINE);
+    work.ascend(WorkBudget.PIPELINE);
     return value;
   }
 

@@ -37,7 +37,7 @@ final class Functions {
   }
 
   /** Calls a function. Throws {@link IllegalArgumentException} with Go's message on failure. */
-  static Value call(String name, List<Value> args, Work work) {
+  static Value call(String name, List<Value> args, WorkBudget work) {
     List<Value> rest = args.subList(Math.min(1, args.size()), args.size());
     return switch (name) {
       case "index" -> index(args.get(0), rest, work);
@@ -62,13 +62,13 @@ final class Functions {
     };
   }
 
-  private static String toEscape(List<Value> args, Work work) {
+  private static String toEscape(List<Value> args, WorkBudget work) {
     String bytes = Printer.print(args.stream().map(Value::printable).toList(), work);
     work.step((long) ESCAPED_BYTES * bytes.length());
     return bytes;
   }
 
-  private static Value index(Value first, List<Value> keys, Work work) {
+  private static Value index(Value first, List<Value> keys, WorkBudget work) {
     if (first instanceof Nil) {
       throw new IllegalArgumentException("index of untyped nil");
     }
@@ -127,7 +127,7 @@ final class Functions {
     return (int) whole.number();
   }
 
-  private static Value join(List<Value> args, Work work) {
+  private static Value join(List<Value> args, WorkBudget work) {
     if (args.isEmpty()) {
       throw new IllegalArgumentException("runtime error: slice bounds out of range [1:0]");
     }

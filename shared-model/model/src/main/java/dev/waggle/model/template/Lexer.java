@@ -23,19 +23,19 @@ final class Lexer {
               + "|[\\d_]*(\\.[\\d_]*)?(e[+-]?[\\d_]*)?)i?");
 
   private final String input;
-  private final Work work;
+  private final WorkBudget work;
   private final List<Token> tokens = new ArrayList<>();
   private int pos;
   private int parens;
   private boolean trimNext;
 
-  private Lexer(String input, Work work) {
+  private Lexer(String input, WorkBudget work) {
     this.input = input;
     this.work = work;
   }
 
   /** A lexical error becomes the last token, so that earlier parse errors are reported first. */
-  static List<Token> tokenize(String input, Work work) {
+  static List<Token> tokenize(String input, WorkBudget work) {
     work.step(input.length());
     Lexer lexer = new Lexer(input, work);
     try {

@@ -18,7 +18,7 @@ import java.util.Set;
 final class Parser {
   private final Tokens tokens;
   private final TemplateScope scope;
-  private final Work work;
+  private final WorkBudget work;
   private final Map<String, List<TemplatePart>> templates;
   private final Variables variables = new Variables(Value.NIL);
   private final PipelineParser pipelines;
@@ -30,7 +30,10 @@ final class Parser {
   private record Parts(List<TemplatePart> list, String ending) {}
 
   private Parser(
-      Tokens tokens, TemplateScope scope, Work work, Map<String, List<TemplatePart>> templates) {
+      Tokens tokens,
+      TemplateScope scope,
+      WorkBudget work,
+      Map<String, List<TemplatePart>> templates) {
     this.tokens = tokens;
     this.scope = scope;
     this.work = work;
@@ -39,7 +42,7 @@ final class Parser {
   }
 
   /** Returns the defined templates by name. The input itself is {@link Template#NAME}. */
-  static Map<String, List<TemplatePart>> read(String input, TemplateScope scope, Work work) {
+  static Map<String, List<TemplatePart>> read(String input, TemplateScope scope, WorkBudget work) {
     Parser parser = new Parser(new Tokens(input, work), scope, work, new HashMap<>());
     Parts root = parser.parts(true);
     if (!root.ending().isEmpty()) {
@@ -98,7 +101,7 @@ final class Parser {
   }
 
   private TemplatePart branch(String keyword) {
-    work.descend(Work.BLOCK);
+    work.descend(WorkBudget.BLOCK);
     int scopeMark = variables.enter();
     int loop = keyword.equals("range") ? 1 : 0;
     Pipeline condition = pipelines.read(keyword, Kind.CLOSE);
@@ -107,7 +110,7 @@ final class Parser {
     loopDepth -= loop;
     List<TemplatePart> otherwise = then.ending().equals("else") ? elseBranch(keyword) : List.of();
     variables.leave(scopeMark);
-    work.ascend(Work.BLOCK);
+    work.ascend(WorkBudget.BLOCK);
     return new Branch(keyword, condition, then.list(), otherwise);
   }
 
@@ -142,9 +145,9 @@ final class Parser {
   }
 
   private void definition(String name, String context) {
-    work.descend(Work.BLOCK);
+    work.descend(WorkBudget.BLOCK);
     Parts body = new Parser(tokens, scope, work, templates).parts(false);
-    work.ascend(Work.BLOCK);
+    work.ascend(WorkBudget.BLOCK);
     if (body.ending().equals("else")) {
       throw tokens.fault("unexpected {{else}} in " + context);
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses pipelines, with Go's error messages. {@code functions} names the scope's functions. */
-record PipelineParser(Tokens tokens, Variables variables, Set<String> functions, Work work) {
+record PipelineParser(Tokens tokens, Variables variables, Set<String> functions, WorkBudget work) {
   private static final Set<Kind> OPERANDS =
       Set.of(
           Kind.FIELD,
@@ -118,9 +118,9 @@ record PipelineParser(Tokens tokens, Variables variables, Set<String> functions,
       case NUMBER ->
           new Constant(tokens.literal(token, Literals::number), token.text(), token.at());
       case LEFT_PAREN -> {
-        work.descend(Work.PIPELINE);
+        work.descend(WorkBudget.PIPELINE);
         Pipeline inner = read("parenthesized pipeline", Kind.RIGHT_PAREN);
-        work.ascend(Work.PIPELINE);
+        work.ascend(WorkBudget.PIPELINE);
         yield inner;
       }
       default -> new Dot(token.at());

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Writes values as Go's package fmt does. */
-record Printer(StringBuilder out, Work work) {
+record Printer(StringBuilder out, WorkBudget work) {
   private static final String FLOAT_VERBS = "vbeEfFgGxX";
 
   /** The cost of formatting a float, as a number of copied bytes. */
   private static final int FLOAT_COST = 16_000;
 
   /** Like Go's {@code Sprint}: adds a space between two operands if neither is a string. */
-  static String print(List<Value> args, Work work) {
+  static String print(List<Value> args, WorkBudget work) {
     Printer printer = new Printer(new StringBuilder(), work);
     for (int i = 0; i < args.size(); i++) {
       boolean spaced =
@@ -35,7 +35,7 @@ record Printer(StringBuilder out, Work work) {
     return printer.out.toString();
   }
 
-  static String println(List<Value> args, Work work) {
+  static String println(List<Value> args, WorkBudget work) {
     return args.stream()
         .map(arg -> print(List.of(arg), work))
         .collect(Collectors.joining(" ", "", "\n"));

@@ -12,7 +12,7 @@ final class Printf {
 
   private final String format;
   private final List<Value> args;
-  private final Work work;
+  private final WorkBudget work;
   private final StringBuilder out = new StringBuilder();
   private final Printer printer;
   private int at;
@@ -20,14 +20,14 @@ final class Printf {
   private boolean indexed;
   private boolean badIndex;
 
-  private Printf(String format, List<Value> args, Work work) {
+  private Printf(String format, List<Value> args, WorkBudget work) {
     this.format = format;
     this.args = args;
     this.work = work;
     this.printer = new Printer(out, work);
   }
 
-  static String of(String format, List<Value> args, Work work) {
+  static String of(String format, List<Value> args, WorkBudget work) {
     return new Printf(format, args, work).run();
   }
 

@@ -19,7 +19,7 @@ public final class SpecTemplates {
   private static final String MOUNTS = "expanding mounts failed: ";
 
   private final TemplateScope scope;
-  private final Work work = new Work(Work.MAX_STEPS);
+  private final WorkBudget work = new WorkBudget(WorkBudget.MAX_STEPS);
 
   private SpecTemplates(TemplateScope scope) {
     this.scope = scope;
@@ -53,7 +53,7 @@ public final class SpecTemplates {
     } catch (TemplateException e) {
       // Validation reports it.
     }
-    return Work.MAX_STEPS - templates.work.stepsLeft();
+    return WorkBudget.MAX_STEPS - templates.work.stepsLeft();
   }
 
   private ContainerSpec expandAll(ContainerSpec container) {

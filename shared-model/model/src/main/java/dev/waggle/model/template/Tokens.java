@@ -13,7 +13,7 @@ final class Tokens {
   /** The start offset of the current action; negative between actions. */
   private int actionStart = -1;
 
-  Tokens(String input, Work work) {
+  Tokens(String input, WorkBudget work) {
     this.input = input;
     this.tokens = Lexer.tokenize(input, work);
   }

@@ -107,7 +107,7 @@ sealed interface Value {
 
   /** Labels, sorted by key. They are converted to byte strings only when read. */
   record Labels(Map<String, String> labels) implements Value {
-    Optional<Text> get(String key, Work work) {
+    Optional<Text> get(String key, WorkBudget work) {
       Optional<String> label = Optional.ofNullable(labels.get(Utf8.text(key)));
       work.charge(label.orElse("").length());
       return label.map(Text::of);

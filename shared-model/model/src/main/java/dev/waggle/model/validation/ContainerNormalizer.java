@@ -26,48 +26,48 @@ final class ContainerNormalizer {
 
   static ContainerSpec container(ContainerSpec sent) {
     return new ContainerSpec(
-        Sparse.text(sent.image()),
-        Sparse.map(sent.labels()),
-        Sparse.list(sent.command()),
-        Sparse.list(sent.args()),
-        Sparse.text(sent.hostname()),
-        Sparse.list(sent.env()),
-        Sparse.text(sent.dir()),
-        Sparse.text(sent.user()),
-        Sparse.list(sent.groups()),
+        OmitEmpty.text(sent.image()),
+        OmitEmpty.map(sent.labels()),
+        OmitEmpty.list(sent.command()),
+        OmitEmpty.list(sent.args()),
+        OmitEmpty.text(sent.hostname()),
+        OmitEmpty.list(sent.env()),
+        OmitEmpty.text(sent.dir()),
+        OmitEmpty.text(sent.user()),
+        OmitEmpty.list(sent.groups()),
         sent.privileges(),
         sent.init(),
-        Sparse.text(sent.stopSignal()),
-        Sparse.flag(sent.tty()),
-        Sparse.flag(sent.openStdin()),
-        Sparse.flag(sent.readOnly()),
+        OmitEmpty.text(sent.stopSignal()),
+        OmitEmpty.flag(sent.tty()),
+        OmitEmpty.flag(sent.openStdin()),
+        OmitEmpty.flag(sent.readOnly()),
         each(sent.mounts(), ContainerNormalizer::mount),
         sent.stopGracePeriod(),
         sent.healthcheck().map(ContainerNormalizer::health),
-        Sparse.list(sent.hosts()),
+        OmitEmpty.list(sent.hosts()),
         sent.dnsConfig().map(ContainerNormalizer::dns),
         each(sent.secrets(), ContainerNormalizer::secret),
         each(sent.configs(), ContainerNormalizer::config),
-        Optional.of(Sparse.text(sent.isolation()).orElse(ISOLATION)),
-        Sparse.map(sent.sysctls()),
-        Sparse.list(sent.capabilityAdd()),
-        Sparse.list(sent.capabilityDrop()),
-        Sparse.list(sent.ulimits()),
-        Sparse.number(sent.oomScoreAdj()),
+        Optional.of(OmitEmpty.text(sent.isolation()).orElse(ISOLATION)),
+        OmitEmpty.map(sent.sysctls()),
+        OmitEmpty.list(sent.capabilityAdd()),
+        OmitEmpty.list(sent.capabilityDrop()),
+        OmitEmpty.list(sent.ulimits()),
+        OmitEmpty.number(sent.oomScoreAdj()),
         sent.extra());
   }
 
   private static <T> Optional<List<T>> each(Optional<List<T>> sent, UnaryOperator<T> change) {
-    return Sparse.list(sent).map(all -> all.stream().map(change).toList());
+    return OmitEmpty.list(sent).map(all -> all.stream().map(change).toList());
   }
 
   private static Mount mount(Mount sent) {
     return new Mount(
         Optional.of(sent.kind().orElse(MountType.BIND).apiName()),
-        Sparse.text(sent.source()),
-        Sparse.text(sent.target()),
-        Sparse.flag(sent.readOnly()),
-        Sparse.text(sent.consistency()),
+        OmitEmpty.text(sent.source()),
+        OmitEmpty.text(sent.target()),
+        OmitEmpty.flag(sent.readOnly()),
+        OmitEmpty.text(sent.consistency()),
         sent.bindOptions().flatMap(ContainerNormalizer::bind),
         sent.volumeOptions().map(ContainerNormalizer::volume),
         sent.tmpfsOptions().map(ContainerNormalizer::tmpfs),
@@ -83,11 +83,11 @@ final class ContainerNormalizer {
   private static Optional<BindOptions> bind(BindOptions sent) {
     BindOptions result =
         new BindOptions(
-            Sparse.text(sent.propagation()).map(word -> word.toLowerCase(Locale.ROOT)),
-            Sparse.flag(sent.nonRecursive()),
-            Sparse.flag(sent.createMountpoint()),
-            Sparse.flag(sent.readOnlyNonRecursive()),
-            Sparse.flag(sent.readOnlyForceRecursive()),
+            OmitEmpty.text(sent.propagation()).map(word -> word.toLowerCase(Locale.ROOT)),
+            OmitEmpty.flag(sent.nonRecursive()),
+            OmitEmpty.flag(sent.createMountpoint()),
+            OmitEmpty.flag(sent.readOnlyNonRecursive()),
+            OmitEmpty.flag(sent.readOnlyForceRecursive()),
             sent.extra());
     if (result.propagation().isPresent()) {
       return Optional.of(result);
@@ -106,37 +106,37 @@ final class ContainerNormalizer {
 
   private static VolumeOptions volume(VolumeOptions sent) {
     return new VolumeOptions(
-        Sparse.flag(sent.noCopy()),
-        Sparse.map(sent.labels()),
-        Sparse.text(sent.subpath()),
+        OmitEmpty.flag(sent.noCopy()),
+        OmitEmpty.map(sent.labels()),
+        OmitEmpty.text(sent.subpath()),
         sent.driverConfig().map(SpecNormalizer::driver),
         sent.extra());
   }
 
   private static TmpfsOptions tmpfs(TmpfsOptions sent) {
     return new TmpfsOptions(
-        Sparse.number(sent.sizeBytes()),
-        Sparse.number(sent.mode()),
-        Sparse.list(sent.options()),
+        OmitEmpty.number(sent.sizeBytes()),
+        OmitEmpty.number(sent.mode()),
+        OmitEmpty.list(sent.options()),
         sent.extra());
   }
 
   private static Healthcheck health(Healthcheck sent) {
     return new Healthcheck(
-        Sparse.list(sent.test()),
-        Sparse.time(sent.interval()),
-        Sparse.time(sent.timeout()),
-        Sparse.time(sent.startPeriod()),
-        Sparse.time(sent.startInterval()),
-        Sparse.number(sent.retries()),
+        OmitEmpty.list(sent.test()),
+        OmitEmpty.time(sent.interval()),
+        OmitEmpty.time(sent.timeout()),
+        OmitEmpty.time(sent.startPeriod()),
+        OmitEmpty.time(sent.startInterval()),
+        OmitEmpty.number(sent.retries()),
         sent.extra());
   }
 
   private static DnsConfig dns(DnsConfig sent) {
     return new DnsConfig(
-        Sparse.list(sent.nameservers()),
-        Sparse.list(sent.search()),
-        Sparse.list(sent.options()),
+        OmitEmpty.list(sent.nameservers()),
+        OmitEmpty.list(sent.search()),
+        OmitEmpty.list(sent.options()),
         sent.extra());
   }
 

@@ -37,7 +37,7 @@ public final class SpecNormalizer {
   /** Normalizes a service. Calls {@code generatedName} only if the spec has no name. */
   public static ServiceSpec service(ServiceSpec sent, Supplier<String> generatedName) {
     return new ServiceSpec(
-        Optional.of(Sparse.text(sent.name()).orElseGet(generatedName)),
+        Optional.of(OmitEmpty.text(sent.name()).orElseGet(generatedName)),
         Optional.of(sent.labelsOrEmpty()),
         Optional.of(task(sent.taskTemplateOrEmpty())),
         Optional.of(mode(sent.modeOrDefault())),
@@ -51,7 +51,7 @@ public final class SpecNormalizer {
   /** Normalizes a node. Role and availability become lower case. */
   public static NodeSpec node(NodeSpec sent) {
     return new NodeSpec(
-        Sparse.text(sent.name()),
+        OmitEmpty.text(sent.name()),
         Optional.of(sent.labelsOrEmpty()),
         Optional.of(sent.wantedRole().apiName()),
         Optional.of(sent.availabilityOrDefault().apiName()),
@@ -96,7 +96,7 @@ public final class SpecNormalizer {
         sent.resources().map(SpecNormalizer::resources),
         sent.restartPolicy().map(SpecNormalizer::restart),
         sent.placement().map(SpecNormalizer::placement),
-        Sparse.list(sent.networks())
+        OmitEmpty.list(sent.networks())
             .map(all -> all.stream().map(SpecNormalizer::attachment).toList()),
         sent.logDriver().map(SpecNormalizer::driver),
         Optional.of(sent.forceUpdateOrZero()),
@@ -115,23 +115,23 @@ public final class SpecNormalizer {
 
   private static Limit limit(Limit sent) {
     return new Limit(
-        Sparse.number(sent.nanoCpus()),
-        Sparse.number(sent.memoryBytes()),
-        Sparse.number(sent.pids()),
+        OmitEmpty.number(sent.nanoCpus()),
+        OmitEmpty.number(sent.memoryBytes()),
+        OmitEmpty.number(sent.pids()),
         sent.extra());
   }
 
   private static Resources amounts(Resources sent) {
     return new Resources(
-        Sparse.number(sent.nanoCpus()),
-        Sparse.number(sent.memoryBytes()),
-        Sparse.list(sent.genericResources()),
+        OmitEmpty.number(sent.nanoCpus()),
+        OmitEmpty.number(sent.memoryBytes()),
+        OmitEmpty.list(sent.genericResources()),
         sent.extra());
   }
 
   private static RestartPolicy restart(RestartPolicy sent) {
     return new RestartPolicy(
-        Optional.of(Sparse.text(sent.condition()).orElse(RestartCondition.ANY.apiName())),
+        Optional.of(OmitEmpty.text(sent.condition()).orElse(RestartCondition.ANY.apiName())),
         sent.delay(),
         Optional.of(sent.maxAttemptsOrZero()),
         sent.window(),
@@ -140,50 +140,50 @@ public final class SpecNormalizer {
 
   private static Placement placement(Placement sent) {
     return new Placement(
-        Sparse.list(sent.constraints()),
-        Sparse.list(sent.preferences()),
-        Sparse.number(sent.maxReplicas()),
-        Sparse.list(sent.platforms()),
+        OmitEmpty.list(sent.constraints()),
+        OmitEmpty.list(sent.preferences()),
+        OmitEmpty.number(sent.maxReplicas()),
+        OmitEmpty.list(sent.platforms()),
         sent.extra());
   }
 
   private static NetworkAttachmentConfig attachment(NetworkAttachmentConfig sent) {
     return new NetworkAttachmentConfig(
-        Sparse.text(sent.target()),
-        Sparse.list(sent.aliases()),
-        Sparse.map(sent.driverOpts()),
+        OmitEmpty.text(sent.target()),
+        OmitEmpty.list(sent.aliases()),
+        OmitEmpty.map(sent.driverOpts()),
         sent.extra());
   }
 
   static Driver driver(Driver sent) {
-    Optional<Map<String, String>> options = Sparse.map(sent.options());
-    return new Driver(Sparse.text(sent.name()), options, sent.extra());
+    Optional<Map<String, String>> options = OmitEmpty.map(sent.options());
+    return new Driver(OmitEmpty.text(sent.name()), options, sent.extra());
   }
 
   /** In an update config that is present, a missing parallelism means 0: all at once. */
   private static UpdateConfig update(UpdateConfig sent) {
     return new UpdateConfig(
         Optional.of(sent.parallelismOrZero()),
-        Sparse.time(sent.delay()),
-        Optional.of(Sparse.text(sent.failureAction()).orElse(FailureAction.PAUSE.apiName())),
-        Sparse.time(sent.monitor()),
+        OmitEmpty.time(sent.delay()),
+        Optional.of(OmitEmpty.text(sent.failureAction()).orElse(FailureAction.PAUSE.apiName())),
+        OmitEmpty.time(sent.monitor()),
         Optional.of(sent.maxFailureRatioOrZero()),
-        Optional.of(Sparse.text(sent.order()).orElse(UpdateOrder.STOP_FIRST.apiName())),
+        Optional.of(OmitEmpty.text(sent.order()).orElse(UpdateOrder.STOP_FIRST.apiName())),
         sent.extra());
   }
 
   private static EndpointSpec endpoint(EndpointSpec sent) {
     Optional<List<PortConfig>> ports =
-        Sparse.list(sent.ports()).map(all -> all.stream().map(SpecNormalizer::port).toList());
+        OmitEmpty.list(sent.ports()).map(all -> all.stream().map(SpecNormalizer::port).toList());
     return new EndpointSpec(Optional.of(sent.modeOrDefault().apiName()), ports, sent.extra());
   }
 
   private static PortConfig port(PortConfig sent) {
     return new PortConfig(
-        Sparse.text(sent.name()),
+        OmitEmpty.text(sent.name()),
         Optional.of(sent.protocolOrDefault().apiName()),
-        Sparse.number(sent.targetPort()),
-        Sparse.number(sent.publishedPort()),
+        OmitEmpty.number(sent.targetPort()),
+        OmitEmpty.number(sent.publishedPort()),
         Optional.of(sent.publishModeOrDefault().apiName()),
         sent.extra());
   }

@@ -39,7 +39,7 @@ class TemplateTest {
           name -> bytes("value of " + name));
 
   private static String expanded(String text) {
-    return Template.expand(text, SCOPE, new Work(Work.MAX_STEPS));
+    return Template.expand(text, SCOPE, new WorkBudget(WorkBudget.MAX_STEPS));
   }
 
   private static byte[] bytes(String text) {
@@ -176,7 +176,7 @@ class TemplateTest {
     for (int i = 0; i < lines.size(); i += 2) {
       String answer;
       try {
-        answer = "= " + Template.expand(lines.get(i), scope, new Work(Work.MAX_STEPS));
+        answer = "= " + Template.expand(lines.get(i), scope, new WorkBudget(WorkBudget.MAX_STEPS));
       } catch (TemplateException e) {
         answer = e.text().replaceFirst("template: expansion:", "! ");
       }

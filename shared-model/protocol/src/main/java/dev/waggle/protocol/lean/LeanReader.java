@@ -28,12 +28,12 @@ import java.util.stream.Collectors;
  */
 public final class LeanReader {
   private final List<NodeId> nodes;
-  private final Digits.Source ids;
+  private final PackedIds.Source ids;
   private final List<MemberRow> members = new ArrayList<>();
 
   private LeanReader(List<NodeRow> nodes, Payload ids) {
     this.nodes = nodes.stream().map(NodeRow::id).sorted().toList();
-    this.ids = new Digits.Source(ids.bytes());
+    this.ids = new PackedIds.Source(ids.bytes());
   }
 
   /**
@@ -77,7 +77,7 @@ public final class LeanReader {
       long position = positions.next();
       require(position >= 0 && position < nodes.size(), "it names an unknown node");
       NodeId node = nodes.get((int) position);
-      String id = ids.read(Digits.ID);
+      String id = ids.read(PackedIds.ID);
       List<Address> addresses = new ArrayList<>();
       for (int i = 0; i < ips.size(); i++) {
         addresses.add(Address.of(shape.networks().get(i), Ipv4.text(ips.get(i).next())));
@@ -95,7 +95,7 @@ public final class LeanReader {
       case NONE -> name.beginning();
       case SLOT_AND_ID -> name.beginning() + slots.next() + "." + id;
       case NODE_AND_ID -> name.beginning() + node.value() + "." + id;
-      case SHORT_ID -> name.beginning() + ids.read(Digits.SHORT_ID);
+      case SHORT_ID -> name.beginning() + ids.read(PackedIds.SHORT_ID);
     };
   }
 
@@ -118,7 +118,7 @@ public final class LeanReader {
           }
           List<String> names = new ArrayList<>(old.names());
           if (patch.addsShortId()) {
-            names.add(ids.read(Digits.SHORT_ID));
+            names.add(ids.read(PackedIds.SHORT_ID));
           }
           members.add(old.withDuty(patch.duty()).withNames(names));
         });
@@ -131,7 +131,7 @@ public final class LeanReader {
     for (MemberRow row : base) {
       if (!row.addresses().isEmpty()
           && ips.contains(row.addresses().get(0).ip())
-          && Digits.ID.fits(row.id())) {
+          && PackedIds.ID.fits(row.id())) {
         found.put(row.addresses().get(0), row);
       }
     }

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * The compact encoding of a network table message. Members are stored in delta-encoded columns,
- * except for their random ids ({@link Digits}). Rows are sorted by address, which is mostly their
- * order of creation, so the deltas repeat and compress well.
+ * except for their random ids ({@link PackedIds}). Rows are sorted by address, which is mostly
+ * their order of creation, so the deltas repeat and compress well.
  *
  * @param rest the message without the members that are in the columns
  * @param check a checksum of the encoded ids, which fails if the receiver holds another table

@@ -31,7 +31,7 @@ public final class LeanWriter {
   private final Map<Shape, List<Member>> shapes = new LinkedHashMap<>();
   private final Map<Patch, List<Member>> patches = new LinkedHashMap<>();
   private final List<MemberRow> plain = new ArrayList<>();
-  private final Digits.Sink random = new Digits.Sink();
+  private final PackedIds.Sink random = new PackedIds.Sink();
   private long check;
 
   /**
@@ -63,7 +63,7 @@ public final class LeanWriter {
 
   private void add(MemberRow row) {
     Member member = new Member(row, numbers(row.addresses()));
-    if (member.addresses().isEmpty() || !Digits.ID.fits(row.id())) {
+    if (member.addresses().isEmpty() || !PackedIds.ID.fits(row.id())) {
       plain.add(row);
       return;
     }
@@ -99,7 +99,8 @@ public final class LeanWriter {
 
   private static Optional<Patch> patch(MemberRow old, MemberRow row) {
     int count = old.names().size();
-    boolean adds = row.names().size() == count + 1 && Digits.SHORT_ID.fits(row.names().get(count));
+    boolean adds =
+        row.names().size() == count + 1 && PackedIds.SHORT_ID.fits(row.names().get(count));
     MemberRow without = adds ? row.withNames(row.names().subList(0, count)) : row;
     return without.equals(old.withDuty(row.duty()))
         ? Optional.of(new Patch(row.addresses().get(0).network(), row.duty(), adds))
@@ -117,7 +118,7 @@ public final class LeanWriter {
   }
 
   private static Name name(String name, MemberRow row) {
-    if (Digits.SHORT_ID.fits(name)) {
+    if (PackedIds.SHORT_ID.fits(name)) {
       return new Name("", Ending.SHORT_ID);
     }
     if (name.endsWith("." + row.id())) {
@@ -156,12 +157,12 @@ public final class LeanWriter {
       MemberRow row = member.row();
       check = LeanTable.checksum(check, row);
       nodes.add(position(row));
-      random.write(Digits.ID, row.id());
+      random.write(PackedIds.ID, row.id());
       for (int i = 0; i < row.names().size(); i++) {
         String name = row.names().get(i);
         Name form = shape.names().get(i);
         if (form.ending() == Ending.SHORT_ID) {
-          random.write(Digits.SHORT_ID, name);
+          random.write(PackedIds.SHORT_ID, name);
         } else if (form.ending() == Ending.SLOT_AND_ID) {
           slots.add(Long.parseLong(name, form.beginning().length(), endOfSlot(name), 10));
         }
@@ -179,7 +180,7 @@ public final class LeanWriter {
       check = LeanTable.checksum(check, member.row());
       if (patch.addsShortId()) {
         List<String> names = member.row().names();
-        random.write(Digits.SHORT_ID, names.get(names.size() - 1));
+        random.write(PackedIds.SHORT_ID, names.get(names.size() - 1));
       }
     }
     return new LeanTable.Patches(patch, addresses(members, 0));

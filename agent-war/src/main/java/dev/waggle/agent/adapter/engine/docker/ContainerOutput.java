@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
-import java.util.concurrent.Flow;
 
 /**
  * A container's logs as the engine streams them. Not through docker-java, which needs a thread for
@@ -69,13 +68,13 @@ final class ContainerOutput implements TaskOutput {
   }
 
   @Override
-  public Flow read(Sink sink) throws IOException {
+  public ReadResult read(Sink sink) throws IOException {
     int read = engine.read(buffer);
     if (read == 0) {
       if (buffer.position() == 0 && buffer.capacity() > INITIAL_BYTES) {
         buffer = ByteBuffer.allocate(INITIAL_BYTES);
       }
-      return Flow.IDLE;
+      return ReadResult.IDLE;
     }
     boolean ended = read < 0;
     String text = new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1);
@@ -94,7 +93,7 @@ final class ContainerOutput implements TaskOutput {
         buffer.remaining() == buffer.capacity()
             ? ByteBuffer.allocate(2 * buffer.capacity()).put(buffer)
             : buffer.compact();
-    return ended ? Flow.ENDED : Flow.DATA;
+    return ended ? ReadResult.ENDED : ReadResult.DATA;
   }
 
   private boolean parseHead(String text, boolean ended) throws IOException {

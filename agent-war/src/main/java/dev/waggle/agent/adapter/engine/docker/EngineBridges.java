@@ -70,7 +70,7 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public Kept reconcile(Site site) {
+  public Reconciled reconcile(Site site) {
     List<NetworkRow> rows = site.table().networks();
     try {
       if (!rows.isEmpty()) {
@@ -90,7 +90,7 @@ final class EngineBridges implements Bridges {
         }
       }
       events.setNetworks(all);
-      return new Kept(
+      return new Reconciled(
           whyUnready(desired, all, refusals),
           ids(site, all),
           names(rows, all),
@@ -110,7 +110,7 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public Audit audit(Site site, Kept kept) {
+  public Audit audit(Site site, Reconciled kept) {
     try {
       return auditor.of(site, kept.names());
     } catch (EngineFailure e) {
@@ -119,7 +119,7 @@ final class EngineBridges implements Bridges {
   }
 
   @Override
-  public Optional<DnsClients> dnsClients(Kept kept) {
+  public Optional<DnsClients> dnsClients(Reconciled kept) {
     try {
       formerGateways.blockQueries(!kept.names().isEmpty());
       return kept.names().isEmpty() ? Optional.empty() : Optional.of(clients.read(kept.names()));

@@ -29,7 +29,7 @@ final class EngineImages implements ImageStore {
 
   private final EngineQueries questions;
   private final DockerClient client;
-  private final Queue<Pulled> pulls = new ConcurrentLinkedQueue<>();
+  private final Queue<PullResult> pulls = new ConcurrentLinkedQueue<>();
 
   /** The state before each running pull, by image name. Tasks that share a pull share this. */
   private final Map<String, CompletableFuture<Optional<BeforePull>>> beforePulls =
@@ -87,7 +87,7 @@ final class EngineImages implements ImageStore {
     return new BeforePull(oldId, oldId.map(Set::of).orElseGet(questions::imageIds));
   }
 
-  private static Pulled pulled(String name, BeforePull before, JsonNode image) {
+  private static PullResult pulled(String name, BeforePull before, JsonNode image) {
     String id = EngineAnswers.id(image);
     Stream<String> digests =
         texts(image, "RepoDigests")
@@ -99,7 +99,7 @@ final class EngineImages implements ImageStore {
                 before.oldId().equals(Optional.of(id)) ? Stream.empty() : Stream.of(name), digests)
             .map(ImageReference::key)
             .toList();
-    return new Pulled(
+    return new PullResult(
         id,
         ImageReference.key(name),
         added,
@@ -117,9 +117,9 @@ final class EngineImages implements ImageStore {
   }
 
   @Override
-  public List<Pulled> takePulls() {
-    List<Pulled> drained = new ArrayList<>();
-    for (Pulled pull = pulls.poll(); pull != null; pull = pulls.poll()) {
+  public List<PullResult> takePulls() {
+    List<PullResult> drained = new ArrayList<>();
+    for (PullResult pull = pulls.poll(); pull != null; pull = pulls.poll()) {
       drained.add(pull);
     }
     return drained;

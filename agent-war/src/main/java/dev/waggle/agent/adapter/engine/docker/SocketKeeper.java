@@ -156,7 +156,7 @@ final class SocketKeeper implements AutoCloseable {
       return Optional.of("that needs root, the host's pid namespace, nsenter and mount");
     }
     // Unmount the old socket first, because the kernel mounts nothing on a deleted file.
-    List<Programs.Ended> steps =
+    List<Programs.ExitResult> steps =
         new ArrayList<>(mounts.pointsOf(STALE).stream().map(mounts::unmount).toList());
     for (String target : targetsOf(socket.file(), inspection)) {
       steps.add(mounts.bind(SharedSocket.fileIn(SharedSocket.REMOUNT_DIR), target));
@@ -166,7 +166,7 @@ final class SocketKeeper implements AutoCloseable {
     }
     return steps.stream()
         .filter(step -> !step.succeeded())
-        .map(Programs.Ended::errorLine)
+        .map(Programs.ExitResult::errorLine)
         .findFirst()
         .or(() -> Optional.of("the mount had no effect"));
   }

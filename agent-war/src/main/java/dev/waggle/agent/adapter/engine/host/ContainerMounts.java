@@ -62,12 +62,12 @@ public record ContainerMounts(long pid, List<MountEntry> mounts) {
             .allMatch(program -> Programs.find(program).isPresent());
   }
 
-  public Programs.Ended unmount(String point) {
+  public Programs.ExitResult unmount(String point) {
     return run("umount", "--lazy", point);
   }
 
   /** Both paths are inside the container. */
-  public Programs.Ended bind(String source, String point) {
+  public Programs.ExitResult bind(String source, String point) {
     return run("mount", "--bind", source, point);
   }
 
@@ -75,7 +75,7 @@ public record ContainerMounts(long pid, List<MountEntry> mounts) {
    * Runs the host's program, which enters the mount namespace itself and runs no helper from the
    * container. It reads {@code /proc/self} there, so it must also join the pid namespace.
    */
-  private Programs.Ended run(String program, String... arguments) {
+  private Programs.ExitResult run(String program, String... arguments) {
     String target = Long.toString(pid);
     List<String> command = new ArrayList<>(List.of("nsenter", "--pid", "--target", target));
     command.addAll(List.of(Programs.path(program), "--namespace", target));

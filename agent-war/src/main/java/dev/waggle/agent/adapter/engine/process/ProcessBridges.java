@@ -24,12 +24,12 @@ final class ProcessBridges implements Bridges {
   }
 
   @Override
-  public Kept reconcile(Site site) {
+  public Reconciled reconcile(Site site) {
     String owner = "waggle:" + site.swarm().value();
     List<Link> links = host.links();
     removeUnused(site, owner, links);
     if (site.activeNetworks().isEmpty()) {
-      return Kept.NOTHING;
+      return Reconciled.NOTHING;
     }
 
     Map<NetworkId, String> failed = new HashMap<>();
@@ -43,7 +43,7 @@ final class ProcessBridges implements Bridges {
         failed.put(network.id(), e.text());
       }
     }
-    return Kept.of(failed);
+    return Reconciled.of(failed);
   }
 
   private void removeUnused(Site site, String owner, List<Link> links) {

@@ -157,11 +157,12 @@ final class ProcessGauges implements Gauges {
 
   private long cpuNanos(TaskId task, List<ProcStat> family) {
     Set<Long> pids = family.stream().map(ProcStat::pid).collect(Collectors.toSet());
-    Map<String, FamilyTime.Spent> cpuTimes = new HashMap<>();
+    Map<String, FamilyTime.ProcessTime> cpuTimes = new HashMap<>();
     for (ProcStat one : family) {
       cpuTimes.put(
           key(one),
-          new FamilyTime.Spent(one.ownTicks(), one.reapedTicks(), !pids.contains(one.parent())));
+          new FamilyTime.ProcessTime(
+              one.ownTicks(), one.reapedTicks(), !pids.contains(one.parent())));
     }
     return times.computeIfAbsent(task, any -> new FamilyTime()).next(cpuTimes)
         * ProcStat.NANOS_OF_TICK;

@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Flow;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,12 +87,12 @@ final class ProcessOutput implements TaskOutput {
   }
 
   @Override
-  public Flow read(Sink sink) throws IOException {
+  public ReadResult read(Sink sink) throws IOException {
     Set<OutputFile> drained = new HashSet<>();
     for (int parts = 0; parts < PARTS_PER_READ; parts++) {
       OutputFile next = earliest(drained);
       if (next == null) {
-        return parts > 0 ? Flow.DATA : onEndOfData();
+        return parts > 0 ? ReadResult.DATA : onEndOfData();
       }
       long nanos = next.nanos();
       Boolean lineSelected = partialLines.remove(next);
@@ -107,7 +106,7 @@ final class ProcessOutput implements TaskOutput {
         sink.write(next.isStderr(), nanos, "", part);
       }
     }
-    return Flow.DATA;
+    return ReadResult.DATA;
   }
 
   private boolean beginLine(long nanos) {
@@ -129,7 +128,7 @@ final class ProcessOutput implements TaskOutput {
     return first;
   }
 
-  private Flow onEndOfData() throws IOException {
+  private ReadResult onEndOfData() throws IOException {
     if (counting) {
       counting = false;
       toSkip = Math.max(0, toSkip);
@@ -140,17 +139,17 @@ final class ProcessOutput implements TaskOutput {
         close();
         begin();
       }
-      return Flow.DATA;
+      return ReadResult.DATA;
     }
     if (ended || !selection.follow()) {
-      return Flow.ENDED;
+      return ReadResult.ENDED;
     }
     toSkip = 0;
     if (System.nanoTime() - checkedNanos > POLL.toNanos()) {
       checkedNanos = System.nanoTime();
       ended = hasEnded.getAsBoolean(); // one more read gets the final output
     }
-    return Flow.IDLE;
+    return ReadResult.IDLE;
   }
 
   @Override

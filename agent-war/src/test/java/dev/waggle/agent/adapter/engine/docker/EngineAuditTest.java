@@ -96,8 +96,8 @@ class EngineAuditTest {
     return bridges.audit(site, keep(site));
   }
 
-  private Bridges.Kept keep(Site site) {
-    Bridges.Kept kept = bridges.reconcile(site);
+  private Bridges.Reconciled keep(Site site) {
+    Bridges.Reconciled kept = bridges.reconcile(site);
     assertThat(kept.unready()).as("networks that no task can join").isEmpty();
     return kept;
   }
@@ -115,7 +115,7 @@ class EngineAuditTest {
       answering.asked.clear();
       bridges.withCachedLists(
           () -> {
-            Bridges.Kept kept = keep(site);
+            Bridges.Reconciled kept = keep(site);
             bridges.dnsClients(kept);
             bridges.standaloneContainers(site);
             assertThat(bridges.audit(site, kept).strangeMacs()).containsValue(RANDOM_MAC);

@@ -188,7 +188,7 @@ class NetworksEngineIT {
     EngineSocket.of(dockerd.orElseThrow().address())
         .post("/networks/create", new ObjectMapper().writeValueAsString(old));
     docker(STANDALONE.formatted("--ip 10.9.1.4"));
-    Bridges.Kept inUse = bridges.reconcile(site);
+    Bridges.Reconciled inUse = bridges.reconcile(site);
     assertThat(inUse.unready()).isEmpty();
     assertThat(inUse.troubles()).hasSize(upgraded ? 1 : 0);
     AssignedTask task = task(5, to(APP, 5));
@@ -196,7 +196,7 @@ class NetworksEngineIT {
 
     docker("rm -f guest");
     stop(task);
-    Bridges.Kept idle = bridges.reconcile(site);
+    Bridges.Reconciled idle = bridges.reconcile(site);
     assertThat(idle.unready()).isEmpty();
     assertThat(idle.troubles()).isEmpty();
     assertThat(docker("network inspect app").contains("nat-unprotected")).isEqualTo(upgraded);

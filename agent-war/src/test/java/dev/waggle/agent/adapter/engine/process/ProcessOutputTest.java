@@ -32,11 +32,11 @@ class ProcessOutputTest {
       write(out, "one\n", 10);
       write(task.outputFile(true), "\0\377\n", 20);
       write(out, "two\n", 30);
-      read.until(output, TaskOutput.Flow.IDLE);
+      read.until(output, TaskOutput.ReadResult.IDLE);
       write(out, "thr", 40);
       Files.move(out, OutputFile.rotated(out));
       write(out, "ee\n", 50);
-      read.until(output, TaskOutput.Flow.IDLE);
+      read.until(output, TaskOutput.ReadResult.IDLE);
     }
     assertThat(read.lines).containsExactly("one", "!\0\377", "two", "three");
     LogSelection later = follow.withoutFollow().allSince(TimeUnit.SECONDS.toNanos(25));

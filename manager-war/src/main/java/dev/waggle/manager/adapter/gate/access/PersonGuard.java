@@ -76,7 +76,7 @@ public final class PersonGuard {
   }
 
   /** Tries every Waggle cookie, because each manager behind a proxy uses its own cookie name. */
-  private static Optional<Caller.Person> identify(HttpHeaders headers, People people) {
+  private static Optional<Caller.Person> identify(HttpHeaders headers, ConsoleUsers people) {
     String key = headers.get(Headers.KEY);
     if (key == null) {
       return Optional.empty();
@@ -85,8 +85,8 @@ public final class PersonGuard {
         .flatMap(line -> ServerCookieDecoder.LAX.decodeAll(line).stream())
         .filter(
             cookie ->
-                cookie.name().startsWith(People.COOKIE)
-                    || cookie.name().startsWith(People.SECURE_COOKIE))
+                cookie.name().startsWith(ConsoleUsers.COOKIE)
+                    || cookie.name().startsWith(ConsoleUsers.SECURE_COOKIE))
         .limit(MAX_COOKIES)
         .flatMap(cookie -> people.identify(cookie.value(), key).stream())
         .findFirst();

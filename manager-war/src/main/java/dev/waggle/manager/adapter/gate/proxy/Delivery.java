@@ -10,7 +10,7 @@ import dev.waggle.manager.adapter.gate.upstream.Backends;
 import dev.waggle.manager.adapter.gate.upstream.LeaderSearch;
 import dev.waggle.manager.adapter.gate.upstream.OutgoingHead;
 import dev.waggle.manager.adapter.gate.upstream.Target;
-import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.protocol.Headers;
 import io.netty.channel.ChannelFuture;
@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  * The delivery of a request to its {@link Target}, and of the answer back. Touched by the client
  * connection's event loop only.
  *
- * <p>It finds the leader if needed, connects and sends. {@link Tries} limits the retries.
+ * <p>It finds the leader if needed, connects and sends. {@link RetryBudget} limits the retries.
  */
 final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver {
   private static final DockerAnswer UNKNOWN_OUTCOME =
-      DockerAnswer.error(500, Undecided.DEADLINE.message());
+      DockerAnswer.error(500, LeaderErrors.DEADLINE.message());
 
   private final Exchange exchange;
   private final FrontHandler front;
@@ -45,7 +45,7 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
   private final IncomingBody body;
   private final OutgoingBody outgoing;
   private final AnswerRelay answer;
-  private Tries tries = Tries.once();
+  private RetryBudget tries = RetryBudget.once();
   private @Nullable LeaderSearch search;
   private @Nullable BackHandler backend;
   private @Nullable FilteredBody filtered;
@@ -77,23 +77,23 @@ final class Delivery implements LeaderSearch.RequestSender, BackHandler.Receiver
 
   void allowRetryIfRead() {
     if (isRead() && body.admission().isEmpty()) {
-      tries = Tries.ofRead();
+      tries = RetryBudget.ofRead();
       outgoing.keepForRetry();
     }
   }
 
   /** Sends the request without retries, even if it is a read. */
   void sendOnce(Target target) {
-    tries = Tries.once();
+    tries = RetryBudget.once();
     sendTo(target);
   }
 
   void searchLeader(boolean repeatable) {
     boolean forwardedHere = hops > 0;
     if (isRead() && outgoing.isKept()) {
-      tries = Tries.ofReadAtLeader();
+      tries = RetryBudget.ofReadAtLeader();
     } else if (repeatable && !forwardedHere && !isRead()) {
-      tries = Tries.ofDeduplicatedWrite();
+      tries = RetryBudget.ofDeduplicatedWrite();
       outgoing.keepForRetry();
     }
     search = new LeaderSearch(backends, leaderWait, front.loop(), this, forwardedHere);

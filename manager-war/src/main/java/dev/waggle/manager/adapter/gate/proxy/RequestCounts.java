@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.proxy;
 
-import dev.waggle.manager.core.reading.monitor.Durations;
+import dev.waggle.manager.core.reading.monitor.Histogram;
 import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.manager.core.reading.monitor.Metric.Sample;
 import java.util.Comparator;
@@ -34,14 +34,14 @@ public final class RequestCounts {
   }
 
   private final Map<Kind, Long> counts = new ConcurrentHashMap<>();
-  private final Map<Api, Durations> times = new ConcurrentHashMap<>();
+  private final Map<Api, Histogram> times = new ConcurrentHashMap<>();
 
   /**
    * @param nanos the time until the response's head, because a stream may never end
    */
   void add(Api api, String method, int status, long nanos) {
     counts.merge(new Kind(api, METHODS.contains(method) ? method : "other", status), 1L, Long::sum);
-    times.compute(api, (key, old) -> (old == null ? Durations.NONE : old).plus(nanos));
+    times.compute(api, (key, old) -> (old == null ? Histogram.NONE : old).plus(nanos));
   }
 
   public List<Metric> metrics() {
@@ -62,7 +62,7 @@ public final class RequestCounts {
                 .flatMap(
                     api ->
                         times
-                            .getOrDefault(api, Durations.NONE)
+                            .getOrDefault(api, Histogram.NONE)
                             .samples(Map.of("api", api.label()))
                             .stream())
                 .toList()));

@@ -20,8 +20,8 @@ import dev.waggle.manager.adapter.gate.upstream.Target;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.manager.adapter.gate.upstream.WithoutEngine;
 import dev.waggle.manager.core.commands.session.SessionCommands;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
@@ -96,7 +96,7 @@ final class Routing implements HandlerChain.Client {
     return refused.message().equals(KeyGuard.OTHER_KEY)
             && !leaders.thisNodeLeads()
             && leaders.leader().isEmpty()
-        ? Undecided.NO_LEADER.message()
+        ? LeaderErrors.NO_LEADER.message()
         : refused.message();
   }
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.upstream;
 
-import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.time.Duration;
@@ -206,7 +206,7 @@ public final class LeaderSearch {
     }
     Optional<LeaderView.Leader> leader = leaders.leader();
     if (leader.isEmpty()) {
-      sender.noLeader(500, Undecided.NO_LEADER.message());
+      sender.noLeader(500, LeaderErrors.NO_LEADER.message());
     } else if (endNanos - System.nanoTime() > 0) {
       startTimer(0);
     } else {

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
-import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.protocol.Headers;
 import io.netty.buffer.ByteBufUtil;
@@ -129,7 +129,8 @@ public record SideCalls(Backends backends, Duration startWait, EventLoop loop, C
     return leaders
         .leader()
         .map(at -> call(new Target.Leader(at.addr(), at.nodeId()), request(method, target), limit))
-        .orElseGet(() -> completedFuture(DockerAnswer.error(503, Undecided.NO_LEADER.message())));
+        .orElseGet(
+            () -> completedFuture(DockerAnswer.error(503, LeaderErrors.NO_LEADER.message())));
   }
 
   @Override

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * {@link LogFiles} in one directory, which it locks for this process while open. A write that finds
- * the disk full goes into the {@link Reserve}.
+ * the disk full goes into the {@link DiskReserve}.
  */
 public final class DirectoryFiles implements LogFiles {
   /** The suffix of files that only reserve disk space. */
@@ -41,7 +41,7 @@ public final class DirectoryFiles implements LogFiles {
   private final FileChannel lockFile;
   private final FileLock lock;
   private final Map<String, FileChannel> channels = new HashMap<>();
-  private final Reserve reserve;
+  private final DiskReserve reserve;
 
   /** The content length of each file that is padded with zeros. */
   private final Map<String, Long> contentLengths = new ConcurrentHashMap<>();
@@ -55,7 +55,7 @@ public final class DirectoryFiles implements LogFiles {
     this.dir = dir;
     this.lockFile = lockFile;
     this.lock = lock;
-    this.reserve = new Reserve(dir);
+    this.reserve = new DiskReserve(dir);
   }
 
   /** Creates the directory (0700) if needed and takes its lock. */
@@ -106,7 +106,7 @@ public final class DirectoryFiles implements LogFiles {
 
   /** Deletes incomplete files, best effort: they only waste space. */
   private static void deleteLeftovers(Path dir) {
-    String names = "*{%s,%s,%s}".formatted(STAGED, TEMPORARY, Reserve.RETIRED);
+    String names = "*{%s,%s,%s}".formatted(STAGED, TEMPORARY, DiskReserve.RETIRED);
     try (DirectoryStream<Path> left = Files.newDirectoryStream(dir, names)) {
       for (Path file : left) {
         Files.deleteIfExists(file);
@@ -144,7 +144,7 @@ public final class DirectoryFiles implements LogFiles {
 
   private long end(String name) {
     Long contentLength = contentLengths.get(name);
-    return contentLength != null ? contentLength : Reserve.size(dir.resolve(name));
+    return contentLength != null ? contentLength : DiskReserve.size(dir.resolve(name));
   }
 
   @Override

@@ -96,7 +96,7 @@ final class LogLoader {
     return content.with(marked);
   }
 
-  /** Reuses trailing zeros: they may be the {@link Reserve}, on a disk too full to rewrite. */
+  /** Reuses trailing zeros: they may be the {@link DiskReserve}, on a disk too full to rewrite. */
   private boolean resumesInZeros(EntriesFile file) {
     return file.zerosFrom().isPresent() && files.resumeAt(ENTRIES, file.zerosFrom().getAsInt());
   }

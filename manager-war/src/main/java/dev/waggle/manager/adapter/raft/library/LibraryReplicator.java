@@ -93,7 +93,7 @@ public final class LibraryReplicator implements Replicator {
     long index = Math.min(answer.index(), log.lastAppended());
     if (!answer.accepted()) {
       peer.window().clear();
-      deliver(Translation.toLibrary(peer.address(), answer(false, index, 0)));
+      deliver(RaftMapping.toLibrary(peer.address(), answer(false, index, 0)));
       // The library mistakes a rejection's retry index for a match index, so correct that. A lower
       // index means that the member has lost entries (R14).
       raft.commitTable().get(peer.address()).matchIndex(Math.min(matched, index));
@@ -102,7 +102,7 @@ public final class LibraryReplicator implements Replicator {
       }
     } else if (index > matched) { // skip heartbeat answers, which would cause a resend
       peer.window().onAck(now, index);
-      deliver(Translation.toLibrary(peer.address(), answer(true, index, 0)));
+      deliver(RaftMapping.toLibrary(peer.address(), answer(true, index, 0)));
       raft.commitAcknowledged();
     }
     sendBacklog(now);
@@ -144,7 +144,7 @@ public final class LibraryReplicator implements Replicator {
               sent.subList(matched, sent.size()),
               log.commitIndex(),
               append.round());
-      deliver(Translation.toLibrary(RaftAddresses.fixed(leader), rest));
+      deliver(RaftMapping.toLibrary(RaftAddresses.fixed(leader), rest));
     } else {
       outgoing.send(leader, answer(plan.accepted(), plan.index(), append.round()));
     }
@@ -159,7 +159,7 @@ public final class LibraryReplicator implements Replicator {
       outgoing.setReadRound(0);
       Address from = RaftAddresses.fixed(leader);
       raft.machine.installWith(
-          snapshot, () -> deliver(Translation.toLibrary(from, log.currentTerm(), snapshot)));
+          snapshot, () -> deliver(RaftMapping.toLibrary(from, log.currentTerm(), snapshot)));
     } else {
       commit(snapshot.index());
       outgoing.send(leader, answer(true, log.commitIndex(), 0));
@@ -171,7 +171,7 @@ public final class LibraryReplicator implements Replicator {
     raft.failStop.check();
   }
 
-  private void deliver(Translation.Incoming incoming) {
+  private void deliver(RaftMapping.Incoming incoming) {
     raft.handleUpRequest(incoming.message(), incoming.header());
     raft.failStop.check();
   }

@@ -30,7 +30,7 @@ final class LogBridge implements Log {
 
   @Override
   public long append(long index, LogEntries entries) {
-    failStop.run(() -> replica.append(index, Translation.fromLibrary(entries)));
+    failStop.run(() -> replica.append(index, RaftMapping.fromLibrary(entries)));
     return log.lastAppended();
   }
 
@@ -68,7 +68,7 @@ final class LogBridge implements Log {
     }
     return index == log.base()
         ? new LogEntry(log.termAt(index), null)
-        : Translation.toLibrary(log.entry(index));
+        : RaftMapping.toLibrary(log.entry(index));
   }
 
   @Override
@@ -79,7 +79,7 @@ final class LogBridge implements Log {
   @Override
   public void forEach(ObjLongConsumer<LogEntry> each, long from, long to) {
     for (long i = Math.max(from, firstAppended()); i <= Math.min(to, lastAppended()); i++) {
-      each.accept(Translation.toLibrary(log.entry(i)), i);
+      each.accept(RaftMapping.toLibrary(log.entry(i)), i);
     }
   }
 

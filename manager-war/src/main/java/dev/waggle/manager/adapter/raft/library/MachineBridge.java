@@ -29,7 +29,7 @@ final class MachineBridge implements StateMachine {
 
   @Override
   public byte @Nullable [] apply(byte[] bytes, int offset, int length, boolean wantsAnswer) {
-    failStop.run(() -> replica.apply(index, Translation.payload(bytes, offset, length)));
+    failStop.run(() -> replica.apply(index, RaftMapping.payload(bytes, offset, length)));
     return null;
   }
 

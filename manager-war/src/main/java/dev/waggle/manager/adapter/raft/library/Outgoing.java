@@ -73,11 +73,11 @@ final class Outgoing extends Protocol {
   public @Nullable Object down(Message message) {
     RaftHeader header = message.getHeader(raft.getId());
     if (header instanceof AppendEntriesResponse response) {
-      send(Utils.extractRaftId(message.dest()), Translation.fromLibrary(response, round));
+      send(Utils.extractRaftId(message.dest()), RaftMapping.fromLibrary(response, round));
       return null;
     }
     RaftMessage.Append append =
-        Translation.fromLibrary((AppendEntriesRequest) header, message.getObject());
+        RaftMapping.fromLibrary((AppendEntriesRequest) header, message.getObject());
     if (message.dest() == null) {
       multicast(append);
     } else {

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.rest.HistoryResource;
 import dev.waggle.manager.core.reading.console.ViewAnswer;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.history.HistoryReader;
 import dev.waggle.manager.core.reading.history.rewind.Past;
 import dev.waggle.manager.core.reading.history.rewind.PastMoment;
@@ -97,7 +97,7 @@ final class PastViews {
               .backwardsFrom(now.appliedIndex(), rows -> Traces.read(now, at, rows))
               .then(Past::of)
               .orThrow();
-      last = new CachedPast(past, new Views(past.state(), Facts.NONE));
+      last = new CachedPast(past, new Views(past.state(), RuntimeFacts.NONE));
       cache = new SoftReference<>(last);
     }
     return last;

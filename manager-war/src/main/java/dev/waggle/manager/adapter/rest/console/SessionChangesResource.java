@@ -24,7 +24,7 @@ public class SessionChangesResource {
 
   @POST
   public Response store(byte[] body) {
-    SessionChange change = RequestBody.decode(body, SessionChange.Sent.class).change();
+    SessionChange change = RequestBody.decode(body, SessionChange.RequestBody.class).change();
     proposals.submit(SessionCommands.of(change));
     proposals.read(); // tells the other managers of the commit now, not with the next heartbeat
     return Response.noContent().build();

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.compose.ComposeLoader;
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.compose.export.ComposeExport;
 import dev.waggle.manager.adapter.rest.network.NetworkForms;
@@ -40,7 +40,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Turns the Compose files that a client has sent into a stack's desired state. */
-public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
+public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded) {
   private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(30);
 
   /** Loads the files from the request and the newest revision. Reads nothing from disk. */

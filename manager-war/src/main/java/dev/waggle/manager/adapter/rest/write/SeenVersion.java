@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.Unchanged;
+import dev.waggle.manager.core.state.decision.OptimisticLock;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
@@ -43,7 +43,8 @@ record SeenVersion(String type, String id, long version) {
         draft.state().find(new ObjectRef(Objects.requireNonNull(KINDS.get(type)), id));
     return found.isEmpty()
         ? Optional.of(Rejection.conflict(type + " " + id + " has been removed: make a new plan"))
-        : Unchanged.since(draft, found.get(), type + " " + name(found.get()), Optional.of(version));
+        : OptimisticLock.since(
+            draft, found.get(), type + " " + name(found.get()), Optional.of(version));
   }
 
   private static String name(StoredObject object) {

@@ -9,9 +9,9 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.OptimisticLock;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.SpecFaults;
-import dev.waggle.manager.core.state.decision.Unchanged;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.manager.core.state.slot.NodePins;
@@ -105,7 +105,8 @@ public final class NodeCommands {
       Availability wanted,
       Optional<Long> version,
       DecisionContext context) {
-    Optional<Rejection> refusal = Unchanged.since(draft, node, "node " + node.hostname(), version);
+    Optional<Rejection> refusal =
+        OptimisticLock.since(draft, node, "node " + node.hostname(), version);
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
@@ -94,7 +94,7 @@ final class NodeRemoval {
   }
 
   private static Task orphaned(Task task, String why, DecisionContext context) {
-    return Stamps.observed(
+    return TaskStamps.observed(
         task,
         task.status()
             .withState(TaskState.ORPHANED)

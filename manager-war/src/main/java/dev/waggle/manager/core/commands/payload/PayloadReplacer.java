@@ -9,7 +9,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.Unchanged;
+import dev.waggle.manager.core.state.decision.OptimisticLock;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.model.object.PayloadObject;
@@ -66,7 +66,9 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
 
   private Verdict<T> requireCurrent(Draft draft, T stored, Optional<Long> version) {
     return refuseSuperseded(stored)
-        .or(() -> Unchanged.since(draft, stored, kind.typeName() + " " + stored.name(), version))
+        .or(
+            () ->
+                OptimisticLock.since(draft, stored, kind.typeName() + " " + stored.name(), version))
         .map(Verdict::<T>refused)
         .orElseGet(() -> Verdict.accepted(stored));
   }

@@ -6,8 +6,8 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.OptimisticLock;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Unchanged;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.ServiceId;
@@ -69,7 +69,7 @@ public record ServiceAdjustment(
 
   private Verdict<ServiceId> change(Draft draft, Service service, DecisionContext context) {
     Optional<Rejection> refusal =
-        Unchanged.since(draft, service, "service " + service.name(), version)
+        OptimisticLock.since(draft, service, "service " + service.name(), version)
             .or(() -> SpecWrite.justRolledBack(draft, service))
             .or(() -> notReplicated(service))
             .or(() -> autoscaleConflict(service))

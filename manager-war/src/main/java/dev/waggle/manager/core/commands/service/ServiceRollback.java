@@ -8,7 +8,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Unchanged;
+import dev.waggle.manager.core.state.decision.OptimisticLock;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.ServiceId;
@@ -45,7 +45,7 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
     // Always check the version: after a change in this round, "previous" would be ambiguous.
     Optional<Long> readVersion = version.or(() -> Optional.of(service.version().index()));
     Optional<Rejection> conflict =
-        Unchanged.since(draft, service, "service " + service.name(), readVersion);
+        OptimisticLock.since(draft, service, "service " + service.name(), readVersion);
     if (conflict.isPresent()) {
       return Verdict.refused(conflict.get());
     } else if (service.previousSpec().isEmpty()) {

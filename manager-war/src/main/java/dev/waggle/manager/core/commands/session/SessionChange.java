@@ -9,9 +9,9 @@ import java.util.Optional;
  */
 public sealed interface SessionChange {
   /** The body of the request. */
-  record Sent(SessionChange change) {}
+  record RequestBody(SessionChange change) {}
 
-  record Link(ConsoleSessionId id, LinkTerms terms, String codeHash, Asker asker)
+  record Link(ConsoleSessionId id, LinkTerms terms, String codeHash, Requester asker)
       implements SessionChange {}
 
   /**
@@ -27,10 +27,10 @@ public sealed interface SessionChange {
    * @param id empty for all
    * @param keepMade whether to keep the links and sessions that it created; older managers omit it
    */
-  record End(Optional<ConsoleSessionId> id, Asker asker, Optional<Boolean> keepMade)
+  record End(Optional<ConsoleSessionId> id, Requester asker, Optional<Boolean> keepMade)
       implements SessionChange {
     /** Uses the default: derived sessions are kept only if a session ends itself. */
-    public End(Optional<ConsoleSessionId> id, Asker asker) {
+    public End(Optional<ConsoleSessionId> id, Requester asker) {
       this(id, asker, Optional.empty());
     }
 

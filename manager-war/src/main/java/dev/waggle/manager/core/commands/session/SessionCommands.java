@@ -36,7 +36,7 @@ public final class SessionCommands {
       new Rejection.ByEngine(
           Rejection.EngineKind.CONFLICT,
           "this session is the last of a chain of "
-              + Makers.MAX_CHAIN_LENGTH
+              + LinkCreators.MAX_CHAIN_LENGTH
               + " invitations: run \"waggle console\" on a manager for the link");
 
   private static final Verdict<Boolean> DONE = Verdict.accepted(true);
@@ -76,7 +76,9 @@ public final class SessionCommands {
       @Override
       public Verdict<R> decide(Draft draft, DecisionContext context) {
         return validSession(id, draft, context)
-            .map(session -> command.by(Makers.actorName(actor, session)).decide(draft, context))
+            .map(
+                session ->
+                    command.by(LinkCreators.actorName(actor, session)).decide(draft, context))
             .orElseGet(() -> Verdict.refused(NO_SESSION));
       }
 
@@ -90,7 +92,7 @@ public final class SessionCommands {
   private static String actorName(String actor, Optional<ConsoleSessionId> session, Draft draft) {
     return session
         .flatMap(draft.state().consoleSessions()::get)
-        .map(stored -> Makers.actorName(actor, stored))
+        .map(stored -> LinkCreators.actorName(actor, stored))
         .orElse(actor);
   }
 
@@ -106,7 +108,7 @@ public final class SessionCommands {
       if (caller.isEmpty()) {
         return Verdict.refused(NO_SESSION);
       }
-      if (Makers.of(caller.get()).size() >= Makers.MAX_CHAIN_LENGTH) {
+      if (LinkCreators.of(caller.get()).size() >= LinkCreators.MAX_CHAIN_LENGTH) {
         return Verdict.refused(TOO_DEEP);
       }
       if (terms.role() != ConsoleRole.VIEWER) {
@@ -128,7 +130,7 @@ public final class SessionCommands {
     String createdBy = actorName(link.asker().actor(), link.asker().session(), draft);
     ConsoleSession made =
         terms.newLink(link.id(), link.codeHash(), createdBy, now, context.clusterMillis());
-    draft.put(caller.map(maker -> Makers.withMaker(maker, made)).orElse(made));
+    draft.put(caller.map(maker -> LinkCreators.withMaker(maker, made)).orElse(made));
     return DONE;
   }
 
@@ -169,13 +171,15 @@ public final class SessionCommands {
     ConsoleSessionId id = end.id().get();
     Optional<ConsoleSession> target = state.consoleSessions().get(id);
     List<ConsoleSession> made =
-        end.keepsMade() ? List.of() : Makers.madeBy(id, target, state.consoleSessions().stream());
+        end.keepsMade()
+            ? List.of()
+            : LinkCreators.madeBy(id, target, state.consoleSessions().stream());
     return Stream.concat(target.stream(), made.stream()).toList();
   }
 
   /** Returns the caller's administrator session. The forwarding manager's check may be stale. */
   private static Optional<ConsoleSession> administrator(
-      Asker asker, Draft draft, DecisionContext context) {
+      Requester asker, Draft draft, DecisionContext context) {
     return asker
         .session()
         .flatMap(id -> validSession(id, draft, context))

@@ -64,8 +64,9 @@ public record SessionSummary(
         session.expiresAt(),
         session.isOpened(),
         !state.consoleSessions().contains(session.id()),
-        Makers.of(session),
-        Makers.madeBy(session.id(), Optional.of(session), state.consoleSessions().stream()).stream()
+        LinkCreators.of(session),
+        LinkCreators.madeBy(session.id(), Optional.of(session), state.consoleSessions().stream())
+            .stream()
             .map(ConsoleSession::id)
             .toList(),
         hostname,

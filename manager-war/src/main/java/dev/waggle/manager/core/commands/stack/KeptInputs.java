@@ -8,9 +8,9 @@ import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.StackSource;
-import dev.waggle.model.stack.Supply;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class KeptInputs {
                     .map(path -> new Input(Input.Kind.FILE, path)),
                 source.variables().keySet().stream()
                     .map(name -> new Input(Input.Kind.VARIABLE, name)),
-                kept.supplies().stream().map(Supply::input))
+                kept.supplies().stream().map(PayloadOrigin::input))
             .flatMap(inputs -> inputs)
             .distinct()
             .toList();
@@ -65,7 +65,7 @@ public final class KeptInputs {
     Map<String, Payload> files = new TreeMap<>(kept.source().files());
     Map<String, String> variables = new TreeMap<>(kept.source().variables());
     Map<Input, Payload> secrets = new HashMap<>();
-    for (Supply supply : kept.supplies()) {
+    for (PayloadOrigin supply : kept.supplies()) {
       Input input = supply.input();
       Optional<Payload> data =
           StackPayloads.current(stack.state(), supply.secret(), supply.name())

@@ -29,10 +29,10 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
     List<Note> notes = new ArrayList<>(loaded.notes());
     List<ServiceSpec> specs = new ArrayList<>(loaded.services());
     specs.replaceAll(spec -> sources.applyTo(spec, notes));
-    boolean keepsData = loaded.memory().keepsData();
+    boolean pinsData = loaded.memory().keepsData();
     Map<String, String> adopted = new TreeMap<>(stack.memory().volumes());
     ComposeContainers compose = new ComposeContainers(stack, firstSurvey);
-    if (keepsData) {
+    if (pinsData) {
       specs.forEach(spec -> compose.checkSilentNodes(spec, notes));
       specs.replaceAll(spec -> DataLabels.addAnonymousLabel(stack, firstSurvey, spec));
     }
@@ -51,10 +51,10 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
             .allMatch(firstSurvey::covers);
     DataSurvey survey =
         allSurveyed ? firstSurvey : DataSurvey.of(stack, specs, List.of(), directory, disks);
-    if (keepsData) {
+    if (pinsData) {
       specs.replaceAll(new DataLabels(stack, survey, specs)::addPinLabels);
     }
-    BindChecks checks = new BindChecks(stack, survey, keepsData, notes);
+    BindChecks checks = new BindChecks(stack, survey, pinsData, notes);
     binds.forEach(
         bind ->
             specs.replaceAll(

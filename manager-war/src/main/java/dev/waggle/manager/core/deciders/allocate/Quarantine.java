@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Recently freed addresses, subnets and numbers, and the last number taken in each space. This
- * leader-only state ranks the free numbers. Its {@link Pins} exclude those that must not be reused
- * yet.
+ * leader-only state ranks the free numbers. Its {@link StaleAddresses} exclude those that must not
+ * be reused yet.
  */
 final class Quarantine {
   /** After this time, nodes and clients no longer cache a number's previous holder. */
@@ -23,13 +23,13 @@ final class Quarantine {
   private final Map<Holding, Long> freedMillis = new LinkedHashMap<>();
   private final Map<String, Long> lastTaken = new LinkedHashMap<>();
 
-  private final Pins pins;
+  private final StaleAddresses pins;
 
   Quarantine(Releases releases) {
-    this.pins = new Pins(releases);
+    this.pins = new StaleAddresses(releases);
   }
 
-  Pins pins() {
+  StaleAddresses pins() {
     return pins;
   }
 

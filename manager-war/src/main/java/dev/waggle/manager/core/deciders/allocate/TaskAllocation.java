@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -217,6 +217,6 @@ record TaskAllocation(
     TaskStatus status = task.status().withMessage(message).withErr(err);
     return status.equals(task.status())
         ? task
-        : Stamps.observed(task, status.withTimestamp(context.wallClock()), context);
+        : TaskStamps.observed(task, status.withTimestamp(context.wallClock()), context);
   }
 }

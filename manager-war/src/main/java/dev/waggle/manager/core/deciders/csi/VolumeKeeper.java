@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
@@ -237,7 +237,7 @@ public final class VolumeKeeper implements Decider {
   public static void evict(Draft draft, Task task, String why, DecisionContext context) {
     if (DesiredState.isWanted(task)) {
       draft.put(
-          Stamps.observed(
+          TaskStamps.observed(
               task,
               task.status()
                   .withState(TaskState.REJECTED)

@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.constraint.ConstraintMatcher;
@@ -101,7 +101,7 @@ public final class ConstraintEnforcer implements Decider {
             .map(
                 why ->
                     isGlobal(state, task)
-                        ? Stamps.desired(task, TaskState.SHUTDOWN, context)
+                        ? TaskStamps.desired(task, TaskState.SHUTDOWN, context)
                         : evicted(task, why, context))
             .ifPresent(draft::put);
       }
@@ -215,7 +215,7 @@ public final class ConstraintEnforcer implements Decider {
   }
 
   private static Task evicted(Task task, String why, DecisionContext context) {
-    return Stamps.observed(
+    return TaskStamps.observed(
         task,
         task.status()
             .withState(TaskState.REJECTED)

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
@@ -126,7 +126,7 @@ public final class GlobalOrchestrator implements Decider {
 
   private static void setDesired(
       Draft draft, DecisionContext context, Collection<Task> tasks, TaskState desired) {
-    tasks.forEach(task -> draft.put(Stamps.desired(task, desired, context)));
+    tasks.forEach(task -> draft.put(TaskStamps.desired(task, desired, context)));
   }
 
   private static List<Task> unfinished(NodePlace nodeTasks) {

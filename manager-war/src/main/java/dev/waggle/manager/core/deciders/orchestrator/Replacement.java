@@ -7,7 +7,7 @@ import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
@@ -61,7 +61,7 @@ final class Replacement {
       List<Task> slot,
       List<Task> history) {
     long now = context.clusterMillis();
-    Task stopped = Stamps.desired(old, TaskState.SHUTDOWN, context);
+    Task stopped = TaskStamps.desired(old, TaskState.SHUTDOWN, context);
     draft.put(stopped);
     Place place = Place.of(service, old);
     if (hasNewerTask(old, slot)
@@ -98,7 +98,7 @@ final class Replacement {
 
   /** Replaces a task that could not start. The restart policy does not apply or count it. */
   void replaceUnstarted(Draft draft, DecisionContext context, Service service, Task old) {
-    draft.put(Stamps.desired(old, TaskState.REMOVE, context));
+    draft.put(TaskStamps.desired(old, TaskState.REMOVE, context));
     List<Task> slot = draft.state().tasksIn(service.id(), old.slot());
     if (!hasNewerTask(old, slot)) {
       Task next = newTask(draft, context, service, Place.of(service, old), slot);

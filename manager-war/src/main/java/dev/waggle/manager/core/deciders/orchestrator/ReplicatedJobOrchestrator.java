@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
@@ -69,15 +69,15 @@ public final class ReplicatedJobOrchestrator implements Decider {
                 DesiredState.isWanted(task)
                     && !DesiredState.isJobDone(task)
                     && completedSlots.contains(task.slot()))
-        .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
+        .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
   }
 
   /** Removes an unfinished task of an earlier run. An ended one stays, but is not restarted. */
   static void cancelEarlierRunTask(Draft draft, DecisionContext context, Task task) {
     if (!task.state().isTerminal()) {
-      draft.put(Stamps.desired(task, TaskState.REMOVE, context));
+      draft.put(TaskStamps.desired(task, TaskState.REMOVE, context));
     } else if (DesiredState.isWanted(task) && !DesiredState.isJobDone(task)) {
-      draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context));
+      draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context));
     }
   }
 

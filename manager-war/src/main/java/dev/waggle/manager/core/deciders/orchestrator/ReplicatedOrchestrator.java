@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ServiceTasks;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
@@ -92,6 +92,6 @@ public final class ReplicatedOrchestrator implements Decider {
   }
 
   private static void remove(Draft draft, DecisionContext context, Collection<Task> tasks) {
-    tasks.forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
+    tasks.forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
   }
 }

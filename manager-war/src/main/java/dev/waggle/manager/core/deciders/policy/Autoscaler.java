@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.usage.UsageBook;
 import dev.waggle.model.id.ServiceId;
@@ -132,7 +132,7 @@ public final class Autoscaler implements Decider {
             write(draft, context, service, step);
             slots.stream()
                 .flatMap(List::stream)
-                .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
+                .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
           });
     }
   }

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.policy;
 
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.policy.Autoscale;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -25,7 +25,7 @@ final class NeedWindow {
 
   boolean isValidFor(Autoscale current, long nowMillis) {
     return policy.equals(current)
-        && nowMillis - maxima.getLast().atMillis() <= Figures.FRESH_MILLIS;
+        && nowMillis - maxima.getLast().atMillis() <= UsageSnapshot.FRESH_MILLIS;
   }
 
   void add(ReplicaNeed need, long nowMillis) {

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
@@ -74,14 +74,14 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
 
   /** Completes the move: shuts the old task down and keeps the new one. */
   void finish(Draft draft, DecisionContext context) {
-    draft.put(Stamps.desired(old, TaskState.SHUTDOWN, context));
+    draft.put(TaskStamps.desired(old, TaskState.SHUTDOWN, context));
     draft.put(withMoveClosed(next));
     addToHistory(draft, context, "moved " + route(), false);
   }
 
   /** Cancels the move. The new task is removed, so it does not count as a restart attempt. */
   void cancel(Draft draft, DecisionContext context, String why, boolean targetFailed) {
-    draft.put(Stamps.desired(withMoveClosed(next), TaskState.REMOVE, context));
+    draft.put(TaskStamps.desired(withMoveClosed(next), TaskState.REMOVE, context));
     draft.markDirty(old);
     addToHistory(draft, context, "called off the move of " + route() + ": " + why, targetFailed);
   }

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.policy;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -26,7 +26,7 @@ public record ReplicaNeed(double min, double max, String figures) {
   private static final long WARM_UP_MILLIS = 30_000;
 
   public static ReplicaNeed of(
-      ClusterState state, Service service, Autoscale policy, Figures usage) {
+      ClusterState state, Service service, Autoscale policy, UsageSnapshot usage) {
     List<Task> tasks = state.tasksOf(service.id()).stream().filter(DesiredState::isWanted).toList();
     long failingSlots =
         Math.max(
@@ -60,7 +60,7 @@ public record ReplicaNeed(double min, double max, String figures) {
       Service service,
       List<Task> tasks,
       long failingSlots,
-      Figures usage) {
+      UsageSnapshot usage) {
     DoubleSummaryStatistics used =
         tasks.stream()
             .filter(task -> task.state() == TaskState.RUNNING)

@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -97,7 +97,7 @@ public final class StartGate implements Decider {
   private static void setStatus(
       Draft draft, DecisionContext context, Task task, TaskStatus status) {
     if (!status.equals(task.status())) {
-      draft.put(Stamps.observed(task, status.withTimestamp(context.wallClock()), context));
+      draft.put(TaskStamps.observed(task, status.withTimestamp(context.wallClock()), context));
     }
   }
 }

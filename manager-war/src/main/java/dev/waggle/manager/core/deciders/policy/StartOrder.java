@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class StartOrder implements Decider {
   private final Predicate<NodeId> takesTasks;
-  private final Deploys deploys = new Deploys();
+  private final DeployWindows deploys = new DeployWindows();
   private long nextMillis = Long.MAX_VALUE;
 
   public StartOrder(Predicate<NodeId> takesTasks) {

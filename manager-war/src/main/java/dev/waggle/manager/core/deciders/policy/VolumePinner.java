@@ -8,7 +8,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.NodePins;
@@ -94,7 +94,7 @@ public final class VolumePinner implements Decider {
           && VolumePins.boundTo(state, task)
               .flatMap(node -> pins.refusal(pins.tiedData(task), node))
               .isPresent()) {
-        draft.put(Stamps.desired(task, TaskState.REMOVE, context));
+        draft.put(TaskStamps.desired(task, TaskState.REMOVE, context));
       }
     }
   }

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -105,7 +105,7 @@ public final class Scheduler implements Decider {
   /** Marks an unassigned task as shut down. No agent knows it, so none would report its end. */
   private static void markShutDown(Draft draft, DecisionContext context, Task task) {
     draft.put(
-        Stamps.observed(
+        TaskStamps.observed(
             task,
             task.status()
                 .withState(TaskState.SHUTDOWN)

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
@@ -364,7 +364,7 @@ final class SchedulingRound {
     List<GenericResource> resources = view.place(demand);
     arrivals.recordAssignment(view.node().id(), demand.service());
     Task bound =
-        Stamps.observed(
+        TaskStamps.observed(
             waiting.task().withNodeId(view.node().id()),
             TaskStatus.of(context.wallClock(), TaskState.ASSIGNED, message),
             context);
@@ -384,7 +384,7 @@ final class SchedulingRound {
     Task task = waiting.task();
     if (!task.status().err().equals(Optional.of(why))) {
       TaskStatus status = task.status().withErr(why).withTimestamp(context.wallClock());
-      outcomes.add(waiting, Stamps.observed(task, status, context));
+      outcomes.add(waiting, TaskStamps.observed(task, status, context));
     }
   }
 }

@@ -93,7 +93,7 @@ public final class RollingUpdater implements Decider {
   private static void updateTrials(Draft draft, DecisionContext context, Service service) {
     DirtyPlaces.tasks(draft, service.id()).stream()
         .filter(task -> task.bookkeeping().trial().isPresent())
-        .map(task -> Trials.updated(task, context.clusterMillis()))
+        .map(task -> MonitoredTasks.updated(task, context.clusterMillis()))
         .forEach(draft::put);
   }
 
@@ -105,7 +105,7 @@ public final class RollingUpdater implements Decider {
       Service service,
       UpdateRun run,
       List<SlotUpdate> overlapping) {
-    List<Task> adopted = Trials.undecided(draft.state(), service);
+    List<Task> adopted = MonitoredTasks.undecided(draft.state(), service);
     Set<Place> places = new HashSet<>();
     overlapping.forEach(slot -> places.add(slot.place()));
     SlotUpdate.of(draft, context, service).stream()
@@ -118,7 +118,7 @@ public final class RollingUpdater implements Decider {
       end(draft, context, finished);
       return;
     }
-    adopted.forEach(task -> draft.put(Trials.startTrial(run, task)));
+    adopted.forEach(task -> draft.put(MonitoredTasks.startTrial(run, task)));
     UpdateRun begun = run.begin(places.size(), context.clusterMillis());
     Service updating = withRun(UpdateStatuses.begun(service, context), Optional.of(begun), context);
     draft.put(updating);
@@ -126,7 +126,7 @@ public final class RollingUpdater implements Decider {
   }
 
   private void continueRun(Draft draft, DecisionContext context, Service service, UpdateRun run) {
-    Trials trials = Trials.of(draft.state(), service, run);
+    MonitoredTasks trials = MonitoredTasks.of(draft.state(), service, run);
     Optional<Task> failed =
         trials.rules().failureAction() == FailureAction.CONTINUE
             ? Optional.empty()
@@ -175,7 +175,7 @@ public final class RollingUpdater implements Decider {
   }
 
   private static void updateNextSlots(
-      Draft draft, DecisionContext context, Service service, UpdateRun run, Trials trials) {
+      Draft draft, DecisionContext context, Service service, UpdateRun run, MonitoredTasks trials) {
     long now = context.clusterMillis();
     List<SlotUpdate> waiting =
         SlotUpdate.of(draft, context, service).stream()
@@ -204,8 +204,8 @@ public final class RollingUpdater implements Decider {
 
   /** Returns the deadlines of the service's update in cluster time; empty without an update. */
   public static LongStream deadlines(ClusterState state, Service service) {
-    Optional<Trials> trials =
-        service.bookkeeping().updateRun().map(run -> Trials.of(state, service, run));
+    Optional<MonitoredTasks> trials =
+        service.bookkeeping().updateRun().map(run -> MonitoredTasks.of(state, service, run));
     return trials.stream()
         .flatMapToLong(
             t ->

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
@@ -84,7 +84,7 @@ record SlotUpdate(
   private boolean isDone() {
     return attempts.stream()
         .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
-        .filter(task -> Trials.isDone(state, task) && !isDirty(task))
+        .filter(task -> MonitoredTasks.isDone(state, task) && !isDirty(task))
         .isPresent();
   }
 
@@ -95,7 +95,7 @@ record SlotUpdate(
 
   /** Whether the run has already updated this slot. It never tries twice. */
   boolean isTried(UpdateRun run) {
-    return attempts.stream().anyMatch(task -> Trials.isIn(run, task));
+    return attempts.stream().anyMatch(task -> MonitoredTasks.isIn(run, task));
   }
 
   /**
@@ -128,7 +128,7 @@ record SlotUpdate(
         .filter(task -> !next.equals(Optional.of(task)) && !before.equals(Optional.of(task)))
         .forEach(task -> stop(draft, context, task));
     next.filter(task -> before.isPresent() && mustStartOver(task))
-        .ifPresent(task -> stop(draft, context, Trials.withoutTrial(task)));
+        .ifPresent(task -> stop(draft, context, MonitoredTasks.withoutTrial(task)));
   }
 
   /**
@@ -143,7 +143,9 @@ record SlotUpdate(
         .filter(
             run ->
                 overlapping(UpdateRules.of(service)).isEmpty()
-                    || (run.slots().isEmpty() && !Trials.isUndecided(clean) && !isOnlyScaled()))
+                    || (run.slots().isEmpty()
+                        && !MonitoredTasks.isUndecided(clean)
+                        && !isOnlyScaled()))
         .isPresent();
   }
 
@@ -198,7 +200,7 @@ record SlotUpdate(
     boolean mayComplete =
         service.isRollingBack()
             || wanted().stream().noneMatch(task -> task.state() == TaskState.RUNNING);
-    draft.put(Trials.startTrial(run, created.withBookkeeping(kept), mayComplete));
+    draft.put(MonitoredTasks.startTrial(run, created.withBookkeeping(kept), mayComplete));
   }
 
   /**
@@ -218,7 +220,8 @@ record SlotUpdate(
   void retry(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
     boolean mayComplete =
         attempts.stream().noneMatch(task -> task.state() == TaskState.COMPLETE && !isDirty(task));
-    draft.put(Trials.startTrial(run, replace(draft, context, overlapping(rules)), mayComplete));
+    draft.put(
+        MonitoredTasks.startTrial(run, replace(draft, context, overlapping(rules)), mayComplete));
   }
 
   /** Replaces the slot's tasks at once with a task of the current spec, outside any run. */
@@ -234,6 +237,6 @@ record SlotUpdate(
   }
 
   private static void stop(Draft draft, DecisionContext context, Task task) {
-    draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context));
+    draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context));
   }
 }

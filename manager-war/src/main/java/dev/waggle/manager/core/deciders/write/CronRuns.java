@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.CronState;
@@ -75,7 +75,8 @@ public final class CronRuns {
                     refreshStatus(withCron(job, fromNow(marked, schedule(job), context)), context));
                 draft.state().tasksOf(job.id()).stream()
                     .filter(task -> task.state().isBefore(TaskState.RUNNING))
-                    .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
+                    .forEach(
+                        task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
               });
     }
   }

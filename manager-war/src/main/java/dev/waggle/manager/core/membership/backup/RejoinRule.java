@@ -72,7 +72,8 @@ public record RejoinRule(
    *
    * @param outlived whether the node's swarm ran after the restore; NO for {@code waggle rejoin}
    */
-  public Optional<Decision> precheck(RestoredManager restored, Outlived outlived, Instant now) {
+  public Optional<Decision> precheck(
+      RestoredManager restored, LeaderAfterRestore outlived, Instant now) {
     String addr = restored.manager().addr();
     if (restored.epoch() <= agentEpoch) {
       return Optional.of(
@@ -94,7 +95,7 @@ public record RejoinRule(
     if (isOperatorChoice(restored.epoch())) {
       return Optional.of(Decision.NOTHING);
     }
-    if (outlived == Outlived.YES) {
+    if (outlived == LeaderAfterRestore.YES) {
       return Optional.of(
           refuse(restored.epoch(), addr, Optional.empty(), now)
               .conflict(
@@ -110,12 +111,12 @@ public record RejoinRule(
    * @param outlived as it was given to {@link #precheck}
    */
   public Decision decide(
-      RestoredManager restored, Outlived outlived, Sighting ownSwarm, Instant now) {
+      RestoredManager restored, LeaderAfterRestore outlived, OldSwarmSigns ownSwarm, Instant now) {
     Decision checked = check(restored, ownSwarm, now);
     if (checked.rejection().isPresent()) {
       return checked;
     }
-    if (outlived == Outlived.UNSURE) {
+    if (outlived == LeaderAfterRestore.UNSURE) {
       return forgetCall(restored.epoch())
           .unavailable(
               "this node's clock may be behind, so it cannot tell whether its swarm is newer. Set the clock, or run on it: waggle rejoin "
@@ -125,7 +126,7 @@ public record RejoinRule(
   }
 
   /** Rejects unless the node's own swarm is lost. It is repeated while a call is pending. */
-  public Decision check(RestoredManager restored, Sighting ownSwarm, Instant now) {
+  public Decision check(RestoredManager restored, OldSwarmSigns ownSwarm, Instant now) {
     if (restored.epoch() <= agentEpoch) {
       return Decision.NOTHING; // the agent switched while the managers were queried
     }

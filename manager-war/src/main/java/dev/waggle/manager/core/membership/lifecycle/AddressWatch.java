@@ -167,6 +167,6 @@ final class AddressWatch implements Flows.Watch {
             Level.INFO,
             "this node's advertise address changed to %s from %s"
                 .formatted(to.advertise(), self.listeners().advertise()))
-        .run(new Save(Roster.withOwnAddresses(self.withListeners(to))));
+        .run(new Save(ManagerRoster.withOwnAddresses(self.withListeners(to))));
   }
 }

@@ -129,7 +129,7 @@ final class EpochWatch implements Flows.Watch {
   static List<ManagerAddress> otherManagers(LocalNode node) {
     NodeIdentity self = node.self();
     List<ManagerAddress> unseated =
-        node.facts().appliedState().map(Roster::formerVoters).orElse(List.of());
+        node.facts().appliedState().map(ManagerRoster::formerVoters).orElse(List.of());
     return Stream.concat(self.managers().stream(), unseated.stream())
         .distinct()
         .filter(manager -> !manager.nodeId().equals(self.nodeId()))

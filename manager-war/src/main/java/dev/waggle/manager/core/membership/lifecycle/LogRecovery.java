@@ -2,7 +2,7 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.manager.core.membership.cluster.Leaderless;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.SetLogAside;
@@ -52,8 +52,8 @@ final class LogRecovery {
                     .orElseGet(() -> flow().pause(RETRY).then(() -> requestRaftId(node, damage))));
   }
 
-  private static Flow advise(LocalNode node, String damage, List<Leaderless.Voter> voters) {
-    String advice = Leaderless.advice(voters, node.self().nodeId());
+  private static Flow advise(LocalNode node, String damage, List<NoLeaderAdvice.Voter> voters) {
+    String advice = NoLeaderAdvice.advice(voters, node.self().nodeId());
     return flow()
         .enter(
             new Recovering(damage + ". This manager needs a leader to get a new copy. " + advice));

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.manager.core.membership.cluster.Leaderless;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.spec.Role;
 import dev.waggle.protocol.Epoch;
@@ -75,7 +75,7 @@ public sealed interface NodeQuery<A> {
       implements NodeQuery<Map<ManagerAddress, Optional<Epoch>>> {}
 
   /** Collects the condition of all managers, to advise the operator when there is no leader. */
-  record SurveyManagers(NodeIdentity self) implements NodeQuery<List<Leaderless.Voter>> {}
+  record SurveyManagers(NodeIdentity self) implements NodeQuery<List<NoLeaderAdvice.Voter>> {}
 
   record ReadCertificate() implements NodeQuery<Validity> {}
 

@@ -4,8 +4,8 @@ import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -49,7 +49,7 @@ final class SoleLeadership {
         .onFailure(
             failure ->
                 failure instanceof RejectedException rejected
-                        && Undecided.contains(rejected.rejection())
+                        && LeaderErrors.contains(rejected.rejection())
                         && attempt < MAX_ATTEMPTS
                     ? flow().pause(RETRY).then(() -> submit(node, command, attempt + 1))
                     : flow().fail(failure));

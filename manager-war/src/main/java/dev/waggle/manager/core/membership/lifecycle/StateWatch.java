@@ -39,7 +39,7 @@ final class StateWatch implements Flows.Watch {
     if (state.wasRemoved(self.nodeId())) {
       return EpochWatch.supersede(EpochRule.REMOVED);
     }
-    Roster roster = Roster.of(state);
+    ManagerRoster roster = ManagerRoster.of(state);
     // A state that is still being copied may know fewer managers than the disk.
     List<RaftSeat.Voter> all =
         Stream.concat(roster.voters().stream(), self.seat().orElseThrow().voters().stream())

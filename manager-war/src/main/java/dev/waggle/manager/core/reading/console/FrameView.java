@@ -1,13 +1,13 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Frame;
-import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import java.util.List;
 
 /** Only the console's header and navigation data, for pages without a view of their own. */
 public record FrameView(long index, Frame frame, Window window, List<Ref> rows)
     implements ViewAnswer {
-  static FrameView of(Survey survey) {
+  static FrameView of(HealthSurvey survey) {
     return new FrameView(
         survey.index(), survey.frame(), new Window(0, 0, 1, 1, 1, 0, 0), List.of());
   }

@@ -2,10 +2,10 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.References;
@@ -40,7 +40,7 @@ public record NetworkView(
       Optional<String> node,
       Optional<String> address) {}
 
-  static NetworkView of(Survey survey, ViewQuery query) {
+  static NetworkView of(HealthSurvey survey, ViewQuery query) {
     NetworkId id = References.network(survey.state(), query.id()).orThrow().id();
     NetworkUse use =
         survey.networks().stream()
@@ -81,7 +81,8 @@ public record NetworkView(
         page.rows(row -> row));
   }
 
-  private static Optional<Row> task(Survey survey, NetworkId id, ServiceHealth service, Task task) {
+  private static Optional<Row> task(
+      HealthSurvey survey, NetworkId id, ServiceHealth service, Task task) {
     return task.attachmentsOrEmpty().stream()
         .filter(on -> on.network().id().equals(id) && !task.state().isTerminal())
         .findFirst()

@@ -3,10 +3,10 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
@@ -54,7 +54,7 @@ public record NetworksView(
 
   private record Published(ServiceHealth service, PortConfig port) {}
 
-  static NetworksView of(Survey survey, ViewQuery query) {
+  static NetworksView of(HealthSurvey survey, ViewQuery query) {
     Optional<ServiceHealth> service = query.service().map(survey::service);
     Window.Page<NetworkUse> page =
         Window.paginate(

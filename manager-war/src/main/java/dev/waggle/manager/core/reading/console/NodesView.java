@@ -3,9 +3,9 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.state.slot.NodePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
@@ -56,7 +56,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
       Optional<String> why,
       Optional<Instant> since) {}
 
-  static NodesView of(Survey survey, ViewQuery query) {
+  static NodesView of(HealthSurvey survey, ViewQuery query) {
     Optional<NodeId> only = query.node().map(survey::node);
     Optional<ServiceHealth> service = query.service().map(survey::service);
     Window.Page<NodeHealth> page =
@@ -77,7 +77,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
         page.rows(node -> row(survey, node)));
   }
 
-  private static Comparator<NodeHealth> order(Survey survey, String key) {
+  private static Comparator<NodeHealth> order(HealthSurvey survey, String key) {
     return switch (key) {
       case "state" -> Comparator.comparing(NodeHealth::health);
       case "role" -> Comparator.comparing(NodeHealth::role);
@@ -93,7 +93,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
   }
 
   /** Returns a text such as "5 nodes, 1 Down". */
-  private static String summary(Survey survey) {
+  private static String summary(HealthSurvey survey) {
     Map<String, Long> counts =
         survey.nodes().stream()
             .collect(Collectors.groupingBy(NodeHealth::state, TreeMap::new, Collectors.counting()));
@@ -104,7 +104,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
             .collect(Collectors.joining());
   }
 
-  private static Row row(Survey survey, NodeHealth status) {
+  private static Row row(HealthSurvey survey, NodeHealth status) {
     Node node = status.node();
     List<String> pins = Labels.pins(node.spec());
     Platform platform = node.description().platform();
@@ -133,7 +133,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
         status.since());
   }
 
-  private static Optional<String> waggle(Survey survey, Node node) {
+  private static Optional<String> waggle(HealthSurvey survey, Node node) {
     long format = node.bookkeeping().readsFormat().orElse(0);
     return survey
         .facts()

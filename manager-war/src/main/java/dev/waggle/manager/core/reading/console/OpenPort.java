@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Attempt;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
@@ -22,7 +22,7 @@ public record OpenPort(
     String service,
     Some open,
     String text) {
-  static OpenPort of(Survey survey, ServiceHealth service, PortConfig port) {
+  static OpenPort of(HealthSurvey survey, ServiceHealth service, PortConfig port) {
     boolean inMesh = port.publishModeOrDefault() == PublishMode.INGRESS;
     Some open =
         inMesh

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.Problem;
-import dev.waggle.manager.core.reading.health.Survey;
 import java.util.List;
 
 /** The console's overview: current problems, worst first, and the {@link TopologyView} rows. */
@@ -17,7 +17,7 @@ public record OverviewView(
     implements ViewAnswer {
   private static final int MAX_PROBLEMS = 20;
 
-  static OverviewView of(Survey survey, ViewQuery query) {
+  static OverviewView of(HealthSurvey survey, ViewQuery query) {
     TopologyView topology = TopologyView.of(survey, query);
     List<Problem.Deferred> all = Problem.all(survey);
     List<Problem> shown =

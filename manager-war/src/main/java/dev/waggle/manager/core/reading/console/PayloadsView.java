@@ -3,10 +3,10 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import java.time.Instant;
@@ -40,7 +40,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
       Instant created,
       Instant changed) {}
 
-  static PayloadsView of(Survey survey, ViewQuery query, List<PayloadUse> all) {
+  static PayloadsView of(HealthSurvey survey, ViewQuery query, List<PayloadUse> all) {
     Optional<ServiceHealth> service = query.service().map(survey::service);
     Window.Page<PayloadUse> page =
         Window.paginate(

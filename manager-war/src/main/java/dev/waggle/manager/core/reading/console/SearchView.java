@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
-import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,7 @@ public record SearchView(long index, Frame frame, Window window, List<Row> rows)
    */
   public record Row(String id, String kind, String name, Health health, String text) {}
 
-  static SearchView of(Survey survey, ViewQuery query) {
+  static SearchView of(HealthSurvey survey, ViewQuery query) {
     List<Row> all =
         Stream.of(
                 survey.services().stream()

@@ -3,10 +3,10 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.write.PolicyRules;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.PayloadUse;
+import dev.waggle.manager.core.reading.health.PendingReasons;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
-import dev.waggle.manager.core.reading.health.Survey;
-import dev.waggle.manager.core.reading.health.Waiting;
 import dev.waggle.manager.core.reading.history.SpecWords;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.model.meta.Words;
@@ -62,10 +62,10 @@ public record ServiceDetail(
   /** One line of the spec summary, such as "Limits". */
   public record Fact(String name, String text) {}
 
-  static ServiceDetail of(Survey survey, ServiceHealth health) {
+  static ServiceDetail of(HealthSurvey survey, ServiceHealth health) {
     Service service = health.service();
     ContainerSpec container = service.spec().taskTemplateOrEmpty().containerOrEmpty();
-    Optional<Waiting> waiting = health.waiting();
+    Optional<PendingReasons> waiting = health.waiting();
     List<NodeRefusal> refusals =
         waiting.stream()
             .flatMap(

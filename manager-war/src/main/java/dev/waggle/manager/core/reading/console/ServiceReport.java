@@ -3,14 +3,14 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.reading.health.Attempt;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeRefusals;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SlotChain;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.reading.policy.AutoscaleReport;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Node;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ public record ServiceReport(
   /** Whether one node would take a task, with the reason. */
   public record NodeAnswer(Ref node, boolean accepts, String text) {}
 
-  static ServiceReport of(Survey survey, ServiceHealth service) {
+  static ServiceReport of(HealthSurvey survey, ServiceHealth service) {
     NodeRefusals refusals = service.refusals();
     List<NodeAnswer> nodes =
         survey.nodes().stream().limit(MAX_NODES).map(one -> answer(one.node(), refusals)).toList();
@@ -74,7 +74,7 @@ public record ServiceReport(
   }
 
   /** Adds the current usage to the autoscaling report. */
-  public ServiceReport withUsage(ClusterState state, Figures usage) {
+  public ServiceReport withUsage(ClusterState state, UsageSnapshot usage) {
     List<PolicyReport> reports =
         state
             .services()

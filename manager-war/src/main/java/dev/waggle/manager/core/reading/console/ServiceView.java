@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
-import dev.waggle.manager.core.reading.health.Survey;
 import java.util.List;
 
 /** One service; the rows are its tasks. */
@@ -14,7 +14,7 @@ public record ServiceView(
     Window window,
     List<TasksView.Row> rows)
     implements ViewAnswer {
-  static ServiceView of(Survey survey, ViewQuery query) {
+  static ServiceView of(HealthSurvey survey, ViewQuery query) {
     ServiceHealth service = survey.service(query.id());
     TasksView tasks = TasksView.of(survey, query, List.of(service));
     return new ServiceView(

@@ -5,9 +5,9 @@ import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.deciders.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.StackHealth;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.reading.health.UpdateProgress;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
@@ -58,7 +58,7 @@ public record ServicesView(
       Instant changed,
       Optional<String> changedBy) {}
 
-  static ServicesView of(Survey survey, ViewQuery query) {
+  static ServicesView of(HealthSurvey survey, ViewQuery query) {
     Optional<NodeId> node = query.node().map(survey::node);
     Window.Page<ServiceHealth> page =
         Window.paginate(
@@ -89,7 +89,7 @@ public record ServicesView(
     };
   }
 
-  static Row row(Survey survey, ServiceHealth status) {
+  static Row row(HealthSurvey survey, ServiceHealth status) {
     Service service = status.service();
     ServiceSpec spec = service.spec();
     return new Row(

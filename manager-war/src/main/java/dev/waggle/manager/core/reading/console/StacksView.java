@@ -2,12 +2,12 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Some;
 import dev.waggle.manager.core.reading.health.StackHealth;
-import dev.waggle.manager.core.reading.health.Survey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +38,7 @@ public record StacksView(long index, Frame frame, Window window, List<Row> rows)
       Some unused,
       Instant changed) {}
 
-  static StacksView of(Survey survey, ViewQuery query) {
+  static StacksView of(HealthSurvey survey, ViewQuery query) {
     Window.Page<StackHealth> page =
         Window.paginate(
             query,

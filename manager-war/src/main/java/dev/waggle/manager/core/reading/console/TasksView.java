@@ -4,9 +4,9 @@ import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.manager.core.reading.health.Attempt;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.SlotChain;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
@@ -43,24 +43,24 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
       long tries,
       Optional<String> chain) {}
 
-  static TasksView of(Survey survey, ViewQuery query) {
+  static TasksView of(HealthSurvey survey, ViewQuery query) {
     return of(
         survey,
         query,
         query.service().map(name -> List.of(survey.service(name))).orElseGet(survey::services));
   }
 
-  static TasksView of(Survey survey, ViewQuery query, List<ServiceHealth> services) {
+  static TasksView of(HealthSurvey survey, ViewQuery query, List<ServiceHealth> services) {
     Optional<NodeId> node = query.node().map(survey::node);
-    List<Survey.Placed> all = new ArrayList<>();
+    List<HealthSurvey.Placed> all = new ArrayList<>();
     for (ServiceHealth service : services) {
       for (Attempt attempt : service.attempts()) {
         if (query.earlier() || attempt.isCurrent()) {
-          all.add(new Survey.Placed(service, attempt));
+          all.add(new HealthSurvey.Placed(service, attempt));
         }
       }
     }
-    Window.Page<Survey.Placed> page =
+    Window.Page<HealthSurvey.Placed> page =
         Window.paginate(
             query, all, one -> matches(survey, query, node, one), order(survey, query.sort()));
     return new TasksView(
@@ -71,7 +71,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
   }
 
   private static boolean matches(
-      Survey survey, ViewQuery query, Optional<NodeId> node, Survey.Placed one) {
+      HealthSurvey survey, ViewQuery query, Optional<NodeId> node, HealthSurvey.Placed one) {
     Task task = one.attempt().task();
     return query.matchesHealth(one.attempt().health())
         && (node.isEmpty() || node.equals(task.nodeId()))
@@ -82,7 +82,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
                 task.key(), name(survey, one.service(), task), nodeName(survey, task)));
   }
 
-  private static Comparator<Survey.Placed> order(Survey survey, String key) {
+  private static Comparator<HealthSurvey.Placed> order(HealthSurvey survey, String key) {
     return switch (key) {
       case "state" -> Comparator.comparing(one -> one.attempt().health());
       case "node" -> {
@@ -93,24 +93,25 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
                     one.attempt().task().nodeId(), id -> nodeName(survey, one.attempt().task())));
       }
       case "since" ->
-          Comparator.<Survey.Placed, Instant>comparing(one -> one.attempt().since()).reversed();
+          Comparator.<HealthSurvey.Placed, Instant>comparing(one -> one.attempt().since())
+              .reversed();
       default ->
-          Comparator.<Survey.Placed, String>comparing(one -> one.service().name())
+          Comparator.<HealthSurvey.Placed, String>comparing(one -> one.service().name())
               .thenComparingLong(one -> one.attempt().task().slot());
     };
   }
 
-  private static String nodeName(Survey survey, Task task) {
+  private static String nodeName(HealthSurvey survey, Task task) {
     return task.nodeId().map(survey::nameOf).orElse("");
   }
 
-  static String name(Survey survey, ServiceHealth service, Task task) {
+  static String name(HealthSurvey survey, ServiceHealth service, Task task) {
     return service.name()
         + "."
         + (Place.isGlobal(service.service()) ? nodeName(survey, task) : Long.toString(task.slot()));
   }
 
-  static Row row(Survey survey, ServiceHealth service, Attempt attempt) {
+  static Row row(HealthSurvey survey, ServiceHealth service, Attempt attempt) {
     Task task = attempt.task();
     List<Task> earlierFailures = SlotChain.earlierFailures(survey.state(), attempt);
     return new Row(
@@ -128,7 +129,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
         SlotChain.of(survey, attempt, earlierFailures));
   }
 
-  private static String state(Survey survey, Attempt attempt) {
+  private static String state(HealthSurvey survey, Attempt attempt) {
     Task task = attempt.task();
     if (task.state().isTerminal()) {
       return task.state().apiName();
@@ -142,7 +143,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
     return attempt.phase() == Attempt.Phase.STOPS ? "stopping" : task.state().apiName();
   }
 
-  private static Optional<String> move(Survey survey, Task task) {
+  private static Optional<String> move(HealthSurvey survey, Task task) {
     if (survey.state().isMovingAway(task)) {
       return Optional.of("runs until the new task has taken over");
     }
@@ -153,7 +154,7 @@ public record TasksView(long index, Frame frame, Window window, List<Row> rows)
         .map(old -> "moves here from " + nodeName(survey, old));
   }
 
-  private static Optional<String> why(Survey survey, ServiceHealth service, Attempt attempt) {
+  private static Optional<String> why(HealthSurvey survey, ServiceHealth service, Attempt attempt) {
     Task task = attempt.task();
     return switch (attempt.phase()) {
       case RUNS ->

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NodeHealth;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.model.id.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +48,7 @@ public record TopologyView(
    */
   public record Chip(String name, int count, Health health, Optional<Boolean> chosen) {}
 
-  static TopologyView of(Survey survey, ViewQuery query) {
+  static TopologyView of(HealthSurvey survey, ViewQuery query) {
     Optional<ServiceHealth> named = query.service().map(survey::service);
     Optional<NodeId> only = query.node().map(survey::node);
     Predicate<ServiceHealth> chosen =
@@ -76,7 +76,7 @@ public record TopologyView(
         page.rows(node -> row(survey, node, chips(survey, node, chosen), max)));
   }
 
-  private static Row row(Survey survey, NodeHealth node, List<Chip> chips, int max) {
+  private static Row row(HealthSurvey survey, NodeHealth node, List<Chip> chips, int max) {
     return new Row(
         node.node().key(),
         node.name(),
@@ -90,9 +90,10 @@ public record TopologyView(
         Math.max(0, chips.size() - max));
   }
 
-  private static List<Chip> chips(Survey survey, NodeHealth node, Predicate<ServiceHealth> chosen) {
+  private static List<Chip> chips(
+      HealthSurvey survey, NodeHealth node, Predicate<ServiceHealth> chosen) {
     Map<String, Chip> chips = new TreeMap<>();
-    for (Survey.Placed placed : survey.placedOn(node.node().id())) {
+    for (HealthSurvey.Placed placed : survey.placedOn(node.node().id())) {
       ServiceHealth service = placed.service();
       chips.merge(
           service.name(),

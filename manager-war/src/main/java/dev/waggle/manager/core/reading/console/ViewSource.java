@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import java.util.Map;
 
@@ -23,8 +23,8 @@ public interface ViewSource {
   }
 
   /** Returns the resource usage samples. Only the leader has recent ones. */
-  default Figures usage() {
-    return Figures.NONE;
+  default UsageSnapshot usage() {
+    return UsageSnapshot.NONE;
   }
 
   /** A snapshot of the state and of runtime facts, such as the current leader. Thread-safe. */

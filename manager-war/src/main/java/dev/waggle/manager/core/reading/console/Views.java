@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.console;
 
-import dev.waggle.manager.core.reading.health.Facts;
-import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 
@@ -11,10 +11,10 @@ import dev.waggle.manager.core.state.ClusterState;
  * and configs, or tokens: every viewer reads them.
  */
 public final class Views {
-  private final Survey survey;
+  private final HealthSurvey survey;
 
-  public Views(ClusterState state, Facts facts) {
-    survey = new Survey(state, facts);
+  public Views(ClusterState state, RuntimeFacts facts) {
+    survey = new HealthSurvey(state, facts);
   }
 
   /**

@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
@@ -110,7 +110,7 @@ public final class IdealAgents {
   private static Task applyStep(Step step, Task task, DecisionContext context) {
     return task.state().isTerminal()
         ? RestartRule.confirmStop(task, context.clusterMillis())
-        : Stamps.observed(
+        : TaskStamps.observed(
             task, TaskStatus.of(context.wallClock(), step.to(), step.to().apiName()), context);
   }
 }

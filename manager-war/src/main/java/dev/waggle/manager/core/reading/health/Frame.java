@@ -49,15 +49,15 @@ public record Frame(
   public record NoLeader(
       Instant since, int answering, int managers, int needed, List<String> start, String text) {}
 
-  static Frame of(Survey survey) {
-    Optional<Facts.Managers> managers = survey.facts().managers();
+  static Frame of(HealthSurvey survey) {
+    Optional<RuntimeFacts.Managers> managers = survey.facts().managers();
     Optional<NoLeader> leaderless =
         managers.filter(all -> all.leader().isEmpty()).map(all -> noLeader(survey, all));
     List<Problem.Deferred> problems = Problem.all(survey);
     return new Frame(
         survey.state().cluster().flatMap(swarm -> swarm.spec().name()).orElse(""),
         managers.map(all -> survey.nameOf(all.self())),
-        managers.flatMap(Facts.Managers::leader).map(survey::nameOf),
+        managers.flatMap(RuntimeFacts.Managers::leader).map(survey::nameOf),
         leaderless.isPresent()
             ? Health.BAD
             : problems.stream().map(Problem.Deferred::health).findFirst().orElse(Health.OK),
@@ -77,7 +77,7 @@ public record Frame(
         Rehearsals.notice(survey.state()));
   }
 
-  private static String services(Survey survey) {
+  private static String services(HealthSurvey survey) {
     int all = survey.services().size();
     long healthy = survey.services().stream().filter(one -> one.health().isAsWanted()).count();
     long busy = survey.services().stream().filter(one -> one.health() == Health.BUSY).count();
@@ -91,7 +91,7 @@ public record Frame(
         + (busy == 0 ? "." : ", " + busy + Words.form(busy, " is changing.", " are changing."));
   }
 
-  private static Optional<String> nodes(Survey survey) {
+  private static Optional<String> nodes(HealthSurvey survey) {
     List<NodeHealth> troubled =
         survey.nodes().stream().filter(node -> node.health().isProblem()).toList();
     long down = troubled.stream().filter(NodeHealth::isDown).count();
@@ -106,7 +106,7 @@ public record Frame(
   }
 
   /** The page shows the first sentence large, and a missing leader matters most. */
-  private static String headline(Survey survey, boolean leaderless) {
+  private static String headline(HealthSurvey survey, boolean leaderless) {
     Optional<String> services = Optional.of(services(survey));
     Optional<String> managers = survey.facts().managers().map(Frame::managers);
     return (leaderless
@@ -116,7 +116,7 @@ public record Frame(
         .collect(Collectors.joining(" "));
   }
 
-  private static String managers(Facts.Managers managers) {
+  private static String managers(RuntimeFacts.Managers managers) {
     if (managers.leader().isEmpty()) {
       return "The swarm has no leader.";
     }
@@ -131,12 +131,12 @@ public record Frame(
         + " may fail.";
   }
 
-  private static String answering(Facts.Managers managers) {
+  private static String answering(RuntimeFacts.Managers managers) {
     return Words.of(
         managers.answering().size(), managers.voters().size(), "manager", "answers", "answer");
   }
 
-  private static NoLeader noLeader(Survey survey, Facts.Managers managers) {
+  private static NoLeader noLeader(HealthSurvey survey, RuntimeFacts.Managers managers) {
     boolean hasQuorum = managers.answering().size() >= managers.quorum();
     String text =
         answering(managers)

@@ -39,7 +39,7 @@ public record NodeHealth(
   public static final String READY = "Ready";
   private static final String UNREACHABLE = "Unreachable";
 
-  static NodeHealth of(Node node, Facts facts) {
+  static NodeHealth of(Node node, RuntimeFacts facts) {
     Optional<ShownStatus> shown = Optional.ofNullable(facts.shown().get(node.id()));
     NodeStatus status = shown.map(live -> live.applyTo(node.status())).orElse(node.status());
     Optional<Boolean> reachable =
@@ -48,7 +48,11 @@ public record NodeHealth(
             .filter(all -> all.voters().contains(node.id()))
             .map(all -> all.answering().contains(node.id()));
     boolean leads =
-        facts.managers().flatMap(Facts.Managers::leader).filter(node.id()::equals).isPresent();
+        facts
+            .managers()
+            .flatMap(RuntimeFacts.Managers::leader)
+            .filter(node.id()::equals)
+            .isPresent();
     boolean unreachable = !reachable.orElse(true);
     Availability availability = node.spec().availabilityOrDefault();
     Health health;
@@ -104,7 +108,7 @@ public record NodeHealth(
     return isDown() ? Optional.of(node.updatedAt()) : Optional.empty();
   }
 
-  public Optional<String> why(Survey survey) {
+  public Optional<String> why(HealthSurvey survey) {
     List<String> sentences = new ArrayList<>();
     if (state.equals(UNREACHABLE)) {
       sentences.add("This manager does not answer the other managers");
@@ -123,7 +127,7 @@ public record NodeHealth(
   }
 
   /** Says how many of a Down node's tasks run elsewhere. Its tasks keep their last state. */
-  private Optional<String> relocationText(Survey survey) {
+  private Optional<String> relocationText(HealthSurvey survey) {
     long total = 0;
     long elsewhere = 0;
     for (Task task : survey.state().tasksOn(node.id())) {

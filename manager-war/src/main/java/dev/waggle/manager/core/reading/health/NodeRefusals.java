@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Explains why nodes refuse the tasks of one spec, from the scheduler's filters. */
 public final class NodeRefusals {
-  private final Survey survey;
+  private final HealthSurvey survey;
   private final RetainedSpec spec;
   private final List<LocalData> pinned;
   private final List<Constraint> constraints;
@@ -49,7 +49,7 @@ public final class NodeRefusals {
     }
   }
 
-  NodeRefusals(Survey survey, RetainedSpec spec, List<LocalData> pinned) {
+  NodeRefusals(HealthSurvey survey, RetainedSpec spec, List<LocalData> pinned) {
     this.pinned = pinned;
     this.survey = survey;
     this.spec = spec;

@@ -22,7 +22,7 @@ public record Problem(
    * Worst first. Among equals, nodes that are not Ready come first: they cause the others. Remarks
    * on Ready nodes come last: all nodes may have the same one.
    */
-  public static List<Deferred> all(Survey survey) {
+  public static List<Deferred> all(HealthSurvey survey) {
     return Stream.of(
             nodes(survey, false),
             survey.services().stream()
@@ -36,13 +36,13 @@ public record Problem(
         .toList();
   }
 
-  private static Stream<Deferred> nodes(Survey survey, boolean ready) {
+  private static Stream<Deferred> nodes(HealthSurvey survey, boolean ready) {
     return survey.nodes().stream()
         .filter(node -> node.state().equals(NodeHealth.READY) == ready)
         .map(node -> new Deferred(node.health(), () -> of(survey, node)));
   }
 
-  private static Problem of(Survey survey, NodeHealth node) {
+  private static Problem of(HealthSurvey survey, NodeHealth node) {
     return new Problem(
         node.node().key(),
         "node",

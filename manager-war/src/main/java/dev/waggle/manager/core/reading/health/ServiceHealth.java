@@ -33,18 +33,18 @@ import java.util.stream.Stream;
 
 /** The health of one service, from one pass over its tasks. Explanations are built on demand. */
 public final class ServiceHealth {
-  private final Survey survey;
+  private final HealthSurvey survey;
   private final Service service;
   private final List<Attempt> attempts = new ArrayList<>();
   private final Map<Attempt.Phase, List<Attempt>> byPhase = new EnumMap<>(Attempt.Phase.class);
   private final Set<Place> runningIn = new HashSet<>();
-  private final Map<Map.Entry<Long, List<LocalData>>, Waiting> waiting = new HashMap<>();
+  private final Map<Map.Entry<Long, List<LocalData>>, PendingReasons> waiting = new HashMap<>();
   private final Optional<DependencyWait> dependency;
   private final Optional<Failing> failing;
   private final long wanted;
   private final Health health;
 
-  ServiceHealth(Survey survey, Service service) {
+  ServiceHealth(HealthSurvey survey, Service service) {
     this.survey = survey;
     this.service = service;
     ClusterState state = survey.state();
@@ -270,11 +270,11 @@ public final class ServiceHealth {
   }
 
   /** Explains why the task is pending. Cached for tasks with the same spec and pinned data. */
-  public Waiting waiting(Task task) {
+  public PendingReasons waiting(Task task) {
     List<LocalData> pinned = survey.pins().tiedData(task);
     return waiting.computeIfAbsent(
         Map.entry(task.bookkeeping().specVersion(), pinned),
-        key -> new Waiting(survey, this, task, pinned));
+        key -> new PendingReasons(survey, this, task, pinned));
   }
 
   /** Returns the nodes' refusals for a task in the first pending slot, or else in a new slot. */
@@ -289,7 +289,7 @@ public final class ServiceHealth {
   }
 
   /** Explains why the first pending task is pending. */
-  public Optional<Waiting> waiting() {
+  public Optional<PendingReasons> waiting() {
     return inPhase(Attempt.Phase.WAITS).stream().findFirst().map(first -> waiting(first.task()));
   }
 

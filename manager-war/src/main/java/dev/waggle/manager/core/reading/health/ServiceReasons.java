@@ -16,15 +16,15 @@ import java.util.stream.Stream;
 final class ServiceReasons {
   private static final int MAX_SENTENCES = 2;
 
-  private final Survey survey;
+  private final HealthSurvey survey;
   private final ServiceHealth service;
 
-  private ServiceReasons(Survey survey, ServiceHealth service) {
+  private ServiceReasons(HealthSurvey survey, ServiceHealth service) {
     this.survey = survey;
     this.service = service;
   }
 
-  static Optional<String> of(Survey survey, ServiceHealth service) {
+  static Optional<String> of(HealthSurvey survey, ServiceHealth service) {
     ServiceReasons reasons = new ServiceReasons(survey, service);
     Optional<String> failed = service.runFailure();
     if (failed.isPresent()) {

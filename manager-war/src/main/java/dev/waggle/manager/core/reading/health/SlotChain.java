@@ -36,7 +36,8 @@ public final class SlotChain {
   }
 
   /** Returns "Try 3: failed on host2 → host4 went Down → host3", or empty without failures. */
-  public static Optional<String> of(Survey survey, Attempt attempt, List<Task> earlierFailures) {
+  public static Optional<String> of(
+      HealthSurvey survey, Attempt attempt, List<Task> earlierFailures) {
     if (earlierFailures.isEmpty() || !attempt.isCurrent()) {
       return Optional.empty();
     }
@@ -49,7 +50,7 @@ public final class SlotChain {
     return Optional.of("Try " + tries(attempt, earlierFailures) + ": " + String.join(" → ", steps));
   }
 
-  private static String step(Survey survey, Task task) {
+  private static String step(HealthSurvey survey, Task task) {
     String node = task.nodeId().map(survey::nameOf).orElse("no node");
     return Attempt.hasFailed(task)
         ? task.state().apiName()

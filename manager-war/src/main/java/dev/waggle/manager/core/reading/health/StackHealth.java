@@ -15,7 +15,7 @@ public record StackHealth(
     List<PayloadUse> secrets,
     List<PayloadUse> configs) {
   /** Returns the stacks sorted by name. A stack is listed while any object has its label. */
-  static List<StackHealth> all(Survey survey) {
+  static List<StackHealth> all(HealthSurvey survey) {
     Map<String, StackHealth> stacks = new TreeMap<>();
     Function<String, StackHealth> stackOf =
         name -> stacks.computeIfAbsent(name, StackHealth::empty);

@@ -23,7 +23,7 @@ public record LogCondition(
     ClusterState state,
     Map<NodeId, ShownStatus> shown,
     Duration stall,
-    Durations commits,
+    Histogram commits,
     long failedProposals,
     LogSpace space) {
   /** The Raft and control threads normally take a step at least once a second. */

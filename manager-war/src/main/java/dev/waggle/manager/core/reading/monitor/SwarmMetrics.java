@@ -8,10 +8,10 @@ import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.reading.health.Attempt;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
 import dev.waggle.manager.core.reading.health.NetworkUse;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
-import dev.waggle.manager.core.reading.health.Survey;
 import dev.waggle.manager.core.reading.monitor.Metric.Sample;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
@@ -73,7 +73,8 @@ final class SwarmMetrics {
 
   /** Services, networks and the last backup. */
   static List<Metric> details(ClusterState state, Map<NodeId, ShownStatus> statuses) {
-    Survey survey = new Survey(state, new Facts(Optional.empty(), statuses, Authors.NONE));
+    HealthSurvey survey =
+        new HealthSurvey(state, new RuntimeFacts(Optional.empty(), statuses, Authors.NONE));
     List<Metric> metrics = new ArrayList<>(services(survey.services()));
     metrics.addAll(networks(survey));
     metrics.add(
@@ -207,7 +208,7 @@ final class SwarmMetrics {
   }
 
   /** Sums the ingress network with its overflow networks, since its first subnet may stay full. */
-  private static List<Metric> networks(Survey survey) {
+  private static List<Metric> networks(HealthSurvey survey) {
     ClusterState state = survey.state();
     Optional<String> ingress = state.holdings().ingress().map(Network::name);
     Set<String> extended =

@@ -3,8 +3,8 @@ package dev.waggle.manager.core.reading.monitor;
 import dev.waggle.manager.core.reading.usage.UsageQuery;
 import dev.waggle.manager.core.reading.usage.UsageView;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.usage.Figures;
 import dev.waggle.manager.core.state.usage.UsageBook;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.usage.DiskUse;
 import dev.waggle.model.usage.Measure;
 import dev.waggle.model.usage.UsageAnswer;
@@ -22,7 +22,7 @@ public final class UsageMetrics {
 
   private UsageMetrics() {}
 
-  public static List<Metric> of(ClusterState state, Figures figures) {
+  public static List<Metric> of(ClusterState state, UsageSnapshot figures) {
     UsageAnswer usage =
         UsageView.of(
             state,

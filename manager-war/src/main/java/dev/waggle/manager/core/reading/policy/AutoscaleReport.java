@@ -3,7 +3,7 @@ package dev.waggle.manager.core.reading.policy;
 import dev.waggle.manager.core.deciders.policy.Autoscaler;
 import dev.waggle.manager.core.deciders.policy.ReplicaNeed;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Autoscale;
@@ -75,7 +75,7 @@ public final class AutoscaleReport {
    * reports unchanged.
    */
   public static PolicyReport withUsage(
-      PolicyReport report, ClusterState state, Service service, Figures usage) {
+      PolicyReport report, ClusterState state, Service service, UsageSnapshot usage) {
     Autoscale policy = service.policies().autoscale().orElse(null);
     if (policy == null
         || !report.policy().equals(Label.AUTOSCALE.key())

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.reading.usage;
 
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.usage.Figures;
-import dev.waggle.manager.core.state.usage.Hour;
+import dev.waggle.manager.core.state.usage.UsageHour;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -29,8 +29,8 @@ record Hints(
     NodeChecks checks,
     Service service,
     List<Task> tasks,
-    Hour hour,
-    Figures usage) {
+    UsageHour hour,
+    UsageSnapshot usage) {
   private static final double LIMIT_FACTOR = 1.5;
   private static final double MARGIN = 1.2;
   private static final int MIN_RATIO = 2;
@@ -88,7 +88,7 @@ record Hints(
   /** Returns a task's sustained CPU use; 0 with too few samples, or if autoscaling can grow. */
   private long sustainedCpu() {
     long[] recent =
-        samples(Measure.CPU, usage.nowMillis() - (STEPS_AT_LIMIT + 1) * Hour.STEP_MILLIS);
+        samples(Measure.CPU, usage.nowMillis() - (STEPS_AT_LIMIT + 1) * UsageHour.STEP_MILLIS);
     boolean grows =
         scaledBy(Measure.CPU)
             .filter(policy -> service.spec().replicas() < policy.max())
@@ -115,7 +115,7 @@ record Hints(
     String text =
         "in the last %s a task has used %s %s, and it reserves %s"
             .formatted(
-                Words.roughly(Duration.ofMillis(samples.length * Hour.STEP_MILLIS)),
+                Words.roughly(Duration.ofMillis(samples.length * UsageHour.STEP_MILLIS)),
                 measure == Measure.CPU ? "about" : "up to",
                 measure.text(used),
                 reserved == 0 ? "nothing" : measure.text(reserved));

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.reading.usage;
 
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.usage.Figures;
-import dev.waggle.manager.core.state.usage.Hour;
 import dev.waggle.manager.core.state.usage.NodeSample;
+import dev.waggle.manager.core.state.usage.UsageHour;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -28,9 +28,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Builds the resource usage row of a service, node or task. */
-record UsageRows(ClusterState state, NodeChecks checks, Figures usage, Instant now) {
+record UsageRows(ClusterState state, NodeChecks checks, UsageSnapshot usage, Instant now) {
   UsageAnswer.ServiceUsage service(Service service, List<Task> tasks, boolean withChart) {
-    Hour hour = usage.serviceHours().get(service.id()).orElse(Hour.EMPTY);
+    UsageHour hour = usage.serviceHours().get(service.id()).orElse(UsageHour.EMPTY);
     return new UsageAnswer.ServiceUsage(
         service.key(),
         service.name(),
@@ -43,7 +43,7 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures usage, Instant n
                 state,
                 checks,
                 service,
-                Figures.running(state, state.tasksOf(service.id())),
+                UsageSnapshot.running(state, state.tasksOf(service.id())),
                 hour,
                 usage)
             .all(),
@@ -72,7 +72,7 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures usage, Instant n
         sample.isPresent() && tasks.isEmpty() ? Use.of(0, 0) : sum(tasks),
         sample.flatMap(NodeSample::disk),
         machine(node).equals(Use.UNKNOWN) ? Optional.of(whyMissing(node)) : Optional.empty(),
-        chart(usage.nodeHours().get(node.id()).orElse(Hour.EMPTY), withChart));
+        chart(usage.nodeHours().get(node.id()).orElse(UsageHour.EMPTY), withChart));
   }
 
   UsageAnswer.TaskUsage task(Task task) {
@@ -137,13 +137,13 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures usage, Instant n
         : "this leader has no recent figures from it";
   }
 
-  private Optional<UsageChart> chart(Hour hour, boolean wanted) {
+  private Optional<UsageChart> chart(UsageHour hour, boolean wanted) {
     if (!wanted) {
       return Optional.empty();
     }
     return Optional.of(
         new UsageChart(
-            Hour.STEP_MILLIS / 1_000,
+            UsageHour.STEP_MILLIS / 1_000,
             hour.points().stream()
                 .map(
                     point ->

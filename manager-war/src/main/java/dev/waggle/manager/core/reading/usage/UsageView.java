@@ -7,7 +7,7 @@ import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
-import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -38,7 +38,8 @@ public final class UsageView {
    * @param now the wall clock when the usage samples were read
    * @throws RejectedException 404 if none of the objects named in a parameter exists
    */
-  public static UsageAnswer of(ClusterState state, Figures usage, Instant now, UsageQuery query) {
+  public static UsageAnswer of(
+      ClusterState state, UsageSnapshot usage, Instant now, UsageQuery query) {
     if (!query.stack().isEmpty() && !state.hasStack(query.stack())) {
       throw new RejectedException(Rejection.notFound("stack", query.stack()));
     }
@@ -53,7 +54,7 @@ public final class UsageView {
         continue;
       }
       List<Task> own =
-          Figures.running(state, state.tasksOf(service.id())).stream()
+          UsageSnapshot.running(state, state.tasksOf(service.id())).stream()
               .filter(task -> nodeIds.contains(task.nodeId().orElseThrow()))
               .toList();
       if (query.show().contains("services") && (query.nodes().isEmpty() || !own.isEmpty())) {
@@ -77,7 +78,7 @@ public final class UsageView {
                     new Ranked<>(
                         node,
                         node.displayName(),
-                        Figures.running(state, state.tasksOn(node.id())),
+                        UsageSnapshot.running(state, state.tasksOn(node.id())),
                         rank(query, rows.machine(node))))
             .toList();
     return new UsageAnswer(

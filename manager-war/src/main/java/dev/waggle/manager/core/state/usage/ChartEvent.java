@@ -13,14 +13,14 @@ import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 
 /** An event on a usage chart. Viewers see its text, so it quotes no error and no spec. */
-record ChartEvent(ServiceId service, Optional<NodeId> node, Hour.Cause cause, String text) {
+record ChartEvent(ServiceId service, Optional<NodeId> node, UsageHour.Cause cause, String text) {
   static Optional<ChartEvent> of(ClusterState state, ClusterEvent event) {
     StoredObject before = event.before().orElse(null);
     StoredObject after = event.after().orElse(null);
     if (after instanceof Service service) {
       return before instanceof Service old
           ? changed(old, service)
-          : ofService(service, Hour.Cause.DEPLOY, "created");
+          : ofService(service, UsageHour.Cause.DEPLOY, "created");
     }
     return before instanceof Task old && after instanceof Task task
         ? ended(state, old, task)
@@ -31,7 +31,7 @@ record ChartEvent(ServiceId service, Optional<NodeId> node, Hour.Cause cause, St
     if (old.bookkeeping().specVersion() != service.bookkeeping().specVersion()
         && !old.spec().taskTemplate().equals(service.spec().taskTemplate())) {
       return ofService(
-          service, Hour.Cause.DEPLOY, service.isRollingBack() ? "rolled back" : "updated");
+          service, UsageHour.Cause.DEPLOY, service.isRollingBack() ? "rolled back" : "updated");
     }
     long from = old.spec().replicas();
     long to = service.spec().replicas();
@@ -39,14 +39,15 @@ record ChartEvent(ServiceId service, Optional<NodeId> node, Hour.Cause cause, St
         ? Optional.empty()
         : ofService(
             service,
-            Hour.Cause.SCALE,
+            UsageHour.Cause.SCALE,
             service
                 .stepSince(old)
                 .map(ScaleStep::text)
                 .orElse("scaled from " + from + " to " + to));
   }
 
-  private static Optional<ChartEvent> ofService(Service service, Hour.Cause cause, String text) {
+  private static Optional<ChartEvent> ofService(
+      Service service, UsageHour.Cause cause, String text) {
     return Optional.of(new ChartEvent(service.id(), Optional.empty(), cause, text));
   }
 
@@ -64,7 +65,7 @@ record ChartEvent(ServiceId service, Optional<NodeId> node, Hour.Cause cause, St
                 new ChartEvent(
                     service.id(),
                     task.nodeId(),
-                    Hour.Cause.RESTART,
+                    UsageHour.Cause.RESTART,
                     service.name()
                         + (task.slot() > 0 ? "." + task.slot() : "")
                         + (failed ? " failed" : " exited")));

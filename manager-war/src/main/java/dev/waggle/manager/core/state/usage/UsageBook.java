@@ -33,12 +33,12 @@ public final class UsageBook {
   private static final double MIN_MEASURED = 0.9;
 
   private Table<NodeId, List<NodeSample>> samples = Table.empty();
-  private Table<ServiceId, Hour> services = Table.empty();
-  private Table<NodeId, Hour> nodes = Table.empty();
+  private Table<ServiceId, UsageHour> services = Table.empty();
+  private Table<NodeId, UsageHour> nodes = Table.empty();
   private long dueMillis;
 
-  public Figures at(long nowMillis) {
-    return new Figures(nowMillis, samples, services, nodes);
+  public UsageSnapshot at(long nowMillis) {
+    return new UsageSnapshot(nowMillis, samples, services, nodes);
   }
 
   /** Stores a node's report. Reports that come too often are dropped. */
@@ -62,23 +62,25 @@ public final class UsageBook {
     if (nowMillis < dueMillis || (samples.isEmpty() && services.isEmpty() && nodes.isEmpty())) {
       return;
     }
-    long period = state.tasks().size() > LARGE_SWARM_TASKS ? Hour.STEP_MILLIS : PERIOD_MILLIS;
+    long period = state.tasks().size() > LARGE_SWARM_TASKS ? UsageHour.STEP_MILLIS : PERIOD_MILLIS;
     dueMillis = nowMillis - nowMillis % period + period;
-    Figures usage = at(nowMillis);
+    UsageSnapshot usage = at(nowMillis);
     samples = Table.empty();
     services = Table.empty();
     nodes = Table.empty();
     for (Node node : state.nodes()) {
-      Hour hour = usage.nodeHours().get(node.id()).orElse(Hour.EMPTY).trimmedAt(nowMillis);
+      UsageHour hour =
+          usage.nodeHours().get(node.id()).orElse(UsageHour.EMPTY).trimmedAt(nowMillis);
       NodeSample sample = usage.newest(node.id()).orElse(null);
       if (sample != null) {
         samples = samples.with(node.id(), usage.samples().get(node.id()).orElseThrow());
-        hour = hour.plus(Hour.Point.of(nowMillis, sample.machine(), 0, sample.tasks().size()));
+        hour = hour.plus(UsageHour.Point.of(nowMillis, sample.machine(), 0, sample.tasks().size()));
       }
       nodes = with(nodes, node.id(), hour);
     }
     for (Service service : state.services()) {
-      Hour hour = usage.serviceHours().get(service.id()).orElse(Hour.EMPTY).trimmedAt(nowMillis);
+      UsageHour hour =
+          usage.serviceHours().get(service.id()).orElse(UsageHour.EMPTY).trimmedAt(nowMillis);
       // Without samples this manager may be a follower, which does not record deployments.
       if (usage.samples().isEmpty() || service.bookkeeping().updateRun().isPresent()) {
         hour = hour.deployedAt(nowMillis + period);
@@ -88,17 +90,18 @@ public final class UsageBook {
     }
   }
 
-  private static Optional<Hour.Point> point(ClusterState state, Service service, Figures usage) {
+  private static Optional<UsageHour.Point> point(
+      ClusterState state, Service service, UsageSnapshot usage) {
     if (usage.samples().isEmpty()) {
       return Optional.empty();
     }
-    List<Task> tasks = Figures.running(state, state.tasksOf(service.id()));
+    List<Task> tasks = UsageSnapshot.running(state, state.tasksOf(service.id()));
     long expected =
         tasks.stream()
             .filter(
                 task ->
                     usage.nowMillis() - task.bookkeeping().runningSinceMillis()
-                        > Figures.FRESH_MILLIS)
+                        > UsageSnapshot.FRESH_MILLIS)
             .count();
     LongSummaryStatistics cpu = usage.summary(tasks, Measure.CPU);
     LongSummaryStatistics memory = usage.summary(tasks, Measure.MEMORY);
@@ -106,7 +109,7 @@ public final class UsageBook {
         .filter(sum -> !sum.equals(Use.UNKNOWN))
         .map(
             sum ->
-                Hour.Point.of(
+                UsageHour.Point.of(
                     usage.nowMillis(),
                     sum,
                     Math.max(0, memory.getMax()),
@@ -132,16 +135,16 @@ public final class UsageBook {
     }
   }
 
-  private static <K extends Comparable<K>> Table<K, Hour> withMark(
-      Table<K, Hour> hours, K key, ChartEvent mark, long nowMillis) {
+  private static <K extends Comparable<K>> Table<K, UsageHour> withMark(
+      Table<K, UsageHour> hours, K key, ChartEvent mark, long nowMillis) {
     return with(
         hours,
         key,
-        hours.get(key).orElse(Hour.EMPTY).withMark(nowMillis, mark.cause(), mark.text()));
+        hours.get(key).orElse(UsageHour.EMPTY).withMark(nowMillis, mark.cause(), mark.text()));
   }
 
-  private static <K extends Comparable<K>> Table<K, Hour> with(
-      Table<K, Hour> hours, K key, Hour hour) {
+  private static <K extends Comparable<K>> Table<K, UsageHour> with(
+      Table<K, UsageHour> hours, K key, UsageHour hour) {
     return !hour.isEmpty() && (hours.size() < MAX_HISTORIES || hours.contains(key))
         ? hours.with(key, hour)
         : hours;

@@ -12,7 +12,7 @@ import dev.waggle.manager.core.reading.console.ViewAnswer;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Snapshot;
@@ -47,7 +47,8 @@ class ViewStreamsTest {
     List<StoredObject> objects =
         Stream.of(services).flatMap(name -> Clusters.service(name).objects()).toList();
     Views views =
-        new Views(ClusterState.of(new Snapshot(index, 1, 0, List.of(), objects)), Facts.NONE);
+        new Views(
+            ClusterState.of(new Snapshot(index, 1, 0, List.of(), objects)), RuntimeFacts.NONE);
     return new ViewSource.Moment() {
       @Override
       public ViewAnswer answer(ViewQuery query) {

@@ -13,7 +13,7 @@ import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Node;
@@ -456,8 +456,10 @@ class DispatcherTest {
     TaskStatus rejected =
         TaskStatus.of(World.WALL, TaskState.REJECTED, RestartRule.EVICTED).withErr("constraints");
     Task evicted =
-        Stamps.desired(
-            Stamps.observed(task, rejected, world.context()), TaskState.SHUTDOWN, world.context());
+        TaskStamps.desired(
+            TaskStamps.observed(task, rejected, world.context()),
+            TaskState.SHUTDOWN,
+            world.context());
     world.put(evicted);
     assertThat(world.report(node("w1"), session, task, TaskState.RUNNING).orThrow()).isZero();
     assertThat(RestartRule.isStopUnconfirmed(world.stored(task))).isTrue();

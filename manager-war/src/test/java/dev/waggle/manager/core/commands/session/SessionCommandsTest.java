@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SessionCommandsTest {
-  private static final Asker ROOT = new Asker("uid 0 @ n1", Optional.empty());
+  private static final Requester ROOT = new Requester("uid 0 @ n1", Optional.empty());
   private static final Duration HOUR = Duration.ofHours(1);
 
   private final TestContext context = Clusters.at(0);
@@ -43,8 +43,8 @@ class SessionCommandsTest {
     return new ConsoleSessionId(Clusters.id(name));
   }
 
-  private static Asker asker(String name) {
-    return new Asker(name + " @ host1", Optional.of(id(name)));
+  private static Requester asker(String name) {
+    return new Requester(name + " @ host1", Optional.of(id(name)));
   }
 
   private Transaction store(SessionChange change) {
@@ -54,7 +54,7 @@ class SessionCommandsTest {
     return draft.toTransaction(1, context.clusterMillis());
   }
 
-  private Transaction link(String name, ConsoleRole role, Duration lifetime, Asker asker) {
+  private Transaction link(String name, ConsoleRole role, Duration lifetime, Requester asker) {
     return store(
         new SessionChange.Link(
             id(name), new LinkTerms(name, role, lifetime), "code of " + name, asker));

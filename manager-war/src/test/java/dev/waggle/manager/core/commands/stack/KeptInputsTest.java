@@ -2,7 +2,7 @@ package dev.waggle.manager.core.commands.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.compose.Loaded;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.model.stack.DeployRequest;
@@ -60,7 +60,7 @@ class KeptInputsTest {
         "configs: {c: {environment: PW}}"
       })
   void what_a_secret_restores_must_be_sent_for_any_other_use(String keys) {
-    Loaded loaded = StackFiles.load(shop.stack(), keeping(FILE + keys)).loaded();
+    LoadedStack loaded = StackFiles.load(shop.stack(), keeping(FILE + keys)).loaded();
 
     assertThat(loaded.missing()).anyMatch(input -> keys.contains(input.name()));
     assertThat(loaded.specs().configs()).isEmpty();

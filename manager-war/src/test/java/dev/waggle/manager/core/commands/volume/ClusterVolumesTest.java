@@ -15,8 +15,8 @@ import dev.waggle.manager.core.deciders.policy.Mobility;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.Facts;
-import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.lists.VolumeList;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.lookup.References;
@@ -89,7 +89,7 @@ class ClusterVolumesTest {
     VolumeOrder order = VolumeOrders.of(world.state(), node).get(0);
     run(VolumeOutcomes.store(node, List.of(VolumeOutcome.failed(order, said))));
     service("db", 1, "data");
-    Views views = new Views(world.state(), Facts.NONE);
+    Views views = new Views(world.state(), RuntimeFacts.NONE);
     assertThat(
             List.of(
                 views.explain("db").toString(),
@@ -173,7 +173,7 @@ class ClusterVolumesTest {
                 "{'Name':'data','Driver':'p','ClusterVolumeSpec':{'AccessMode':{'MountVolume':{}},'Secrets':[{'Key':'k','Secret':'token'}]}}",
                 VolumeCreateRequest.class)));
 
-    assertThat(new Survey(world.state(), Facts.NONE).secrets().get(0).text())
+    assertThat(new HealthSurvey(world.state(), RuntimeFacts.NONE).secrets().get(0).text())
         .isEqualTo("Used by a volume");
     run(SecretCommands.remove("token"));
     SecretSpec driven = json("{'Name':'token','Driver':{'Name':'vault'}}", SecretSpec.class);

@@ -8,7 +8,7 @@ import dev.waggle.manager.core.commands.service.ServiceAdjustment;
 import dev.waggle.manager.core.reading.policy.AutoscaleReport;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.usage.Hour;
+import dev.waggle.manager.core.state.usage.UsageHour;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.spec.Availability;
@@ -247,7 +247,7 @@ class AutoscalerTest {
             "now 2 tasks use 0.2 CPU, with a target of 0.05 CPU each (2 more without figures): it stays at 4",
             step);
     assertThat(world.figures().serviceHours().get(api.id()).orElseThrow().marks())
-        .map(Hour.Mark::text)
+        .map(UsageHour.Mark::text)
         .containsExactly("created", step);
   }
 

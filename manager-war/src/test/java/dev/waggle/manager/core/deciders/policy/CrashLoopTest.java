@@ -8,12 +8,12 @@ import dev.waggle.manager.core.leader.Deadlines;
 import dev.waggle.manager.core.reading.console.ServiceView;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -84,7 +84,7 @@ class CrashLoopTest {
     world.change(
         draft ->
             draft.put(
-                Stamps.observed(
+                TaskStamps.observed(
                     task,
                     TaskStatus.of(Instant.EPOCH, state, "started").withErr(error),
                     world.now())));
@@ -92,7 +92,7 @@ class CrashLoopTest {
 
   private static ServiceView view(ClusterState state) {
     return (ServiceView)
-        new Views(state, Facts.NONE).answer(ViewQuery.parse("services/web", Map.of()));
+        new Views(state, RuntimeFacts.NONE).answer(ViewQuery.parse("services/web", Map.of()));
   }
 
   private static String verdict(ServiceView view) {

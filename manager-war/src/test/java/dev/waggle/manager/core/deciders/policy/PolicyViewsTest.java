@@ -14,8 +14,8 @@ import dev.waggle.manager.core.reading.console.ServicesView;
 import dev.waggle.manager.core.reading.console.TasksView;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.Facts;
-import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.history.timeline.Stories;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.Availability;
@@ -38,7 +38,7 @@ class PolicyViewsTest {
 
   private static ServiceView view(ClusterState state, String name) {
     return (ServiceView)
-        new Views(state, Facts.NONE).answer(ViewQuery.parse("services/" + name, Map.of()));
+        new Views(state, RuntimeFacts.NONE).answer(ViewQuery.parse("services/" + name, Map.of()));
   }
 
   private static String line(ClusterState state, String name) {
@@ -56,7 +56,7 @@ class PolicyViewsTest {
   }
 
   private ServiceReport explain(String name) {
-    return new Views(world.state(), Facts.NONE).explain(name);
+    return new Views(world.state(), RuntimeFacts.NONE).explain(name);
   }
 
   /** Returns the history lines, newest first. Problems start with "!". */
@@ -94,7 +94,9 @@ class PolicyViewsTest {
     assertThat(line("report")).startsWith("BAD – The last run failed").endsWith("exit status 1.");
     assertThat(explain("report").help())
         .contains("Run it again: docker service update --force report");
-    assertThat(new Survey(world.state(), Facts.NONE).service("report").isUpdatePaused()).isFalse();
+    assertThat(
+            new HealthSurvey(world.state(), RuntimeFacts.NONE).service("report").isUpdatePaused())
+        .isFalse();
     world.force("report");
     world.pass(2);
     world.end(world.running("report"), TaskState.COMPLETE);
@@ -178,7 +180,8 @@ class PolicyViewsTest {
         .startsWith("Volume data was pinned to n1", "anna created service db [db.1 started on n1]");
     NodesView.Row node =
         ((NodesView)
-                new Views(world.state(), Facts.NONE).answer(ViewQuery.parse("nodes", Map.of())))
+                new Views(world.state(), RuntimeFacts.NONE)
+                    .answer(ViewQuery.parse("nodes", Map.of())))
             .rows()
             .get(0);
     assertThat(node.pins()).containsExactly("data");

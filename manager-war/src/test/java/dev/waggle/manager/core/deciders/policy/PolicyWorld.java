@@ -38,11 +38,11 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
-import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
-import dev.waggle.manager.core.state.usage.Figures;
 import dev.waggle.manager.core.state.usage.UsageBook;
+import dev.waggle.manager.core.state.usage.UsageSnapshot;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;
@@ -237,7 +237,7 @@ public final class PolicyWorld {
     load = Optional.empty();
   }
 
-  public Figures figures() {
+  public UsageSnapshot figures() {
     return usage.at(context.clusterMillis());
   }
 
@@ -245,7 +245,7 @@ public final class PolicyWorld {
     for (Node node : state.nodes()) {
       if (answers(node.id())) {
         Map<TaskId, Use> tasks =
-            Figures.running(state, state.tasksOn(node.id())).stream()
+            UsageSnapshot.running(state, state.tasksOn(node.id())).stream()
                 .collect(Collectors.toMap(Task::id, use));
         usage.record(
             state,
@@ -278,7 +278,7 @@ public final class PolicyWorld {
 
   private Task reported(Task task, TaskState observed) {
     TaskStatus status = TaskStatus.of(context.wallClock(), observed, observed.apiName());
-    return Stamps.observed(
+    return TaskStamps.observed(
         task,
         observed == TaskState.FAILED ? status.withErr("task: non-zero exit (1)") : status,
         context);

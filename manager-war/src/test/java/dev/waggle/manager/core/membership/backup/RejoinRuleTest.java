@@ -20,23 +20,25 @@ class RejoinRuleTest {
       new ManagerAddress(new NodeId("r".repeat(25)), "new:2377");
   private static final RefusedRestores NONE = RefusedRestores.none(NODE);
   private static final Instant NOW = Instant.EPOCH;
-  private static final Sighting LED = new Sighting(Optional.of(OLD.addr()), Optional.empty());
+  private static final OldSwarmSigns LED =
+      new OldSwarmSigns(Optional.of(OLD.addr()), Optional.empty());
   private static final RejoinRule FRESH = new RejoinRule(2, Optional.empty(), NONE);
 
   private static RestoredManager call(long epoch, boolean asked) {
     return new RestoredManager(RestoredManager.FORMAT, NODE, epoch, NEW, asked);
   }
 
-  private static Decision decide(RejoinRule rule, boolean asked, Sighting own) {
-    return rule.decide(call(9, asked), Outlived.NO, own, NOW);
+  private static Decision decide(RejoinRule rule, boolean asked, OldSwarmSigns own) {
+    return rule.decide(call(9, asked), LeaderAfterRestore.NO, own, NOW);
   }
 
   @Test
   void a_node_whose_swarm_is_lost_accepts_only_a_later_epoch() {
-    assertThat(FRESH.precheck(call(2, false), Outlived.NO, NOW).flatMap(Decision::rejection))
+    assertThat(
+            FRESH.precheck(call(2, false), LeaderAfterRestore.NO, NOW).flatMap(Decision::rejection))
         .isPresent();
-    assertThat(FRESH.precheck(call(9, false), Outlived.NO, NOW)).isEmpty();
-    assertThat(decide(FRESH, false, Sighting.NONE).acceptedCall()).contains(call(9, false));
+    assertThat(FRESH.precheck(call(9, false), LeaderAfterRestore.NO, NOW)).isEmpty();
+    assertThat(decide(FRESH, false, OldSwarmSigns.NONE).acceptedCall()).contains(call(9, false));
   }
 
   @Test
@@ -47,28 +49,33 @@ class RejoinRuleTest {
     assertThat(List.of(1L, 2L, 9L, 10L, 11L))
         .filteredOn(epoch -> rule.ownEpochsBelow(11).test(epoch))
         .containsExactly(2L, 10L);
-    assertThat(rule.precheck(call(9, false), Outlived.NO, NOW).flatMap(Decision::rejection))
+    assertThat(
+            rule.precheck(call(9, false), LeaderAfterRestore.NO, NOW).flatMap(Decision::rejection))
         .isPresent();
-    assertThat(decide(rule, false, Sighting.NONE).rejection()).isPresent();
-    assertThat(rule.precheck(call(9, true), Outlived.NO, NOW)).isEmpty();
+    assertThat(decide(rule, false, OldSwarmSigns.NONE).rejection()).isPresent();
+    assertThat(rule.precheck(call(9, true), LeaderAfterRestore.NO, NOW)).isEmpty();
     assertThat(decide(rule, true, LED).rejection()).isPresent();
-    assertThat(decide(rule, true, Sighting.NONE))
+    assertThat(decide(rule, true, OldSwarmSigns.NONE))
         .isEqualTo(
             new Decision(false, Optional.of(NONE), Optional.of(call(9, true)), Optional.empty()));
   }
 
   @Test
   void an_outlived_restore_is_refused_unless_the_operator_has_named_it() {
-    assertThat(FRESH.precheck(call(9, false), Outlived.YES, NOW).flatMap(Decision::refused))
+    assertThat(
+            FRESH.precheck(call(9, false), LeaderAfterRestore.YES, NOW).flatMap(Decision::refused))
         .isPresent();
     RejoinRule named = new RejoinRule(2, Optional.of(call(9, true)), NONE);
-    assertThat(named.precheck(call(9, false), Outlived.YES, NOW)).contains(Decision.NOTHING);
+    assertThat(named.precheck(call(9, false), LeaderAfterRestore.YES, NOW))
+        .contains(Decision.NOTHING);
   }
 
   @Test
   void a_locked_manager_or_an_unsure_clock_makes_the_node_wait() {
-    Sighting locked = Sighting.ofLocked(OLD.addr(), Optional.empty(), FRESH.ownEpochsBelow(9));
-    Decision unsure = FRESH.decide(call(9, false), Outlived.UNSURE, Sighting.NONE, NOW);
+    OldSwarmSigns locked =
+        OldSwarmSigns.ofLocked(OLD.addr(), Optional.empty(), FRESH.ownEpochsBelow(9));
+    Decision unsure =
+        FRESH.decide(call(9, false), LeaderAfterRestore.UNSURE, OldSwarmSigns.NONE, NOW);
     for (Decision waits : List.of(decide(FRESH, false, locked), unsure)) {
       assertThat(waits.forgetCall()).isTrue();
       assertThat(waits.refused()).isEmpty();
@@ -80,7 +87,7 @@ class RejoinRuleTest {
   @Test
   void an_earlier_restore_does_not_displace_a_later_one() {
     RejoinRule rule = new RejoinRule(2, Optional.of(call(10, false)), NONE);
-    assertThat(decide(rule, false, Sighting.NONE).rejection()).isPresent();
+    assertThat(decide(rule, false, OldSwarmSigns.NONE).rejection()).isPresent();
     assertThat(decide(rule, false, LED).forgetCall()).isFalse();
     assertThat(rule.check(call(10, false), LED, NOW).forgetCall()).isTrue();
   }

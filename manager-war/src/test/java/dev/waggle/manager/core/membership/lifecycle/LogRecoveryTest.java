@@ -7,7 +7,7 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.NEW_SEAT;
 import static dev.waggle.manager.core.membership.lifecycle.Members.OTHER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.membership.cluster.Leaderless;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.LogStart;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
@@ -33,10 +33,11 @@ class LogRecoveryTest {
     return node;
   }
 
-  private static String othersAre(NodeHarness node, Leaderless.Condition condition) {
-    List<Leaderless.Voter> found = List.of(Leaderless.Voter.of(OTHER.nodeId(), "b", condition));
+  private static String othersAre(NodeHarness node, NoLeaderAdvice.Condition condition) {
+    List<NoLeaderAdvice.Voter> found =
+        List.of(NoLeaderAdvice.Voter.of(OTHER.nodeId(), "b", condition));
     node.on(SurveyManagers.class, ask -> found);
-    return Leaderless.advice(found, MANAGER.nodeId());
+    return NoLeaderAdvice.advice(found, MANAGER.nodeId());
   }
 
   @Test
@@ -67,9 +68,9 @@ class LogRecoveryTest {
   @Test
   void a_damaged_log_is_set_aside_and_fetched_anew_under_a_new_raft_id() {
     NodeHarness node = damaged(MANAGER);
-    String first = othersAre(node, Leaderless.Condition.OFF);
+    String first = othersAre(node, NoLeaderAdvice.Condition.OFF);
     node.start();
-    String second = othersAre(node, Leaderless.Condition.HAS_LEADER);
+    String second = othersAre(node, NoLeaderAdvice.Condition.HAS_LEADER);
     node.on(NewSeat.class, ask -> Optional.of(NEW_SEAT));
     node.hold(TakeSeat.class);
     node.pass(1);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.membership.lifecycle.NodeHarness.Client;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
 import dev.waggle.manager.core.state.decision.RejectedException;
-import dev.waggle.manager.core.state.decision.Undecided;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -36,7 +36,7 @@ class SoleLeadershipTest {
 
   @Test
   void leadership_that_was_lost_before_it_decided_is_awaited_again() {
-    Client client = init(Undecided.NO_LEADER, Undecided.LOST_LEADERSHIP);
+    Client client = init(LeaderErrors.NO_LEADER, LeaderErrors.LOST_LEADERSHIP);
     for (int term = 1; term <= 3; term++) {
       node.pass(1);
       assertThat(node.jobs(Submit.class)).hasSize(term);
@@ -57,7 +57,7 @@ class SoleLeadershipTest {
 
   @Test
   void a_slow_machine_is_waited_for() {
-    Client client = init(Undecided.NO_LEADER, Undecided.DEADLINE);
+    Client client = init(LeaderErrors.NO_LEADER, LeaderErrors.DEADLINE);
     for (int term = 1; term <= 2; term++) {
       node.jump(Duration.ofHours(1));
       client.assertWaits();
@@ -69,7 +69,7 @@ class SoleLeadershipTest {
 
   @Test
   void a_log_that_has_stopped_ends_the_wait_with_its_cause() {
-    Client client = init(Undecided.NO_LEADER);
+    Client client = init(LeaderErrors.NO_LEADER);
     node.facts.logFailure = Optional.of("the disk is full");
     node.pass(1);
 
@@ -80,7 +80,7 @@ class SoleLeadershipTest {
   @Test
   void a_command_that_always_costs_the_leadership_fails_in_the_end() {
     Client client =
-        init(Collections.nCopies(100, Undecided.LOST_LEADERSHIP).toArray(Rejection[]::new));
+        init(Collections.nCopies(100, LeaderErrors.LOST_LEADERSHIP).toArray(Rejection[]::new));
     for (int term = 0; term < 90; term++) {
       node.facts.elected = true;
       node.pass(1);

@@ -6,9 +6,9 @@ import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.cluster.EpochRule.PeerStatus;
-import dev.waggle.manager.core.membership.cluster.Leaderless;
-import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
-import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Condition;
+import dev.waggle.manager.core.membership.cluster.NoLeaderAdvice.Voter;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.EpochStatus;
@@ -155,7 +155,10 @@ class AdviceScenarioTest {
     private String advice() {
       List<Voter> voters = THREE.stream().map(this::found).toList();
       List<String> said =
-          voters.stream().map(voter -> Leaderless.advice(voters, voter.id())).distinct().toList();
+          voters.stream()
+              .map(voter -> NoLeaderAdvice.advice(voters, voter.id()))
+              .distinct()
+              .toList();
       assertThat(said).as("all say the same").hasSize(1);
       return said.get(0);
     }

@@ -15,10 +15,10 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.agents.nettable.NetworkRemarks;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.Facts;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.Problem;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
@@ -35,10 +35,10 @@ class OverviewTest {
       clusterWith(
           node("host1"), node("host2"), node("host3"), service("web"), task("web", 1).on("host1"));
 
-  private static Facts managers(Optional<String> leader, String... answering) {
-    return new Facts(
+  private static RuntimeFacts managers(Optional<String> leader, String... answering) {
+    return new RuntimeFacts(
         Optional.of(
-            new Facts.Managers(
+            new RuntimeFacts.Managers(
                 nodeId("host1"),
                 leader.map(Clusters::nodeId),
                 Clusters.WALL_CLOCK,
@@ -129,8 +129,8 @@ class OverviewTest {
 
   @Test
   void what_only_the_leader_knows_of_a_node_is_a_problem() {
-    Facts facts =
-        new Facts(
+    RuntimeFacts facts =
+        new RuntimeFacts(
             Optional.empty(),
             Map.of(nodeId("host2"), new ShownStatus(NodeState.UNKNOWN, "no engine")),
             Authors.NONE);
@@ -143,7 +143,8 @@ class OverviewTest {
   @Test
   void local_mode_is_a_choice_and_no_problem() {
     ShownStatus local = new ShownStatus(NodeState.READY, NetworkRemarks.LOCAL_MODE);
-    Facts facts = new Facts(Optional.empty(), Map.of(nodeId("host2"), local), Authors.NONE);
+    RuntimeFacts facts =
+        new RuntimeFacts(Optional.empty(), Map.of(nodeId("host2"), local), Authors.NONE);
 
     assertThat(view(QUIET, facts, "overview", OverviewView.class).problems()).isEmpty();
   }

@@ -15,8 +15,8 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.reading.health.Authors;
-import dev.waggle.manager.core.reading.health.Facts;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -286,7 +286,7 @@ class ServiceViewsTest {
   private static Optional<String> changedBy(ClusterState state, Authors authors) {
     return view(
             state,
-            new Facts(Optional.empty(), Map.of(), authors),
+            new RuntimeFacts(Optional.empty(), Map.of(), authors),
             "services/web",
             ServiceView.class)
         .service()

@@ -10,8 +10,8 @@ import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.payload.ConfigCommands;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
-import dev.waggle.manager.core.reading.health.Facts;
 import dev.waggle.manager.core.reading.health.Problem;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Task;
@@ -189,7 +189,7 @@ class StackViewsTest {
           }
         });
 
-    Views views = new Views(swarm.state(), Facts.NONE);
+    Views views = new Views(swarm.state(), RuntimeFacts.NONE);
     StringBuilder all = new StringBuilder(EngineJson.api().toJson(views.explain("shop_web")));
     for (ViewKind kind : ViewKind.values()) {
       String path = kind.path().replace("{id}", kind == ViewKind.NETWORK ? "shop_net" : "shop_web");

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -92,7 +92,7 @@ class ViewQueryTest {
                 : task(name, slot).on("worker" + (s + slot) % 100 + "x"));
       }
     }
-    Views views = new Views(clusterWith(parts), Facts.NONE);
+    Views views = new Views(clusterWith(parts), RuntimeFacts.NONE);
 
     for (String address :
         List.of(

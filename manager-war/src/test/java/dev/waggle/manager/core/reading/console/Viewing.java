@@ -12,7 +12,7 @@ import dev.waggle.manager.core.deciders.allocate.Allocator;
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Task;
@@ -61,10 +61,10 @@ final class Viewing {
   }
 
   static <T> T view(ClusterState state, String address, Class<T> type) {
-    return view(state, Facts.NONE, address, type);
+    return view(state, RuntimeFacts.NONE, address, type);
   }
 
-  static <T> T view(ClusterState state, Facts facts, String address, Class<T> type) {
+  static <T> T view(ClusterState state, RuntimeFacts facts, String address, Class<T> type) {
     return type.cast(new Views(state, facts).answer(query(address)));
   }
 

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.waggle.manager.core.ServiceFixture;
-import dev.waggle.manager.core.reading.health.Facts;
 import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.task.TaskState;
 import org.junit.jupiter.api.Test;
@@ -145,7 +145,7 @@ class WaitingTest {
             service("web").maxReplicasPerNode(1),
             task("web", 1).on("a"));
 
-    ServiceReport report = new Views(state, Facts.NONE).explain("web");
+    ServiceReport report = new Views(state, RuntimeFacts.NONE).explain("web");
 
     assertThat(report.why()).isEmpty();
     assertThat(report.slots()).isEmpty();

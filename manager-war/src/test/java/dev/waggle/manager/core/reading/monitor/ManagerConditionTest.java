@@ -84,7 +84,7 @@ class ManagerConditionTest {
                 STATE,
                 Map.of(nodeId("n2"), new ShownStatus(NodeState.UNKNOWN, "")),
                 stall,
-                Durations.NONE.plus(5_000_000).plus(5_000_001).plus(60_000_000_000L),
+                Histogram.NONE.plus(5_000_000).plus(5_000_001).plus(60_000_000_000L),
                 0,
                 space)));
   }

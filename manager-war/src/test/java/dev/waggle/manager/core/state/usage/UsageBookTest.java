@@ -81,10 +81,13 @@ class UsageBookTest {
 
   @Test
   void a_crash_loop_does_not_push_its_deployment_off_the_chart() {
-    Hour hour = Hour.EMPTY.withMark(0, Hour.Cause.DEPLOY, "updated");
+    UsageHour hour = UsageHour.EMPTY.withMark(0, UsageHour.Cause.DEPLOY, "updated");
     for (int step = 0; step < 100; step++) {
-      hour = hour.withMark(step * Hour.STEP_MILLIS, Hour.Cause.RESTART, "failed");
+      hour = hour.withMark(step * UsageHour.STEP_MILLIS, UsageHour.Cause.RESTART, "failed");
     }
-    assertThat(hour.marks()).hasSize(Hour.MAX_MARKS).map(Hour.Mark::text).startsWith("updated");
+    assertThat(hour.marks())
+        .hasSize(UsageHour.MAX_MARKS)
+        .map(UsageHour.Mark::text)
+        .startsWith("updated");
   }
 }

@@ -61,8 +61,8 @@ public record Stories(
   public Story.StoryPage folded(Iterator<HistoryRow> newestFirst) {
     NodeNameIndex names = new NodeNameIndex(state);
     List<Story> found = new ArrayList<>();
-    Folding folding =
-        new Folding(
+    TaskGrouping folding =
+        new TaskGrouping(
             event -> {
               if (matches(event, names)) {
                 found.add(event.toStory(names));

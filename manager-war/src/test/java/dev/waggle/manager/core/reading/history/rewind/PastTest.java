@@ -15,7 +15,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.reading.console.ViewKind;
 import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.console.Views;
-import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.manager.core.reading.history.EntryLog;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.Recording;
@@ -49,7 +49,7 @@ class PastTest {
 
   private static String view(ClusterState state, String name) {
     return EngineJson.api()
-        .toJson(new Views(state, Facts.NONE).answer(ViewQuery.parse(name, Map.of())).rows());
+        .toJson(new Views(state, RuntimeFacts.NONE).answer(ViewQuery.parse(name, Map.of())).rows());
   }
 
   @Test

@@ -1,0 +1,133 @@
+package dev.waggle.cli.stack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackStatus;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Follows a rollout to its end, with a line for each change of a service's state. */
+record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progress) {
+  private static final int LOG_LINES = 20;
+  private static final int LONGEST_LINE = 1_000;
+  private static final int MAX_LOGS = 3;
+  private static final int FRAME_HEADER = 8;
+
+  int follow(String stack, long revision) {
+    Map<String, String> lastLines = new HashMap<>();
+    List<StackStatus.Part> pending = List.of();
+    do {
+      StackStatus current =
+          api.status(stack)
+              .orElseThrow(
+                  () -> new Failure(Exit.UNKNOWN, "somebody has removed the stack " + stack));
+      if (current.revision() > revision) {
+        throw superseded(stack, revision, "revision " + current.revision());
+      }
+      if (current.revision() < revision) {
+        continue; // a former leader has answered
+      }
+      for (StackStatus.Part part : current.services()) {
+        if (!line(part).equals(lastLines.put(part.name(), line(part)))) {
+          progress.accept("  " + line(part));
+        }
+      }
+      if (current.state() != Rollout.PROGRESSING) {
+        return current.state() == Rollout.FAILED ? reportFailure(current) : reportSuccess(current);
+      }
+      pending = parts(current, Rollout.PROGRESSING);
+      if (!pending.isEmpty()
+          && pending.stream().allMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN))) {
+        return reportSuccess(current);
+      }
+    } while (api.awaitNextPoll());
+    pending.forEach(part -> terminal.printErr(line(part)));
+    throw new Failure(
+        Exit.UNKNOWN,
+        "timed out, and revision " + revision + " still rolls out: see docker stack ps " + stack);
+  }
+
+  private int reportSuccess(StackStatus current) {
+    progress.accept(
+        "Revision " + current.revision() + " of " + current.stack() + " has converged.");
+    return Exit.DONE;
+  }
+
+  private static Failure superseded(String stack, long revision, String by) {
+    return new Failure(
+        Exit.UNKNOWN,
+        "revision %s was overtaken by %s: see waggle stack history %s"
+            .formatted(revision, by, stack));
+  }
+
+  private int reportFailure(StackStatus current) {
+    List<StackStatus.Part> failed = parts(current, Rollout.FAILED);
+    for (StackStatus.Part part : failed) {
+      // Somebody else changed the service. Not FAILED, or --rollback-on-failure would undo that.
+      if (part.text().endsWith(StackStatus.Part.OVERTAKEN)) {
+        throw superseded(current.stack(), current.revision(), "a change of " + part.name());
+      }
+    }
+    failed.stream()
+        .filter(
+            part -> part.failedTask().filter(id -> id.matches(StackCommand.PATH_SAFE)).isPresent())
+        .limit(MAX_LOGS)
+        .forEach(this::printLog);
+    failed.forEach(part -> terminal.printErr(part.name() + " has failed: " + part.text()));
+    return Exit.FAILED;
+  }
+
+  private void printLog(StackStatus.Part part) {
+    List<String> lines =
+        api.tryGet(
+                "/tasks/"
+                    + part.failedTask().orElseThrow()
+                    + "/logs?stdout=1&stderr=1&tail="
+                    + LOG_LINES)
+            .map(RolloutFollower::demultiplex)
+            .orElse("")
+            .lines()
+            .toList();
+    lines.stream()
+        .skip(Math.max(0, lines.size() - LOG_LINES))
+        .forEach(
+            text -> terminal.print("  " + part.name() + " | " + Printable.cut(text, LONGEST_LINE)));
+  }
+
+  /** Strips Docker's stream headers. The log of a task with a TTY has none. */
+  private static String demultiplex(byte[] log) {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    ByteBuffer frames = ByteBuffer.wrap(log);
+    int at = 0;
+    while (at + FRAME_HEADER <= log.length && (frames.getInt(at) & 0xfcffffff) == 0) {
+      int size =
+          Math.min(frames.getInt(at + 4) & Integer.MAX_VALUE, log.length - at - FRAME_HEADER);
+      text.write(log, at + FRAME_HEADER, size);
+      at += FRAME_HEADER + size;
+    }
+    text.write(log, at, log.length - at);
+    return text.toString(UTF_8);
+  }
+
+  private static List<StackStatus.Part> parts(StackStatus status, Rollout state) {
+    return status.services().stream().filter(part -> part.state() == state).toList();
+  }
+
+  private static String line(StackStatus.Part part) {
+    boolean hasDetail = part.state() != Rollout.FAILED && !part.text().isEmpty();
+    return "%s %s/%s %s"
+        .formatted(
+            part.name(),
+            part.ready(),
+            part.wanted(),
+            hasDetail ? part.text() : part.state().apiName());
+  }
+}

@@ -1,0 +1,186 @@
+package dev.waggle.manager.core.deciders.update;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The tasks that one update run created, and the results of their monitor periods (trials). All is
+ * derived from the tasks, so a new leader can continue. The reaper keeps them during the run.
+ */
+record MonitoredTasks(
+    ClusterState state, Service service, UpdateRun run, List<Task> tasks, UpdateRules rules) {
+  private static final Comparator<Task> BY_END =
+      Comparator.<Task>comparingLong(task -> trialOf(task).endedAtMillis().orElse(Long.MAX_VALUE))
+          .thenComparing(Task::id);
+
+  static MonitoredTasks of(ClusterState state, Service service, UpdateRun run) {
+    List<Task> tasks =
+        state.tasksOf(service.id()).stream().filter(task -> isIn(run, task)).toList();
+    return new MonitoredTasks(state, service, run, tasks, UpdateRules.of(service));
+  }
+
+  static boolean isIn(UpdateRun run, Task task) {
+    return task.bookkeeping().trial().filter(trial -> trial.run() == run.number()).isPresent();
+  }
+
+  /** Whether the task, of whatever run, has neither run nor ended yet. */
+  static boolean isUndecided(Task task) {
+    return task.bookkeeping().trial().filter(Trial::isPending).isPresent()
+        && !task.state().isTerminal()
+        && !task.desiredState().isAfter(TaskState.RUNNING);
+  }
+
+  /** Returns the undecided tasks that match the current spec, also those of superseded runs. */
+  static List<Task> undecided(ClusterState state, Service service) {
+    return state.tasksOf(service.id()).stream()
+        .filter(MonitoredTasks::isUndecided)
+        .filter(task -> !TaskStaleness.isDirty(state, service, task))
+        .toList();
+  }
+
+  boolean areAllDecided() {
+    return undecided(state, service).isEmpty();
+  }
+
+  /**
+   * Returns how many slots count against the parallelism. An unschedulable task does not count
+   * unless a healthy task was stopped for it.
+   */
+  long inFlight(long nowMillis) {
+    Stream<Task> delayed =
+        tasks.stream().filter(task -> delayEnd(task).orElse(nowMillis) > nowMillis);
+    Stream<Task> starting =
+        undecided(state, service).stream()
+            .filter(task -> !isUnschedulable(task) || displacedHealthyTask(state, task));
+    return Stream.concat(starting, delayed).map(task -> Place.of(service, task)).distinct().count();
+  }
+
+  private static boolean isUnschedulable(Task task) {
+    return task.state().isBefore(TaskState.ASSIGNED) && task.status().err().isPresent();
+  }
+
+  /**
+   * Whether a task that could have kept running was stopped for this one. If the spec fits nowhere,
+   * the update must not stop the next one, too.
+   */
+  private static boolean displacedHealthyTask(ClusterState state, Task task) {
+    Optional<TaskId> stopped = task.bookkeeping().awaits();
+    return stopped.isPresent()
+        && stopped.flatMap(state.tasks()::get).filter(old -> wasForcedOff(state, old)).isEmpty();
+  }
+
+  private static boolean wasForcedOff(ClusterState state, Task task) {
+    return RestartRule.wasEvicted(task)
+        || task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
+  }
+
+  private static Trial trialOf(Task task) {
+    return task.bookkeeping().trial().orElseGet(() -> Trial.of(0));
+  }
+
+  /** Records in the task's trial, of whichever run, that the task has started or ended. */
+  static Task updated(Task task, long nowMillis) {
+    Optional<Trial> trial = task.bookkeeping().trial();
+    if (trial.isEmpty() || task.desiredState() == TaskState.REMOVE) {
+      return task;
+    }
+    Trial current = trial.get();
+    if (current.ranAtMillis().isEmpty() && isUndecided(task) && task.state() == TaskState.RUNNING) {
+      return withTrial(task, current.withRanAtMillis(nowMillis));
+    }
+    return current.endedAtMillis().isEmpty() && RestartRule.hasEndedByItself(task)
+        ? withTrial(task, current.withEndedAtMillis(task.bookkeeping().statusAppliedAtMillis()))
+        : task;
+  }
+
+  /** Starts a new trial of the task in this run. */
+  static Task startTrial(UpdateRun run, Task task) {
+    return startTrial(run, task, trialOf(task).mayComplete().orElse(false));
+  }
+
+  static Task startTrial(UpdateRun run, Task task, boolean mayComplete) {
+    return withTrial(
+        task,
+        Trial.of(run.number()).withMayComplete(mayComplete ? Optional.of(true) : Optional.empty()));
+  }
+
+  /**
+   * Whether the task completed as intended. The restart condition on-failure is not enough, since
+   * servers use it too: a release that exits with 0 would take the whole service down.
+   */
+  static boolean isDone(ClusterState state, Task task) {
+    return RestartRule.hasCompletedAsIntended(state, task)
+        && (trialOf(task).mayComplete().orElse(false)
+            || RestartRule.conditionOf(state, task) == RestartCondition.NONE);
+  }
+
+  /** Removes the task's trial, so that no run counts it. */
+  static Task withoutTrial(Task task) {
+    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.empty()));
+  }
+
+  private static Task withTrial(Task task, Trial trial) {
+    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.of(trial)));
+  }
+
+  /** Returns when the update delay after this task ends, and frees its share of parallelism. */
+  OptionalLong delayEnd(Task task) {
+    return plus(decidedAt(task), rules.delayMillis());
+  }
+
+  /** When the task was known to run, or to have ended before it did. */
+  private static OptionalLong decidedAt(Task task) {
+    Trial trial = trialOf(task);
+    return trial.ranAtMillis().isPresent() ? trial.ranAtMillis() : trial.endedAtMillis();
+  }
+
+  private static OptionalLong plus(OptionalLong instant, long millis) {
+    return instant.isPresent() ? OptionalLong.of(instant.getAsLong() + millis) : instant;
+  }
+
+  /**
+   * Returns when the last monitor period ends, counted from the run's start if it has no tasks.
+   * Empty if the run has not begun, or an older release began it and no task has run or ended.
+   */
+  OptionalLong monitorEnd() {
+    LongStream decided = tasks.stream().flatMapToLong(task -> decidedAt(task).stream());
+    OptionalLong last = LongStream.concat(run.begunAtMillis().stream(), decided).max();
+    return plus(last, rules.monitorMillis());
+  }
+
+  /** Returns the task whose failure exceeds the maximum failure ratio, if any. */
+  Optional<Task> failureOverLimit(long slots) {
+    List<Task> failed = tasks.stream().filter(this::hasFailed).sorted(BY_END).toList();
+    // In single precision, as Docker counts: 3 of 10 are not more than a ratio of 0.3.
+    for (int count = 1; count <= failed.size(); count++) {
+      if ((float) count / slots > (float) rules.maxFailureRatio()) {
+        return Optional.of(failed.get(count - 1));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasFailed(Task task) {
+    Trial trial = trialOf(task);
+    return trial.endedAtMillis().isPresent()
+        && !isDone(state, task)
+        && trial.endedAtMillis().getAsLong() - rules.monitorMillis()
+            <= trial.ranAtMillis().orElse(Long.MAX_VALUE);
+  }
+}

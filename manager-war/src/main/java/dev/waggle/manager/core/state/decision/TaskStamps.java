@@ -1,0 +1,37 @@
+package dev.waggle.manager.core.state.decision;
+
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
+import java.util.OptionalLong;
+
+/** Changes a task's desired or observed state, and sets its timestamps from the round. */
+public final class TaskStamps {
+  private TaskStamps() {}
+
+  /** Advances the desired state. A task that is already there or beyond is unchanged. */
+  public static Task desired(Task task, TaskState desired, DecisionContext context) {
+    if (!desired.isAfter(task.desiredState())) {
+      return task;
+    }
+    Task changed = task.withDesiredState(desired).withUpdatedAt(context.wallClock());
+    boolean firstStop =
+        desired.isAfter(TaskState.COMPLETE)
+            && task.bookkeeping().desiredShutdownAtMillis().isEmpty();
+    return firstStop
+        ? changed.withBookkeeping(
+            task.bookkeeping().withDesiredShutdownAtMillis(context.clusterMillis()))
+        : changed;
+  }
+
+  /** The task with this status, applied now. The status keeps the timestamp that it has. */
+  public static Task observed(Task task, TaskStatus status, DecisionContext context) {
+    Task.Bookkeeping book = task.bookkeeping();
+    if (task.state() == TaskState.RUNNING) {
+      book = book.withStartedAtMillis(OptionalLong.of(book.runningSinceMillis()));
+    }
+    return task.withStatus(status)
+        .withBookkeeping(book.withStatusAppliedAtMillis(context.clusterMillis()))
+        .withUpdatedAt(context.wallClock());
+  }
+}

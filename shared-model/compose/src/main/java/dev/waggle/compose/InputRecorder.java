@@ -1,0 +1,133 @@
+package dev.waggle.compose;
+
+import dev.waggle.compose.project.Inputs;
+import dev.waggle.compose.tree.Budget;
+import dev.waggle.compose.tree.LoadException;
+import dev.waggle.compose.tree.Node;
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Input;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads each input once, within a request's limits, and records found and missing inputs. */
+final class InputRecorder implements Inputs {
+  private static final int MAX_FILES = 200;
+
+  /** In base64, this many bytes fit into a request of 8 MB. */
+  private static final int MAX_BYTES = 5 << 20;
+
+  final Map<String, Payload> files = new TreeMap<>();
+  final Map<String, String> variables = new TreeMap<>();
+  final Set<Input> missing = new LinkedHashSet<>();
+
+  private final Map<String, Node> escapingLinks = new TreeMap<>();
+  private final Sources sources;
+  private final Notes notes;
+  private long size;
+
+  InputRecorder(Sources sources, Notes notes) {
+    this.sources = sources;
+    this.notes = notes;
+  }
+
+  @Override
+  public Optional<Payload> file(Node at, String path, int maxBytes, Need need) {
+    if (path.chars().anyMatch(Character::isISOControl)) {
+      if (need != Need.PROBE) {
+        notes.error(at, "the path has a control character; correct it");
+      }
+      return Optional.empty();
+    }
+    Sources.Entry entry = read(at, path, maxBytes);
+    if (entry instanceof Sources.Content content) {
+      return Optional.of(content.bytes());
+    }
+    Sources.Absent reason = (Sources.Absent) entry;
+    boolean absent = reason == Sources.Absent.MISSING || reason == Sources.Absent.NO_FILE;
+    if (need == Need.REQUIRED || (need == Need.OPTIONAL && !absent)) {
+      String problem =
+          switch (reason) {
+            case MISSING -> " is missing; add it, or name another";
+            case NO_FILE -> " is a directory or a device; name a regular file";
+            case TOO_LARGE -> " has more than " + maxBytes + " bytes; make it smaller";
+            case UNREADABLE -> " cannot be read; check its permissions";
+          };
+      notes.error(at, "the file " + at.template().orElse(path) + problem);
+      if (absent) {
+        addMissing(Input.Kind.FILE, path);
+      }
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> variable(String name) {
+    Optional<String> value = sources.variable(name);
+    Budget.checkLength(Node.at("", 0), "a variable", value.orElse("").length());
+    value.ifPresent(text -> variables.put(name, text));
+    return value;
+  }
+
+  @Override
+  public Optional<Payload> secret(Input.Kind kind, String name) {
+    return sources.secret(new Input(kind, name));
+  }
+
+  @Override
+  public Optional<Payload> bindSource(Node at, String path, int maxBytes) {
+    if (sources.isOutside(path)) {
+      escapingLinks.put(path, at);
+      return Optional.empty();
+    }
+    return file(at, path, maxBytes, Need.PROBE);
+  }
+
+  /**
+   * Rejects a bind source that links out of the project if the file is also sent to the manager.
+   * The manager cannot see the symlink, so it would turn the file into a config.
+   */
+  void refuseSentLinks() {
+    escapingLinks.keySet().retainAll(files.keySet());
+    for (Node bind : escapingLinks.values()) {
+      notes.error(
+          bind,
+          "links out of the project, to a file that the stack also reads: use secrets, configs or an absolute path");
+    }
+  }
+
+  @Override
+  public void missingVariable(Node at, String name, String advice) {
+    notes.error(
+        at, "the variable " + name + " needs a value: " + (advice.isBlank() ? "set it" : advice));
+    addMissing(Input.Kind.VARIABLE, name);
+  }
+
+  private Sources.Entry read(Node at, String path, int maxBytes) {
+    // People switch an env file off with /dev/null.
+    Payload cached = path.equals("/dev/null") ? Payload.of(new byte[0]) : files.get(path);
+    if (cached != null) {
+      return cached.size() > maxBytes ? Sources.Absent.TOO_LARGE : new Sources.Content(cached);
+    }
+    Sources.Entry entry = sources.read(path, maxBytes);
+    if (entry instanceof Sources.Content content) {
+      files.put(path, content.bytes());
+      size += content.bytes().size();
+      if (files.size() > MAX_FILES || size > MAX_BYTES) {
+        throw new LoadException(
+            at,
+            "a stack can have 200 files with 5 MB in all; split it, or put files into an image");
+      }
+    }
+    return entry;
+  }
+
+  private void addMissing(Input.Kind kind, String name) {
+    if (missing.size() < Notes.MAX_PER_LEVEL) {
+      missing.add(new Input(kind, name));
+    }
+  }
+}

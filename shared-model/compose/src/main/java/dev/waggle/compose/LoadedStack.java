@@ -1,0 +1,30 @@
+package dev.waggle.compose;
+
+import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.stack.WrittenBind;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The result of loading a stack. With an error among the notes, the specs are incomplete.
+ *
+ * @param missing files and required variables that were not there; each has an error, too
+ * @param places where each service is defined, by its name in the swarm, as a note without text
+ * @param mountedConfigs the names of the configs that replace binds
+ */
+public record LoadedStack(
+    String name,
+    StackSpecs specs,
+    List<Note> notes,
+    List<Input> missing,
+    KeptSource kept,
+    Map<String, Note> places,
+    List<String> mountedConfigs,
+    List<WrittenBind> binds) {
+  public boolean isRefused() {
+    return notes.stream().anyMatch(Note::isError);
+  }
+}
