@@ -1,12 +1,10 @@
 package dev.waggle.dist;
 
+import dev.waggle.model.meta.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +56,7 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
       throw new IllegalStateException(
           path + " does not say what it is: add a row to the table unlabelled in ear/dist");
     }
-    jars.add(0, new Jar(path, sha256(bytes), libraries.stream().distinct().toList(), notices));
+    jars.add(0, new Jar(path, Sha256.hex(bytes), libraries.stream().distinct().toList(), notices));
     return jars;
   }
 
@@ -113,13 +111,5 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
         .or(() -> Optional.ofNullable(manifest.getValue("Bundle-Version")))
         .orElse("")
         .replace(".RELEASE", "");
-  }
-
-  private static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java has SHA-256", e);
-    }
   }
 }

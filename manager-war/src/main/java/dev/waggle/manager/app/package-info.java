@@ -1,5 +1,3 @@
 /** The composition root: settings and process-wide objects. Nothing imports this package. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.app;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Loads Compose files into Docker's specs, without access to disk, environment or network. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.compose;
-
-import org.jspecify.annotations.NullMarked;

@@ -2,7 +2,5 @@
  * Code that the parts of a node share: the files of the data directory that one WAR writes and both
  * read, and the HTTP client for a unix socket.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.node;
-
-import org.jspecify.annotations.NullMarked;

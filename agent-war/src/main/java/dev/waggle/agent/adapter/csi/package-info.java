@@ -1,5 +1,3 @@
 /** The calls to CSI plugins, by gRPC on their unix sockets. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.agent.adapter.csi;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Lets managers reach the containers of this node's tasks. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.agent.app.exec;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Streams task logs to the manager that requests them. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.agent.app.logs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Which images this node has pulled, and when they are removed. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.image;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Decides which container sees which DNS names in mesh mode, and formats the resolvers' files. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.names;
-
-import org.jspecify.annotations.NullMarked;

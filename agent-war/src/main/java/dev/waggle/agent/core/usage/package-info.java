@@ -1,5 +1,3 @@
 /** Turns the counters of the tasks and the machine into usage reports. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.usage;
-
-import org.jspecify.annotations.NullMarked;

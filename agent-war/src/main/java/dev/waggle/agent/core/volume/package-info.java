@@ -1,5 +1,3 @@
 /** This node's part in cluster volumes: which call is due, and which task may start. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.volume;
-
-import org.jspecify.annotations.NullMarked;

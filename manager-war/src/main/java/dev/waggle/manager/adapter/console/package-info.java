@@ -1,5 +1,3 @@
 /** Serves the static files of the web console. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,5 @@
  * forwarding. The packages below import only downwards, in the order of {@code
  * docs/design/gate.md}.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate;
-
-import org.jspecify.annotations.NullMarked;

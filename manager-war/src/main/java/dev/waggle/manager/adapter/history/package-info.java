@@ -1,5 +1,3 @@
 /** The swarm's history, in a database on this node. No decision depends on it. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Access to the local host: its engine's unix socket, its plugins and system information. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The node's metrics in the server's MicroProfile Metrics. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.observe;
-
-import org.jspecify.annotations.NullMarked;

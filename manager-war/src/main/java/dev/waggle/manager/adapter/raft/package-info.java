@@ -3,7 +3,5 @@
  * the elections of {@code core.membership.raft}, the replication of {@code adapter.raft.library}
  * and the log of {@code adapter.raft.disk} to a JGroups channel.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.raft;
-
-import org.jspecify.annotations.NullMarked;

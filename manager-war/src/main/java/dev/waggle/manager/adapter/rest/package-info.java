@@ -1,5 +1,3 @@
 /** The Docker Engine API over Jakarta REST: translates requests and answers, decides nothing. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.rest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Node authentication: the swarm's CA, join tokens and mutual TLS. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.security;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,5 @@
 /**
  * The leader's side of membership: admits nodes and clients, signs certificates, changes voters.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.app.admission;
-
-import org.jspecify.annotations.NullMarked;

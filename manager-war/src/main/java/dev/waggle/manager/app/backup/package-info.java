@@ -1,5 +1,3 @@
 /** Takes backups, and coordinates a restore with the other nodes. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.app.backup;
-
-import org.jspecify.annotations.NullMarked;

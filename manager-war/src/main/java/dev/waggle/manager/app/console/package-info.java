@@ -1,5 +1,3 @@
 /** The console's logins, sessions and listener. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.app.console;
-
-import org.jspecify.annotations.NullMarked;

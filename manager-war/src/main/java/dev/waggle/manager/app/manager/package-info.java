@@ -2,7 +2,5 @@
  * The running manager: the replicated state, the leader's control loop, the reconciliation of
  * voters, and the entry points for API requests and agents.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.app.manager;
-
-import org.jspecify.annotations.NullMarked;

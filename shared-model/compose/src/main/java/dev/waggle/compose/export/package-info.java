@@ -1,5 +1,3 @@
 /** Exports the specs of running services as a Compose file. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.compose.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Merges a project's Compose files and variables into one tree. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.compose.project;
-
-import org.jspecify.annotations.NullMarked;

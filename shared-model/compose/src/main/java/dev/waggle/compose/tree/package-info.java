@@ -1,5 +1,3 @@
 /** YAML as Docker's tools read it, with the file and line of each value. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.compose.tree;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Waggle's own labels: their names, their parser, and the policies that they define. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.model.policy;
-
-import org.jspecify.annotations.NullMarked;

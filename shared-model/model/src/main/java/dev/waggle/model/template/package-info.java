@@ -4,7 +4,5 @@
  * <p>A Go string is any sequence of bytes. So inside this package a {@code String} is a byte
  * string, with one char for each byte. The public methods convert.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.model.template;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The file that {@code waggle backup} writes. The manager and the launcher both read it. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.node.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -2,7 +2,5 @@
  * The DNS settings that a container on an overlay network is created with. The agent needs them for
  * tasks, and the gate for standalone containers.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.node.dns;
-
-import org.jspecify.annotations.NullMarked;

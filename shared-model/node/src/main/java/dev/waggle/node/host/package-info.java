@@ -1,5 +1,3 @@
 /** Facts about the Linux host: its kernel, routes, namespaces, distribution and programs. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.node.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** A manager's queries to a node about the volumes and directories on its disks. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.protocol.data;
-
-import org.jspecify.annotations.NullMarked;

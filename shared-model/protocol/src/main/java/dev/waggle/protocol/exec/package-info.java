@@ -1,5 +1,3 @@
 /** The protocol by which a manager relays container operations, such as exec, to an agent. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.protocol.exec;
-
-import org.jspecify.annotations.NullMarked;

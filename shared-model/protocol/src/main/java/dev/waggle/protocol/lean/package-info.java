@@ -1,5 +1,3 @@
 /** The compact ("lean") encoding of network table messages. It is only sent, never stored. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.protocol.lean;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The protocol by which a manager reads task logs from an agent. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.protocol.logs;
-
-import org.jspecify.annotations.NullMarked;

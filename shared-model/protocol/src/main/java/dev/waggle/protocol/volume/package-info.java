@@ -1,5 +1,3 @@
 /** The messages between leader and agents about cluster volumes. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.protocol.volume;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Authentication and authorization: who a caller is, and which routes are open to it. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The handlers that talk to agents: heartbeats, logs, and containers on other nodes. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.agents;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The handlers that translate requests for an engine of another API version than the client's. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.engine;
-
-import org.jspecify.annotations.NullMarked;

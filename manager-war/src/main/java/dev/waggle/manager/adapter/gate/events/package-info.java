@@ -1,5 +1,3 @@
 /** The handlers of the event streams: Docker's, and the history. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.events;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The vocabulary of the gate: paths, answers in Docker's format, API versions and limits. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The unix sockets and the cluster port: TLS, and the limits on connections. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.listener;
-
-import org.jspecify.annotations.NullMarked;

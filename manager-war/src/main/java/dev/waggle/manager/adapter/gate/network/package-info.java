@@ -1,5 +1,3 @@
 /** The handlers that show the host's networks and the swarm's as one list. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.network;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Proxies a request and its answer: bodies, limits, retries, tunnels. Knows no Docker path. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.proxy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The connections that the gate opens: to this node's server, the leader and the engine. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.gate.upstream;
-
-import org.jspecify.annotations.NullMarked;

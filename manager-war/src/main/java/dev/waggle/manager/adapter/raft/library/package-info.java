@@ -4,7 +4,5 @@
  * (docs/design/raft-rules.md) close its defects. All of this builds on protected members of version
  * 1.1.4.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.raft.library;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** The resources of backup and restore. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.rest.backup;
-
-import org.jspecify.annotations.NullMarked;

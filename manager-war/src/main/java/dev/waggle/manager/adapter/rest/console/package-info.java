@@ -1,5 +1,3 @@
 /** The resources behind the console. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.rest.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Health and metrics on a shared server, whose own endpoints are not Waggle's. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.rest.monitor;
-
-import org.jspecify.annotations.NullMarked;

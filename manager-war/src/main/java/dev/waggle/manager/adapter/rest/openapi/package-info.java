@@ -1,5 +1,3 @@
 /** The description of all that a node serves, as OpenAPI. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.rest.openapi;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** {@code /waggle/v1/stacks}. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.rest.stack;
-
-import org.jspecify.annotations.NullMarked;

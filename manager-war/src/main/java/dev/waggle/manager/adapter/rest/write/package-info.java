@@ -1,5 +1,3 @@
 /** The one place where the path and body of a write become a command. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.adapter.rest.write;
-
-import org.jspecify.annotations.NullMarked;

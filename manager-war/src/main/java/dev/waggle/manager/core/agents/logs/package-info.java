@@ -1,5 +1,3 @@
 /** Merges the output of tasks on many nodes into one answer. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.core.agents.logs;
-
-import org.jspecify.annotations.NullMarked;

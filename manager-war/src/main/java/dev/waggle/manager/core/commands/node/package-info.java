@@ -1,5 +1,3 @@
 /** API commands on nodes. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.core.commands.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** API commands on services. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.core.commands.service;
-
-import org.jspecify.annotations.NullMarked;

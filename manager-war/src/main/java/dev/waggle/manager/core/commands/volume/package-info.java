@@ -1,5 +1,3 @@
 /** API commands on cluster volumes. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.core.commands.volume;
-
-import org.jspecify.annotations.NullMarked;

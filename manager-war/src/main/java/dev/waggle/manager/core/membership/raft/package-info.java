@@ -3,7 +3,5 @@
  * replicating library is held to. Pure code that the group of {@code adapter.raft} and the
  * simulations run alike.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.core.membership.raft;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Translates a task's spec, name and image into engine requests. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.agent.adapter.engine.docker.translate;
-
-import org.jspecify.annotations.NullMarked;
