@@ -16,6 +16,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -484,20 +487,24 @@ class ClusterListenerTest {
   void one_address_gets_so_many_connections_without_a_certificate_and_the_local_socket_stays_open()
       throws IOException {
     node.openLocal();
-    List<Wire> wires = new ArrayList<>();
-    try (Wire member = as(ca.manager("node2"))) {
+    List<SocketChannel> silent = new ArrayList<>();
+    try (Wire member = as(ca.manager("node2"));
+        Selector closed = Selector.open()) {
       assertThat(member.get("/services").status()).isEqualTo(200);
-      for (int i = 0; i < TestNode.LONG_TIMEOUTS.unauthenticatedPerAddress(); i++) {
-        wires.add(Wire.tcp(address));
+      for (int i = 0; i <= TestNode.LONG_TIMEOUTS.unauthenticatedPerAddress(); i++) {
+        silent.add(SocketChannel.open(address));
+        silent.get(i).configureBlocking(false).register(closed, SelectionKey.OP_READ);
       }
+      // Event loops count connections in any order. The limit is reached once one is refused.
+      assertThat(closed.select(60_000)).isOne();
       assertThatThrownBy(() -> as(ca.manager("node2")).close()).isInstanceOf(IOException.class);
       assertThat(member.get("/services").status()).isEqualTo(200);
       try (Wire local = node.connect()) {
         assertThat(local.get("/services").status()).isEqualTo(200);
       }
     } finally {
-      for (Wire wire : wires) {
-        wire.close();
+      for (SocketChannel channel : silent) {
+        channel.close();
       }
     }
     Eventually.holds(
