@@ -27,7 +27,7 @@ CHANGES = 7
 FAILURES = 5
 PATIENCE = 600
 PROGRESS_SECONDS = 15
-PROGRESS = ("InSession", "Sessions", "Assigned", "Started", "LeastServing")
+PROGRESS = ("InSession", "Sessions", "Assigned", "Started", "MinServing")
 HOST = 4  # of the played agents
 ADDRESSES = "10.200.0.0/16"
 SOURCES = os.path.join(ROOT, "integration-tests", "src", "test", "java", "dev", "waggle", "fleet")
@@ -199,7 +199,7 @@ class Agents:
     def until_all_have(self, serving: int, every: float = 0.1) -> Count:
         return self.until(
             "%d tasks serve in all nodes' tables" % serving,
-            lambda c: (c["InSession"], c["LeastServing"], c["MostServing"]) == (len(self.alive), serving, serving),
+            lambda c: (c["InSession"], c["MinServing"], c["MaxServing"]) == (len(self.alive), serving, serving),
             every)
 
 

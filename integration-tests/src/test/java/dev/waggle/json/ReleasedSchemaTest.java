@@ -30,7 +30,7 @@ class ReleasedSchemaTest {
       List.of(
           "manager.core.state.Transaction",
           "manager.core.state.Snapshot",
-          "manager.core.agents.logs.LogOrder",
+          "manager.core.agents.logs.LogQuery",
           "manager.core.membership.lifecycle.PendingJoin",
           "agent.adapter.store.LocalTaskStore$KeptTask",
           "agent.adapter.store.LocalTaskStore$KeptRuntime",
@@ -67,7 +67,7 @@ class ReleasedSchemaTest {
   private static final Map<String, String> RENAMED =
       Map.of(
           "manager.core.logs.LogOrder",
-          "manager.core.agents.logs.LogOrder",
+          "manager.core.agents.logs.LogQuery",
           "manager.core.lifecycle.PendingJoin",
           "manager.core.membership.lifecycle.PendingJoin",
           "protocol.ManagerLife",

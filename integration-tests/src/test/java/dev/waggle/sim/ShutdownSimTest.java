@@ -139,7 +139,7 @@ class ShutdownSimTest {
     work.managers().forEach(SimHost::restartProcess);
     world.pass(30_000);
 
-    assertThat(NodeStanding.shutsDown(world.state(), host.id())).isTrue();
+    assertThat(NodeStanding.isShuttingDown(world.state(), host.id())).isTrue();
     awaitOff(host, Handover.LIMIT_MILLIS - 30_000);
   }
 

@@ -29,7 +29,7 @@ final class SimProbes {
     for (SimHost judge : leader.log().voters()) {
       if (judge == leader) {
         ask(judge, target.get(), request);
-      } else if (!request.alone() && world.network().connects(leader, judge)) {
+      } else if (!request.leaderOnly() && world.network().connects(leader, judge)) {
         world
             .queue()
             .after(

@@ -29,6 +29,7 @@ final class Resolver {
   private Optional<Overrides> overrides = Optional.empty();
   private long loadedNanos = System.nanoTime() - MAX_LOAD_TIME.toNanos();
 
+  /** Its {@code toString} is hashed into file names: a rename restarts running resolvers. */
   record Role(NameView view, boolean shared) {}
 
   /**

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.agents.logs.LogOrder;
+import dev.waggle.manager.core.agents.logs.LogQuery;
 import dev.waggle.manager.core.reading.lists.TaskAnswers;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Validates a logs request. Responds with a {@link LogOrder}: the logs for the gate to stream. */
+/** Validates a logs request. Responds with a {@link LogQuery}: the logs for the gate to stream. */
 final class LogRequestCheck {
   private static final int MULTIPLEXED_SINCE = 42;
   private static final long NANOS = 1_000_000_000;
@@ -41,12 +41,12 @@ final class LogRequestCheck {
     }
   }
 
-  LogOrder ofService(ClusterState state, String reference) {
+  LogQuery ofService(ClusterState state, String reference) {
     Service service = References.service(state, reference).orThrow();
     return order(state, service.id(), Optional.empty(), service.spec().taskTemplate());
   }
 
-  LogOrder ofTask(ClusterState state, String reference) {
+  LogQuery ofTask(ClusterState state, String reference) {
     Task task = TaskAnswers.forApi(state, References.task(state, reference).orThrow());
     return order(
         state,
@@ -55,19 +55,20 @@ final class LogRequestCheck {
         task.spec());
   }
 
-  Response answer(LogOrder order) {
+  Response answer(LogQuery logQuery) {
     String json =
-        new String(EngineJson.log().toJsonBytes(order, LogOrder.class), StandardCharsets.US_ASCII);
-    return Response.ok(new byte[0], type(order)).header(Headers.LOGS, json.strip()).build();
+        new String(
+            EngineJson.log().toJsonBytes(logQuery, LogQuery.class), StandardCharsets.US_ASCII);
+    return Response.ok(new byte[0], type(logQuery)).header(Headers.LOGS, json.strip()).build();
   }
 
-  String type(LogOrder order) {
-    return order.terminal() || version.minor() < MULTIPLEXED_SINCE
+  String type(LogQuery logQuery) {
+    return logQuery.terminal() || version.minor() < MULTIPLEXED_SINCE
         ? "application/vnd.docker.raw-stream"
         : "application/vnd.docker.multiplexed-stream";
   }
 
-  private LogOrder order(
+  private LogQuery order(
       ClusterState state, ServiceId service, Optional<TaskId> task, Optional<TaskSpec> spec) {
     boolean terminal =
         spec.flatMap(TaskSpec::containerSpec)
@@ -77,7 +78,7 @@ final class LogRequestCheck {
     long tail = tail();
     LogSelection selection =
         new LogSelection(flag("stdout"), flag("stderr"), flag("follow"), sinceNanos(), tail);
-    return new LogOrder(
+    return new LogQuery(
         service,
         task,
         selection,

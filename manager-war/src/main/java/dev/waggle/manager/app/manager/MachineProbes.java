@@ -74,7 +74,7 @@ public final class MachineProbes implements AutoCloseable {
     for (ManagerAddress manager : self.otherManagers()) {
       List<ProbeRequest> delegated =
           due.stream()
-              .filter(request -> !request.alone() && !manager.nodeId().equals(request.node()))
+              .filter(request -> !request.leaderOnly() && !manager.nodeId().equals(request.node()))
               .toList();
       batches(delegated).forEach(batch -> threads.execute(() -> probeVia(manager, batch, result)));
     }
@@ -103,7 +103,7 @@ public final class MachineProbes implements AutoCloseable {
 
   private void report(ProbeResult outcome, ProbeRequest request, Consumer<ProbeResult> result) {
     result.accept(outcome);
-    if (outcome.answered() && !request.alone()) {
+    if (outcome.answered() && !request.leaderOnly()) {
       threads.execute(
           () ->
               Greetings.bootIdIfStarting(outcome.node(), request.address())

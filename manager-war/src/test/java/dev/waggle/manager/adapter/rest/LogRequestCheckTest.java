@@ -8,7 +8,7 @@ import static dev.waggle.manager.core.Clusters.taskId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.waggle.manager.core.agents.logs.LogOrder;
+import dev.waggle.manager.core.agents.logs.LogQuery;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.ApiVersion;
@@ -27,11 +27,11 @@ class LogRequestCheckTest {
   @Test
   void the_query_becomes_an_order_whose_type_goes_by_the_version() {
     LogRequestCheck request = request("stderr=yes&follow=1&tail=3&since=12.5&details=1", "1.42");
-    LogOrder order = request.ofTask(STATE, taskId("t").value());
+    LogQuery order = request.ofTask(STATE, taskId("t").value());
     LogSelection selection = new LogSelection(false, true, true, 12_500_000_000L, 3);
     assertThat(order)
         .isEqualTo(
-            new LogOrder(
+            new LogQuery(
                 serviceId("web"), Optional.of(taskId("t")), selection, false, true, false, 1));
     assertThat(request.type(order)).isEqualTo("application/vnd.docker.multiplexed-stream");
     assertThat(request("stdout=1", "1.41").type(order))

@@ -17,7 +17,7 @@ import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.agents.logs.LogOrder;
+import dev.waggle.manager.core.agents.logs.LogQuery;
 import dev.waggle.manager.core.reading.console.ServiceReport;
 import dev.waggle.manager.core.reading.console.ViewAnswer;
 import dev.waggle.manager.core.reading.console.ViewQuery;
@@ -237,8 +237,8 @@ class SessionSharesTest {
         Clusters.clusterWith(service("web"), node("w"), task("web", 1).named("t").on("w"));
     manager.node.gate.setStateSource(() -> Optional.of(state));
     LogSelection selection = new LogSelection(true, true, true, 0, LogSelection.ALL);
-    LogOrder order =
-        new LogOrder(Clusters.serviceId("web"), Optional.empty(), selection, false, false, true, 1);
+    LogQuery order =
+        new LogQuery(Clusters.serviceId("web"), Optional.empty(), selection, false, false, true, 1);
     manager.node.server.on(
         "/services/web/logs",
         asked -> {

@@ -33,8 +33,8 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
    * Whether the bridge needs the gateway mode {@code nat-unprotected}. Otherwise engines from 28 on
    * (API 1.48) drop what the mesh forwards to it. The mesh's own firewall rules protect it instead.
    */
-  static boolean mustBeUnprotected(NetworkForm form, EngineQueries questions) {
-    return form == NetworkForm.MESH && questions.supportsApi("1.48");
+  static boolean mustBeUnprotected(NetworkForm form, EngineQueries queries) {
+    return form == NetworkForm.MESH && queries.supportsApi("1.48");
   }
 
   static boolean isUnprotected(EngineNetwork network) {

@@ -17,21 +17,21 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ContainerOutputs {
   private static final int MAX_CACHED = 4_000;
 
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final URI engine;
 
   /** Whether a started container has a terminal, by its id. */
   private final Map<String, Boolean> terminals = new ConcurrentHashMap<>();
 
-  ContainerOutputs(EngineQueries questions, URI engine) {
-    this.questions = questions;
+  ContainerOutputs(EngineQueries queries, URI engine) {
+    this.queries = queries;
     this.engine = engine;
   }
 
   Optional<TaskOutput> open(String container, LogSelection selection) throws IOException {
     Boolean terminal = terminals.get(container);
     if (terminal == null) {
-      Optional<JsonNode> inspection = questions.container(container);
+      Optional<JsonNode> inspection = queries.container(container);
       if (inspection.isEmpty()) {
         return Optional.of(TaskOutput.none());
       }

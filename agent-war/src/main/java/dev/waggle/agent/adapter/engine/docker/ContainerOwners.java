@@ -14,14 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ContainerOwners {
   static final int MAX_IMAGES = 256;
 
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final Map<TaskRef, String> ids = new ConcurrentHashMap<>();
 
   /** Caches the task label of each image, by image id. Image ids are never reused. */
   private final Map<String, String> tasksOfImages = new ConcurrentHashMap<>();
 
-  ContainerOwners(EngineQueries questions) {
-    this.questions = questions;
+  ContainerOwners(EngineQueries queries) {
+    this.queries = queries;
   }
 
   Optional<String> knownId(TaskRef task) {
@@ -84,7 +84,7 @@ final class ContainerOwners {
     }
     String taskLabel = tasksOfImages.get(image);
     if (taskLabel == null) {
-      taskLabel = questions.image(image).map(ContainerName::taskLabelOfImage).orElse("");
+      taskLabel = queries.image(image).map(ContainerName::taskLabelOfImage).orElse("");
       if (tasksOfImages.size() >= MAX_IMAGES) {
         tasksOfImages.clear();
       }

@@ -63,7 +63,7 @@ public final class DockerEngine
 
   private final EngineClients clients;
   private final DockerHttpClient queryHttp;
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final ContainerdRoot containerd = new ContainerdRoot(Path.of("/"));
 
   /** A separate pool for stats, so that tasks never get its stale connections after a restart. */
@@ -115,34 +115,34 @@ public final class DockerEngine
     this.files = new TaskFiles(files);
     this.clients = clients;
     this.queryHttp = clients.connection(Optional.of(QUERY_TIMEOUT));
-    this.questions = new EngineQueries(queryHttp);
+    this.queries = new EngineQueries(queryHttp);
     this.statsHttp = clients.connection(Optional.of(QUERY_TIMEOUT));
     this.disks =
         new EngineDisks(
-            questions, new NetworkRequests(queryHttp, clients.mapper()), () -> cachedInfo);
-    this.owners = new ContainerOwners(questions);
+            queries, new NetworkRequests(queryHttp, clients.mapper()), () -> cachedInfo);
+    this.owners = new ContainerOwners(queries);
     this.shutdown = new EngineShutdown(clients, QUERY_TIMEOUT);
-    this.outputs = new ContainerOutputs(questions, clients.address());
+    this.outputs = new ContainerOutputs(queries, clients.address());
     DockerHttpClient changeHttp = clients.connection(Optional.empty());
     this.docker = clients.client(changeHttp);
     this.changeRequests = new NetworkRequests(changeHttp, clients.mapper());
     this.images =
         new ImagePuller(
             new SharedPulls(changeHttp, SharedPulls.TICK),
-            questions,
+            queries,
             "1".equals(System.getenv("DOCKER_SERVICE_PREFER_OFFLINE_IMAGE")));
   }
 
   /** From now on, tasks that mount the engine's socket get the node's API socket instead. */
   public DockerEngine shareSocket(SharedSocket socket) {
-    sockets = Optional.of(new SocketMounts(socket, questions));
+    sockets = Optional.of(new SocketMounts(socket, queries));
     return this;
   }
 
   /** Lets tasks join swarm networks, which this node implements in the given form. */
   public DockerEngine enableNetworks(NetworkForm form) {
-    TaskDns dns = new TaskDns(questions, clients.directory().resolve("etc"), () -> cachedInfo);
-    networks = Optional.of(new TaskNetworks(form, questions, changeRequests, dns));
+    TaskDns dns = new TaskDns(queries, clients.directory().resolve("etc"), () -> cachedInfo);
+    networks = Optional.of(new TaskNetworks(form, queries, changeRequests, dns));
     return this;
   }
 
@@ -168,7 +168,7 @@ public final class DockerEngine
 
   /** Returns a store for image clean-up. It queues a record of each pull, which callers drain. */
   public ImageStore imageStore() {
-    EngineImages store = new EngineImages(questions, clients.client(queryHttp));
+    EngineImages store = new EngineImages(queries, clients.client(queryHttp));
     images.recordPullsIn(store);
     return store;
   }
@@ -188,7 +188,7 @@ public final class DockerEngine
   }
 
   public StandaloneAddresses standaloneAddresses() {
-    return new EngineStandaloneAddresses(questions);
+    return new EngineStandaloneAddresses(queries);
   }
 
   /** Creates a network with a local driver for a standalone container, unless the engine has it. */
@@ -198,12 +198,12 @@ public final class DockerEngine
 
   /** Returns a new adapter for network aliases, which provide service names in local mode. */
   public TaskAliases aliases() {
-    return new EngineAliases(questions, new NetworkRequests(queryHttp, clients.mapper()), owners);
+    return new EngineAliases(queries, new NetworkRequests(queryHttp, clients.mapper()), owners);
   }
 
   @Override
   public EngineFacts describe() {
-    JsonNode info = questions.info();
+    JsonNode info = queries.info();
     cachedInfo = Optional.of(info);
     return EngineAnswers.facts(info, containerd);
   }
@@ -233,7 +233,7 @@ public final class DockerEngine
     if (mayHaveRun.contains(TaskRef.of(task))) {
       return inspect(TaskRef.of(task)).orElseThrow(() -> missing(task));
     }
-    new ContainerSpecTranslator(task).requireEngineSupport(questions::highestApi);
+    new ContainerSpecTranslator(task).requireEngineSupport(queries::highestApi);
     AssignedTask withVolumes =
         dataOf(task)
             .map(data -> data.beforeCreate().orElseThrow(() -> images.missingImage(task)))
@@ -296,7 +296,7 @@ public final class DockerEngine
 
   private void discardFiles(TaskRef task, ContainerView view) {
     if (view.phase() == Phase.CREATED) {
-      questions.container(view.id()).ifPresent(inspection -> files.discard(task, inspection));
+      queries.container(view.id()).ifPresent(inspection -> files.discard(task, inspection));
     }
   }
 
@@ -309,8 +309,8 @@ public final class DockerEngine
   public Optional<ContainerView> inspect(TaskRef task) {
     return owners
         .knownId(task)
-        .flatMap(questions::container)
-        .or(() -> find(task).flatMap(questions::container))
+        .flatMap(queries::container)
+        .or(() -> find(task).flatMap(queries::container))
         .map(inspection -> view(task, inspection));
   }
 
@@ -422,12 +422,12 @@ public final class DockerEngine
 
   @Override
   public Optional<String> containerOfExec(String exec) {
-    return questions.exec(exec).map(inspection -> inspection.path("ContainerID").asText(""));
+    return queries.exec(exec).map(inspection -> inspection.path("ContainerID").asText(""));
   }
 
   @Override
   public ExecFrame.Ready apiVersions() {
-    return questions.apiVersions();
+    return queries.apiVersions();
   }
 
   @Override
@@ -445,7 +445,7 @@ public final class DockerEngine
   }
 
   private Optional<GuardedData> dataOf(AssignedTask task) {
-    return task.data().map(guard -> new GuardedData(task, guard, questions, disks));
+    return task.data().map(guard -> new GuardedData(task, guard, queries, disks));
   }
 
   private Optional<TaskNetworks> networksOf(AssignedTask task) {
@@ -457,7 +457,7 @@ public final class DockerEngine
     ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
     int fileCount = translator.fileTargets().size();
     CreateContainerCmd request = request(translator, files.reserve(ref, fileCount));
-    TaskWarnings.addLabel(task, request, questions, cachedInfo);
+    TaskWarnings.addLabel(task, request, queries, cachedInfo);
     change.accept(request);
     try {
       String id =
@@ -472,7 +472,7 @@ public final class DockerEngine
     } catch (ConflictException e) {
       // The name is taken, by a foreign container or by an abandoned earlier call that still runs.
       // The engine reserves the name before the container can be inspected.
-      Optional<JsonNode> inspection = questions.container(ContainerName.of(task));
+      Optional<JsonNode> inspection = queries.container(ContainerName.of(task));
       return inspect(ref)
           .or(
               () ->
@@ -493,7 +493,7 @@ public final class DockerEngine
 
   /** Not cached, because the engine may have been restarted with other options. */
   private ContainerSecurity security(int files) {
-    return files == 0 ? ContainerSecurity.NONE : ContainerSecurity.of(questions.info());
+    return files == 0 ? ContainerSecurity.NONE : ContainerSecurity.of(queries.info());
   }
 
   private ContainerView view(TaskRef task, JsonNode inspection) {
@@ -514,7 +514,7 @@ public final class DockerEngine
   /** Finds the container by its labels. Only absence from this list proves that it is gone. */
   private Optional<String> find(TaskRef task) {
     Optional<String> found =
-        questions
+        queries
             .containers(
                 List.of(
                     ContainerName.NODE_LABEL + "=" + task.node(),
@@ -533,7 +533,7 @@ public final class DockerEngine
 
   private Map<TaskRef, JsonNode> containers(List<String> labels) {
     Map<TaskRef, JsonNode> found = new HashMap<>();
-    for (JsonNode summary : questions.containers(labels)) {
+    for (JsonNode summary : queries.containers(labels)) {
       ContainerName.taskOf(summary)
           .filter(ref -> surelyOwns(ref, summary))
           .ifPresent(ref -> found.put(ref, summary));
@@ -554,7 +554,7 @@ public final class DockerEngine
   private boolean ignoresStopSignal(StopRule rule, ContainerView container) {
     return rule.specUnknown()
         && FirstProcess.ignoresSigterm(container.pid())
-        && questions
+        && queries
             .container(container.id())
             .map(inspection -> inspection.path("Config").path("StopSignal").asText(""))
             .filter(signal -> signal.isEmpty() || signal.equals("SIGTERM"))

@@ -22,15 +22,15 @@ import java.util.stream.Collectors;
 
 /** The network aliases of tasks on a Docker Engine. */
 final class EngineAliases implements TaskAliases {
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final NetworkRequests requests;
   private final ContainerOwners owners;
 
   /** Caches inspect results by container id and endpoints, which change with each connect. */
   private Map<List<JsonNode>, Connected> cache = Map.of();
 
-  EngineAliases(EngineQueries questions, NetworkRequests requests, ContainerOwners owners) {
-    this.questions = questions;
+  EngineAliases(EngineQueries queries, NetworkRequests requests, ContainerOwners owners) {
+    this.queries = queries;
     this.requests = requests;
     this.owners = owners;
   }
@@ -41,8 +41,8 @@ final class EngineAliases implements TaskAliases {
     Map<String, Connected> found = new HashMap<>();
     Map<List<JsonNode>, Connected> nextCache = new HashMap<>();
     try {
-      List<JsonNode> running = questions.runningContainers();
-      List<EngineNetwork> networks = questions.networks();
+      List<JsonNode> running = queries.runningContainers();
+      List<EngineNetwork> networks = queries.networks();
       for (JsonNode summary : running) {
         Optional<TaskRef> task =
             ContainerName.taskOf(summary)
@@ -65,12 +65,11 @@ final class EngineAliases implements TaskAliases {
   @Override
   public Optional<String> reconnect(Reconnect step) {
     try {
-      Optional<EngineNetwork> network =
-          EngineNetwork.find(step.network().id(), questions.networks());
+      Optional<EngineNetwork> network = EngineNetwork.find(step.network().id(), queries.networks());
       if (network.isEmpty()) {
         return Optional.of("the network does not exist on the engine");
       }
-      questions
+      queries
           .container(step.container())
           .ifPresent(inspection -> reconnect(step, network.get(), inspection));
       return Optional.empty();
@@ -104,7 +103,7 @@ final class EngineAliases implements TaskAliases {
   }
 
   private Optional<Connected> inspect(JsonNode summary, List<EngineNetwork> networks) {
-    return questions
+    return queries
         .container(EngineAnswers.id(summary))
         .map(inspection -> connected(inspection, networks));
   }

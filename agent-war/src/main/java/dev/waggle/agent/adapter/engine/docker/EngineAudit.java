@@ -23,11 +23,11 @@ final class EngineAudit {
 
   private static final Set<String> PROTOCOLS = Set.of("tcp", "udp", "sctp");
 
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final ContainerOwners owners;
 
-  EngineAudit(EngineQueries questions, ContainerOwners owners) {
-    this.questions = questions;
+  EngineAudit(EngineQueries queries, ContainerOwners owners) {
+    this.queries = queries;
     this.owners = owners;
   }
 
@@ -45,7 +45,7 @@ final class EngineAudit {
     List<String> unpaired = new ArrayList<>();
     Map<NetworkId, Ipv6Pool> ipv6 = new HashMap<>();
     site.table().networks().forEach(row -> row.ipv6().ifPresent(pool -> ipv6.put(row.id(), pool)));
-    for (JsonNode summary : questions.runningContainers()) {
+    for (JsonNode summary : queries.runningContainers()) {
       for (Map.Entry<String, JsonNode> assigned : ContainerEndpoint.allOf(summary).properties()) {
         Optional.ofNullable(overlays.get(assigned.getKey()))
             .map(ipv6::get)
@@ -59,7 +59,7 @@ final class EngineAudit {
       endpoints.values().forEach(endpoint -> proxied.addAll(hostPorts(summary, endpoint.ip())));
     }
     List<String> bridges =
-        questions.networks().stream()
+        queries.networks().stream()
             .flatMap(network -> network.bridge().stream())
             .filter(name -> DEVICE.matcher(name).matches() && !Devices.is(Devices.BRIDGES, name))
             .toList();

@@ -32,7 +32,7 @@ final class EngineBridges implements Bridges {
 
   private final NetworkForm form;
   private final OnDemandNetworks onDemand;
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final NetworkRequests requests;
   private final NetworkWatch events;
   private final EngineAudit auditor;
@@ -48,25 +48,25 @@ final class EngineBridges implements Bridges {
 
   EngineBridges(
       TaskNetworks taskNetworks,
-      EngineQueries questions,
+      EngineQueries queries,
       NetworkRequests requests,
       NetworkWatch events,
       EngineAudit auditor,
       EngineDnsClients clients) {
     this.form = taskNetworks.form();
     this.onDemand = taskNetworks.onDemand();
-    this.questions = questions;
+    this.queries = queries;
     this.requests = requests;
     this.events = events;
     this.auditor = auditor;
     this.clients = clients;
     this.pins = taskNetworks.pins();
-    this.formerGateways = new FormerGateways(questions);
+    this.formerGateways = new FormerGateways(queries);
   }
 
   @Override
   public void withCachedLists(Runnable calls) {
-    questions.withCachedLists(calls);
+    queries.withCachedLists(calls);
   }
 
   @Override
@@ -76,7 +76,7 @@ final class EngineBridges implements Bridges {
       if (!rows.isEmpty()) {
         events.subscribe();
       }
-      boolean unprotected = !rows.isEmpty() && BridgeSpec.mustBeUnprotected(form, questions);
+      boolean unprotected = !rows.isEmpty() && BridgeSpec.mustBeUnprotected(form, queries);
       List<BridgeSpec> desired =
           rows.stream().map(row -> new BridgeSpec(site, row, form, unprotected)).toList();
       onDemand.setAttachable(site.table().localNetworks());
@@ -85,8 +85,8 @@ final class EngineBridges implements Bridges {
       for (BridgeSpec spec : desired) {
         if (!spec.isIdle() && EngineNetwork.find(spec.row().id(), all).isEmpty()) {
           create(spec, all).ifPresent(why -> refusals.put(spec.row().id(), why));
-          questions.invalidateNetworks();
-          all = questions.networks(); // also after a refusal: another node may have been first
+          queries.invalidateNetworks();
+          all = queries.networks(); // also after a refusal: another node may have been first
         }
       }
       events.setNetworks(all);
@@ -103,7 +103,7 @@ final class EngineBridges implements Bridges {
   @Override
   public List<MemberRow> standaloneContainers(Site site) {
     try {
-      return StandaloneMembers.of(site, questions);
+      return StandaloneMembers.of(site, queries);
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
@@ -158,7 +158,7 @@ final class EngineBridges implements Bridges {
     List<EngineNetwork> remaining = new ArrayList<>();
     idleSinceNanos.keySet().retainAll(site.idle());
     site.idle().forEach(id -> idleSinceNanos.putIfAbsent(id, System.nanoTime()));
-    for (EngineNetwork network : questions.networks()) {
+    for (EngineNetwork network : queries.networks()) {
       boolean unwanted =
           network.label(OverlayLabels.SWARM).equals(site.swarm().value())
               && desired.stream()
@@ -169,7 +169,7 @@ final class EngineBridges implements Bridges {
       if (!unwanted || isInGracePeriod(network) || !requests.remove(network)) {
         remaining.add(network);
       } else {
-        questions.invalidateNetworks();
+        queries.invalidateNetworks();
       }
     }
     hasCheckedOnce = true;
@@ -187,7 +187,7 @@ final class EngineBridges implements Bridges {
   }
 
   private boolean isNeededByStandalone(BridgeSpec spec, EngineNetwork network) {
-    return spec.isMetIgnoringOptions(network) && StandaloneMembers.anyNeeds(network, questions);
+    return spec.isMetIgnoringOptions(network) && StandaloneMembers.anyNeeds(network, queries);
   }
 
   private boolean isInGracePeriod(EngineNetwork network) {

@@ -35,7 +35,7 @@ final class EngineDisks {
   private static final String SERVICE = "com.docker.swarm.service.name";
   private static final int BAD_REQUEST = 400;
 
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final NetworkRequests requests;
   private final Supplier<Optional<JsonNode>> cachedInfo;
   private final DiskReads reads = new DiskReads();
@@ -44,14 +44,14 @@ final class EngineDisks {
    * @param cachedInfo the cached {@code /info} response, because that request is slow
    */
   EngineDisks(
-      EngineQueries questions, NetworkRequests requests, Supplier<Optional<JsonNode>> cachedInfo) {
-    this.questions = questions;
+      EngineQueries queries, NetworkRequests requests, Supplier<Optional<JsonNode>> cachedInfo) {
+    this.queries = queries;
     this.requests = requests;
     this.cachedInfo = cachedInfo;
   }
 
   EnginePaths paths() {
-    return new EnginePaths(requests, reads, cachedInfo.get().orElseGet(questions::info));
+    return new EnginePaths(requests, reads, cachedInfo.get().orElseGet(queries::info));
   }
 
   DataReport report(DataQuery query) {
@@ -62,7 +62,7 @@ final class EngineDisks {
         source ->
             source.startsWith("/")
                 && query.paths().stream().anyMatch(path -> LocalData.overlap(path, source));
-    for (JsonNode volume : questions.localVolumes()) {
+    for (JsonNode volume : queries.localVolumes()) {
       String name = volume.path("Name").asText("");
       Optional<String> directory = directoryOf(volume);
       boolean isQueried = query.volumes().stream().anyMatch(name::startsWith);
@@ -77,7 +77,7 @@ final class EngineDisks {
     }
     volumes.sort(Comparator.comparing(VolumeCopy::name));
     List<DataUser> users =
-        questions.allContainers().stream()
+        queries.allContainers().stream()
             .map(EngineDisks::user)
             .filter(
                 user ->
@@ -105,7 +105,7 @@ final class EngineDisks {
     local.forEach(copy -> notFound.remove(copy.name()));
     return notFound.isEmpty()
         ? List.of()
-        : questions.volumes().stream()
+        : queries.volumes().stream()
             .filter(
                 volume -> !volume.path("Driver").asText("").equals("local") || !isOnOwnDisk(volume))
             .map(volume -> volume.path("Name").asText(""))
@@ -132,7 +132,7 @@ final class EngineDisks {
     try {
       return Optional.of(image)
           .filter(IMAGE.asMatchPredicate())
-          .flatMap(questions::image)
+          .flatMap(queries::image)
           .map(
               inspection ->
                   inspection.at("/Config/Volumes").properties().stream()

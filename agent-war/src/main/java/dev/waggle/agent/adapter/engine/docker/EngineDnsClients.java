@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Reads how an engine's containers on overlays resolve names. Confined to one thread. */
 final class EngineDnsClients {
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final ContainerOwners owners;
   private final EngineDns settings = new EngineDns();
   private final Map<String, Details> details = new HashMap<>();
@@ -43,8 +43,8 @@ final class EngineDnsClients {
       Map<String, List<String>> names,
       Map<String, String> links) {}
 
-  EngineDnsClients(EngineQueries questions, ContainerOwners owners) {
-    this.questions = questions;
+  EngineDnsClients(EngineQueries queries, ContainerOwners owners) {
+    this.queries = queries;
     this.owners = owners;
   }
 
@@ -54,13 +54,13 @@ final class EngineDnsClients {
    * @param overlays swarm network ids by engine network name
    */
   DnsClients read(Map<String, NetworkId> overlays) {
-    List<JsonNode> all = questions.allContainers();
+    List<JsonNode> all = queries.allContainers();
     Set<String> ids = new HashSet<>();
     all.forEach(listed -> ids.add(EngineAnswers.id(listed)));
     details.keySet().retainAll(ids);
     Set<String> nonInternal = new HashSet<>();
 
-    for (EngineNetwork network : questions.networks()) {
+    for (EngineNetwork network : queries.networks()) {
       if (!network.json().path("Internal").asBoolean()) {
         nonInternal.add(network.name());
       }
@@ -129,7 +129,7 @@ final class EngineDnsClients {
     Optional<Details> found =
         Optional.ofNullable(details.get(id))
             .filter(cached -> cached.listed().equals(key))
-            .or(() -> questions.container(id).map(inspection -> details(key, inspection)));
+            .or(() -> queries.container(id).map(inspection -> details(key, inspection)));
     found.ifPresent(one -> details.put(id, one));
     return found;
   }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /** Measures containers by their cgroups, or else by the engine's statistics. */
 final class EngineGauges implements Gauges {
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final Supplier<Optional<JsonNode>> info;
   private final boolean isUnixSocket;
   private final HostGauges host;
@@ -32,8 +32,8 @@ final class EngineGauges implements Gauges {
    * @param info the engine's last answer to {@code /info}
    */
   EngineGauges(
-      EngineQueries questions, Supplier<Optional<JsonNode>> info, URI address, HostGauges host) {
-    this.questions = questions;
+      EngineQueries queries, Supplier<Optional<JsonNode>> info, URI address, HostGauges host) {
+    this.queries = queries;
     this.info = info;
     this.isUnixSocket = "unix".equals(address.getScheme());
     this.host = host;
@@ -54,7 +54,7 @@ final class EngineGauges implements Gauges {
         .isPresent()) {
       return Optional.empty();
     }
-    return questions.stats(container.containerId()).map(EngineGauges::counters);
+    return queries.stats(container.containerId()).map(EngineGauges::counters);
   }
 
   private static Counters counters(JsonNode stats) {
@@ -101,7 +101,7 @@ final class EngineGauges implements Gauges {
   /** For a node in a container: measures / and /etc/hostname, which are on the engine's disks. */
   private Optional<DiskUse> diskOfOwnContainer() {
     return host.ownContainer()
-        .flatMap(questions::container)
+        .flatMap(queries::container)
         .flatMap(any -> fullest(List.of(host.root(), host.root().resolve("etc/hostname"))));
   }
 

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class EngineImages implements ImageStore {
   private static final Logger LOG = System.getLogger(EngineImages.class.getName());
 
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final DockerClient client;
   private final Queue<PullResult> pulls = new ConcurrentLinkedQueue<>();
 
@@ -43,8 +43,8 @@ final class EngineImages implements ImageStore {
    */
   private record BeforePull(Optional<String> oldId, Set<String> ids) {}
 
-  EngineImages(EngineQueries questions, DockerClient client) {
-    this.questions = questions;
+  EngineImages(EngineQueries queries, DockerClient client) {
+    this.queries = queries;
     this.client = client;
   }
 
@@ -71,7 +71,7 @@ final class EngineImages implements ImageStore {
       Optional<BeforePull> before = (sharedState == null ? ownState : sharedState).join();
       Optional<String> error = pull.get();
       if (error.isEmpty() && before.isPresent()) {
-        ignoreFailure(() -> questions.image(name))
+        ignoreFailure(() -> queries.image(name))
             .ifPresent(image -> pulls.add(pulled(name, before.get(), image)));
       }
       return error;
@@ -83,8 +83,8 @@ final class EngineImages implements ImageStore {
 
   /** Lists all images only if the name is new: every task pulls, and the list is slow. */
   private BeforePull stateBeforePull(String name) {
-    Optional<String> oldId = questions.image(name).map(EngineAnswers::id);
-    return new BeforePull(oldId, oldId.map(Set::of).orElseGet(questions::imageIds));
+    Optional<String> oldId = queries.image(name).map(EngineAnswers::id);
+    return new BeforePull(oldId, oldId.map(Set::of).orElseGet(queries::imageIds));
   }
 
   private static PullResult pulled(String name, BeforePull before, JsonNode image) {
@@ -148,7 +148,7 @@ final class EngineImages implements ImageStore {
 
   /** Checks all the image's names first, because removing one name may drop others too. */
   private Result removeIfUnused(Removal removal) {
-    Optional<JsonNode> image = questions.image(removal.id());
+    Optional<JsonNode> image = queries.image(removal.id());
     if (image.isEmpty()) {
       return Result.ABSENT;
     }
@@ -163,7 +163,7 @@ final class EngineImages implements ImageStore {
       return Result.IN_USE;
     }
     List<JsonNode> containers =
-        questions.allContainers().stream()
+        queries.allContainers().stream()
             .filter(listed -> listed.path("ImageID").asText("").equals(removal.id()))
             .toList();
     List<String> ids = containers.stream().map(EngineAnswers::id).toList();
@@ -174,11 +174,11 @@ final class EngineImages implements ImageStore {
     ids.forEach(id -> delete(client.removeContainerCmd(id)));
     for (String name : names.isEmpty() ? List.of(removal.id()) : names) {
       // A build may have taken the tag meanwhile.
-      if (questions.image(name).map(EngineAnswers::id).equals(Optional.of(removal.id()))) {
+      if (queries.image(name).map(EngineAnswers::id).equals(Optional.of(removal.id()))) {
         delete(client.removeImageCmd(name).withNoPrune(true));
       }
     }
-    if (questions.hasImage(removal.id())) {
+    if (queries.hasImage(removal.id())) {
       return Result.IN_USE;
     }
     LOG.log(Level.INFO, "removed the unused image {0} {1}", removal.id(), names);

@@ -49,9 +49,9 @@ final class EngineShutdown {
     }
     // Use a new connection, because an engine that shuts down still answers on old ones.
     try (DockerHttpClient newConnection = clients.connection(Optional.of(timeout))) {
-      EngineQueries questions = new EngineQueries(newConnection);
-      return startOfEngine(questions).filter(lastAliveAt.get()::isBefore).isPresent()
-          && !questions.info().path("LiveRestoreEnabled").asBoolean();
+      EngineQueries queries = new EngineQueries(newConnection);
+      return startOfEngine(queries).filter(lastAliveAt.get()::isBefore).isPresent()
+          && !queries.info().path("LiveRestoreEnabled").asBoolean();
     } catch (IOException e) {
       throw EngineAnswers.failure("", new UncheckedIOException(e));
     }
@@ -61,9 +61,9 @@ final class EngineShutdown {
    * Estimates the engine's start time. Each start recreates the default bridge, if any, and the
    * socket, unless systemd holds it. A future time is ignored: the clock was set back since.
    */
-  private Optional<Instant> startOfEngine(EngineQueries questions) {
+  private Optional<Instant> startOfEngine(EngineQueries queries) {
     Optional<Instant> bridge =
-        questions.network("bridge").flatMap(json -> ContainerStates.time(json.path("Created")));
+        queries.network("bridge").flatMap(json -> ContainerStates.time(json.path("Created")));
     return Stream.concat(bridge.stream(), socketTime().stream())
         .filter(Instant.now()::isAfter)
         .max(Comparator.naturalOrder());

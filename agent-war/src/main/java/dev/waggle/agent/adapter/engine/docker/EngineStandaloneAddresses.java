@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads the addresses of standalone containers, with two list requests and few inspects. */
-record EngineStandaloneAddresses(EngineQueries questions) implements StandaloneAddresses {
+record EngineStandaloneAddresses(EngineQueries queries) implements StandaloneAddresses {
   @Override
   public Map<NetworkId, AddressUse> on(List<NetworkRow> rows) {
     try {
-      List<EngineNetwork> networks = questions.networks();
+      List<EngineNetwork> networks = queries.networks();
       List<JsonNode> containers =
-          questions.allContainers().stream()
+          queries.allContainers().stream()
               .filter(one -> !ContainerName.isTaskContainer(one))
               .toList();
       Map<NetworkId, AddressUse> found = new HashMap<>();
@@ -70,7 +70,7 @@ record EngineStandaloneAddresses(EngineQueries questions) implements StandaloneA
   }
 
   private boolean neverRestarts(JsonNode summary) {
-    return questions
+    return queries
         .container(summary.path("Id").asText(""))
         .map(inspection -> inspection.at("/HostConfig/RestartPolicy/Name").asText(""))
         .filter(policy -> policy.isEmpty() || policy.equals("no"))

@@ -52,14 +52,14 @@ final class FormerGateways {
     }
     """;
 
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private Set<Blocked> blocked = Set.of();
 
   /** A container that has the rules. Its endpoints differ after a restart, which loses them. */
   private record Blocked(String container, JsonNode endpoints, boolean hasRelays) {}
 
-  FormerGateways(EngineQueries questions) {
-    this.questions = questions;
+  FormerGateways(EngineQueries queries) {
+    this.queries = queries;
   }
 
   /**
@@ -67,14 +67,14 @@ final class FormerGateways {
    */
   void blockQueries(boolean hasRelays) {
     Set<Blocked> nowBlocked = new HashSet<>();
-    for (JsonNode summary : questions.runningContainers()) {
+    for (JsonNode summary : queries.runningContainers()) {
       List<String> dns = nameservers(summary);
       JsonNode endpoints = ContainerEndpoint.allOf(summary);
       if (!dns.isEmpty() && !hasGateway(endpoints, dns.get(0))) {
         Blocked entry = new Blocked(EngineAnswers.id(summary), endpoints, hasRelays);
         nowBlocked.add(entry);
         if (!blocked.contains(entry)) {
-          questions
+          queries
               .container(entry.container())
               .filter(inspection -> texts(inspection.at("/HostConfig/Dns")).equals(dns))
               .ifPresent(inspection -> install(inspection, rules(dns, hasRelays)));
@@ -85,7 +85,7 @@ final class FormerGateways {
   }
 
   private boolean hasGateway(JsonNode endpoints, String gateway) {
-    return questions.networks().stream()
+    return queries.networks().stream()
         .anyMatch(network -> endpoints.has(network.name()) && network.gateway().equals(gateway));
   }
 

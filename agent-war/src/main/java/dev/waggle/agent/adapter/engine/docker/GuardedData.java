@@ -35,14 +35,14 @@ final class GuardedData {
   private final AssignedTask task;
   private final DataGuard guard;
   private final TaskSpec spec;
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final EngineDisks disks;
 
-  GuardedData(AssignedTask task, DataGuard guard, EngineQueries questions, EngineDisks disks) {
+  GuardedData(AssignedTask task, DataGuard guard, EngineQueries queries, EngineDisks disks) {
     this.task = task;
     this.guard = guard;
     this.spec = task.spec();
-    this.questions = questions;
+    this.queries = queries;
     this.disks = disks;
   }
 
@@ -69,7 +69,7 @@ final class GuardedData {
             .filter(data -> data.writable() && guard.pinned().contains(data.key()))
             .toList();
     if (!writablePins.isEmpty()) {
-      questions.runningContainers().stream()
+      queries.runningContainers().stream()
           .map(EngineDisks::user)
           .filter(this::isReplacedCompose)
           .forEach(user -> writablePins.forEach(data -> refuseWriter(user, data)));
@@ -113,7 +113,7 @@ final class GuardedData {
   }
 
   private void requireVolume(LocalData data) {
-    if (questions.volume(data.source()).isEmpty()) {
+    if (queries.volume(data.source()).isEmpty()) {
       throw missingData(data, "docker volume create " + data.source(), "");
     }
   }

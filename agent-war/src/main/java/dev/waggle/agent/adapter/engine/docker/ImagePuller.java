@@ -29,7 +29,7 @@ final class ImagePuller implements AutoCloseable {
   private static final Pattern ABORTED = Pattern.compile("context canceled$|connection is closing");
 
   private final SharedPulls pulls;
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final boolean preferOffline;
   private volatile Optional<EngineImages> store = Optional.empty();
 
@@ -46,9 +46,9 @@ final class ImagePuller implements AutoCloseable {
   /**
    * @param preferOffline whether images are never pulled
    */
-  ImagePuller(SharedPulls pulls, EngineQueries questions, boolean preferOffline) {
+  ImagePuller(SharedPulls pulls, EngineQueries queries, boolean preferOffline) {
     this.pulls = pulls;
-    this.questions = questions;
+    this.queries = queries;
     this.preferOffline = preferOffline;
   }
 
@@ -66,7 +66,7 @@ final class ImagePuller implements AutoCloseable {
     store.ifPresent(own -> own.awaitRemoval(image.name()));
     Supplier<Optional<String>> pull = () -> await(wanted, progress);
     Optional<String> error =
-        image.hasDigest() && questions.hasImage(image.name())
+        image.hasDigest() && queries.hasImage(image.name())
             ? Optional.empty()
             : store.map(own -> own.recordPull(image.name(), pull)).orElseGet(pull);
     if (error.filter(ABORTED.asPredicate()).isPresent()) {
@@ -83,7 +83,7 @@ final class ImagePuller implements AutoCloseable {
   EngineFailure explain(AssignedTask task, EngineFailure notFound) {
     WantedImage wanted = imageOf(task);
     Optional<String> error = errors.get(wanted);
-    if (error == null || questions.hasImage(wanted.name())) {
+    if (error == null || queries.hasImage(wanted.name())) {
       return notFound;
     }
     return error
@@ -105,7 +105,7 @@ final class ImagePuller implements AutoCloseable {
   private Optional<String> await(WantedImage wanted, Consumer<Progress> progress) {
     try {
       return pulls
-          .await(wanted, () -> questions.hasImage(wanted.name()), progress)
+          .await(wanted, () -> queries.hasImage(wanted.name()), progress)
           .map(why -> QUERY.matcher(why).replaceAll("$1…"));
     } catch (InterruptedException e) {
       throw EngineFailure.interrupted(e);

@@ -37,14 +37,14 @@ final class OnDemandNetworks {
   /** How long a new network is kept while its container is not created yet. */
   private static final Duration RESERVATION = Duration.ofSeconds(30);
 
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final NetworkRequests requests;
   private final Map<NetworkId, Long> providedAtNanos = new HashMap<>();
   private Set<NetworkId> attachable = Set.of();
   private volatile boolean mayExist = true;
 
-  OnDemandNetworks(EngineQueries questions, NetworkRequests requests) {
-    this.questions = questions;
+  OnDemandNetworks(EngineQueries queries, NetworkRequests requests) {
+    this.queries = queries;
     this.requests = requests;
   }
 
@@ -52,7 +52,7 @@ final class OnDemandNetworks {
   synchronized EngineNetwork provide(Network network) {
     mayExist = true;
     providedAtNanos.put(network.id(), System.nanoTime());
-    List<EngineNetwork> all = questions.networks();
+    List<EngineNetwork> all = queries.networks();
     Optional<EngineNetwork> found = findAndDeduplicate(network, all);
     if (found.isPresent()) {
       return found.get();
@@ -61,13 +61,13 @@ final class OnDemandNetworks {
     try {
       requests.create(
           configFrom(network).isPresent()
-              ? markedName(network)
+              ? nameWithId(network)
               : EngineNetwork.freeName(network.name(), network.id(), all),
           settings(network));
     } catch (EngineFailure.Fatal refused) {
       failure = refused; // ignored if another node on this engine has just created the network
     }
-    found = findAndDeduplicate(network, questions.networks());
+    found = findAndDeduplicate(network, queries.networks());
     if (found.isEmpty()) {
       throw failure;
     }
@@ -106,8 +106,8 @@ final class OnDemandNetworks {
   private synchronized void removeUnused(boolean afterTask) {
     providedAtNanos.values().removeIf(at -> System.nanoTime() - at > RESERVATION.toNanos());
     List<EngineNetwork> own =
-        questions.networks().stream().filter(OnDemandNetworks::isOnDemand).toList();
-    List<JsonNode> containers = own.isEmpty() ? List.of() : questions.allContainers();
+        queries.networks().stream().filter(OnDemandNetworks::isOnDemand).toList();
+    List<JsonNode> containers = own.isEmpty() ? List.of() : queries.allContainers();
     boolean anyRemains = false;
     for (EngineNetwork network : own) {
       boolean reserved =
@@ -144,7 +144,7 @@ final class OnDemandNetworks {
     return found.stream().findFirst();
   }
 
-  private static String markedName(Network network) {
+  private static String nameWithId(Network network) {
     return EngineNetworkNames.withId(network.name(), network.id().value());
   }
 

@@ -36,7 +36,7 @@ final class SocketKeeper implements AutoCloseable {
   private static final String STALE = CURRENT + "//deleted";
 
   private final SharedSocket socket;
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final Proc proc;
   private final Thread thread = Threads.daemon("waggle-socket-keeper", this::run);
 
@@ -45,9 +45,9 @@ final class SocketKeeper implements AutoCloseable {
 
   private volatile boolean closed;
 
-  SocketKeeper(SharedSocket socket, EngineQueries questions, Proc proc) {
+  SocketKeeper(SharedSocket socket, EngineQueries queries, Proc proc) {
     this.socket = socket;
-    this.questions = questions;
+    this.queries = queries;
     this.proc = proc;
   }
 
@@ -92,7 +92,7 @@ final class SocketKeeper implements AutoCloseable {
       // SPARE is an extra mount of the socket's directory. Containers of release 0.2 lack it.
       List<String> mounts = List.of(SharedSocket.REMOUNT_DIR, socket.file().toString());
       List<String> running =
-          questions.runningWithMounts(mounts).stream().map(EngineAnswers::id).toList();
+          queries.runningWithMounts(mounts).stream().map(EngineAnswers::id).toList();
       failures.keySet().retainAll(running);
       boolean allChecked = true;
       for (String id : running) {
@@ -109,7 +109,7 @@ final class SocketKeeper implements AutoCloseable {
   private boolean check(String id) {
     try {
       Optional<JsonNode> inspection =
-          questions.container(id).filter(it -> it.path("State").path("Pid").asLong() > 0);
+          queries.container(id).filter(it -> it.path("State").path("Pid").asLong() > 0);
       Optional<String> failure = inspection.filter(this::lacksSocket).flatMap(this::remount);
       if (failure.isEmpty()) {
         failures.remove(id);

@@ -40,9 +40,9 @@ final class SocketMounts implements AutoCloseable {
   /** Tasks that got the engine's socket, because the engine could not mount the node's. */
   private final Set<TaskRef> withEngineSocket = ConcurrentHashMap.newKeySet();
 
-  SocketMounts(SharedSocket socket, EngineQueries questions) {
+  SocketMounts(SharedSocket socket, EngineQueries queries) {
     this.socket = socket;
-    this.keeper = new SocketKeeper(socket, questions, Proc.HOST);
+    this.keeper = new SocketKeeper(socket, queries, Proc.HOST);
     keeper.start();
   }
 

@@ -25,7 +25,7 @@ final class StandaloneMembers {
   private StandaloneMembers() {}
 
   /** Returns the containers sorted by id. Makes no request if no network is attachable. */
-  static List<MemberRow> of(Site site, EngineQueries questions) {
+  static List<MemberRow> of(Site site, EngineQueries queries) {
     // Networks with a local driver are included so that the leader knows that they are in use.
     List<NetworkId> attachable =
         Stream.concat(
@@ -35,14 +35,14 @@ final class StandaloneMembers {
     if (attachable.isEmpty()) {
       return List.of();
     }
-    List<EngineNetwork> all = questions.networks();
+    List<EngineNetwork> all = queries.networks();
     Map<String, NetworkId> networks = new HashMap<>();
     for (NetworkId id : attachable) {
       EngineNetwork.find(id, all).ifPresent(found -> networks.put(found.id(), id));
     }
-    return questions.runningContainers().stream()
+    return queries.runningContainers().stream()
         .filter(summary -> isStandalone(site, summary, addresses(summary, networks)))
-        .flatMap(summary -> questions.container(EngineAnswers.id(summary)).stream())
+        .flatMap(summary -> queries.container(EngineAnswers.id(summary)).stream())
         .map(inspection -> memberRow(site.self(), inspection, addresses(inspection, networks)))
         .filter(row -> !row.addresses().isEmpty())
         .sorted(Comparator.comparing(MemberRow::id))
@@ -50,9 +50,9 @@ final class StandaloneMembers {
   }
 
   /** Whether a standalone container needs the network. It could not start on a recreated one. */
-  static boolean anyNeeds(EngineNetwork network, EngineQueries questions) {
+  static boolean anyNeeds(EngineNetwork network, EngineQueries queries) {
     return network.label(OverlayLabels.ATTACHABLE).equals("true")
-        && questions.allContainers().stream()
+        && queries.allContainers().stream()
             .filter(summary -> !ContainerName.isTaskContainer(summary))
             .anyMatch(summary -> ContainerEndpoint.needs(summary, network));
   }

@@ -50,7 +50,7 @@ final class TaskDns {
   private static final String RESOLV_CONF = "resolv.conf";
   private static final int SHORT_ID = 12;
 
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final Path directory;
   private final Supplier<Optional<JsonNode>> info;
   private final HostsPins pins;
@@ -60,9 +60,9 @@ final class TaskDns {
    * @param directory gets a directory for each task with such files
    * @param info the cached {@code /info} response; that call is as slow as a container create
    */
-  TaskDns(EngineQueries questions, Path directory, Supplier<Optional<JsonNode>> info) {
+  TaskDns(EngineQueries queries, Path directory, Supplier<Optional<JsonNode>> info) {
     this.info = info;
-    this.questions = questions;
+    this.queries = queries;
     this.directory = directory.toAbsolutePath();
     this.pins = new HostsPins(this.directory, work -> Threads.daemon("waggle-hosts", work).start());
   }
@@ -199,7 +199,7 @@ final class TaskDns {
   private List<String> hostGateways() {
     List<String> configured = engine.read().hostGateways();
     return configured.isEmpty()
-        ? questions.networks().stream()
+        ? queries.networks().stream()
             .filter(network -> network.name().equals("bridge"))
             .flatMap(TaskDns::gateway)
             .toList()

@@ -35,18 +35,18 @@ final class TaskNetworks {
               + "|[Nn]o such network|could not find a network matching");
 
   private final NetworkForm form;
-  private final EngineQueries questions;
+  private final EngineQueries queries;
   private final NetworkRequests requests;
   private final OnDemandNetworks onDemand;
   private final TaskDns dns;
   private volatile Runnable checkNeeded = () -> {};
 
-  TaskNetworks(NetworkForm form, EngineQueries questions, NetworkRequests requests, TaskDns dns) {
+  TaskNetworks(NetworkForm form, EngineQueries queries, NetworkRequests requests, TaskDns dns) {
     this.form = form;
     this.dns = dns;
-    this.questions = questions;
+    this.queries = queries;
     this.requests = requests;
-    this.onDemand = new OnDemandNetworks(questions, requests);
+    this.onDemand = new OnDemandNetworks(queries, requests);
   }
 
   /** Whether the task uses a network other than host, none and bridge. */
@@ -82,9 +82,9 @@ final class TaskNetworks {
    * to 29.2 ignore the MAC address in a later connect. Engines before 25 take only one.
    */
   String create(AssignedTask task, CreateContainerCmd request) {
-    List<EngineNetwork> all = questions.networks();
+    List<EngineNetwork> all = queries.networks();
     List<ContainerEndpoint> endpoints = endpoints(task, all);
-    boolean allAtCreate = endpoints.size() == 1 || questions.supportsApi("1.44");
+    boolean allAtCreate = endpoints.size() == 1 || queries.supportsApi("1.44");
     List<ContainerEndpoint> initial = allAtCreate ? endpoints : endpoints.subList(0, 1);
     if (form != NetworkForm.MESH) {
       return requests.createContainer(request, initial);
@@ -101,8 +101,8 @@ final class TaskNetworks {
    * and made again since the container was made, even under another name.
    */
   void connect(AssignedTask task, String container) {
-    List<ContainerEndpoint> wanted = endpoints(task, questions.networks());
-    Optional<JsonNode> inspection = questions.container(container).map(ContainerEndpoint::allOf);
+    List<ContainerEndpoint> wanted = endpoints(task, queries.networks());
+    Optional<JsonNode> inspection = queries.container(container).map(ContainerEndpoint::allOf);
     if (inspection.isEmpty()) {
       return; // the start will report the missing container
     }
@@ -202,8 +202,8 @@ final class TaskNetworks {
    */
   private boolean removeIfBlocked(EngineNetwork bridge) {
     return !BridgeSpec.isUnprotected(bridge)
-        && BridgeSpec.mustBeUnprotected(form, questions)
-        && !StandaloneMembers.anyNeeds(bridge, questions)
+        && BridgeSpec.mustBeUnprotected(form, queries)
+        && !StandaloneMembers.anyNeeds(bridge, queries)
         && requests.remove(bridge);
   }
 
@@ -231,7 +231,7 @@ final class TaskNetworks {
         .healthcheck()
         .flatMap(Healthcheck::test)
         .flatMap(test -> test.stream().findFirst())
-        .or(() -> questions.image(image).map(i -> i.at("/Config/Healthcheck/Test/0").asText("")))
+        .or(() -> queries.image(image).map(i -> i.at("/Config/Healthcheck/Test/0").asText("")))
         .filter(kind -> kind.startsWith("CMD"))
         .isEmpty();
   }

@@ -8,7 +8,7 @@ import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.core.agents.logs.LogMerge;
-import dev.waggle.manager.core.agents.logs.LogOrder;
+import dev.waggle.manager.core.agents.logs.LogQuery;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.protocol.Headers;
@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams task logs to a client. The leader's response holds a {@link LogOrder}, which says which
+ * Streams task logs to a client. The leader's response holds a {@link LogQuery}, which says which
  * logs to fetch from the nodes. Confined to the client connection's event loop.
  */
 final class LogAnswer implements Responder, LogMerge.Output {
@@ -66,7 +66,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
     byte[] order = leaderHead.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
     this.merge =
         new LogMerge(
-            EngineJson.log().fromJson(order, LogOrder.class),
+            EngineJson.log().fromJson(order, LogQuery.class),
             idsOnly,
             calls.forCaller(client.loop(), origin),
             this,

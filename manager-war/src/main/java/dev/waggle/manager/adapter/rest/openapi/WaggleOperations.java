@@ -152,7 +152,7 @@ final class WaggleOperations {
     api.post(
             Paths.BACKUP_WRITTEN,
             "confirmBackup",
-            "Reports that the last backup is on the disk. One that was taken with Confirms counts for the alerts only then.")
+            "Reports that the last backup is on the disk. If it was requested with Confirms, backup alerts count it only after this call.")
         .answersNothing(204);
     api.post(
             Paths.RESTORE_PARTS,
@@ -175,7 +175,7 @@ final class WaggleOperations {
     api.post(
             Paths.REJOIN,
             "rejoinSwarm",
-            "Makes this node follow a restored manager, or go back from one. It needs the API socket.")
+            "Makes this node follow a restored manager, or return to its original swarm. It needs the API socket.")
         .takes(RejoinRequest.class)
         .answersNothing(204);
   }
@@ -216,7 +216,7 @@ final class WaggleOperations {
     api.get(
             Paths.LIVE_STATUS,
             "showRemarks",
-            "Tells what the leader knows of nodes beyond the state.")
+            "Lists the live statuses of nodes, which only the leader knows.")
         .answers(ShownAnswer.class);
   }
 

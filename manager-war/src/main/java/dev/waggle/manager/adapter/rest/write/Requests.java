@@ -97,7 +97,7 @@ public final class Requests {
     }
     String[] parts = target.split("\\?", 2);
     WriteTable.Row row = row(method, parts[0]);
-    if (!administrator && !row.isOpenToPlan()) {
+    if (!administrator && !row.anyRoleMayPlan()) {
       throw new RejectedException(
           Rejection.forbidden("only an administrator may plan " + row.method() + " " + row.path()));
     }

@@ -53,7 +53,7 @@ final class WriteTable {
   record Row(String method, String path, int status, Function<Call, Command<String>> command) {
 
     /** Whether any role may plan this write, because its plan reveals no secrets or specs. */
-    boolean isOpenToPlan() {
+    boolean anyRoleMayPlan() {
       return method.equals(DELETE)
           || path.equals(Paths.UPDATE_SERVICE)
           || path.equals(Paths.UPDATE_NODE);

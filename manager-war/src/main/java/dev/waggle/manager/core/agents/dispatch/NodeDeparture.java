@@ -22,7 +22,7 @@ public final class NodeDeparture {
       Draft draft, NodeId node, AgentMessage.Statuses report, DecisionContext context) {
     if (report.farewell().equals(Optional.of(Farewell.LEAVING))) {
       markDown(draft, node, NodeStanding.LEFT, context);
-    } else if (report.farewell().isPresent() && !NodeStanding.shutsDown(draft.state(), node)) {
+    } else if (report.farewell().isPresent() && !NodeStanding.isShuttingDown(draft.state(), node)) {
       String reason =
           report.shutdown().orElse(false)
               ? NodeStanding.SHUTTING_DOWN

@@ -7,6 +7,6 @@ import dev.waggle.model.id.NodeId;
  *
  * @param address host and port that the node reported
  * @param sentAtMillis identifies the probe when its results come back
- * @param alone whether only the leader probes, without reading the node's status banner
+ * @param leaderOnly whether only the leader probes, without reading the node's status banner
  */
-public record ProbeRequest(NodeId node, String address, long sentAtMillis, boolean alone) {}
+public record ProbeRequest(NodeId node, String address, long sentAtMillis, boolean leaderOnly) {}

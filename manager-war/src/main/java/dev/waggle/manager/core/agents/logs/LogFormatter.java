@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param idsOnly whether the details leave out what the log driver adds, which are values of the
  *     environment and of labels
  */
-record LogFormatter(LogOrder order, boolean idsOnly) {
+record LogFormatter(LogQuery logQuery, boolean idsOnly) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z' ", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -30,11 +30,11 @@ record LogFormatter(LogOrder order, boolean idsOnly) {
   /** Formats the first piece of a line. Further pieces are written unchanged. */
   ByteBuffer line(String node, LogPiece first) {
     String prefix =
-        (order.timestamps() ? TIME.format(Instant.EPOCH.plusNanos(first.nanos())) : "")
-            + (order.details() ? details(node, first) : "");
+        (logQuery.timestamps() ? TIME.format(Instant.EPOCH.plusNanos(first.nanos())) : "")
+            + (logQuery.details() ? details(node, first) : "");
     int length = prefix.length() + first.text().remaining();
     ByteBuffer line = ByteBuffer.allocate(HEADER_BYTES + length);
-    if (!order.terminal()) {
+    if (!logQuery.terminal()) {
       line.putInt((first.kind() == LogPiece.Kind.STDOUT ? 1 : 2) << 24)
           .putInt(length + first.rest());
     }
@@ -45,7 +45,7 @@ record LogFormatter(LogOrder order, boolean idsOnly) {
 
   /** Formats a warning as a task's log line, because the Docker CLI exits on any other output. */
   ByteBuffer warning(String node, TaskId task, long nanos, String message) {
-    String text = "warning: " + Printable.line(message) + (order.terminal() ? "\r\n" : "\n");
+    String text = "warning: " + Printable.line(message) + (logQuery.terminal() ? "\r\n" : "\n");
     return line(
         node,
         new LogPiece(
@@ -63,7 +63,7 @@ record LogFormatter(LogOrder order, boolean idsOnly) {
     // Drop percent-encoded spellings of the next three keys, which could spoof another task.
     all.keySet().removeIf(key -> key.matches("(?i).*%(2e|6[1-9a-f]|7[0-9a]).*"));
     all.put("com.docker.swarm.node.id", node);
-    all.put("com.docker.swarm.service.id", order.service().value());
+    all.put("com.docker.swarm.service.id", logQuery.service().value());
     all.put("com.docker.swarm.task.id", piece.task().value());
     StringJoiner joined = new StringJoiner(",", "", " ");
     all.forEach((key, value) -> joined.add(key + "=" + value));

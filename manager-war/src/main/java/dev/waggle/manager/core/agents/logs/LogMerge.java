@@ -45,7 +45,7 @@ public final class LogMerge {
   /** The next line of a node. */
   private record Head(NodeLogs node, LogPiece line) {}
 
-  private final LogOrder order;
+  private final LogQuery logQuery;
   private final LogFormatter formatter;
   private final Calls calls;
   private final Output out;
@@ -73,9 +73,9 @@ public final class LogMerge {
    * @param wakeUp schedules a {@link #pump}
    */
   public LogMerge(
-      LogOrder order, boolean idsOnly, Calls calls, Output out, Runnable wakeUp, Instant began) {
-    this.order = order;
-    this.formatter = new LogFormatter(order, idsOnly);
+      LogQuery logQuery, boolean idsOnly, Calls calls, Output out, Runnable wakeUp, Instant began) {
+    this.logQuery = logQuery;
+    this.formatter = new LogFormatter(logQuery, idsOnly);
     this.calls = calls;
     this.out = out;
     this.wakeUp = wakeUp;
@@ -91,10 +91,10 @@ public final class LogMerge {
    */
   public boolean pump(ClusterState state, long millis) {
     nowMillis = millis;
-    if (state.appliedIndex() < order.index() && millis < CATCH_UP_MILLIS) {
+    if (state.appliedIndex() < logQuery.index() && millis < CATCH_UP_MILLIS) {
       return false;
     }
-    boolean changed = order.selection().follow() && state.appliedIndex() != scannedIndex;
+    boolean changed = logQuery.selection().follow() && state.appliedIndex() != scannedIndex;
     if (scannedIndex < 0 || (changed && millis >= nextScanMillis && out.hasRoom())) {
       scanTasks(state);
     }
@@ -109,7 +109,7 @@ public final class LogMerge {
       nodes.forEach(NodeLogs::resetTimeout);
       return false;
     }
-    return hasNoMoreLines() && !(order.selection().follow() && order.existsIn(state));
+    return hasNoMoreLines() && !(logQuery.selection().follow() && logQuery.existsIn(state));
   }
 
   private boolean hasNoMoreLines() {
@@ -146,13 +146,13 @@ public final class LogMerge {
     boolean first = scannedIndex < 0;
     // Oldest first: a node that cannot open all logs at once opens them in the requested order.
     List<Task> tasks =
-        order.tasksIn(state).stream().sorted(Comparator.comparing(Task::createdAt)).toList();
+        logQuery.tasksIn(state).stream().sorted(Comparator.comparing(Task::createdAt)).toList();
     scannedIndex = state.appliedIndex();
     nextScanMillis = nowMillis + tasks.size() / TASKS_PER_MILLI;
     requestedTasks.removeIf(task -> !state.tasks().contains(task));
     warnedNodes.removeIf(node -> !state.nodes().contains(node));
     // A task that starts after the request is read from its first line.
-    LogSelection selection = first ? order.selection() : order.selection().allSince(0);
+    LogSelection selection = first ? logQuery.selection() : logQuery.selection().allSince(0);
     for (Task task : tasks) {
       if (mayHaveOutput(task) && requestedTasks.add(task.id())) {
         logsOf(task.nodeId().orElseThrow())
@@ -188,7 +188,7 @@ public final class LogMerge {
         return node;
       }
     }
-    nodes.addLast(new NodeLogs(id, !order.selection().follow(), wakeUp));
+    nodes.addLast(new NodeLogs(id, !logQuery.selection().follow(), wakeUp));
     return nodes.getLast();
   }
 
@@ -211,7 +211,7 @@ public final class LogMerge {
             .ifPresent(why -> onNodeFailure(node, state, why));
         break;
       }
-      if (!order.selection().follow() && piece.get().beginsLine()) {
+      if (!logQuery.selection().follow() && piece.get().beginsLine()) {
         return piece;
       }
       writePiece(node, piece.get());
@@ -241,7 +241,7 @@ public final class LogMerge {
   }
 
   private void onNodeFailure(NodeLogs node, ClusterState state, String why) {
-    padding = order.terminal() ? Math.min(1, node.missingBytes()) : node.missingBytes();
+    padding = logQuery.terminal() ? Math.min(1, node.missingBytes()) : node.missingBytes();
     node.abortCall(nowMillis);
     node.tasks().removeIf(task -> !state.tasks().contains(task));
     Optional<Node> stored = state.nodes().get(node.id());
@@ -253,13 +253,13 @@ public final class LogMerge {
           node.tasks().iterator().next(),
           "incomplete logs: node " + name + " " + why);
     }
-    if (!order.selection().follow() || stored.isEmpty() || !order.existsIn(state)) {
+    if (!logQuery.selection().follow() || stored.isEmpty() || !logQuery.existsIn(state)) {
       node.tasks().clear();
     }
   }
 
   private void warn(String node, TaskId task, String message) {
-    if (order.selection().stderr()) {
+    if (logQuery.selection().stderr()) {
       warnings.add(formatter.warning(node, task, beganNanos + nowMillis * 1_000_000, message));
     }
   }
@@ -277,7 +277,7 @@ public final class LogMerge {
         padding -= chunk;
         out.write(
             StandardCharsets.US_ASCII.encode(" ".repeat(chunk - 1) + (padding == 0 ? "\n" : " ")));
-      } else if (warnings.isEmpty() || !(order.selection().follow() || hasNoMoreLines())) {
+      } else if (warnings.isEmpty() || !(logQuery.selection().follow() || hasNoMoreLines())) {
         return true;
       } else {
         out.write(warnings.removeFirst());

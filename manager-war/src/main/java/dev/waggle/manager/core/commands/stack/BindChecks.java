@@ -16,26 +16,26 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks the source of each bind mount against what exists on the nodes. */
-record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> notes) {
+record BindChecks(Stack stack, DataSurvey survey, boolean pinsData, List<Note> notes) {
   ServiceSpec check(ServiceSpec spec, WrittenBind bind) {
     Mount mount = Specs.mountAt(spec, bind.target()).orElseThrow();
     LocalData data = LocalData.of(spec.nameOrEmpty(), mount, 1).orElse(null);
     if (data == null) {
       return spec;
     }
-    DataCopies sightings = survey.of(stack.state(), data);
+    DataCopies copies = survey.of(stack.state(), data);
     Optional<Mount> deployed =
         stack
             .service(spec.nameOrEmpty())
             .flatMap(service -> Specs.mountAt(service.spec(), bind.target()))
             .filter(old -> old.source().equals(mount.source()));
-    boolean missing = sightings.filled().isEmpty() && sightings.empty().isEmpty();
+    boolean missing = copies.filled().isEmpty() && copies.empty().isEmpty();
     boolean pinned = DataClaims.of(spec, Labels.policies(spec), 1).contains(data);
     if (bind.relative().isPresent()) {
-      if (keepsData
-          && (pinned || sightings.shared())
+      if (pinsData
+          && (pinned || copies.shared())
           && notes.remove(bind.place().withMessage(Note.Level.WARNING, WrittenBind.NOT_COPIED))
-          && sightings.isNowhere()) {
+          && copies.isNowhere()) {
         notes.add(
             bind.place()
                 .withMessage(
@@ -46,8 +46,8 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
     }
     // An unresponsive node may have the path. A pinned task waits for that node's answer, but an
     // unpinned one would start with an empty directory.
-    boolean isNew = sightings.isNowhere() || (missing && pinned);
-    if (keepsData && bind.creates() && deployed.map(BindChecks::createsSource).orElse(isNew)) {
+    boolean isNew = copies.isNowhere() || (missing && pinned);
+    if (pinsData && bind.creates() && deployed.map(BindChecks::createsSource).orElse(isNew)) {
       BindOptions options =
           mount
               .bindOptions()
@@ -56,11 +56,11 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
           spec,
           mount.withBindOptions(Optional.of(options.withCreateMountpoint(Optional.of(true)))));
     }
-    if (sightings.isNowhere() && !createsSource(mount)) {
+    if (copies.isNowhere() && !createsSource(mount)) {
       notes.add(
           bind.place()
               .withMessage(
-                  keepsData ? Note.Level.WARNING : Note.Level.INFO,
+                  pinsData ? Note.Level.WARNING : Note.Level.INFO,
                   "no node has it, so nodes will reject the tasks: create it, or use the long form with bind.create_host_path: true"));
     }
     return spec;

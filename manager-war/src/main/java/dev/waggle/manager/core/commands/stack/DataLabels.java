@@ -116,25 +116,25 @@ final class DataLabels {
     if (pins.holder(data).isPresent()) {
       return true;
     }
-    DataCopies sightings =
+    DataCopies copies =
         DataCopies.of(stack.state(), survey.inventory(), data, DataGroup.allowedFor(List.of(spec)));
     boolean decidedEarlier =
         running.filter(old -> mayBePinned(old.spec())).isPresent() && stack.memory().keepsData();
-    if ((sightings.shared() && sightings.copies() <= 1) || survey.isOneEngine()) {
+    if ((copies.shared() && copies.copies() <= 1) || survey.isOneEngine()) {
       return false;
     }
     if (Specs.overlaps(writableSources, data.source())) {
       // Data once found on shared storage stays unpinned, even if a node is down or lacks it.
       boolean wasShared =
           decidedEarlier
-              && (sightings.filled().size() > sightings.copies()
-                  || (!sightings.silent().isEmpty()
+              && (copies.filled().size() > copies.copies()
+                  || (!copies.silent().isEmpty()
                       && VolumePins.isSingle(running.orElseThrow().spec())));
       return !wasShared;
     }
     // Copies of read-only data are interchangeable, so pin only if there may be just one.
     return !decidedEarlier
-        && (sightings.copies() == 1 || (sightings.copies() == 0 && !sightings.silent().isEmpty()));
+        && (copies.copies() == 1 || (copies.copies() == 0 && !copies.silent().isEmpty()));
   }
 
   /** Whether constraints keep the data's writers apart, so that each has its own copy. */

@@ -203,14 +203,14 @@ final class DataLines {
         + (sightings.filter(all -> all.empty().contains(node.id())).isPresent() ? ", empty" : "");
   }
 
-  private String otherCopies(DataCopies sightings, Node holder) {
+  private String otherCopies(DataCopies copies, Node holder) {
     List<NodeId> nodes =
-        sightings.filled().keySet().stream()
+        copies.filled().keySet().stream()
             .filter(
                 node ->
-                    !sightings.shared()
+                    !copies.shared()
                         && !Objects.equals(
-                            sightings.filled().get(node), sightings.filled().get(holder.id())))
+                            copies.filled().get(node), copies.filled().get(holder.id())))
             .toList();
     return nodes.isEmpty() ? "" : "; another copy is on " + Locator.names(after.state(), nodes);
   }

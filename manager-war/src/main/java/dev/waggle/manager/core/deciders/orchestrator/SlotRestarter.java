@@ -61,7 +61,7 @@ final class SlotRestarter {
   }
 
   private static Stream<Task> tasksLeaving(ClusterState state, NodeId node) {
-    return NodeStanding.losesTasks(state, node) || NodeStanding.shutsDown(state, node)
+    return NodeStanding.losesTasks(state, node) || NodeStanding.isShuttingDown(state, node)
         ? state.tasksOn(node).stream()
         : Stream.of();
   }

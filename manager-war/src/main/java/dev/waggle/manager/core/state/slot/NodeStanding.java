@@ -91,7 +91,7 @@ public final class NodeStanding {
             .isPresent();
   }
 
-  public static boolean shutsDown(ClusterState state, NodeId node) {
+  public static boolean isShuttingDown(ClusterState state, NodeId node) {
     return state
         .nodes()
         .get(node)
@@ -112,7 +112,7 @@ public final class NodeStanding {
    * not be restarted stays, too.
    */
   public static boolean movesForShutdown(ClusterState state, Task task) {
-    if (task.nodeId().filter(node -> shutsDown(state, node)).isEmpty()) {
+    if (task.nodeId().filter(node -> isShuttingDown(state, node)).isEmpty()) {
       return false;
     }
     TaskData data = new TaskData(state, task);

@@ -16,7 +16,7 @@ import dev.waggle.manager.adapter.gate.TestCa;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
-import dev.waggle.manager.core.agents.logs.LogOrder;
+import dev.waggle.manager.core.agents.logs.LogQuery;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.protocol.Headers;
 import dev.waggle.protocol.Paths;
@@ -54,8 +54,8 @@ class LogAnswerTest {
     follower = manager("follower").openLocal();
     follower.leaders.other(new LeaderView.Leader(leaderPort, "leader"));
     clusterPort = follower.openCluster();
-    LogOrder order =
-        new LogOrder(serviceId("web"), Optional.empty(), SELECTION, false, false, true, 1);
+    LogQuery order =
+        new LogQuery(serviceId("web"), Optional.empty(), SELECTION, false, false, true, 1);
     leader.server.on(
         LOGS,
         asked -> {

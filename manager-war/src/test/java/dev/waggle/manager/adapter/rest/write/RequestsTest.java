@@ -177,7 +177,7 @@ class RequestsTest {
   void only_an_administrator_plans_what_could_test_a_guess() {
     assertThat(
             WriteTable.ROWS.stream()
-                .filter(row -> row.method().equals("POST") && row.isOpenToPlan()))
+                .filter(row -> row.method().equals("POST") && row.anyRoleMayPlan()))
         .extracting(WriteTable.Row::path)
         .containsExactly(Paths.UPDATE_SERVICE, Paths.UPDATE_NODE);
     assertThat(refusal(all(post("/waggle/v1/secrets/pw/replace", "{'Data':'b2xk'}")), false))

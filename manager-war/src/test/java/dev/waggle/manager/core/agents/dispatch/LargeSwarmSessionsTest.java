@@ -54,10 +54,10 @@ class LargeSwarmSessionsTest {
   @Test
   void the_other_managers_probe_only_a_machine_that_has_not_answered_the_leader() {
     world.passWithProbes(4_000, true, "m1");
-    assertThat(probesOf(3_000)).isNotEmpty().allMatch(ProbeRequest::alone);
+    assertThat(probesOf(3_000)).isNotEmpty().allMatch(ProbeRequest::leaderOnly);
 
     world.silent("late", "m1");
-    assertThat(probesOf(1_000)).isNotEmpty().noneMatch(ProbeRequest::alone);
+    assertThat(probesOf(1_000)).isNotEmpty().noneMatch(ProbeRequest::leaderOnly);
   }
 
   @Test

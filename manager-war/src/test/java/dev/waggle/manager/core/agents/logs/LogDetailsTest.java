@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class LogDetailsTest {
   private static String line(boolean idsOnly) {
     LogSelection selection = new LogSelection(true, true, false, 0, LogSelection.ALL);
-    LogOrder order =
-        new LogOrder(Clusters.serviceId("web"), Optional.empty(), selection, false, true, true, 1);
+    LogQuery order =
+        new LogQuery(Clusters.serviceId("web"), Optional.empty(), selection, false, true, true, 1);
     LogPiece piece =
         new LogPiece(
             LogPiece.Kind.STDOUT,

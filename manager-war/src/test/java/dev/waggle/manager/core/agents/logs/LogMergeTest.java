@@ -277,8 +277,8 @@ class LogMergeTest implements Calls, LogMerge.Output {
   }
 
   private LogMerge merge(LogSelection selection, boolean prefixed, boolean terminal) {
-    LogOrder order =
-        new LogOrder(
+    LogQuery order =
+        new LogQuery(
             serviceId("web"), Optional.empty(), selection, prefixed, prefixed, terminal, 1);
     return new LogMerge(order, false, this, this, () -> {}, Clusters.WALL_CLOCK);
   }

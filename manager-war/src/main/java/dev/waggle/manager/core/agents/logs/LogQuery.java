@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param terminal whether the answer is plain bytes instead of frames
  * @param index the log index at which the leader found the service or task
  */
-public record LogOrder(
+public record LogQuery(
     ServiceId service,
     Optional<TaskId> task,
     LogSelection selection,
