@@ -36,7 +36,7 @@ final class FieldNames {
           "Doors",
           "Bookkeeping.impairment",
           "Lapse",
-          "LogOrder.selection",
+          "LogQuery.selection",
           "Wish",
           "PluginManifest.capabilities",
           "Implements",
