@@ -99,7 +99,7 @@ class DebianIT {
     assertThat(root.run(KERNEL + "; pgrep -a java || true")).isEmpty();
     assertThat(root.attempt("type java").status() != 0).isEqualTo(Shell.OWN_JAVA);
     assertThat(root.run("stat -c %a /etc/default/waggle")).isEqualTo("600");
-    assertThat(anna.run("man waggle")).contains("--data-dir DIR");
+    assertThat(anna.run("man waggle")).contains("--data-dir=DIR");
     assertThat(anna.run("waggle prepare"))
         .as("shares root's")
         .contains(HAS_CLASS_ARCHIVE ? "from /var/cache/waggle/" : "without a class archive");
