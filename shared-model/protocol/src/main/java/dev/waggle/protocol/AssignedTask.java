@@ -12,6 +12,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A task as the leader sends it to its node.
@@ -24,6 +25,8 @@ import java.util.Optional;
  * @param run the {@code docker run} options that the leader validated. Agents must not read them
  *     from the label, which an older leader passes on unchecked
  * @param data empty if the task has no local data to guard, and from older versions
+ * @param fallbackAuth the credentials to try if the registry refuses the first. Older agents ignore
+ *     them
  */
 @RecordBuilder
 public record AssignedTask(
@@ -33,7 +36,8 @@ public record AssignedTask(
     List<PortConfig> ports,
     Optional<String> registryAuth,
     Optional<RunOptions> run,
-    Optional<DataGuard> data)
+    Optional<DataGuard> data,
+    Optional<String> fallbackAuth)
     implements AssignedTaskBuilder.With {
   public AssignedTask {
     serviceLabels = Copies.of(serviceLabels);
@@ -45,7 +49,15 @@ public record AssignedTask(
 
   public AssignedTask(
       Task task, String serviceName, List<PortConfig> ports, Optional<String> registryAuth) {
-    this(task, serviceName, Map.of(), ports, registryAuth, Optional.empty(), Optional.empty());
+    this(
+        task,
+        serviceName,
+        Map.of(),
+        ports,
+        registryAuth,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public TaskId id() {
@@ -60,9 +72,14 @@ public record AssignedTask(
     return task.desiredState();
   }
 
+  /** Returns the registry logins in the order to try them. */
+  public List<String> logins() {
+    return Stream.concat(registryAuth.stream(), fallbackAuth.stream()).toList();
+  }
+
   /** Returns a copy without registry credentials, which must not be written to disk. */
   public AssignedTask withoutCredentials() {
-    return withRegistryAuth(Optional.empty());
+    return withRegistryAuth(Optional.empty()).withFallbackAuth(Optional.empty());
   }
 
   @Override

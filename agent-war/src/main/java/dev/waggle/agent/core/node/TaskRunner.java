@@ -68,7 +68,7 @@ final class TaskRunner {
       return;
     }
     boolean preparing = runningAction.filter(TaskAction.Prepare.class::isInstance).isPresent();
-    pullOutdated |= preparing && !assigned.registryAuth().equals(task.assigned().registryAuth());
+    pullOutdated |= preparing && !assigned.logins().equals(task.assigned().logins());
     boolean mustStop = !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
     // Cancel the prepare, or it would check the task's local data against outdated settings.
     boolean newGuard = preparing && !assigned.data().equals(task.assigned().data());

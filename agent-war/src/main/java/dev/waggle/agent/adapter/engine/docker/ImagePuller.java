@@ -6,11 +6,14 @@ import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.adapter.engine.docker.translate.ImageRef;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
+import dev.waggle.model.api.RegistryError;
 import dev.waggle.protocol.AssignedTask;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -58,13 +61,17 @@ final class ImagePuller implements AutoCloseable {
 
   /** Pulls the newest image. A registry error is only recorded: the node may have the image. */
   void pull(AssignedTask task, Consumer<Progress> progress) {
-    ImageRef image = new ContainerSpecTranslator(task).image();
+    pull(new ContainerSpecTranslator(task).image(), task.logins(), progress);
+  }
+
+  /** Pulls with the first login that the registry accepts, or else with none. Returns the error. */
+  Optional<String> pull(ImageRef image, List<String> logins, Consumer<Progress> progress) {
     if (preferOffline || image.isBareId()) {
-      return;
+      return Optional.empty();
     }
-    WantedImage wanted = imageOf(task);
+    WantedImage wanted = new WantedImage(image.name(), logins.stream().findFirst());
     store.ifPresent(own -> own.awaitRemoval(image.name()));
-    Supplier<Optional<String>> pull = () -> await(wanted, progress);
+    Supplier<Optional<String>> pull = () -> tryLogins(image.name(), logins, progress);
     Optional<String> error =
         image.hasDigest() && queries.hasImage(image.name())
             ? Optional.empty()
@@ -77,6 +84,7 @@ final class ImagePuller implements AutoCloseable {
       error.ifPresent(
           why -> LOG.log(Level.INFO, "image {0} could not be pulled: {1}", wanted, why));
     }
+    return error;
   }
 
   /** Explains a "not found" from a container create by the result of the preceding pull. */
@@ -100,6 +108,22 @@ final class ImagePuller implements AutoCloseable {
   @Override
   public void close() {
     pulls.close();
+  }
+
+  private Optional<String> tryLogins(
+      String image, List<String> logins, Consumer<Progress> progress) {
+    List<String> refusals = new ArrayList<>();
+    for (String login : logins) {
+      Optional<String> error = await(new WantedImage(image, Optional.of(login)), progress);
+      if (error.isEmpty() || RegistryError.of(image, error.get()) != RegistryError.DENIED) {
+        return error;
+      }
+      refusals.add(error.get());
+    }
+    // Some registries refuse even public images to an expired login. If this fails too, the login
+    // is what to mend.
+    return await(new WantedImage(image, Optional.empty()), progress)
+        .map(why -> refusals.isEmpty() || ABORTED.matcher(why).find() ? why : refusals.get(0));
   }
 
   private Optional<String> await(WantedImage wanted, Consumer<Progress> progress) {

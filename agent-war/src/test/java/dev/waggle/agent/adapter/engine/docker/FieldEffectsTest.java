@@ -109,6 +109,7 @@ class FieldEffectsTest {
         stored.endpointSpec().map(EndpointSpec::portsOrEmpty).orElse(List.of()),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

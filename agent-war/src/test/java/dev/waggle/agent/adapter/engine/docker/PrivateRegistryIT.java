@@ -173,6 +173,16 @@ class PrivateRegistryIT {
     assertRuns(IMAGE, Optional.of(RegistryAccount.of(Payload.of(file)).authFor(IMAGE)));
   }
 
+  @Test
+  void a_refused_login_is_followed_by_the_next() {
+    AssignedTask task =
+        task(IMAGE, Optional.of(running.orElseThrow().credentials("expired")))
+            .withFallbackAuth(credentials());
+    engine.pull(task);
+    engine.create(task);
+    assertThat(engine.start(task).phase()).isEqualTo(Phase.RUNNING);
+  }
+
   /** The formats used by docker-py with a credential helper, and by scripts. */
   @ParameterizedTest
   @ValueSource(

@@ -14,7 +14,6 @@ import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
-import dev.waggle.model.policy.RegistryAccount;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.network.EndpointSpec;
@@ -159,17 +158,19 @@ public final class AssignmentPlanner {
         state
             .specWithDefaultsOf(task)
             .orElseThrow(() -> new AssertionError("no spec retained for task " + task.id()));
-    String image = spec.taskTemplate().containerOrEmpty().imageOrEmpty();
+    List<String> logins =
+        login(state, task).isPresent()
+            ? RegistrySecrets.logins(state, spec.taskTemplate(), spec.registryAuth())
+            : spec.registryAuth().stream().toList();
     return new AssignedTask(
         task.withSpec(spec.taskTemplate()),
         spec.serviceName(),
         spec.serviceLabels(),
         spec.endpoint().map(EndpointSpec::portsOrEmpty).orElse(List.of()),
-        login(state, task)
-            .map(data -> RegistryAccount.of(data).authFor(image))
-            .or(spec::registryAuth),
+        logins.stream().findFirst(),
         spec.policiesOrNone().run(),
-        dataGuard(state, task));
+        dataGuard(state, task),
+        logins.stream().skip(1).findFirst());
   }
 
   /** Returns the node's pre-start check of the task's volumes; empty once the task has started. */

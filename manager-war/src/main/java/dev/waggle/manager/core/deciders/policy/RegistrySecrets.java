@@ -11,10 +11,13 @@ import dev.waggle.model.object.Secret;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LabelFault;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.RegistryAccount;
 import dev.waggle.model.policy.RegistryPrefix;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.TaskSpec;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Registry credentials in secrets with {@link Label#REGISTRY}. They are inactive until the swarm
@@ -34,6 +37,19 @@ public final class RegistrySecrets {
             .flatMap(prefix -> state.registrySecret(prefix).stream())
             .findFirst()
         : Optional.empty();
+  }
+
+  /**
+   * Returns the logins for the task's image in the order to try them: the registry secret's, then
+   * the service's own. If the registry refuses all, nodes try without one.
+   */
+  public static List<String> logins(ClusterState state, TaskSpec task, Optional<String> own) {
+    String image = task.containerOrEmpty().imageOrEmpty();
+    Optional<String> fromSecret =
+        of(state, task)
+            .flatMap(secret -> secret.spec().data())
+            .map(data -> RegistryAccount.of(data).authFor(image));
+    return Stream.concat(fromSecret.stream(), own.stream()).toList();
   }
 
   /** Checks a secret's registry label. Enables the feature, so call it right before the write. */

@@ -3,11 +3,11 @@ package dev.waggle.manager.core.deciders.update;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.api.RegistryAuth;
+import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.ImageReference;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,11 +23,6 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
       Pattern.compile("(?i)\"(?:password|auth|identitytoken|registrytoken)\"\\s*+:\\s*+\"[^\"]");
   private static final Pattern PULL_FAILED =
       Pattern.compile("(?s)No such image: (\\S+).*?: the pull failed: (.*)");
-  private static final Pattern REFUSED =
-      Pattern.compile("(?i)unauthorized|denied|forbidden|authenticat|authorization");
-
-  /** Matches what separates the parts of an image's name, even if URL-encoded. */
-  private static final Pattern NAME_SEPARATOR = Pattern.compile("%\\p{XDigit}{2}|[^\\w.-]");
 
   /** Like {@link #forPrevious}, but uses the older credentials if the newest were refused. */
   static Optional<String> forPreviousAfter(Task failed, Service service) {
@@ -38,16 +33,9 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
         .or(() -> forPrevious(service));
   }
 
-  /** Whether a pull was denied. Ignores the words of the image's name, which the error quotes. */
   private static boolean isRefusal(String err) {
     Matcher pull = PULL_FAILED.matcher(err);
-    if (!pull.matches()) {
-      return false;
-    }
-    List<String> name = NAME_SEPARATOR.splitAsStream(pull.group(1)).toList();
-    return NAME_SEPARATOR
-        .splitAsStream(pull.group(2))
-        .anyMatch(word -> !name.contains(word) && REFUSED.matcher(word).find());
+    return pull.matches() && RegistryError.of(pull.group(1), pull.group(2)) == RegistryError.DENIED;
   }
 
   /** The credentials for the service's previous spec; none without one. */

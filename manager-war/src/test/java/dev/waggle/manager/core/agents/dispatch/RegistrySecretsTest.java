@@ -91,6 +91,19 @@ class RegistrySecretsTest {
     assertThat(sentAfter(SecretCommands.remove("all"))).isEqualTo("own");
   }
 
+  @Test
+  void the_login_of_the_service_follows_that_of_the_secret() {
+    runner.done(SecretCommands.create(login("all", "r.test", "me:pw")));
+    assertThat(AssignmentPlanner.completeSet(runner.state(), nodeId("n1"), 1, 1).tasks())
+        .filteredOn(one -> one.task().slot() == 1)
+        .singleElement()
+        .satisfies(
+            one -> {
+              assertThat(one.logins()).hasSize(2).endsWith("b3du");
+              assertThat(one.withoutCredentials().logins()).isEmpty();
+            });
+  }
+
   /** Returns every kind of command by which a secret can claim the registry prefix. */
   private List<Command<?>> claims(String prefix) {
     runner.done(

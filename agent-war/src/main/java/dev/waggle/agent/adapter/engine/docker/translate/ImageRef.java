@@ -9,7 +9,7 @@ public record ImageRef(String name) {
   private static final String DIGEST_MARK = "@";
 
   /** Appends {@code :latest} if there is no tag or digest, as the engine does. */
-  static ImageRef of(String image) {
+  public static ImageRef of(String image) {
     ImageRef ref = new ImageRef(image);
     boolean complete = ref.isBareId() || ref.hasDigest() || ref.hasTag();
     return complete ? ref : new ImageRef(image + ":latest");
