@@ -1,7 +1,6 @@
 """What VIPs and published ports cost beside a plain veth, and how fast they follow their tasks."""
 
 import contextlib
-import datetime
 import os
 import subprocess
 import tempfile
@@ -10,6 +9,7 @@ import time
 from machines import TOOL, CannotRun, eventually, processor_seconds, say
 from report import Results
 from swarms import WaggleSwarm
+from timeline import epoch
 
 TRAFFIC = os.path.join(os.path.dirname(TOOL), "traffic")
 NODES = (1, 2, 3)
@@ -52,12 +52,12 @@ class Clients:
         eventually("port %d answers" % port, answered, every=0.5)
 
     @contextlib.contextmanager
-    def load(self, port):
+    def load(self, port, pause=0.03):
         """Gives a list that afterwards has each request: begin, target, error and answer."""
         requests = []
         with tempfile.TemporaryFile("a+") as out:
             with subprocess.Popen(
-                    ["nsenter", "--net=" + self.outside, TRAFFIC, "load", "0.03", *self.targets(port)],
+                    ["nsenter", "--net=" + self.outside, TRAFFIC, "load", str(pause), *self.targets(port)],
                     stdin=subprocess.PIPE, stdout=out):
                 yield requests
                 time.sleep(0.2)
@@ -117,8 +117,7 @@ class Bench(Clients):
         with self.load(port) as requests:
             started = self.start(name, port, SERVER)["StartedAt"]
             self.until_answered(port)
-        whole, _, fraction = started.rstrip("Z").partition(".")
-        began = datetime.datetime.fromisoformat(whole + "+00:00").timestamp() + float("0." + fraction)
+        began = epoch(started)
         last = max(min(float(at) for at, to, error, _ in requests if to == target and not error)
                    for target in self.targets(port))
         self.add(prefix + "container runs → answers on all nodes", last - began, "s", "≤ 1 s")
