@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,6 +46,10 @@ public final class TaskErrors {
 
   /** Matches a Go-quoted string, even if truncation removed its closing quote. */
   private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.?)*+(?:\"|$)");
+
+  /** The engine quotes the type of a mount that it refuses. That is a keyword, not a value. */
+  private static final Pattern MOUNT_TYPE =
+      Pattern.compile("(?<=mount config for type )\"(?:bind|volume|tmpfs|image|cluster|npipe)\"");
 
   /** Go's {@code exec: "x": stat x: no such file} repeats the command without quotes. */
   private static final Pattern STAT = Pattern.compile("(?s)(\": stat ).*(: [^:]*)$");
@@ -76,7 +82,7 @@ public final class TaskErrors {
     }
     String text =
         STAT.matcher(Credentials.redactMountAndUrl(message)).replaceFirst("$1" + ELLIPSIS + "$2");
-    text = QUOTED.matcher(text).replaceAll('"' + ELLIPSIS + '"');
+    text = redactQuoted(text, any -> true);
     return ANY_VALUE.matcher(text).replaceAll("=" + ELLIPSIS);
   }
 
@@ -135,9 +141,25 @@ public final class TaskErrors {
       return text;
     }
     text = Credentials.redact(text);
+    return redactQuoted(text, quoted -> mayBeOfAValue(quoted, values));
+  }
+
+  private static String redactQuoted(String text, Predicate<String> mayBeSecret) {
     return QUOTED
         .matcher(text)
-        .replaceAll(quoted -> mayBeOfAValue(quoted.group(), values) ? '"' + ELLIPSIS + '"' : "$0");
+        .replaceAll(
+            quoted ->
+                !isMountType(text, quoted) && mayBeSecret.test(quoted.group())
+                    ? '"' + ELLIPSIS + '"'
+                    : "$0");
+  }
+
+  private static boolean isMountType(String text, MatchResult quoted) {
+    return MOUNT_TYPE
+        .matcher(text)
+        .region(quoted.start(), quoted.end())
+        .useTransparentBounds(true)
+        .matches();
   }
 
   /** Whether the quoted text may be an escaped or partial value, which a search would miss. */

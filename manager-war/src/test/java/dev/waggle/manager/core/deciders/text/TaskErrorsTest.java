@@ -138,6 +138,8 @@ class TaskErrorsTest {
         "starting: mount a:/v, data: u=a,p=hush…|starting: mount a:/v, data: …",
         "starting: exec: \"app -p hush\": executable file not found|starting: exec: \"…\": executable file not found",
         "preparing: invalid variable: A=hu:sh: exit code 1|preparing: invalid variable: A=…: exit code 1",
+        "invalid mount config for type \"bind\": bad \"bind\"|invalid mount config for type \"bind\": bad \"…\"",
+        "invalid mount config for type \"hush\"|invalid mount config for type \"…\"",
         "rpc error: code = Unknown desc = gone|rpc error: code = Unknown desc = gone"
       })
   void a_message_is_cleaned_without_its_spec_and_then_stays(String stored, String cleaned) {
