@@ -50,13 +50,7 @@ public record DesiredStack(
       return write.get().orThrow();
     } catch (RejectedException refused) {
       Note place = type.equals("service") ? places.get(name) : null;
-      String why =
-          refused
-              .rejection()
-              .reason()
-              .replaceFirst(
-                  "^network \\S+ not found$",
-                  "$0. Create it with \"docker network create -d overlay\"");
+      String why = refused.rejection().reason();
       throw new RejectedException(
           Rejection.badParameter(
               (place == null ? type + " " + name + ": " : place.format()) + why));

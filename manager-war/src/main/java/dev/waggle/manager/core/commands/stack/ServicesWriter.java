@@ -16,7 +16,6 @@ import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
-import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.service.RestartCondition;
@@ -107,10 +106,7 @@ record ServicesWriter(
     refuseIf(
         running.isEmpty() && state.serviceNamed(spec.nameOrEmpty()).isPresent(),
         "a service with this name exists, and is not of this stack: remove it, or choose another name");
-    UsedPayloads.missing(state, spec)
-        .ifPresent(
-            missing ->
-                refuseIf(true, missing.reason() + ". Create what is external before you deploy"));
+    MissingExternal.refusal(state, spec, wanted.services()).ifPresent(why -> refuseIf(true, why));
     spec = PolicyRules.keepReplicas(spec, running.map(old -> old.spec().replicas()).orElse(0L));
     if (running.isEmpty()) {
       return new Step(spec, running, StackFields.ofNew(spec));

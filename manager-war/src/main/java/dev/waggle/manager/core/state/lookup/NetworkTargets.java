@@ -55,6 +55,14 @@ public final class NetworkTargets {
         : state.networks().stream().filter(n -> n.id().value().startsWith(target)).toList();
   }
 
+  /** Returns the spec's references that match no network. */
+  public static List<String> missing(ClusterState state, ServiceSpec spec) {
+    return spec.taskNetworks().stream()
+        .filter(config -> !isBuiltIn(config) && matches(state, config).isEmpty())
+        .map(config -> config.target().orElse(""))
+        .toList();
+  }
+
   /** Why a service cannot have the networks that the spec names or its ports need. */
   public static Optional<Rejection> refusal(ClusterState state, ServiceSpec spec) {
     boolean lacksIngress =

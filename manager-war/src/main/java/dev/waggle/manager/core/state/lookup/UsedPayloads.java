@@ -10,7 +10,6 @@ import dev.waggle.model.object.Config;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.container.ConfigReference;
-import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
@@ -22,21 +21,22 @@ public final class UsedPayloads {
 
   /** Returns a rejection that lists all missing secrets, or else all missing configs. */
   public static Optional<Rejection> missing(ClusterState state, ServiceSpec spec) {
-    ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
-    return notFound(
-            "secret",
-            container.secretsOrEmpty().stream()
-                .filter(used -> !hasName(secret(state, used), used.secretName()))
-                .map(used -> used.secretName().orElse(""))
-                .toList())
-        .or(
-            () ->
-                notFound(
-                    "config",
-                    container.configsOrEmpty().stream()
-                        .filter(used -> !hasName(config(state, used), used.configName()))
-                        .map(used -> used.configName().orElse(""))
-                        .toList()));
+    return notFound("secret", missingSecrets(state, spec))
+        .or(() -> notFound("config", missingConfigs(state, spec)));
+  }
+
+  public static List<String> missingSecrets(ClusterState state, ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().containerOrEmpty().secretsOrEmpty().stream()
+        .filter(used -> !hasName(secret(state, used), used.secretName()))
+        .map(used -> used.secretName().orElse(""))
+        .toList();
+  }
+
+  public static List<String> missingConfigs(ClusterState state, ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().containerOrEmpty().configsOrEmpty().stream()
+        .filter(used -> !hasName(config(state, used), used.configName()))
+        .map(used -> used.configName().orElse(""))
+        .toList();
   }
 
   /** Looks up the secret by the reference's id, ignoring its name. */

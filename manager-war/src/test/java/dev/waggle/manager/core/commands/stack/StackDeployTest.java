@@ -56,6 +56,22 @@ class StackDeployTest {
   }
 
   @Test
+  void a_refusal_names_all_that_is_missing() {
+    String file =
+        """
+        services:
+          a: {image: app, secrets: [one]}
+          b: {image: app, secrets: [one, two], configs: [page], networks: [edge]}
+        secrets: {one: {external: true}, two: {external: true}}
+        configs: {page: {external: true}}
+        networks: {edge: {external: true}}
+        """;
+    assertThatThrownBy(() -> shop.deploy(file))
+        .hasMessageContaining("services.a: secret not found: one.")
+        .hasMessageEndingWith("Also missing: config page, network edge, secret two");
+  }
+
+  @Test
   void an_unchanged_stack_writes_nothing_also_after_a_restart_of_a_service() {
     shop.rollOut(FILE);
     world.force("shop_web");
