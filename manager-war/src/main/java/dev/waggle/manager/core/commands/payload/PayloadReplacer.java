@@ -84,12 +84,16 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
                         .formatted(kind.typeName(), stored.key(), stored.name())));
   }
 
-  /** Replaces the object, and its id in every service's spec. This does not start a job's run. */
+  /**
+   * Replaces the object, and its id in every service's spec. This does not start a job's run. If
+   * the data is the same, only the services that have older data are updated, as after a rollback.
+   */
   Verdict<Replaced> replaceInServices(Draft draft, T stored, T next, DecisionContext context) {
-    if (stored.spec().hasContentOf(next.spec())) {
-      return relabel(draft, stored, next.spec().labelsOrEmpty(), context);
-    }
-    List<T> versions = kind.versions(draft.state(), stored);
+    boolean same = stored.spec().hasContentOf(next.spec());
+    List<T> versions =
+        kind.versions(draft.state(), stored).stream()
+            .filter(version -> !same || version.isSuperseded())
+            .toList();
     Set<String> ids = versions.stream().map(T::key).collect(Collectors.toSet());
     List<Service> users = kind.usersOf(draft.state(), versions);
     Optional<Rejection> refusal =
@@ -101,15 +105,19 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    return supersede(draft, stored, next, context)
-        .then(
-            id -> {
-              for (Service service : users) {
-                ServiceSpec spec = PayloadReferences.replaceIds(service.spec(), ids, next.key());
-                SpecWrite.of(Cause.REPLACE_SECRET, draft, context, service, spec).store().orThrow();
-              }
-              return Verdict.accepted(new Replaced(next.key(), true));
-            });
+    String id = (same ? stored : next).key();
+    Verdict<?> written =
+        same
+            ? relabel(draft, stored, next.spec().labelsOrEmpty(), context)
+            : supersede(draft, stored, next, context);
+    return written.then(
+        any -> {
+          for (Service service : users) {
+            ServiceSpec spec = PayloadReferences.replaceIds(service.spec(), ids, id);
+            SpecWrite.of(Cause.REPLACE_SECRET, draft, context, service, spec).store().orThrow();
+          }
+          return Verdict.accepted(new Replaced(id, !same || !users.isEmpty()));
+        });
   }
 
   Verdict<Replaced> relabel(

@@ -214,6 +214,22 @@ class PayloadReplacerTest {
   }
 
   @Test
+  void the_same_bytes_reach_a_service_that_was_rolled_back() {
+    SecretId old = created("pw");
+    create(user("web", old));
+    create(user("api", old));
+    Replaced replaced = runner.done(replace("pw", "new"));
+    runner.done(new ServiceRollback(Optional.empty(), true).command("web"));
+    Service upToDate = service("api");
+
+    assertThat(runner.done(replace("pw", "new"))).isEqualTo(replaced);
+
+    assertThat(ids(service("web").spec())).containsExactly(replaced.id());
+    assertThat(service("api")).isEqualTo(upToDate);
+    assertThat(runner.done(replace("pw", "new")).changed()).isFalse();
+  }
+
+  @Test
   void the_same_bytes_change_nothing() {
     SecretId old = created("pw");
     Secret before = current();
