@@ -20,11 +20,17 @@ import org.pcollections.TreePSet;
 public final class ServiceTasks {
   static final ServiceTasks NONE =
       new ServiceTasks(
-          TreePMap.empty(), 0, TreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+          TreePMap.empty(),
+          0,
+          TreePSet.empty(),
+          TreePSet.empty(),
+          HashTreePMap.empty(),
+          HashTreePMap.empty());
 
   private final TreePMap<Long, Slot> slots;
   private final int occupied;
   private final TreePSet<Long> vacant;
+  private final TreePSet<Long> overlapping;
   private final PMap<Long, Integer> bySpec;
   private final PMap<NodeId, Integer> activeByNode;
 
@@ -76,11 +82,13 @@ public final class ServiceTasks {
       TreePMap<Long, Slot> slots,
       int occupied,
       TreePSet<Long> vacant,
+      TreePSet<Long> overlapping,
       PMap<Long, Integer> bySpec,
       PMap<NodeId, Integer> activeByNode) {
     this.slots = slots;
     this.occupied = occupied;
     this.vacant = vacant;
+    this.overlapping = overlapping;
     this.bySpec = bySpec;
     this.activeByNode = activeByNode;
   }
@@ -124,6 +132,9 @@ public final class ServiceTasks {
             next.tasks.isEmpty() ? slots.minus(task.slot) : slots.plus(task.slot, next),
             occupied + Integer.signum(next.wanted) - Integer.signum(old.wanted),
             next.wanted == 0 && next.stopped > 0 ? vacant.plus(task.slot) : vacant.minus(task.slot),
+            task.slot > 0 && next.wanted > 1
+                ? overlapping.plus(task.slot)
+                : overlapping.minus(task.slot),
             addCount(bySpec, task.spec, delta),
             activeByNode)
         .adjustNode(task, delta);
@@ -134,7 +145,12 @@ public final class ServiceTasks {
         .map(
             node ->
                 new ServiceTasks(
-                    slots, occupied, vacant, bySpec, addCount(activeByNode, node, delta)))
+                    slots,
+                    occupied,
+                    vacant,
+                    overlapping,
+                    bySpec,
+                    addCount(activeByNode, node, delta)))
         .orElse(this);
   }
 
@@ -168,6 +184,11 @@ public final class ServiceTasks {
   /** The slots without a wanted task, but with one that is not being removed. */
   public Set<Long> vacantSlots() {
     return vacant;
+  }
+
+  /** The numbered slots with several wanted tasks, as in a start-first update. */
+  public Set<Long> overlappingSlots() {
+    return overlapping;
   }
 
   /** Whether a task in any state was made from that version of the spec. */

@@ -16,23 +16,31 @@ final class Candidates {
    * A candidate for each node.
    *
    * @param views in the order of the nodes' ids
+   * @param affinities see {@link GroupQueue#affinities}
    * @param memory the recent failures; those stored in the state are added to it
    */
   static List<Candidate> of(
       ClusterState state,
       Demand demand,
       Collection<NodeView> views,
+      Map<NodeId, Integer> affinities,
       FailureMemory memory,
       long nowMillis) {
     ServiceTasks tasks = state.slotsOf(demand.service());
     memory.loadOnce(state, demand.service(), nowMillis);
     Map<NodeId, Integer> failures = memory.of(demand, nowMillis);
+    Map<NodeId, Integer> outgoing = new ReplacedTasks(state, demand.service()).outgoing();
     List<Candidate> candidates = new ArrayList<>(views.size());
     for (NodeView view : views) {
       NodeId node = view.node().id();
       candidates.add(
           new Candidate(
-              view, candidates.size(), tasks.activeOn(node), failures.getOrDefault(node, 0)));
+              view,
+              candidates.size(),
+              tasks.activeOn(node),
+              outgoing.getOrDefault(node, 0),
+              affinities.getOrDefault(node, 0),
+              failures.getOrDefault(node, 0)));
     }
     return candidates;
   }

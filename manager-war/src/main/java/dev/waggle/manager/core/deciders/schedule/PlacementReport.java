@@ -11,6 +11,7 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -43,7 +44,7 @@ public record PlacementReport(
    *
    * @param accepts whether all filters let the task pass
    * @param refusal the reason, if the node does not accept
-   * @param tasksOfService active tasks of the service on the node; fewest is best
+   * @param tasksOfService active tasks of the service that stay on the node; fewest is best
    * @param tasks active tasks of all services on the node
    * @param recentFailures this spec's failures on the node in five minutes; five rank it last
    */
@@ -91,7 +92,8 @@ public record PlacementReport(
         nodesToCheck(state, task).stream()
             .map(node -> new NodeView(state, node, takesTasks.test(node.id())))
             .toList();
-    return Candidates.of(state, demand, views, new FailureMemory(), state.clusterMillis()).stream()
+    return Candidates.of(state, demand, views, Map.of(), new FailureMemory(), state.clusterMillis())
+        .stream()
         .sorted(Candidate.SPREAD)
         .map(
             candidate ->

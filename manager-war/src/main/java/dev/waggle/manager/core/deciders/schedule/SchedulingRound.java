@@ -279,9 +279,8 @@ final class SchedulingRound {
   }
 
   private void spread(List<WaitingTask> tasks, Group group) {
-    int placed = isRefusedByAll(group) ? 0 : assignInOrder(tasks, group);
+    List<WaitingTask> unplaced = isRefusedByAll(group) ? tasks : assignInOrder(tasks, group);
     unflushedServices.add(group.demand().service());
-    List<WaitingTask> unplaced = tasks.subList(placed, tasks.size());
     if (!unplaced.isEmpty()) {
       waitingSpecs.add(group.spec());
     }
@@ -297,7 +296,7 @@ final class SchedulingRound {
     // Rank lazily: most pinned tasks have only one possible node.
     Map<Demand, SpreadRanker.Branch> rankCache = new HashMap<>();
     Supplier<SpreadRanker.Branch> ranked =
-        () -> rankCache.computeIfAbsent(group.demand(), this::ranked);
+        () -> rankCache.computeIfAbsent(group.demand(), demand -> ranked(demand, Map.of()));
     for (WaitingTask task : tasks) {
       Optional<String> why =
           pinned()
@@ -308,8 +307,9 @@ final class SchedulingRound {
     }
   }
 
-  private SpreadRanker.Branch ranked(Demand demand) {
-    return SpreadRanker.rank(candidates(demand), demand.placement().preferencesOrEmpty());
+  private SpreadRanker.Branch ranked(Demand demand, Map<NodeId, Integer> affinities) {
+    return SpreadRanker.rank(
+        candidates(demand, affinities), demand.placement().preferencesOrEmpty());
   }
 
   /** Whether all nodes refuse the group. Returns false if too many nodes have no cached result. */
@@ -327,17 +327,18 @@ final class SchedulingRound {
             .allMatch(view -> group.check(view).isPresent());
   }
 
-  /** Assigns the tasks in order until one fits no node. Returns how many were assigned. */
-  private int assignInOrder(List<WaitingTask> tasks, Group group) {
-    SpreadRanker.Branch ranked = ranked(group.demand());
-    int placed = 0;
-    for (WaitingTask task : tasks) {
-      if (!ranked.place(candidate -> tryAssign(candidate, task, group))) {
-        return placed;
+  /** Assigns tasks to the best nodes until one fits no node. Returns the rest. */
+  private List<WaitingTask> assignInOrder(List<WaitingTask> tasks, Group group) {
+    GroupQueue queue = new GroupQueue(tasks, new ReplacedTasks(before, group.demand().service()));
+    SpreadRanker.Branch ranked = ranked(group.demand(), queue.affinities());
+    Predicate<Candidate> attempt =
+        best -> queue.offer(best.view().node().id(), task -> tryAssign(best, task, group));
+    while (!queue.isEmpty()) {
+      if (!ranked.place(attempt)) {
+        break;
       }
-      placed++;
     }
-    return placed;
+    return queue.unplaced();
   }
 
   private boolean tryAssign(Candidate candidate, WaitingTask task, Group group) {
@@ -353,11 +354,12 @@ final class SchedulingRound {
         && !arrivals.mayTake(candidate.view().node().id(), demand.service());
   }
 
-  private List<Candidate> candidates(Demand demand) {
+  private List<Candidate> candidates(Demand demand, Map<NodeId, Integer> affinities) {
     if (unflushedServices.contains(demand.service())) {
       flush();
     }
-    return Candidates.of(draft.state(), demand, allViews(), failures, context.clusterMillis());
+    return Candidates.of(
+        draft.state(), demand, allViews(), affinities, failures, context.clusterMillis());
   }
 
   private void assign(WaitingTask waiting, NodeView view, Demand demand, String message) {

@@ -81,14 +81,17 @@ public final class SpreadRanker {
   abstract static sealed class Branch permits Leaf, Fork {
     static final Comparator<Branch> FEWEST_TASKS =
         Comparator.<Branch>comparingLong(branch -> branch.tasks)
+            .thenComparingLong(branch -> -branch.affinity)
             .thenComparing(branch -> branch.value);
 
     private final String value;
     private long tasks;
+    private long affinity;
 
-    private Branch(String value, long tasks) {
+    private Branch(String value, long tasks, long affinity) {
       this.value = value;
       this.tasks = tasks;
+      this.affinity = affinity;
     }
 
     /**
@@ -100,6 +103,7 @@ public final class SpreadRanker {
     final boolean place(Predicate<Candidate> attempt) {
       boolean placed = placeBelow(attempt);
       tasks += placed ? 1 : 0;
+      affinity -= placed && affinity > 0 ? 1 : 0;
       return placed;
     }
 
@@ -110,7 +114,10 @@ public final class SpreadRanker {
     private final PriorityQueue<Candidate> nodes = new PriorityQueue<>(Candidate.SPREAD);
 
     private Leaf(String value, Collection<Candidate> candidates) {
-      super(value, candidates.stream().mapToLong(Candidate::tasksOfService).sum());
+      super(
+          value,
+          candidates.stream().mapToLong(Candidate::tasksOfService).sum(),
+          candidates.stream().mapToLong(Candidate::affinity).sum());
       nodes.addAll(candidates);
     }
 
@@ -131,7 +138,10 @@ public final class SpreadRanker {
     private final PriorityQueue<Branch> branches = new PriorityQueue<>(FEWEST_TASKS);
 
     private Fork(String value, List<Branch> below) {
-      super(value, below.stream().mapToLong(branch -> branch.tasks).sum());
+      super(
+          value,
+          below.stream().mapToLong(branch -> branch.tasks).sum(),
+          below.stream().mapToLong(branch -> branch.affinity).sum());
       branches.addAll(below);
     }
 
