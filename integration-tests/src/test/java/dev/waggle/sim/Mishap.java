@@ -56,7 +56,7 @@ enum Mishap {
     return spec -> spec.withTaskTemplate(change.apply(spec.taskTemplateOrEmpty()));
   }
 
-  private static UnaryOperator<ServiceSpec> image(String image) {
+  static UnaryOperator<ServiceSpec> image(String image) {
     return task(task -> task.withContainerSpec(task.containerOrEmpty().withImage(image)));
   }
 

@@ -17,6 +17,7 @@ import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,7 +26,8 @@ import java.util.function.Consumer;
 /**
  * A host's container engine: slow, failing at times; containers live on without the agent. Images
  * whose names begin with {@link #CRASHING} give containers that end soon after their start; images
- * whose names begin with {@link #MISSING} do not exist.
+ * whose names begin with {@link #MISSING} do not exist. {@link SimProgram} gives an image a health
+ * check.
  */
 public final class SimEngine {
   public static final String CRASHING = "crashing";
@@ -54,6 +56,7 @@ public final class SimEngine {
   private final SimContainers containers;
   private final SimImages images;
   private final Set<TaskId> cancelled = new TreeSet<>();
+  private final Map<TaskId, SimProgram> programs = new HashMap<>();
   private Condition condition = Condition.ANSWERS;
   private Optional<Long> stopTakes = Optional.empty();
   private final Map<String, Long> pluginBusyUntil = new HashMap<>();
@@ -256,6 +259,7 @@ public final class SimEngine {
       return StepOutcome.temporary("volume " + gone.get() + DataGuard.GONE);
     }
     host.volumes().prepared(local.assigned());
+    programs.computeIfAbsent(local.id(), id -> new SimProgram(local));
     Task task = local.assigned().task();
     return StepOutcome.done(
         containers.make(
@@ -286,7 +290,10 @@ public final class SimEngine {
     if (world.faults().strikes(Fault.START_FAILED)) {
       return StepOutcome.fatal("cannot start container");
     }
-    ContainerView running = ContainerView.running(container.get().id(), 1_000 + made);
+    SimProgram program =
+        Objects.requireNonNullElseGet(programs.remove(id), () -> new SimProgram(task));
+    ContainerView running =
+        ContainerView.running(container.get().id(), 1_000 + made).withHealth(program.health());
     containers.put(id, running);
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " runs");
     world.invariants().started(host, id);
@@ -299,7 +306,26 @@ public final class SimEngine {
     } else if (imageOf(task).startsWith(LASTING)) {
       world.queue().after(world.engineDice().between(10_000, 180_000), () -> end(id, 0, "is done"));
     }
+    program
+        .timeOf("exit")
+        .ifPresent(time -> world.queue().after(time.toMillis(), () -> end(id, 1, "died")));
+    program.timeOf("ready").ifPresent(any -> checkLater(id, program));
     return StepOutcome.done(running);
+  }
+
+  private void checkLater(TaskId id, SimProgram program) {
+    world.queue().after(program.untilNextCheck().toMillis(), () -> check(id, program));
+  }
+
+  private void check(TaskId id, SimProgram program) {
+    if (containers.runs(id)) {
+      boolean changed = program.check();
+      containers.put(id, containers.inspect(id).orElseThrow().withHealth(program.health()));
+      if (changed) {
+        notifyAgent(id);
+      }
+      checkLater(id, program);
+    }
   }
 
   /** Removes a container that has no task. Does nothing while the engine does not answer. */

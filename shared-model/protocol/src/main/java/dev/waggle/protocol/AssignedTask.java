@@ -27,6 +27,8 @@ import java.util.stream.Stream;
  * @param data empty if the task has no local data to guard, and from older versions
  * @param fallbackAuth the credentials to try if the registry refuses the first. Older agents ignore
  *     them
+ * @param earlyChecks matters when the container is created. Empty for regular health checks only,
+ *     and from older versions
  */
 @RecordBuilder
 public record AssignedTask(
@@ -37,7 +39,8 @@ public record AssignedTask(
     Optional<String> registryAuth,
     Optional<RunOptions> run,
     Optional<DataGuard> data,
-    Optional<String> fallbackAuth)
+    Optional<String> fallbackAuth,
+    Optional<EarlyChecks> earlyChecks)
     implements AssignedTaskBuilder.With {
   public AssignedTask {
     serviceLabels = Copies.of(serviceLabels);
@@ -55,6 +58,7 @@ public record AssignedTask(
         Map.of(),
         ports,
         registryAuth,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());

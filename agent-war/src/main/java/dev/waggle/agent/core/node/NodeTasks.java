@@ -221,7 +221,7 @@ public final class NodeTasks {
         .toList();
   }
 
-  /** Advances the tasks whose retry delay has passed. */
+  /** Advances the tasks whose retry or next inspection is due. */
   public List<Effect> tick(Tick now) {
     List<Effect> effects = new ArrayList<>();
     runners.values().forEach(runner -> runner.step(now, effects, outbox));

@@ -26,6 +26,9 @@ final class TaskRunner {
    */
   static final long BATCH_MILLIS = 250;
 
+  /** How often a provisional task is inspected: a second pass causes no health event. */
+  private static final long RECHECK_MILLIS = 1_000;
+
   private LocalTask task;
   private EngineView engine;
   private Optional<TaskAction> runningAction = Optional.empty();
@@ -36,6 +39,7 @@ final class TaskRunner {
   private boolean pullOutdated;
 
   private OptionalLong notBefore = OptionalLong.empty();
+  private OptionalLong recheckAt = OptionalLong.empty();
 
   TaskRunner(LocalTask task) {
     this.task = task;
@@ -59,7 +63,10 @@ final class TaskRunner {
   }
 
   OptionalLong wakeUpAt() {
-    return runningAction.isPresent() ? OptionalLong.empty() : notBefore;
+    if (runningAction.isPresent()) {
+      return OptionalLong.empty();
+    }
+    return notBefore.isPresent() ? notBefore : recheckAt;
   }
 
   /** Takes a new desired state, and cancels what is under way for the old one. */
@@ -150,12 +157,22 @@ final class TaskRunner {
       action = TaskStepper.next(task.withStatus(status), engine);
     }
     report(status, now, effects, outbox);
+    scheduleRecheck(now);
     if (action.byEngine() && !(action instanceof TaskAction.Await && inspected)) {
       runningAction = Optional.of(action);
       effects.add(new Effect.Begin(task, action));
     } else {
       outbox.advanceDeadline(
           task.id(), now.millis()); // a stable state, which the managers may wait for
+    }
+  }
+
+  private void scheduleRecheck(Tick now) {
+    if (!task.status().isProvisional()) {
+      recheckAt = OptionalLong.empty();
+    } else if (recheckAt.orElse(Long.MIN_VALUE) <= now.millis()) {
+      inspected = false;
+      recheckAt = OptionalLong.of(now.millis() + RECHECK_MILLIS);
     }
   }
 

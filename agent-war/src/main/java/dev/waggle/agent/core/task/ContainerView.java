@@ -50,6 +50,8 @@ public record ContainerView(
     NONE,
     /** No verdict yet: a task whose container is in this state is not running yet. */
     STARTING,
+    /** It has passed an early check, which a regular one must confirm. */
+    PROVISIONAL,
     HEALTHY,
     UNHEALTHY
   }

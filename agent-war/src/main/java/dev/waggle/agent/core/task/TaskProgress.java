@@ -16,10 +16,11 @@ public final class TaskProgress {
   /** The status after an action that the engine has no part in. */
   public static TaskStatus advanced(
       TaskStatus status, TaskAction.Advance step, EngineView engine, Instant now) {
+    boolean confirms = status.isProvisional() && step.state() == TaskState.RUNNING;
     TaskStatus next =
         status
             .with()
-            .timestamp(now)
+            .timestamp(confirms ? status.timestamp() : now)
             .state(step.state())
             .message(step.message().or(status::message))
             .err(step.err())

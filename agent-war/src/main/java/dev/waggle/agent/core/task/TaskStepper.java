@@ -4,6 +4,7 @@ import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.Optional;
  *            none, and none has run                 Prepare    (held until allowed)
  *            none                                              FAILED
  * RUNNING    not checked, or runs                   Await
+ *            provisional, passed a regular check               RUNNING, confirmed
  *            runs, unhealthy or defective           Stop       then as exited
  *            exited                                            COMPLETE or FAILED
  *            none, or never started                            FAILED
@@ -60,7 +62,7 @@ public final class TaskStepper {
     return switch (state) {
       case PREPARING -> engine.mayStart() ? new TaskAction.Prepare() : NOTHING;
       case STARTING -> nextWhileStarting(task, engine);
-      case RUNNING -> nextWhileRunning(engine);
+      case RUNNING -> nextWhileRunning(task, engine);
       default -> state == desired ? NOTHING : advance(state, engine);
     };
   }
@@ -101,7 +103,7 @@ public final class TaskStepper {
     return switch (container.health()) {
       case UNHEALTHY -> new TaskAction.Stop();
       case STARTING -> new TaskAction.Await();
-      case HEALTHY, NONE -> started(container);
+      case PROVISIONAL, HEALTHY, NONE -> started(container);
     };
   }
 
@@ -110,7 +112,7 @@ public final class TaskStepper {
         || container.health() == Health.STARTING && container.exitCode() != 0;
   }
 
-  private static TaskAction nextWhileRunning(EngineView engine) {
+  private static TaskAction nextWhileRunning(LocalTask task, EngineView engine) {
     if (!engine.checked()) {
       return new TaskAction.Await();
     }
@@ -125,13 +127,17 @@ public final class TaskStepper {
     if (container.phase() == Phase.CREATED) {
       return TaskAction.Advance.failed("the container was never started");
     }
-    boolean unfit = container.health() == Health.UNHEALTHY || container.defect().isPresent();
-    return unfit ? new TaskAction.Stop() : new TaskAction.Await();
+    if (container.health() == Health.UNHEALTHY || container.defect().isPresent()) {
+      return new TaskAction.Stop();
+    }
+    boolean confirmed = task.status().isProvisional() && container.health() == Health.HEALTHY;
+    return confirmed ? started(container) : new TaskAction.Await();
   }
 
   /** Reports a warning as the error, because {@code docker service ps} hides the message. */
   private static TaskAction started(ContainerView container) {
-    return new TaskAction.Advance(TaskState.RUNNING, Optional.of("started"), container.warning());
+    String message = container.health() == Health.PROVISIONAL ? TaskStatus.PROVISIONAL : "started";
+    return new TaskAction.Advance(TaskState.RUNNING, Optional.of(message), container.warning());
   }
 
   private static TaskAction exited(ContainerView container) {

@@ -14,6 +14,9 @@ public record TaskStatus(
     Optional<ContainerStatus> containerStatus,
     PortStatus portStatus)
     implements TaskStatusBuilder.With {
+  /** The message of a provisional task. Managers of other versions read it: never reword it. */
+  public static final String PROVISIONAL = "started after an early health check";
+
   public static TaskStatus of(Instant timestamp, TaskState state, String message) {
     return new TaskStatus(
         timestamp,
@@ -22,6 +25,15 @@ public record TaskStatus(
         Optional.empty(),
         Optional.empty(),
         PortStatus.NONE);
+  }
+
+  /** Whether the task serves, but has yet to pass a regular health check. */
+  public boolean isProvisional() {
+    return state == TaskState.RUNNING && message.filter(PROVISIONAL::equals).isPresent();
+  }
+
+  public boolean isConfirmedRunning() {
+    return state == TaskState.RUNNING && !isProvisional();
   }
 
   public TaskStatus withoutErr() {

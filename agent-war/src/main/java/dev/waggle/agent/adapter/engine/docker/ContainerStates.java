@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.core.task.CheckSchedule;
 import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.model.task.CheckOutput;
 import java.time.Instant;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Reads from an inspect response how healthy a container is, and why it has exited. */
 final class ContainerStates {
-  private static final int DEFAULT_RETRIES = 3;
+
   private static final int MAX_OUTPUT = 300;
   private static final long MEBIBYTE = 1 << 20;
 
@@ -28,7 +29,8 @@ final class ContainerStates {
     JsonNode health = container.at("/State/Health");
     int retries = container.at("/Config/Healthcheck/Retries").asInt();
     boolean failing =
-        health.path("FailingStreak").asInt() >= (retries > 0 ? retries : DEFAULT_RETRIES);
+        health.path("FailingStreak").asInt()
+            >= (retries > 0 ? retries : CheckSchedule.DEFAULT.retries());
     return switch (health.path("Status").asText("")) {
       case "starting" -> Health.STARTING;
       case "healthy" -> Health.HEALTHY;

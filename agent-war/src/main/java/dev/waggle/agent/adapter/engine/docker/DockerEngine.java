@@ -458,6 +458,7 @@ public final class DockerEngine
     int fileCount = translator.fileTargets().size();
     CreateContainerCmd request = request(translator, files.reserve(ref, fileCount));
     TaskWarnings.addLabel(task, request, queries, cachedInfo);
+    HealthChecks.addEarly(task, translator.image().name(), request, queries);
     change.accept(request);
     try {
       String id =

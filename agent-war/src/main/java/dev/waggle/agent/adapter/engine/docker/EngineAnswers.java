@@ -105,7 +105,7 @@ final class EngineAnswers {
         phase,
         state.path("Pid").asLong(),
         state.path("ExitCode").asLong(),
-        ContainerStates.health(container),
+        HealthChecks.health(container),
         ContainerStates.failedCheck(container),
         ContainerStates.error(container),
         false,

@@ -17,11 +17,13 @@ import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.EarlyChecks;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -186,6 +188,20 @@ class DockerEngineIT extends MountScenes {
         started(task(shellWith("sleep 2; touch /tmp/well; while :; do sleep 1; done", check)));
     assertThat(view(task).health()).isEqualTo(Health.STARTING);
     await().atMost(BUDGET).until(() -> view(task).health() == Health.HEALTHY);
+  }
+
+  @Test
+  void an_engine_from_25_on_checks_early() {
+    String check = "\"Healthcheck\":{\"Test\":[\"CMD-SHELL\",\"true\"],\"Interval\":3600000000000}";
+    AssignedTask task =
+        started(
+            task(shellWith("sleep 100", check))
+                .withEarlyChecks(Optional.of(EarlyChecks.PROVISIONAL)));
+    boolean isOld =
+        ApiVersion.parse(engine.apiVersions().highestApi()).orElseThrow().isBelow("1.44");
+    await()
+        .atMost(BUDGET)
+        .until(() -> view(task).health() == (isOld ? Health.STARTING : Health.PROVISIONAL));
   }
 
   @Test

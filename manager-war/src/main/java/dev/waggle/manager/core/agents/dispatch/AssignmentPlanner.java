@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.agents.dispatch;
 
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -170,7 +171,8 @@ public final class AssignmentPlanner {
         logins.stream().findFirst(),
         spec.policiesOrNone().run(),
         dataGuard(state, task),
-        logins.stream().skip(1).findFirst());
+        logins.stream().skip(1).findFirst(),
+        SpecProof.earlyChecks(state, task));
   }
 
   /** Returns the node's pre-start check of the task's volumes; empty once the task has started. */

@@ -37,7 +37,7 @@ public final class TaskStaleness {
    * Whether the task matches the service's spec, ignoring placement. After an update, a task
    * differs only if its replacement failed.
    */
-  static boolean isSameButForPlacement(ClusterState state, Service service, Task task) {
+  public static boolean isSameButForPlacement(ClusterState state, Service service, Task task) {
     return task.bookkeeping().specVersion() == service.bookkeeping().specVersion()
         || state
             .specOf(task)

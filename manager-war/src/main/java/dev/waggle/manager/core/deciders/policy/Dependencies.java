@@ -99,7 +99,10 @@ public record Dependencies(
     Optional<String> why =
         service.spec().isJob()
             ? whyJobUnready(service)
-            : whyUnready(service, task -> !TaskStaleness.isDirty(state, service, task));
+            : whyUnready(
+                service,
+                task ->
+                    !task.status().isProvisional() && !TaskStaleness.isDirty(state, service, task));
     Optional<String> failure =
         service
             .updateStatus()
@@ -151,7 +154,10 @@ public record Dependencies(
               + (service.spec().isReplicated() ? service.spec().replicas() : wanted.size())
               + " tasks run");
     }
-    return Optional.of("no task of its new spec runs");
+    return Optional.of(
+        wanted.stream().anyMatch(task -> task.status().isProvisional())
+            ? "its new task has yet to pass a regular health check"
+            : "no task of its new spec runs");
   }
 
   private boolean isRunning(Task task) {

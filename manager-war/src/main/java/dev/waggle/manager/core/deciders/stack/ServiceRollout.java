@@ -10,6 +10,7 @@ import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.deciders.update.UpdateRules;
@@ -71,7 +72,12 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     }
     if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {
       return progress(
-          Rollout.PROGRESSING, ready, wanted, waitReason(slots).orElseGet(this::updateMessage));
+          Rollout.PROGRESSING,
+          ready,
+          wanted,
+          waitReason(slots)
+              .or(() -> SpecProof.waitReason(state, service))
+              .orElseGet(this::updateMessage));
     }
     if (wanted == 0 && Place.isGlobal(service)) {
       return withoutNodes();
@@ -246,7 +252,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
       return slot.stream().anyMatch(DesiredState::isJobDone);
     }
     return slot.stream()
-            .anyMatch(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
+            .anyMatch(task -> task.status().isConfirmedRunning() && DesiredState.isWanted(task))
         || slot.stream()
             .filter(task -> task.state().isTerminal())
             .max(BY_AGE)

@@ -101,7 +101,9 @@ record MonitoredTasks(
       return task;
     }
     Trial current = trial.get();
-    if (current.ranAtMillis().isEmpty() && isUndecided(task) && task.state() == TaskState.RUNNING) {
+    if (current.ranAtMillis().isEmpty()
+        && isUndecided(task)
+        && task.status().isConfirmedRunning()) {
       return withTrial(task, current.withRanAtMillis(nowMillis));
     }
     return current.endedAtMillis().isEmpty() && RestartRule.hasEndedByItself(task)

@@ -100,10 +100,11 @@ record SlotUpdate(
 
   /**
    * Returns the update order, lowest first: not running but assigned; unassigned; running; running
-   * on a node that cannot take the new task. Replacing idle slots first costs no capacity.
+   * on a node that cannot take the new task. Replacing idle slots first costs no capacity. A
+   * provisional task counts as not running, or each bad release would take another slot.
    */
   int rank() {
-    if (currentTasks.stream().noneMatch(task -> task.state() == TaskState.RUNNING)) {
+    if (currentTasks.stream().noneMatch(task -> task.status().isConfirmedRunning())) {
       return currentTasks.stream().anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED))
           ? 0
           : 1;

@@ -11,7 +11,6 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.spec.service.FailureAction;
-import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +27,7 @@ public final class UpdateRetry {
                         && slot.currentTasks().stream()
                             .noneMatch(
                                 task ->
-                                    (task.state() == TaskState.RUNNING
+                                    (task.status().isConfirmedRunning()
                                             && DesiredState.isWanted(task))
                                         || isDone(draft.state(), task)))
             .toList();

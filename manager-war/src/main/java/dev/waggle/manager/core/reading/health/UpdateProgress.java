@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.health;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.object.Service;
@@ -39,9 +40,9 @@ public record UpdateProgress(
     String count = done + " of " + total + " replaced";
     String text =
         switch (status.state()) {
-          case UPDATING, COMPLETED -> count;
+          case UPDATING, COMPLETED -> count + waitText(state, service);
           case PAUSED -> "Paused, " + count;
-          case ROLLBACK_STARTED -> "Rolling back, " + count;
+          case ROLLBACK_STARTED -> "Rolling back, " + count + waitText(state, service);
           case ROLLBACK_PAUSED -> "Rollback paused, " + count;
           case ROLLBACK_COMPLETED -> "Rolled back";
         };
@@ -51,5 +52,9 @@ public record UpdateProgress(
 
   private static boolean isUpToDate(ClusterState state, Service service, Task task) {
     return !TaskStaleness.isDirty(state, service, task);
+  }
+
+  private static String waitText(ClusterState state, ServiceHealth service) {
+    return SpecProof.waitReason(state, service.service()).map(why -> "; " + why).orElse("");
   }
 }

@@ -69,7 +69,17 @@ public final class TaskList {
 
   private static List<Task> tasks(
       ClusterState state, FilteredList list, Set<ServiceId> services, Set<NodeId> nodes) {
-    return candidates(state, services, nodes).filter(task -> matches(state, list, task)).toList();
+    return candidates(state, services, nodes)
+        .filter(task -> matches(state, list, task))
+        .map(task -> list.isSet("_up-to-date") ? forProgressBar(task) : task)
+        .toList();
+  }
+
+  /** The docker CLI reports success once all tasks run, even if the update may still fail. */
+  private static Task forProgressBar(Task task) {
+    return task.status().isProvisional()
+        ? task.withStatus(task.status().withState(TaskState.STARTING))
+        : task;
   }
 
   private static Stream<Task> candidates(

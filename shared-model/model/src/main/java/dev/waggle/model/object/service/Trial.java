@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * period. Times are cluster time in milliseconds.
  *
  * @param run the number of the {@link UpdateRun} that the task counts for
- * @param ranAtMillis when the task was first seen running
+ * @param ranAtMillis when the task was first seen running, and not provisional
  * @param endedAtMillis when it was first seen to have exited; empty if it was told to stop before
  * @param mayComplete whether exit status 0 may be intended: the task replaces no running task, or
  *     is part of a rollback. Empty from versions up to 0.2

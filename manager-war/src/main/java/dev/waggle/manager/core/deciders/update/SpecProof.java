@@ -1,0 +1,99 @@
+package dev.waggle.manager.core.deciders.update;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.EarlyChecks;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Decides which tasks get early health checks. An update's spec is <em>proven</em> once one of its
+ * tasks has passed a regular check. Until then an early pass must not stop an old task.
+ */
+public final class SpecProof {
+  private SpecProof() {}
+
+  /** Returns the checks for the container that the task has yet to get; empty for regular ones. */
+  public static Optional<EarlyChecks> earlyChecks(ClusterState state, Task task) {
+    return task.serviceId()
+        .filter(any -> task.state().isBefore(TaskState.READY))
+        .flatMap(state.services()::get)
+        .flatMap(service -> earlyChecks(state, service, task));
+  }
+
+  private static Optional<EarlyChecks> earlyChecks(ClusterState state, Service service, Task task) {
+    boolean monitored = task.bookkeeping().trial().isPresent();
+    if (service.spec().isJob() || TaskStaleness.isDirty(state, service, task)) {
+      return monitored ? Optional.empty() : Optional.of(EarlyChecks.TRUSTED);
+    }
+    if (startsBesideOldTask(state, service, task)) {
+      // The old task serves, so waiting costs nothing. An unmonitored task here follows a failure.
+      return monitored && isProven(state, service)
+          ? Optional.of(EarlyChecks.TRUSTED)
+          : Optional.empty();
+    }
+    boolean inUpdate = service.bookkeeping().updateRun().isPresent() || service.isUpdatePaused();
+    return Optional.of(
+        inUpdate && !isProven(state, service) ? EarlyChecks.PROVISIONAL : EarlyChecks.TRUSTED);
+  }
+
+  private static boolean startsBesideOldTask(ClusterState state, Service service, Task task) {
+    List<Task> nearby =
+        service.spec().isGlobal()
+            ? task.nodeId().map(state::tasksOn).orElse(List.of())
+            : state.tasksIn(service.id(), task.slot());
+    return nearby.stream()
+        .filter(other -> other.serviceId().equals(task.serviceId()) && DesiredState.isWanted(other))
+        .anyMatch(other -> TaskStaleness.isDirty(state, service, other));
+  }
+
+  private static boolean isProven(ClusterState state, Service service) {
+    return anyOfSpec(
+            state,
+            service,
+            task -> task.status().isConfirmedRunning() && CrashLoop.of(state, task).isEmpty())
+        || (service.isRollingBack()
+            && anyOfSpec(state, service, SpecProof::hasRun)
+            && !anyOfSpec(state, service, RestartRule::hasEndedByItself));
+  }
+
+  private static boolean hasRun(Task task) {
+    return task.bookkeeping().startedAtMillis().isPresent()
+        && task.bookkeeping().trial().filter(Trial::isPending).isEmpty();
+  }
+
+  /** Compares each spec version only once, because a service may have thousands of tasks. */
+  private static boolean anyOfSpec(ClusterState state, Service service, Predicate<Task> test) {
+    Map<Long, Boolean> same = new HashMap<>();
+    return state
+        .streamTasksOf(service.id())
+        .filter(
+            task ->
+                same.computeIfAbsent(
+                    task.bookkeeping().specVersion(),
+                    version -> TaskStaleness.isSameButForPlacement(state, service, task)))
+        .anyMatch(test);
+  }
+
+  /** Says so if the service's update waits for the proof. */
+  public static Optional<String> waitReason(ClusterState state, Service service) {
+    List<Task> undecided = MonitoredTasks.undecided(state, service);
+    if (undecided.stream().anyMatch(task -> task.status().isProvisional())) {
+      return Optional.of("waits for the first new task to pass a regular health check");
+    }
+    return undecided.stream().anyMatch(task -> task.state() == TaskState.STARTING)
+            && !isProven(state, service)
+        ? Optional.of("waits for the first new task to become healthy")
+        : Optional.empty();
+  }
+}
