@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Checks that released and current nodes can read each other's stored data and messages, since they
  * share a swarm during an upgrade. New fields are safe: older readers ignore them.
+ *
+ * <p>A manager that drops a service's last good release rolls back to the previous spec, as it
+ * always did.
  */
 class ReleasedSchemaTest {
   /** The root types that are stored or sent. Listed by name, since some are not public. */

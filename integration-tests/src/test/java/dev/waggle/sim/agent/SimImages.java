@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A host's images of {@link #REGISTRY}, the driver of its agent's sweeper, and the invariants of
@@ -63,7 +64,7 @@ public final class SimImages {
   public void sent(ManagerMessage.UnusedImages answer, ClusterState state) {
     for (Service service : state.services().stream().toList()) {
       for (ServiceSpec spec :
-          List.of(service.spec(), service.previousSpec().orElse(service.spec()))) {
+          Stream.concat(Stream.of(service.spec()), service.rollbackSpecs()).toList()) {
         String image = spec.taskTemplateOrEmpty().containerOrEmpty().image().orElse("");
         require(!answer.ids().contains(image), image, "a spec names");
       }

@@ -1,5 +1,6 @@
 package dev.waggle.sim.check;
 
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -109,7 +110,10 @@ public final class AutoscaleChecks implements PolicyCheck {
     long to = service.spec().replicas();
     require(from > 0 && to > 0, service, "is started or stopped by its load");
     require(old.previousSpec().equals(service.previousSpec()), service, "loses its previous spec");
-    require(!isUpdating(service), service, "scales during an update");
+    require(
+        !isUpdating(service) || new ServingRelease(step.before(), old).isOld(),
+        service,
+        "scales during an update");
     seen.add(to > from ? Seen.UP : Seen.DOWN);
     if (to > from) {
       require(to <= Math.max(2 * from, from + 4), service, "grows too much at once");

@@ -14,7 +14,6 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.UpdateOrder;
@@ -197,7 +196,7 @@ public final class Invariants {
         if (before.openMove().isPresent() && after.desiredState() == TaskState.REMOVE) {
           attempts.values().forEach(made -> made.remove(after.id())); // the move was called off
         }
-      } else if (after.bookkeeping().move().map(TaskMove::drain).orElse(true)) {
+      } else if (after.bookkeeping().move().isEmpty()) {
         checkAttempts(after);
       }
     }
@@ -205,7 +204,7 @@ public final class Invariants {
 
   /**
    * Asserts that a slot gets at most 1 + MaxAttempts tasks per spec, across leader changes. Applies
-   * only to restart policies without a window. Rebalancing and handover tasks do not count.
+   * only to restart policies without a window. Moves and handovers do not count.
    */
   private void checkAttempts(Task task) {
     Service service = task.serviceId().flatMap(newest.services()::get).orElseThrow();

@@ -50,9 +50,7 @@ final class PayloadChecks {
   private static Stream<TaskSpec> inUse(ClusterState state) {
     return Stream.concat(
         state.services().stream()
-            .flatMap(
-                service ->
-                    Stream.concat(Stream.of(service.spec()), service.previousSpec().stream()))
+            .flatMap(service -> Stream.concat(Stream.of(service.spec()), service.rollbackSpecs()))
             .map(ServiceSpec::taskTemplateOrEmpty),
         state.tasks().stream()
             .filter(task -> !task.state().isTerminal())

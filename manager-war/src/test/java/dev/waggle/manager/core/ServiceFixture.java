@@ -232,7 +232,8 @@ public final class ServiceFixture implements Clusters.Part {
         bookkeeping.registryAuth(),
         other.bookkeeping.registryAuth(),
         bookkeeping.updateRun(),
-        bookkeeping.policy());
+        bookkeeping.policy(),
+        bookkeeping.lastGood());
   }
 
   private ServiceSpec spec() {

@@ -189,7 +189,7 @@ class UpdateRemediesTest {
   }
 
   @Test
-  void scaling_is_not_judged_by_a_slot_that_failed_before() {
+  void scaling_is_not_held_up_by_a_slot_that_failed_before() {
     begin(service("web").updating(START_FIRST));
     ends.put("release", TaskState.FAILED);
     release("release");
@@ -198,7 +198,7 @@ class UpdateRemediesTest {
     world.scale("web", 2);
     pass(20);
 
-    assertThat(status()).isNotEqualTo(Optional.of(UpdateState.PAUSED));
+    assertThat(count("before", TaskState.RUNNING)).isEqualTo(2);
   }
 
   // ---- the placement

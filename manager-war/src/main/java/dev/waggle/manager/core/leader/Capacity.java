@@ -101,9 +101,12 @@ record Capacity(long maxObjects, List<NodeId> fullDisks, EntrySizes sizes) {
     return Math.max(0, size(put.object()) - before.find(put.ref()).map(this::size).orElse(0L));
   }
 
-  /** Excludes the previous spec, or a large service could not be scaled down. */
+  /** Excludes the earlier specs, or a large service could not be scaled down. */
   private long size(StoredObject object) {
-    StoredObject counted = object instanceof Service s ? s.withoutPreviousSpec() : object;
+    StoredObject counted =
+        object instanceof Service s
+            ? s.withoutPreviousSpec().withLastGood(Optional.empty())
+            : object;
     return sizes.of(new Change.Put(counted, 0));
   }
 

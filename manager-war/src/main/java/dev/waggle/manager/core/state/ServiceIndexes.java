@@ -18,7 +18,7 @@ import org.pcollections.TreePSet;
 /**
  * What is derived from the services: kept up to date with each change, never stored.
  *
- * @param byPreviousPayload by the ids of the secrets and configs that the previous spec uses
+ * @param byPreviousPayload by the ids of the secrets and configs that a rollback needs
  * @param globalWeights the global services and jobs, each with the weight of one of its tasks
  * @param wantedTasks the desired tasks of all services, each weighted by 1 + its networks
  * @param excessText the total excess length of their specs; see {@link SpecText}
@@ -118,10 +118,10 @@ record ServiceIndexes(
   }
 
   private static Set<String> previousPayloads(Optional<Service> service) {
-    return service
-        .flatMap(Service::previousSpec)
-        .map(spec -> PayloadIds.of(spec.taskTemplateOrEmpty()))
-        .orElse(Set.of());
+    return service.stream()
+        .flatMap(Service::rollbackSpecs)
+        .flatMap(spec -> PayloadIds.of(spec.taskTemplateOrEmpty()).stream())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static Stream<ContainerSpec> container(Optional<Service> service) {

@@ -9,6 +9,7 @@ import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.object.service.JobIteration;
 import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.object.service.PolicyState;
+import dev.waggle.model.object.service.Release;
 import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.object.service.ServiceStatus;
 import dev.waggle.model.object.service.UpdateRun;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A swarm service: its spec, its endpoint, and the status of its updates and job runs. */
 @RecordBuilder
@@ -64,6 +66,7 @@ public record Service(
    * @param previousRegistryAuth pull credentials of the previous spec
    * @param updateRun the rolling update in progress
    * @param policy empty until the service first uses a policy
+   * @param lastGood the last release that worked, kept until the current spec has worked, too
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -72,11 +75,18 @@ public record Service(
       Optional<String> registryAuth,
       Optional<String> previousRegistryAuth,
       Optional<UpdateRun> updateRun,
-      Optional<PolicyState> policy)
+      Optional<PolicyState> policy,
+      Optional<Release> lastGood)
       implements ServiceBookkeepingBuilder.With {
     public static final Bookkeeping NONE =
         new Bookkeeping(
-            0, 0, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            0,
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     @Override
     public String toString() {
@@ -121,6 +131,24 @@ public record Service(
 
   public boolean previousSpecServes() {
     return hold().filter(hold -> hold.previous() == Hold.Previous.SERVES).isPresent();
+  }
+
+  public Optional<Release> lastGood() {
+    return bookkeeping.lastGood();
+  }
+
+  public Service withLastGood(Optional<Release> release) {
+    return withBookkeeping(bookkeeping.withLastGood(release));
+  }
+
+  /** The specs that a manual or an automatic rollback would restore. */
+  public Stream<ServiceSpec> rollbackSpecs() {
+    return Stream.concat(previousSpec.stream(), lastGood().map(Release::spec).stream());
+  }
+
+  /** Whether an update or a rollback is pending, held, in progress or paused. */
+  public boolean hasUnfinishedUpdate() {
+    return bookkeeping.updateRun().isPresent() || isUpdatePaused();
   }
 
   public Optional<CronState> cron() {

@@ -111,7 +111,7 @@ public record Task(
    * @param move present if a rebalance or drain created the task
    * @param failures the failures of its immediate predecessors in the slot
    * @param startedAtMillis when it began to run; recorded only once a later status is applied
-   * @param handover present if its predecessor was stopped for a shutdown of its machine
+   * @param handover present if its predecessor did not fail, so that it counts as no restart
    */
   @RecordBuilder
   public record Bookkeeping(

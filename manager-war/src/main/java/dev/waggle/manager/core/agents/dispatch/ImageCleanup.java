@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.agents.dispatch;
 
+import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.decision.Command;
@@ -12,8 +13,10 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.ImageQuestion;
 import dev.waggle.protocol.ManagerMessage;
@@ -31,12 +34,13 @@ public final class ImageCleanup {
   /** The services whose images are cached below, because every node asks once a minute. */
   private Table<ServiceId, Service> services = ClusterState.empty().services();
 
+  private Table<String, StackRevision> revisions = ClusterState.empty().stackRevisions();
   private Map<String, String> keyByImage = Map.of();
   private Set<String> usedKeys = Set.of();
 
   ImageCleanup() {}
 
-  /** Returns the images that no current or previous spec and no live task of the node uses. */
+  /** Returns the images that no service, no rollback and no live task of the node needs. */
   ManagerMessage.UnusedImages answer(
       ClusterState state, long term, NodeId node, ImageQuestion question) {
     Optional<Duration> minIdleTime = minIdleTime(state, node);
@@ -68,7 +72,7 @@ public final class ImageCleanup {
   }
 
   private List<String> unusedImages(ClusterState state, NodeId node, ImageQuestion question) {
-    refreshKeys(state.services());
+    refreshKeys(state);
     // The node may not have received these tasks yet.
     Set<String> taskKeys =
         state.tasksOn(node).stream()
@@ -88,19 +92,35 @@ public final class ImageCleanup {
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
-  private void refreshKeys(Table<ServiceId, Service> current) {
-    if (current != services) {
+  private void refreshKeys(ClusterState state) {
+    if (state.services() != services || state.stackRevisions() != revisions) {
+      services = state.services();
+      revisions = state.stackRevisions();
       keyByImage =
-          current.stream()
-              .flatMap(
-                  service ->
-                      Stream.concat(Stream.of(service.spec()), service.previousSpec().stream()))
+          Stream.of(
+                  services.stream().map(Service::spec),
+                  services.stream().flatMap(Service::rollbackSpecs),
+                  stackRollbackSpecs(state))
+              .flatMap(specs -> specs)
               .flatMap(spec -> spec.taskTemplateOrEmpty().containerOrEmpty().image().stream())
               .distinct()
               .collect(Collectors.toMap(image -> image, this::key));
       usedKeys = Set.copyOf(keyByImage.values());
-      services = current;
     }
+  }
+
+  /** A stack returns to its newest revision if it has drifted, else to the last good one before. */
+  private static Stream<ServiceSpec> stackRollbackSpecs(ClusterState state) {
+    return state.stackRevisions().stream()
+        .map(StackRevision::stack)
+        .distinct()
+        .map(state::revisionsOf)
+        .flatMap(
+            all ->
+                Stream.concat(
+                    all.stream().limit(1).filter(StackRevision::hasConverged),
+                    Stack.lastGood(all).stream()))
+        .flatMap(revision -> revision.content().services().stream());
   }
 
   private String key(String image) {

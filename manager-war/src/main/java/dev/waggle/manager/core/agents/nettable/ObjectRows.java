@@ -225,8 +225,7 @@ final class ObjectRows {
    */
   private static boolean mayBypassItsNode(ClusterState state, Service service) {
     boolean updating = service.updateStatus().flatMap(UpdateStatus::completedAt).isEmpty();
-    return Stream.concat(
-            Stream.of(service.spec()), service.previousSpec().filter(old -> updating).stream())
+    return Stream.concat(Stream.of(service.spec()), service.rollbackSpecs().filter(old -> updating))
         .flatMap(spec -> spec.taskNetworks().stream())
         .flatMap(config -> NetworkTargets.find(state, config).stream())
         .filter(network -> !Overlay.usesOverlayDriver(network))

@@ -138,7 +138,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
             revision -> {
               List<StackRevision> all = draft.state().revisionsOf(revision.stack());
               return all.get(0).number() != revision.number()
-                  && RollbackTarget.lastGood(all)
+                  && Stack.lastGood(all)
                       .filter(target -> target.number() == revision.number())
                       .isEmpty();
             })

@@ -12,9 +12,7 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.stack.Note;
-import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RollbackRequest;
-import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackContent;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +41,7 @@ final class RollbackTarget {
                     stack
                         .newest()
                         .filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
-            .or(() -> lastGood(stack.revisions()))
+            .or(() -> Stack.lastGood(stack.revisions()))
             .orElseThrow(
                 () ->
                     new RejectedException(
@@ -103,20 +101,5 @@ final class RollbackTarget {
             .anyMatch(
                 change ->
                     Drift.isBeyondScaling(change) && !newest.leftOver().contains(change.name()));
-  }
-
-  /**
-   * The newest earlier revision that converged or was found running; else one that has not failed.
-   */
-  static Optional<StackRevision> lastGood(List<StackRevision> newestFirst) {
-    List<StackRevision> earlier =
-        newestFirst.stream()
-            .skip(1)
-            .filter(one -> one.summary().state() != Rollout.FAILED)
-            .toList();
-    return earlier.stream()
-        .filter(one -> one.hasConverged() || one.summary().origin() == RevisionSummary.Origin.FOUND)
-        .findFirst()
-        .or(() -> earlier.stream().findFirst());
   }
 }

@@ -179,7 +179,7 @@ public final class ConstraintEnforcer implements Decider {
       return Stream.of(state.templateOf(task));
     }
     TaskSpec current = service.spec().taskTemplateOrEmpty();
-    if (!isUpdating(service) || isOfCurrentSpec(service, task)) {
+    if (!service.hasUnfinishedUpdate() || isOfCurrentSpec(service, task)) {
       return Stream.of(
           TaskStaleness.isSameButForPlacement(state, service, task)
               ? current
@@ -187,16 +187,11 @@ public final class ConstraintEnforcer implements Decider {
     }
     return Stream.concat(
         Stream.of(state.templateOf(task), current),
-        service.previousSpec().map(ServiceSpec::taskTemplateOrEmpty).stream());
+        service.rollbackSpecs().map(ServiceSpec::taskTemplateOrEmpty));
   }
 
   private static boolean isOfCurrentSpec(Service service, Task task) {
     return task.bookkeeping().specVersion() == service.bookkeeping().specVersion();
-  }
-
-  /** Whether an update is pending, in progress or paused. */
-  private static boolean isUpdating(Service service) {
-    return service.bookkeeping().updateRun().isPresent() || service.isUpdatePaused();
   }
 
   private static boolean fits(ClusterState state, Node node, Task task, FreeResources free) {

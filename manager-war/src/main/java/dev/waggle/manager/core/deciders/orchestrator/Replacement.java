@@ -60,21 +60,31 @@ final class Replacement {
       Task old,
       List<Task> slot,
       List<Task> history) {
+    if (draft.state().tasks().get(old.id()).filter(DesiredState::isWanted).isEmpty()) {
+      return; // a retry that was stopped for the other task of its slot
+    }
     long now = context.clusterMillis();
     Task stopped = TaskStamps.desired(old, TaskState.SHUTDOWN, context);
     draft.put(stopped);
     Place place = Place.of(service, old);
-    if (hasNewerTask(old, slot)
-        || !JobProgress.mayGetTask(service, place)
+    if (!JobProgress.mayGetTask(service, place)
         || !rule.mayRestart(draft.state(), old, history, now)) {
       return;
     }
+    ServingRelease serving = new ServingRelease(draft.state(), service);
     List<Task> slotAfterStop =
-        slot.stream().map(task -> task.equals(old) ? stopped : task).toList();
+        serving.stopRetriesBeside(draft, context, old, slot).stream()
+            .map(task -> task.equals(old) ? stopped : task)
+            .toList();
+    if (hasNewerTask(old, slotAfterStop)) {
+      return;
+    }
+    Service release = serving.after(old);
     StartCondition condition = rule.successorOf(draft.state(), stopped, slotAfterStop, now);
 
     Task created =
-        factory.orderAfter(old, factory.create(draft, context, service, place, TaskState.READY));
+        factory.orderAfter(
+            slotAfterStop, factory.create(draft, context, release, place, TaskState.READY));
     // A new spec may fix the crash, so it resets the failure count.
     Optional<Failures> failures =
         CrashLoop.failuresAfter(
@@ -82,10 +92,7 @@ final class Replacement {
                 old,
                 () -> TaskErrors.forStorage(draft.state(), old),
                 context.wallClock())
-            .filter(
-                any ->
-                    TaskStaleness.isSameButForPlacement(
-                        draft.state(), TaskFactory.effective(service), old));
+            .filter(any -> TaskStaleness.isSameButForPlacement(draft.state(), release, old));
     Task.Bookkeeping inheritedState =
         created
             .bookkeeping()
@@ -101,12 +108,14 @@ final class Replacement {
     draft.put(TaskStamps.desired(old, TaskState.REMOVE, context));
     List<Task> slot = draft.state().tasksIn(service.id(), old.slot());
     if (!hasNewerTask(old, slot)) {
-      Task next = newTask(draft, context, service, Place.of(service, old), slot);
+      Service release = new ServingRelease(draft.state(), service).after(old);
+      Task next = newTask(draft, context, release, Place.of(service, old), slot);
       draft.put(
           next.withBookkeeping(
               next.bookkeeping()
                   .withTrial(inheritedTrial(old))
-                  .withFailures(old.bookkeeping().failures())));
+                  .withFailures(old.bookkeeping().failures())
+                  .withHandover(old.bookkeeping().handover())));
     }
   }
 
@@ -114,7 +123,8 @@ final class Replacement {
   void fill(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
     if (JobProgress.mayGetTask(service, place)) {
-      draft.put(newTask(draft, context, service, place, earlier));
+      Service release = new ServingRelease(draft.state(), service).forEmpty(place, earlier);
+      draft.put(newTask(draft, context, release, place, earlier));
     }
   }
 
@@ -129,10 +139,8 @@ final class Replacement {
     StartCondition condition = rule.newTaskIn(draft.state(), earlier, context.clusterMillis());
     boolean waits = !condition.isMet(context.clusterMillis());
     TaskState desired = waits ? TaskState.READY : DesiredState.of(service);
-    Task created = factory.create(draft, context, service, place, desired);
-    for (Task old : earlier) {
-      created = factory.orderAfter(old, created);
-    }
+    Task created =
+        factory.orderAfter(earlier, factory.create(draft, context, service, place, desired));
     return waits ? condition.applyTo(created) : created;
   }
 

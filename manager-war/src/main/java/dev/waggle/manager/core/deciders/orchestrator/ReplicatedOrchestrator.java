@@ -87,7 +87,12 @@ public final class ReplicatedOrchestrator implements Decider {
             || (service.policies().volumes().isPresent()
                 && state.tasksOf(service.id()).stream()
                     .anyMatch(task -> !new TaskData(state, task).keptVolumes().isEmpty()));
-    List<Long> order = ownData ? List.copyOf(present.keySet()) : ScaleDownOrder.of(present);
+    List<Long> order =
+        ownData
+            ? List.copyOf(present.keySet())
+            : service.isUpdatePaused()
+                ? ScaleDownOrder.runningFirst(present)
+                : ScaleDownOrder.of(present);
     return order.subList(Math.toIntExact(service.spec().replicas()), order.size());
   }
 

@@ -36,6 +36,13 @@ final class ScaleDownOrder {
     return ranked.stream().sorted(Comparator.comparing(Ranked::rank)).map(Ranked::slot).toList();
   }
 
+  /** Like {@link #of}, but keeps running slots at the cost of the spread: others may never run. */
+  static List<Long> runningFirst(SortedMap<Long, List<Task>> slots) {
+    return of(slots).stream()
+        .sorted(Comparator.comparing(slot -> !isRunning(slots.getOrDefault(slot, List.of()))))
+        .toList();
+  }
+
   /** A slot and its rank on its node. Slots without exactly one assigned task rank last. */
   private record Ranked(long slot, int rank) {}
 

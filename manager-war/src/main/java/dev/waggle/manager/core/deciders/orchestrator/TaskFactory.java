@@ -13,6 +13,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.Release;
 import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -63,10 +64,10 @@ public final class TaskFactory {
       List<Task> slot,
       boolean drain) {
     TaskFactory factory = new TaskFactory();
-    Task next = factory.create(draft, context, service, Place.of(service, old), TaskState.RUNNING);
-    for (Task earlier : slot) {
-      next = factory.orderAfter(earlier, next);
-    }
+    Task next =
+        factory.orderAfter(
+            slot,
+            factory.create(draft, context, service, Place.of(service, old), TaskState.RUNNING));
     return next.withBookkeeping(
         next.bookkeeping().withMove(Optional.of(new TaskMove(old.id(), drain, true))));
   }
@@ -86,19 +87,39 @@ public final class TaskFactory {
     }
     Service.Bookkeeping book = service.bookkeeping();
     ServiceSpec previous = service.previousSpec().orElse(service.spec());
-    return service
-        .withSpec(previous)
-        .withBookkeeping(
-            book.withSpecVersion(book.previousSpecVersion())
-                .withRegistryAuth(book.previousRegistryAuth()))
-        .withPolicyState(
-            policy -> policy.withPolicies(Labels.policies(previous)).withHold(Optional.empty()));
+    return withRelease(
+        service,
+        new Release(
+            previous,
+            book.previousSpecVersion(),
+            book.previousRegistryAuth(),
+            Labels.policies(previous)));
   }
 
-  /** Dates the new task after the old, because a slot's tasks are ordered by creation time. */
-  Task orderAfter(Task old, Task created) {
+  /** The service with the last spec that worked, while its current one has not. */
+  public static Optional<Service> lastGood(Service service) {
+    return service.lastGood().map(good -> withRelease(service, good));
+  }
+
+  private static Service withRelease(Service service, Release release) {
+    return service
+        .withSpec(release.spec())
+        .withBookkeeping(
+            service
+                .bookkeeping()
+                .withSpecVersion(release.specVersion())
+                .withRegistryAuth(release.registryAuth()))
+        .withPolicyState(
+            policy -> policy.withPolicies(release.policies()).withHold(Optional.empty()));
+  }
+
+  /** Dates the new task after the others, because a slot's tasks are ordered by creation time. */
+  Task orderAfter(List<Task> earlier, Task created) {
     Task.Bookkeeping b = created.bookkeeping();
-    long createdAt = Math.max(b.createdAtMillis(), old.bookkeeping().createdAtMillis() + 1);
+    long createdAt =
+        earlier.stream()
+            .mapToLong(old -> old.bookkeeping().createdAtMillis() + 1)
+            .reduce(b.createdAtMillis(), Math::max);
     return created.withBookkeeping(Task.Bookkeeping.of(b.specVersion(), createdAt));
   }
 

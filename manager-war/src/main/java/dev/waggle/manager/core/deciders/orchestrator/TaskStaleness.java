@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.schedule.FreeResources;
 import dev.waggle.manager.core.deciders.schedule.PlatformFilter;
 import dev.waggle.manager.core.deciders.schedule.RunFilter;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;
@@ -63,9 +64,25 @@ public final class TaskStaleness {
             .isPresent();
   }
 
+  /** Whether a task that should run is dirty. */
+  public static boolean hasDirtyTask(ClusterState state, Service service) {
+    return state
+        .streamTasksOf(service.id())
+        .anyMatch(task -> DesiredState.isWanted(task) && isDirty(state, service, task));
+  }
+
   /** Whether both specs ask for the same containers, wherever those run. */
   public static boolean isSameButForPlacement(Service one, Service other) {
     return sameButForPlacement(TaskFactory.retainedSpec(one), TaskFactory.retainedSpec(other));
+  }
+
+  /** Whether both specs ask for the same containers with the same placement. */
+  public static boolean isSameRelease(Service one, Service other) {
+    return isSameButForPlacement(one, other)
+        && one.spec()
+            .taskTemplateOrEmpty()
+            .placementOrDefault()
+            .equals(other.spec().taskTemplateOrEmpty().placementOrDefault());
   }
 
   private static boolean sameButForPlacement(RetainedSpec actual, RetainedSpec wanted) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.policy;
 
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
@@ -8,7 +9,6 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.usage.UsageBook;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -92,6 +92,9 @@ public final class Autoscaler implements Decider {
     if (service.spec().replicas() == 0) {
       return Optional.of("it is scaled to 0");
     }
+    if (new ServingRelease(state, service).isOld()) {
+      return Optional.empty();
+    }
     if (isHalfUpdated(state, service)) {
       return Optional.of("its update is paused");
     }
@@ -101,18 +104,18 @@ public final class Autoscaler implements Decider {
         .or(() -> service.bookkeeping().updateRun().map(any -> "it is being updated"));
   }
 
-  /** Whether a paused update left outdated tasks. The status stays paused even if none are. */
+  /** Whether a paused update left outdated tasks, and no good release is there to scale. */
   public static boolean isHalfUpdated(ClusterState state, Service service) {
     return service.isUpdatePaused()
-        && state.tasksOf(service.id()).stream()
-            .anyMatch(
-                task -> DesiredState.isWanted(task) && TaskStaleness.isDirty(state, service, task));
+        && TaskStaleness.hasDirtyTask(state, service)
+        && !new ServingRelease(state, service).isOld();
   }
 
   /** Removes unschedulable replicas in an update, or updater and autoscaler would deadlock. */
   private static void removeUnschedulable(Draft draft, Service service, DecisionContext context) {
     if (service.bookkeeping().updateRun().isEmpty()
         || service.hold().isPresent()
+        || new ServingRelease(draft.state(), service).isOld()
         || draft.hasChanged(service)) {
       return;
     }
@@ -165,7 +168,7 @@ public final class Autoscaler implements Decider {
         service.scaleSteps().stream()
             .findFirst()
             .filter(step -> now - step.atMillis() < COOLDOWN_MILLIS);
-    List<Task> tasks = state.tasksOf(service.id());
+    List<Task> tasks = ReplicaNeed.replicas(state, service);
     if (tasks.stream().anyMatch(state::isMovingAway)) {
       return current; // wait while a task moves to another node
     }

@@ -69,6 +69,8 @@ public record Mobility(ClusterState state, Service service) {
   /** Whether the service is pinned by its own label, or mounts another service's pinned data. */
   boolean isPinned() {
     return service.policies().pinned()
+        || (service.lastGood().isPresent()
+            && wantedTasks().anyMatch(data -> data.policies().pinned()))
         || (VolumePins.followsData(service) && wantedTasks().anyMatch(TaskData::hasPinnedData));
   }
 
@@ -102,7 +104,7 @@ public record Mobility(ClusterState state, Service service) {
   }
 
   public Optional<String> whyBusy() {
-    if (service.bookkeeping().updateRun().isPresent() || service.isUpdatePaused()) {
+    if (service.hasUnfinishedUpdate()) {
       return Optional.of("its update is under way or paused");
     }
     List<Task> live =

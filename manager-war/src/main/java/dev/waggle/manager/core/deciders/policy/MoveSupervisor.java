@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.policy;
 
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
@@ -93,8 +94,8 @@ public final class MoveSupervisor implements Decider {
 
   /** Advances a drain's move. The old task stops even if the new one fails or times out. */
   private void advanceDrain(Draft draft, DecisionContext context, OpenMove move) {
-    boolean outdated =
-        TaskStaleness.isDirty(draft.state(), TaskFactory.effective(move.service()), move.next());
+    Service release = new ServingRelease(draft.state(), move.service()).after(move.next());
+    boolean outdated = TaskStaleness.isDirty(draft.state(), release, move.next());
     if (move.hasOldEnded() || (isRunning(move.next()) && move.failure().isEmpty())) {
       move.finish(draft, context);
     } else if (outdated
@@ -137,9 +138,13 @@ public final class MoveSupervisor implements Decider {
           && DesiredState.isWanted(old)
           && !state.isMovingAway(old)) {
         List<Task> slot = state.tasksIn(service.id(), old.slot());
-        if (slot.stream().filter(DesiredState::isWanted).count() == 1
-            && rule.mayRestart(state, old, slot, context.clusterMillis())) {
-          draft.put(TaskFactory.createForMove(draft, context, service, old, slot, true));
+        if (rule.mayRestart(state, old, slot, context.clusterMillis())) {
+          ServingRelease serving = new ServingRelease(state, service);
+          slot = serving.stopRetriesBeside(draft, context, old, slot);
+          if (slot.stream().filter(DesiredState::isWanted).count() == 1) {
+            draft.put(
+                TaskFactory.createForMove(draft, context, serving.after(old), old, slot, true));
+          }
         }
       }
     }

@@ -12,6 +12,8 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.model.usage.Measure;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The range of replicas that a service's usage requires. Missing samples widen the range, which
@@ -27,7 +29,7 @@ public record ReplicaNeed(double min, double max, String figures) {
 
   public static ReplicaNeed of(
       ClusterState state, Service service, Autoscale policy, UsageSnapshot usage) {
-    List<Task> tasks = state.tasksOf(service.id()).stream().filter(DesiredState::isWanted).toList();
+    List<Task> tasks = replicas(state, service);
     long failingSlots =
         Math.max(
             0,
@@ -52,6 +54,19 @@ public record ReplicaNeed(double min, double max, String figures) {
                         ? one.figures
                         : one.figures + "; " + other.figures))
         .orElseThrow();
+  }
+
+  /** The tasks that should run, without a failed update's retries beside a running task. */
+  static List<Task> replicas(ClusterState state, Service service) {
+    List<Task> wanted = state.streamTasksOf(service.id()).filter(DesiredState::isWanted).toList();
+    Set<Long> running =
+        wanted.stream()
+            .filter(task -> task.state() == TaskState.RUNNING)
+            .map(Task::slot)
+            .collect(Collectors.toSet());
+    return wanted.stream()
+        .filter(task -> task.state() == TaskState.RUNNING || !running.contains(task.slot()))
+        .toList();
   }
 
   private static ReplicaNeed forMeasure(

@@ -1,16 +1,13 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
-import dev.waggle.manager.core.deciders.update.RegistryLogin;
+import dev.waggle.manager.core.deciders.update.AutoRollback;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
-import dev.waggle.manager.core.deciders.write.Cause;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.deciders.write.Holds;
-import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.deciders.write.Statuses;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.NodeId;
@@ -146,20 +143,15 @@ public final class StartOrder implements Decider {
 
   private static void fail(Draft draft, DecisionContext context, Service service, String why) {
     if (service.previousSpecServes()
-        && service.previousSpec().isPresent()
         && service.spec().updateOrDefault().failureActionOrDefault() == FailureAction.ROLLBACK) {
       String message = UpdateFailure.rolledBackFor(why);
       Service failing =
           Statuses.withStatus(service, UpdateState.ROLLBACK_STARTED, message, context);
-      Optional<String> auth = RegistryLogin.forPrevious(service);
-      Optional<Rejection> refusal =
-          SpecWrite.ofPrevious(Cause.AUTO_ROLLBACK, draft, context, failing, auth)
-              .store()
-              .refusal();
+      Optional<String> refusal = AutoRollback.attempt(draft, context, failing, Optional.empty());
       if (refusal.isEmpty()) {
         return;
       }
-      why += UpdateFailure.noRollback(refusal.get());
+      why += refusal.get();
     }
     draft.put(Statuses.withStatus(service, UpdateState.PAUSED, why, context));
   }

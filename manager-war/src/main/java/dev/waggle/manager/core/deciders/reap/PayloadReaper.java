@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The decider that removes a superseded secret or config once no current or previous spec, no
- * revision of a stack and no live task names it.
+ * The decider that removes a superseded secret or config once no current, previous or last good
+ * spec, no revision of a stack and no live task names it.
  */
 public final class PayloadReaper implements Decider {
 

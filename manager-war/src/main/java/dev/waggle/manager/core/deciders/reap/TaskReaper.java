@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.reap;
 
 import dev.waggle.manager.core.deciders.restart.Orphaning;
+import dev.waggle.manager.core.deciders.restart.RestartHistory;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -90,6 +91,9 @@ public final class TaskReaper implements Decider {
     if (limit < 0 || slot.size() <= limit) {
       return List.of();
     }
+    // Drains add tasks that are no attempts. They must not push the attempts out of the history.
+    List<Task> attempts =
+        RestartHistory.of(newest, slot).neededFor(RestartRule.maxAttempts(state, newest));
     Optional<UpdateRun> run = newest.serviceId().flatMap(service -> runOf(state, service));
     return slot.stream()
         .filter(task -> !task.equals(newest))
@@ -99,6 +103,7 @@ public final class TaskReaper implements Decider {
             task -> hasEnded(state, task, now) || (neverRan(task) && !DesiredState.isWanted(task)))
         .sorted(OLDEST_FIRST)
         .limit(slot.size() - limit)
+        .filter(task -> !attempts.contains(task))
         .toList();
   }
 

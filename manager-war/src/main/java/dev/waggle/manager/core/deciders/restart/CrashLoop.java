@@ -9,8 +9,6 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.task.CheckOutput;
-import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
@@ -91,10 +89,8 @@ public final class CrashLoop implements Decider {
   public static Optional<Failures> failuresAfter(
       ClusterState state, Task old, Supplier<String> redactedError, Instant now) {
     Optional<Failures> before = old.bookkeeping().failures();
-    String error = CheckOutput.strip(old.status().err().orElse(""));
-    if (!RestartRule.hasEndedByItself(old) || error.endsWith(ExitMessages.SHUT_DOWN)) {
-      return before.filter(
-          Failures::isCrashLoop); // stopped from outside: neither failure nor recovery
+    if (RestartRule.wasStoppedFromOutside(old)) {
+      return before.filter(Failures::isCrashLoop); // neither failure nor recovery
     }
     Duration delay = RestartRule.delayOf(state, old);
     long ranMillis =

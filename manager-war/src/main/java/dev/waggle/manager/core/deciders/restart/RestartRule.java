@@ -8,6 +8,8 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.RestartPolicy;
+import dev.waggle.model.task.CheckOutput;
+import dev.waggle.model.task.ExitMessages;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.Comparator;
@@ -53,11 +55,18 @@ public final class RestartRule {
             || hasAttemptsLeft(policy, maxAttempts(state, task), task, slot, nowMillis));
   }
 
-  /** Leaving a machine that shuts down costs no attempt: rolling reboots would use them up. */
+  /** Whether the task must be replaced through no fault of its own, as in a drain or a reboot. */
   public static boolean costsNoAttempt(ClusterState state, Task task) {
     return DesiredState.isWanted(task)
-        && !task.state().isTerminal()
-        && NodeStanding.movesForShutdown(state, task);
+        && (task.state().isTerminal()
+            ? wasStoppedFromOutside(task)
+            : NodeStanding.mustLeave(state, task));
+  }
+
+  /** Whether the swarm, or a shutdown of its engine or machine, has ended the task. */
+  static boolean wasStoppedFromOutside(Task task) {
+    return !hasEndedByItself(task)
+        || CheckOutput.strip(task.status().err().orElse("")).endsWith(ExitMessages.SHUT_DOWN);
   }
 
   /** How often the task's slot is tried again; 0 for no limit. */

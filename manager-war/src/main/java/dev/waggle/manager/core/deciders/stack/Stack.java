@@ -26,6 +26,8 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.RemovedStack;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackName;
@@ -233,5 +235,20 @@ public record Stack(ClusterState state, String name) {
   private NetworkAttachmentConfig named(NetworkAttachmentConfig config) {
     return config.withTarget(
         NetworkTargets.find(state, config).map(Network::name).or(config::target));
+  }
+
+  /**
+   * The newest earlier revision that converged or was found running; else one that has not failed.
+   */
+  public static Optional<StackRevision> lastGood(List<StackRevision> newestFirst) {
+    List<StackRevision> earlier =
+        newestFirst.stream()
+            .skip(1)
+            .filter(one -> one.summary().state() != Rollout.FAILED)
+            .toList();
+    return earlier.stream()
+        .filter(one -> one.hasConverged() || one.summary().origin() == RevisionSummary.Origin.FOUND)
+        .findFirst()
+        .or(() -> earlier.stream().findFirst());
   }
 }

@@ -4,11 +4,9 @@ import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.AffectedServices;
-import dev.waggle.manager.core.deciders.write.Cause;
-import dev.waggle.manager.core.deciders.write.SpecWrite;
+import dev.waggle.manager.core.deciders.write.ReleaseRules;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
@@ -18,6 +16,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.service.FailureAction;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -145,22 +144,18 @@ public final class RollingUpdater implements Decider {
       end(draft, context, UpdateStatuses.paused(service, "rollback paused" + cause));
       return;
     }
-    if (rollsBack && service.previousSpec().isPresent()) {
+    if (rollsBack) {
       Service failing =
           UpdateStatuses.transition(
               service, UpdateState.ROLLBACK_STARTED, "update rolled back" + cause);
-      Optional<String> auth = RegistryLogin.forPreviousAfter(failed, service);
-      Optional<Rejection> refusal =
-          SpecWrite.ofPrevious(Cause.AUTO_ROLLBACK, draft, context, failing, auth)
-              .store()
-              .refusal();
+      Optional<String> refusal = AutoRollback.attempt(draft, context, failing, Optional.of(failed));
       if (refusal.isEmpty()) {
         Service restored = draft.state().services().get(service.id()).orElseThrow();
         reconcile(draft, context, restored);
         advance(draft, context, restored);
         return;
       }
-      cause += UpdateFailure.noRollback(refusal.get());
+      cause += refusal.get();
     }
     end(draft, context, UpdateStatuses.paused(service, "update paused" + cause));
   }
@@ -192,7 +187,15 @@ public final class RollingUpdater implements Decider {
   }
 
   private static void end(Draft draft, DecisionContext context, Service service) {
-    draft.put(withRun(service, Optional.empty(), context));
+    // With the failure action continue, an update that has failed completes, too.
+    UpdateRun run = service.bookkeeping().updateRun().orElseThrow();
+    boolean succeeded =
+        service.updateStatus().flatMap(UpdateStatus::completedAt).isPresent()
+            && MonitoredTasks.of(draft.state(), service, run)
+                .failureOverLimit(run.slots().orElse(0))
+                .isEmpty();
+    Service ended = succeeded ? ReleaseRules.afterSuccess(draft.state(), service) : service;
+    draft.put(withRun(ended, Optional.empty(), context));
   }
 
   private static Service withRun(

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.deciders.update;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -33,10 +32,6 @@ public final class UpdateFailure {
 
   public static String rolledBackFor(String dependency) {
     return "update rolled back" + DEPENDENCY + ": " + dependency;
-  }
-
-  public static String noRollback(Rejection refusal) {
-    return ", and it cannot be rolled back: " + refusal.reason();
   }
 
   /** Returns {@code task ID: REASON}, redacted for viewers. */

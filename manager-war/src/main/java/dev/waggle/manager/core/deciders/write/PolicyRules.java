@@ -29,7 +29,7 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, STACK_ROLLBACK ->
           withPolicies(next, write.origin().spec().replicas());
-      // The failed update may have changed the replicas, so restore the previous spec's count.
+        // The failed update may have changed the replicas, so restore the previous spec's count.
       case AUTO_ROLLBACK -> withPolicies(next, next.spec().replicas());
       case AUTOSCALE -> next;
     };
@@ -86,10 +86,15 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, AUTOSCALE -> next;
       case ADJUST, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
-          write.before().policies().pinned()
+          write.before().policies().pinned() || restoresPin(write)
               ? next.withPolicyState(policy -> policy.withPolicies(pinned))
               : next;
     };
+  }
+
+  private static boolean restoresPin(SpecWrite write) {
+    return write.cause() == Cause.AUTO_ROLLBACK
+        && write.before().lastGood().filter(good -> good.policies().pinned()).isPresent();
   }
 
   /** Starts a job's next run on each client write. A cron job starts only with --force. */
@@ -99,7 +104,7 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST -> applyRun(write, next, forced);
       case ROLLBACK -> applyRun(write, next, false);
-      // A stack rollback starts no job, because it may be an old database migration.
+        // A stack rollback starts no job, because it may be an old database migration.
       case STACK_ROLLBACK ->
           isUnscheduledJob(next)
               ? closeRun(

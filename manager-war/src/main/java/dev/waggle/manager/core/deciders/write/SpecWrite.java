@@ -41,6 +41,8 @@ public record SpecWrite(
           change(SpecRules::specVersion),
           change(PolicyRules::keepRoundState),
           change(PolicyRules::keepPin),
+          change(ReleaseRules::lastGood),
+          change(ReleaseRules::scaling),
           SpecRules::rollbackConflicts,
           // These rules change tasks, so they must not refuse: only commands' changes are undone.
           change(PolicyRules::jobRun),

@@ -5,6 +5,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Release;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -30,8 +31,20 @@ public record TaskData(ClusterState state, Task task) {
         .orElse(Policies.NONE);
   }
 
+  /** Returns the task's service. Until an update that drops the pin is over, old tasks keep it. */
   public Optional<Service> service() {
-    return task.serviceId().flatMap(state.services()::get);
+    return task.serviceId().flatMap(state.services()::get).map(this::withOldPin);
+  }
+
+  private Service withOldPin(Service service) {
+    return service
+        .lastGood()
+        .map(Release::policies)
+        .filter(
+            old -> old.pinned() && !service.policies().pinned() && service.hasUnfinishedUpdate())
+        .filter(any -> task.bookkeeping().specVersion() != service.bookkeeping().specVersion())
+        .map(old -> service.withPolicyState(policy -> policy.withPolicies(old)))
+        .orElse(service);
   }
 
   /** Returns all mounted local data that outlives the task. */

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.agents.dispatch;
 import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.commands.stack.Shop;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.manager.core.reading.history.HistoryRows;
@@ -15,7 +16,9 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.RemovedImages;
+import dev.waggle.model.object.service.Release;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
@@ -122,6 +125,26 @@ class ImageCleanupTest {
     set(true);
     put(service("app").image(spec.replace("#", HEX)).build());
     assertThat(unused(pulled.replace("#", HEX))).hasSize(released);
+  }
+
+  @Test
+  void the_last_good_release_keeps_its_image() {
+    set(true);
+    Release good =
+        new Release(
+            service("app").image("app:1").build().spec(), 1, Optional.empty(), Policies.NONE);
+    put(service("app").image("app:3").build().withLastGood(Optional.of(good)));
+    assertThat(unused("app:1", "app:2")).containsExactly("app:2");
+  }
+
+  @Test
+  void the_rollback_target_of_a_stack_keeps_its_images() {
+    set(true);
+    assertThat(unused("app:2")).hasSize(1);
+    Shop shop = new Shop();
+    Stream.of(1, 2, 3).forEach(tag -> shop.rollOut("services: {app: {image: 'app:" + tag + "'}}"));
+    shop.stack().revisions().forEach(this::put);
+    assertThat(unused("app:1", "app:2", "app:3")).containsExactly("app:1");
   }
 
   private List<String> rows(long count, long megabytes) {

@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The stack {@code shop}, deployed from text as the REST resource does it. */
-final class Shop {
+public final class Shop {
   static final String FILE =
       """
       services:
@@ -111,7 +111,7 @@ final class Shop {
     }
   }
 
-  Shop() {
+  public Shop() {
     NodeNetwork carries =
         EngineJson.log().fromJson("{\"Reported\":{\"Carries\":true}}", NodeNetwork.class);
     world.change(
@@ -126,7 +126,7 @@ final class Shop {
                                 node.bookkeeping().withNetwork(Optional.of(carries))))));
   }
 
-  Stack stack() {
+  public Stack stack() {
     return new Stack(world.state(), "shop");
   }
 
@@ -175,7 +175,7 @@ final class Shop {
   }
 
   /** Deploys, lets each job complete, and waits. */
-  void rollOut(String yaml) {
+  public void rollOut(String yaml) {
     deploy(yaml);
     world.pass(3);
     stack().services().stream()

@@ -15,11 +15,13 @@ import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.manager.core.reading.history.HistoryRows;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Snapshot;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.Epoch;
 import java.time.Instant;
 import java.util.List;
@@ -306,5 +308,24 @@ class StackRollbackTest {
     assertThat(world.stored("shop_backup").spec().labelsOrEmpty())
         .doesNotContainKey("dev.waggle.volumes");
     assertThat(world.stored("shop_backup").policies().pinned()).isTrue();
+  }
+
+  @Test
+  void an_automatic_rollback_finds_its_secret_after_two_bad_releases() {
+    shop.rollOut(FILE);
+    Secret key = shop.key();
+    world.hang(task -> true);
+    for (String image : List.of("web:2", "web:3")) {
+      shop.files.put("key.txt", image);
+      shop.deploy(
+          FILE.replace("web:1", image)
+              .replace("replicas: 2", "replicas: 1, update_config: {failure_action: rollback}"));
+      world.pass(5);
+    }
+    world.change(draft -> shop.stack().revisions().forEach(draft::remove));
+    world.end(
+        world.tasks("shop_web").stream().filter(DesiredState::isWanted).toList(), TaskState.FAILED);
+    assertThat(shop.image("shop_web")).isEqualTo("web:1");
+    assertThat(world.state().secrets().contains(key.id())).isTrue();
   }
 }

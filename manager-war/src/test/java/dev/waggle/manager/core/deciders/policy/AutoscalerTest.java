@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.commands.service.ServiceAdjustment;
 import dev.waggle.manager.core.reading.policy.AutoscaleReport;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
@@ -164,19 +165,32 @@ class AutoscalerTest {
   }
 
   @Test
-  void nothing_scales_while_an_update_is_under_way_or_paused() {
+  void the_old_release_scales_once_the_update_has_paused() {
     world.hang(task -> true);
     world.force("api");
     load(8, 100);
+    assertThat(steps()).isEmpty();
+    long failed = world.stored("api").bookkeeping().specVersion();
+    world.hang(task -> task.bookkeeping().specVersion() == failed);
     world.end(
         world.tasks("api").stream().filter(task -> task.state() == TaskState.ASSIGNED).toList(),
         TaskState.FAILED);
-    world.pass(100);
-    assertThat(steps()).isEmpty();
-    assertThat(world.warnings())
-        .singleElement()
-        .asString()
-        .contains("does not autoscale while its update is paused");
+    world.pass(200);
+    assertThat(world.running("api")).hasSize(7);
+    assertThat(world.status("api")).startsWith("paused");
+  }
+
+  @Test
+  void the_old_release_scales_while_a_failed_migration_holds_the_update() {
+    ServiceSpec migrate = Specs.spec(Clusters.service("migrate").job(1, 1).restart("none"));
+    ServiceSpec api = Specs.labelled(API, "depends-on=migrate");
+    world.deploy(migrate, api);
+    world.pass(2);
+    world.end(world.running("migrate"), TaskState.FAILED);
+    world.force("api");
+    load(4, 50);
+    assertThat(world.status("api")).startsWith("paused");
+    assertThat(world.running("api")).hasSizeGreaterThan(2);
   }
 
   @Test

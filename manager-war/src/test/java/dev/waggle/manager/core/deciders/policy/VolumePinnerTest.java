@@ -12,8 +12,11 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
@@ -246,5 +249,21 @@ class VolumePinnerTest {
 
     assertThatThrownBy(() -> world.deploy(DB))
         .hasMessageContaining("n1 has volume data, and a task runs on n2");
+  }
+
+  @Test
+  void a_stack_rollback_is_checked_against_the_pin_that_it_keeps() {
+    run(DB);
+    world.label("n2", Map.of(Label.PIN.key() + "logs", PIN.values().iterator().next()));
+    ServiceSpec both = spec(mounting(service("db").replicas(1), "data", "logs"));
+    assertThatThrownBy(
+            () ->
+                world.change(
+                    draft ->
+                        SpecWrite.of(
+                                Cause.STACK_ROLLBACK, draft, world.now(), world.stored("db"), both)
+                            .store()
+                            .orThrow()))
+        .hasMessageContaining("n2 has volume logs");
   }
 }

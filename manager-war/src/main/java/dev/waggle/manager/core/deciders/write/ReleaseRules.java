@@ -1,0 +1,145 @@
+package dev.waggle.manager.core.deciders.write;
+
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Release;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.task.Failures;
+import dev.waggle.model.task.TaskState;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps track of the last release of a service that worked. */
+public final class ReleaseRules {
+  private ReleaseRules() {}
+
+  /** Remembers the replaced spec if it has worked. Otherwise the one before stays the last good. */
+  static Service lastGood(SpecWrite write, Service next) {
+    return switch (write.cause()) {
+      case CREATE, AUTO_ROLLBACK, AUTOSCALE -> next;
+      case UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, STACK_ROLLBACK ->
+          write.isNew() || next.spec().isJob() ? next : remember(write, next);
+    };
+  }
+
+  private static Service remember(SpecWrite write, Service next) {
+    Service old = TaskFactory.lastReleased(write.origin());
+    boolean isNewRelease = !TaskStaleness.isSameRelease(old, next);
+    boolean isKnown =
+        old.lastGood().isPresent()
+            ? write.origin().hold().isPresent() && isLastGood(old) && isNewRelease
+            : !isNewRelease;
+    if (isKnown || !hasWorked(write.draft().state(), old, write.context())) {
+      return next;
+    }
+    Service.Bookkeeping book = old.bookkeeping();
+    Release release =
+        new Release(old.spec(), book.specVersion(), book.registryAuth(), old.policies());
+    return next.withLastGood(Optional.of(release).filter(any -> isNewRelease));
+  }
+
+  /** Scaling is no release: a rollback keeps the count, and a paused update stays paused. */
+  static Service scaling(SpecWrite write, Service next) {
+    return switch (write.cause()) {
+      case CREATE, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK -> next;
+      case UPDATE, ADJUST, AUTOSCALE ->
+          next.lastGood().isPresent() && isOnlyScaled(write.origin(), next)
+              ? scaled(write, next)
+              : next;
+    };
+  }
+
+  private static boolean isOnlyScaled(Service old, Service next) {
+    return old.spec().replicas() != next.spec().replicas()
+        && TaskStaleness.isSameRelease(old, next)
+        && old.spec().updateOrDefault().equals(next.spec().updateOrDefault())
+        && old.bookkeeping().registryAuth().equals(next.bookkeeping().registryAuth());
+  }
+
+  private static Service scaled(SpecWrite write, Service next) {
+    Service old = write.origin();
+    long replicas = next.spec().replicas();
+    Service scaled = next.withLastGood(next.lastGood().map(good -> good.withReplicas(replicas)));
+    // A new run would stop another healthy task for the spec that has failed.
+    return replicas > 0
+            && old.hold().isEmpty()
+            && new ServingRelease(write.draft().state(), old).isOld()
+        ? scaled
+            .withUpdateStatus(old.updateStatus())
+            .withBookkeeping(scaled.bookkeeping().withUpdateRun(old.bookkeeping().updateRun()))
+        : scaled;
+  }
+
+  /** Forgets the older release after an update that completed without failing. */
+  public static Service afterSuccess(ClusterState state, Service service) {
+    return service.lastGood().isPresent() && workingTasks(state, service).findAny().isPresent()
+        ? service.withLastGood(Optional.empty())
+        : service;
+  }
+
+  /** Returns the service with the target of an automatic rollback as its previous spec. */
+  public static Service withRollbackTarget(
+      ClusterState state, Service service, DecisionContext context) {
+    // A held update may have cut short the one before, which has served since.
+    Service serving = TaskFactory.effective(service);
+    if (service.previousSpecServes()
+        && !isLastGood(serving)
+        && hasWorked(state, serving, context)) {
+      return service;
+    }
+    return TaskFactory.lastGood(service)
+        .map(good -> SpecRules.withPrevious(service, good))
+        .orElse(service);
+  }
+
+  private static boolean isLastGood(Service service) {
+    return TaskFactory.lastGood(service)
+        .filter(good -> TaskStaleness.isSameRelease(good, service))
+        .isPresent();
+  }
+
+  /**
+   * Whether the spec's update has succeeded, or its first deploy runs. After an update that failed
+   * or was cut short, a task must have lasted: one that runs now may still crash.
+   */
+  private static boolean hasWorked(ClusterState state, Service service, DecisionContext context) {
+    boolean unfinished = service.hasUnfinishedUpdate();
+    if (service.lastGood().isEmpty() && !unfinished) {
+      return service.updateStatus().flatMap(UpdateStatus::completedAt).isPresent()
+          || workingTasks(state, service).findAny().isPresent();
+    }
+    long steadyMillis =
+        Math.max(
+            Failures.MIN_STEADY_MILLIS,
+            service.spec().updateOrDefault().monitorOrDefault().toMillis());
+    return !(unfinished && TaskStaleness.hasDirtyTask(state, service))
+        && workingTasks(state, service)
+            .anyMatch(
+                task ->
+                    task.state() == TaskState.RUNNING
+                        ? context.clusterMillis() - task.bookkeeping().runningSinceMillis()
+                            >= steadyMillis
+                        : !unfinished);
+  }
+
+  private static Stream<Task> workingTasks(ClusterState state, Service service) {
+    return state
+        .streamTasksOf(service.id())
+        .filter(
+            task ->
+                (task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
+                    || RestartRule.hasCompletedAsIntended(state, task))
+        .filter(
+            task ->
+                CrashLoop.of(state, task).isEmpty()
+                    && !TaskStaleness.isDirty(state, service, task));
+  }
+}
