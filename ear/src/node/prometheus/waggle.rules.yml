@@ -90,6 +90,13 @@ groups:
         annotations:
           summary: "No external CA signs for {{ $labels.instance }}"
           description: "Joins and renewals wait. docker info on that manager has the reason."
+      - alert: WaggleRegistrySecretRefused
+        expr: max by (job, secret) (waggle_registry_secret_refused) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The registry refuses the secret {{ $labels.secret }}"
+          description: "Tasks may not start on a node that lacks their image. docker info has the reason. Replace the secret."
       - alert: WaggleRootCertificateExpires
         expr: min by (job) (waggle_certificate_days_left{certificate="ca"}) < 30
         for: 10m

@@ -189,6 +189,8 @@ tests:
         values: 253x40
       - series: 'waggle_network_addresses_free{job="waggle",instance="a",network="ingress"}'
         values: 3x40
+      - series: 'waggle_registry_secret_refused{job="waggle",instance="a",secret="login"}'
+        values: 1x40
       - series: 'waggle_external_ca_up{job="waggle",instance="a"}'
         values: 0x40
       - series: 'waggle_nodes{job="waggle",instance="a",state="down"}'
@@ -200,6 +202,7 @@ tests:
           - {labels: '{alertname="WaggleNodeNotReady"}', value: 1}
           - {labels: '{alertname="WaggleCertificateNotRenewed"}', value: 1}
           - {labels: '{alertname="WaggleExternalCaDown"}', value: 1}
+          - {labels: '{alertname="WaggleRegistrySecretRefused"}', value: 1}
           - {labels: '{alertname="WaggleNetworkNearlyFull"}', value: 1}
           - {labels: '{alertname="WaggleNodesDown"}', value: 1}
 

@@ -126,8 +126,12 @@ class ScriptTest {
 
   @Test
   void an_unknown_command_is_one_line_and_status_2() throws Exception {
-    Ended ended = waggle(List.of("frobnicate"));
-    assertThat(ended.lines()).singleElement().asString().contains("unknown command: frobnicate");
+    Ended ended = waggle(List.of("frobnicate", "SWMTKN-1-hush"));
+    assertThat(ended.lines())
+        .singleElement()
+        .asString()
+        .contains("unknown command: frobnicate")
+        .doesNotContain("hush");
     assertThat(ended.status()).isEqualTo(2);
   }
 

@@ -24,6 +24,7 @@ import dev.waggle.manager.app.console.LeaderStore;
 import dev.waggle.manager.app.console.LoginService;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.DataSearcher;
+import dev.waggle.manager.app.manager.RegistryWatch;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
 import dev.waggle.manager.app.membership.Steps;
@@ -68,6 +69,7 @@ final class ManagerNode implements AutoCloseable {
   private final ViewSource views;
   private final Gate gate;
   private final List<DataSearcher> searchers;
+  private final RegistryWatch registries;
 
   /**
    * Creates the parts, without opening ports or starting threads.
@@ -129,6 +131,7 @@ final class ManagerNode implements AutoCloseable {
             secret);
     gate.setStateSource(membership.current()::localState);
     this.searchers = DataSearcher.of(current, gate.disks());
+    this.registries = new RegistryWatch(current::localState, host.registries()::checkLogin);
     this.views = membership.newViews();
     gate.setViewSource(views, ViewStreams.PERIOD);
   }
@@ -174,6 +177,7 @@ final class ManagerNode implements AutoCloseable {
     config.metrics().map(Addressing::socketAddress).ifPresent(gate::openMetrics);
     membership.start();
     searchers.forEach(DataSearcher::start);
+    registries.start();
     gate.openLocal(home.socket(), home.socketGroup())
         .whenComplete(
             (opened, failure) -> {
@@ -277,6 +281,10 @@ final class ManagerNode implements AutoCloseable {
     return console.sessions().refusals();
   }
 
+  RegistryWatch registries() {
+    return registries;
+  }
+
   LocalHost host() {
     return host;
   }
@@ -289,6 +297,7 @@ final class ManagerNode implements AutoCloseable {
   public void close() {
     try {
       searchers.forEach(DataSearcher::close);
+      registries.close();
       console.port().close();
       gate.close();
     } finally {

@@ -87,6 +87,7 @@ final class NodeMonitor implements Monitor {
     parts.certificate().ifPresent(own -> metrics.addAll(certificateMetrics(own)));
     metrics.addAll(parts.current().usageMetrics());
     parts.externalCa().metric().ifPresent(metrics::add);
+    metrics.add(parts.registries().metric());
     metrics.addAll(parts.requestMetrics());
     metrics.add(
         gauge(
@@ -95,6 +96,11 @@ final class NodeMonitor implements Monitor {
             (double) parts.consoleRefusals()));
     metrics.addAll(historyMetrics(parts.history()));
     return metrics;
+  }
+
+  @Override
+  public List<String> warnings() {
+    return node.get().registries().warnings();
   }
 
   /** Uses a socket in the data directory, because the agent is a separate application. */

@@ -87,6 +87,7 @@ public final class ComposeLoader {
         loader.keptSource(recording.files, recording.variables, result.supplies()),
         result.places(),
         result.mountedConfigs(),
-        result.binds());
+        result.binds(),
+        loader.inactiveServices());
   }
 }

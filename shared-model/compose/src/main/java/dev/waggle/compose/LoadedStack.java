@@ -14,6 +14,7 @@ import java.util.Map;
  * @param missing files and required variables that were not there; each has an error, too
  * @param places where each service is defined, by its name in the swarm, as a note without text
  * @param mountedConfigs the names of the configs that replace binds
+ * @param inactive the services that have no active profile, by their names in the swarm
  */
 public record LoadedStack(
     String name,
@@ -23,7 +24,8 @@ public record LoadedStack(
     KeptSource kept,
     Map<String, Note> places,
     List<String> mountedConfigs,
-    List<WrittenBind> binds) {
+    List<WrittenBind> binds,
+    List<String> inactive) {
   public boolean isRefused() {
     return notes.stream().anyMatch(Note::isError);
   }

@@ -31,6 +31,12 @@ public record Caller(
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
   }
 
+  /** The docker command's {@code config.json}, which need not exist. */
+  public Path dockerConfig() {
+    String home = setting("HOME").orElse(System.getProperty("user.home"));
+    return Path.of(setting("DOCKER_CONFIG").orElse(home + "/.docker"), "config.json");
+  }
+
   public boolean hasAnsiTerminal() {
     return !setting("TERM").orElse("dumb").equals("dumb");
   }

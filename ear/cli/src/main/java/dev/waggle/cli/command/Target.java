@@ -122,8 +122,7 @@ public final class Target {
   }
 
   private static String currentContext(Caller caller) {
-    String home = caller.setting("HOME").orElse(System.getProperty("user.home"));
-    Path file = Path.of(caller.setting("DOCKER_CONFIG").orElse(home + "/.docker"), "config.json");
+    Path file = caller.dockerConfig();
     try {
       String name =
           Files.exists(file)

@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,8 +20,9 @@ public final class DeployCommand extends StackCommand.WithTimeout {
     Failure.require(
         !(rollout.detach && rollbackOnFailure),
         "--rollback-on-failure must follow the rollout: leave out --detach");
-    PlanOptions.Request request = options.load(call, api);
-    return new Deployment(request.stack(), rollout, api, call.terminal())
+    Optional<DockerLogins> logins = logins(call);
+    PlanOptions.Request request = options.load(call, api, logins);
+    return new Deployment(request.stack(), rollout, api, call.terminal(), logins)
         .deploy(request.body().withMessage(rollout.message), rollbackOnFailure);
   }
 }

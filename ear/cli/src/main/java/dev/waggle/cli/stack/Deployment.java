@@ -11,6 +11,7 @@ import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,7 +20,12 @@ import java.util.function.Function;
  * Runs a deploy or a rollback: shows the plan, asks for confirmation, applies it and follows the
  * rollout. A plan's check is its checksum: the swarm refuses a write whose check is stale.
  */
-record Deployment(String stack, RolloutOptions options, StackApi api, Terminal terminal) {
+record Deployment(
+    String stack,
+    RolloutOptions options,
+    StackApi api,
+    Terminal terminal,
+    Optional<DockerLogins> logins) {
   private static final int MAX_PLANS = 4;
 
   /** The request is built twice: without a check for the plan, and with one for the write. */
@@ -31,7 +37,7 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
         write(new Write("plan", "deploy", request::withCheck), options.check, shouldPrompt());
     int exit = follow(deployed);
     if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isDeployUnconverged())) {
-      new Deployment(stack, options, api.forRollback(), terminal).undo(deployed.revision());
+      new Deployment(stack, options, api.forRollback(), terminal, logins).undo(deployed.revision());
     } else if (exit == Exit.FAILED) {
       terminal.printErr(
           "mend the cause and deploy again"
@@ -73,8 +79,16 @@ record Deployment(String stack, RolloutOptions options, StackApi api, Terminal t
   }
 
   private Write rollback(Optional<Long> to, Optional<Long> from, String message) {
+    RollbackRequest request = new RollbackRequest(to, from, Optional.empty(), message);
     return new Write(
-        "rollback/plan", "rollback", check -> new RollbackRequest(to, from, check, message));
+        "rollback/plan",
+        "rollback",
+        request.withRegistryAuth(logins.map(all -> all.of(registries(request))))::withCheck);
+  }
+
+  /** Only the swarm knows the images that a rollback returns to. */
+  private List<String> registries(RollbackRequest request) {
+    return PlanAnswer.of(api.plan(stack, "rollback/plan", request)).stack().registries();
   }
 
   private boolean shouldPrompt() {

@@ -19,7 +19,7 @@ public final class PlanCommand extends StackCommand.WithTimeout {
   @Override
   int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
-    PlanOptions.Request request = options.load(call, api);
+    PlanOptions.Request request = options.load(call, api, logins(call));
     String json = api.plan(request.stack(), "plan", request.body());
     PlanAnswer plan = PlanAnswer.of(json);
     terminal.printErr(plan.stack().notes());

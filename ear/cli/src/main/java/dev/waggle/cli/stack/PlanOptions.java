@@ -6,6 +6,7 @@ import dev.waggle.cli.command.Terminal;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackSpecs;
 import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -23,7 +24,7 @@ final class PlanOptions extends ComposeOptions {
 
   record Request(String stack, DeployRequest body) {}
 
-  Request load(Invocation call, StackApi api) {
+  Request load(Invocation call, StackApi api, Optional<DockerLogins> logins) {
     Terminal terminal = call.terminal();
     Project project = new Project(this, call.caller(), terminal.in());
     String stack = name.orElseGet(() -> nameOf(project, terminal));
@@ -42,6 +43,8 @@ final class PlanOptions extends ComposeOptions {
             .withDialect(Optional.of(chosen))
             .withRules(rules.map(Integer::valueOf))
             .withPrune(prune)
+            .withRegistryAuth(
+                logins.map(all -> all.of(StackSpecs.registriesOf(loaded.specs().services()))))
             .withStrict(strict)
             .withResolveImage(resolve.map(DeployRequest.ResolveImage::valueOf)));
   }

@@ -21,7 +21,7 @@ public final class RollbackCommand extends StackCommand.WithTimeout {
 
   @Override
   int run(Invocation call, StackApi api) {
-    return new Deployment(stack, rollout, api, call.terminal())
+    return new Deployment(stack, rollout, api, call.terminal(), logins(call))
         .rollBack(revision.map(Long::valueOf));
   }
 }

@@ -185,6 +185,10 @@ final class StackApi {
           connection.notWaggle()
               + ". For Docker's own swarm use docker stack deploy, or move it with waggle import");
     }
+    if (error.getMessage().contains("unknown field \"RegistryAuth\"")) {
+      throw new Failure(
+          "the leader is too old for --with-registry-auth: upgrade the managers, or store the login: echo USER:TOKEN | docker secret create -l dev.waggle.registry=HOST login -");
+    }
     List<Note> notes =
         error.hasMessage()
             ? EngineJson.api().fromJson(answer.body(), Refusal.class).notes()

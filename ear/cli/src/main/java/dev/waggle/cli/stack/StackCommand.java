@@ -9,6 +9,7 @@ import dev.waggle.model.policy.GoDuration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -33,9 +34,6 @@ abstract class StackCommand extends SwarmCommand {
   @Override
   public Map<String, String> alternatives() {
     return Map.of(
-        "--with-registry-auth",
-            "leave it out, and store the login once: echo USER:TOKEN | docker secret create"
-                + " -l dev.waggle.registry=HOST login -",
         "--orchestrator", "leave it out",
         "--skip-interpolation", "write $$ for a dollar sign that is no variable",
         "--dry-run", "use waggle stack plan",
@@ -75,6 +73,13 @@ abstract class StackCommand extends SwarmCommand {
   }
 
   abstract static class WithTimeout extends StackCommand {
+    @Option(names = "--with-registry-auth")
+    boolean withRegistryAuth;
+
+    Optional<DockerLogins> logins(Invocation call) {
+      return withRegistryAuth ? Optional.of(new DockerLogins(call)) : Optional.empty();
+    }
+
     @Option(names = "--timeout", paramLabel = "DURATION")
     void timeout(String text) {
       timeout = text;

@@ -233,7 +233,7 @@ class StackCommandTest {
   @CsvSource({
     "ps shop, docker stack ps",
     "apply, waggle help stack",
-    "deploy --with-registry-auth, dev.waggle.registry",
+    "deploy --remove-orphans, use --prune",
     "deploy --timeout 5, like 90s",
     "deploy -c, needs a value",
     "deploy -c - -c -, only one file",

@@ -4,8 +4,6 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.SecretDrivers;
-import dev.waggle.model.meta.Extra;
-import dev.waggle.model.spec.Platform;
 import dev.waggle.node.EnginePlugins;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
@@ -19,8 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * Describes the local host, and its engine if one is configured. An unresponsive engine is skipped,
@@ -28,10 +24,6 @@ import java.util.regex.Pattern;
  */
 public final class LocalHost implements HostEngine {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(10);
-
-  /** Base64, so it is safe in a header line. Other credentials are ignored, as in Docker. */
-  private static final Pattern CREDENTIALS = Pattern.compile("[\\w+/=-]{1,65536}");
 
   private static final List<String> TRUE_FLAGS =
       List.of(
@@ -61,45 +53,23 @@ public final class LocalHost implements HostEngine {
 
   @Override
   public Map<String, Object> info() {
-    Map<String, Object> info = fetch("/info", TIMEOUT).orElseGet(this::hostInfo);
+    Map<String, Object> info = fetch("/info").orElseGet(this::hostInfo);
     info.put("Name", hostname);
     return info;
   }
 
   @Override
   public Optional<Map<String, Object>> version() {
-    return fetch("/version", TIMEOUT);
+    return fetch("/version");
   }
 
   @Override
-  public Optional<Manifest> manifest(String image, Optional<String> registryAuth) {
-    String auth = registryAuth.filter(CREDENTIALS.asMatchPredicate()).orElse("");
-    return fetch("/distribution/" + image + "/json", REGISTRY_TIMEOUT, "X-Registry-Auth: " + auth)
-        .flatMap(
-            found ->
-                found.get("Descriptor") instanceof Map<?, ?> descriptor
-                        && descriptor.get("digest") instanceof String digest
-                    ? Optional.of(
-                        new Manifest(
-                            digest,
-                            found.get("Platforms") instanceof List<?> all
-                                ? all.stream().map(LocalHost::platform).toList()
-                                : List.of()))
-                    : Optional.empty());
+  public Answer manifest(String image, Optional<String> registryAuth) {
+    return registries().manifest(image, registryAuth);
   }
 
-  /** Omits the architecture {@code arm}, as Docker does, because nodes report e.g. armv7l. */
-  private static Platform platform(Object entry) {
-    Map<?, ?> fields = entry instanceof Map<?, ?> map ? map : Map.of();
-    Function<String, Optional<String>> field =
-        key ->
-            Optional.ofNullable(fields.get(key))
-                .map(Object::toString)
-                .filter(text -> !text.isEmpty());
-    return new Platform(
-        field.apply("architecture").filter(name -> !name.equalsIgnoreCase("arm")),
-        field.apply("os"),
-        Extra.NONE);
+  public EngineRegistries registries() {
+    return new EngineRegistries(engine);
   }
 
   @Override
@@ -116,13 +86,12 @@ public final class LocalHost implements HostEngine {
     return engine.isPresent();
   }
 
-  private Optional<Map<String, Object>> fetch(
-      String path, Duration timeout, String... headerLines) {
+  private Optional<Map<String, Object>> fetch(String path) {
     if (engine.isEmpty()) {
       return Optional.empty();
     }
     try {
-      HttpAnswer answer = new LocalHttp(engine.get()).get(path, timeout, headerLines);
+      HttpAnswer answer = new LocalHttp(engine.get()).get(path, TIMEOUT);
       return answer.status() == 200 ? Optional.of(object(answer.body())) : Optional.empty();
     } catch (IOException | MalformedJsonException e) {
       return Optional.empty();

@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.adapter.rest.write.ServiceWrite;
 import dev.waggle.manager.adapter.rest.write.WriteInput;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
@@ -150,7 +151,13 @@ public class ServicesResource {
       return PinnedSpec.of(
           spec,
           stored.apply(state),
-          image -> engine.manifest(image, auth.apply(state)).map(HostEngine.Manifest::digest));
+          image ->
+              engine
+                  .lookUp(
+                      image,
+                      RegistrySecrets.logins(state, spec.taskTemplateOrEmpty(), auth.apply(state)))
+                  .found()
+                  .map(HostEngine.Manifest::digest));
     };
   }
 

@@ -12,6 +12,7 @@ import dev.waggle.manager.core.membership.cluster.QuorumMargin;
 import dev.waggle.manager.core.membership.cluster.RootRotator;
 import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.manager.core.reading.console.ViewSource;
+import dev.waggle.manager.core.reading.monitor.Monitor;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.LeaderErrors;
@@ -34,14 +35,20 @@ public class SwarmSection {
   private final Proposals proposals;
   private final ManagerView view;
   private final ViewSource views;
+  private final Monitor monitor;
 
   @Inject
   public SwarmSection(
-      SwarmMembership membership, Proposals proposals, ManagerView view, ViewSource views) {
+      SwarmMembership membership,
+      Proposals proposals,
+      ManagerView view,
+      ViewSource views,
+      Monitor monitor) {
     this.membership = membership;
     this.proposals = proposals;
     this.view = view;
     this.views = views;
+    this.monitor = monitor;
   }
 
   Map<String, @Nullable Object> describe() {
@@ -94,6 +101,7 @@ public class SwarmSection {
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
     PolicyWarnings.of(state, Instant.now()).forEach(warning -> warn(section, warning));
+    monitor.warnings().forEach(warning -> warn(section, warning));
     OutdatedUsers.warnings(state, Instant.now()).forEach(warning -> warn(section, warning));
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.membership.cluster.HostEngine;
+import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.testing.FakeNode;
@@ -29,13 +30,14 @@ class LocalHostTest {
             dir.resolve("s"),
             request -> FakeNode.json(request.contains("Auth: abc\r\n") ? 200 : 401, FOUND))) {
       assertThat(host(engine.socket()).manifest("web", Optional.of("abc")))
-          .contains(
+          .isEqualTo(
               new HostEngine.Manifest(
                   "sha256:1",
                   List.of(
                       new Platform(Optional.of("amd64"), Optional.of("linux"), Extra.NONE),
                       new Platform(Optional.empty(), Optional.of("linux"), Extra.NONE))));
-      assertThat(host(engine.socket()).manifest("web", Optional.empty())).isEmpty();
+      assertThat(host(engine.socket()).manifest("web", Optional.empty()))
+          .isEqualTo(new HostEngine.Failed(RegistryError.DENIED, "status 401"));
     }
   }
 

@@ -40,6 +40,7 @@ public final class ProjectLoader implements Project.Reader {
   private final LoadContext context;
   private final Assembly assembly;
   private final Variables variables;
+  private final List<String> inactive = new ArrayList<>();
   private List<String> files = List.of();
   private String name = "";
 
@@ -93,6 +94,11 @@ public final class ProjectLoader implements Project.Reader {
   /** The stack's name; empty if the load ended before it was known. */
   public String name() {
     return name;
+  }
+
+  /** The services that have no active profile, by their names in the swarm. */
+  public List<String> inactiveServices() {
+    return List.copyOf(inactive);
   }
 
   /** Returns the inputs that a stack revision stores. */
@@ -235,6 +241,7 @@ public final class ProjectLoader implements Project.Reader {
               .map(Node::text)
               .noneMatch(name -> name.isEmpty() || active.contains(name))) {
         context.notes.info(service, "is left out, because none of its profiles is active");
+        inactive.add(name + "_" + service.name());
         services.remove(service.name());
       }
     }

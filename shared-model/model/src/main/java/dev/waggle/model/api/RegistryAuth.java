@@ -1,10 +1,28 @@
 package dev.waggle.model.api;
 
+import dev.waggle.model.policy.RegistryPrefix;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The value of {@code X-Registry-Auth}: JSON, in either alphabet of Base64. */
 public final class RegistryAuth {
+  private static final Pattern SERVER =
+      Pattern.compile("(?i)\"serveraddress\"\\s*+:\\s*+\"([^\"]++)");
+
   private RegistryAuth() {}
+
+  /** Whether the login names a registry, and it is not the image's. */
+  public static boolean isForOtherRegistry(String header, String image) {
+    try {
+      Matcher server = SERVER.matcher(new String(decode(header), StandardCharsets.UTF_8));
+      return server.find()
+          && !RegistryPrefix.hostOfServer(server.group(1)).equals(RegistryPrefix.hostOf(image));
+    } catch (IllegalArgumentException notBase64) {
+      return false;
+    }
+  }
 
   /**
    * The JSON's bytes; none for a blank value.

@@ -19,7 +19,7 @@ public enum RegistryError {
 
   private static final Pattern NO_VERDICT =
       Pattern.compile(
-          "(?i)too ?many ?requests|(?:status|http|code) (?:429|5\\d\\d)\\b|dial tcp|proxyconnect|x509");
+          "(?i)too ?many ?requests|(?:status|http|code) (?:429|5\\d\\d)\\b|dial tcp|proxyconnect|x509|by plugin|^(?:404 )?(?:page )?not found$");
   private static final Pattern DENIAL =
       Pattern.compile(
           "(?i)unauthorized|denied|forbidden|authenticat|authorization|no basic auth|(?:status|http|code) 40[13]\\b");

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * A version of a service's spec that tasks refer to; kept while one of them exists. Names, labels,
- * policies and credentials are those of that moment.
+ * policies and credentials are those of that moment. Only a stack's deploy renews the credentials.
  */
 @RecordBuilder
 public record RetainedSpec(

@@ -41,7 +41,7 @@ public final class RegistryAccount {
   /** Returns {@code X-Registry-Auth}. containerd's image store needs the image's host in it. */
   public String authFor(String image) {
     String host = RegistryPrefix.host(ImageReference.repository(image).orElse(""));
-    String server = host.equals(RegistryPrefix.HUB) ? "https://index." + host + "/v1/" : host;
+    String server = RegistryPrefix.serverOf(host);
     String json =
         "{\"username\":%s,\"password\":%s,\"serveraddress\":%s}"
             .formatted(quoted(user), quoted(password), quoted(server));

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** The canonical {@code HOST[/PATH]} prefix of the images that a registry secret is for. */
 public final class RegistryPrefix {
-  static final String HUB = "docker.io";
+  public static final String HUB = "docker.io";
   private static final Set<String> HUB_ALIASES =
       Set.of("index." + HUB, "registry-1." + HUB, "registry.hub.docker.com", "hub.docker.com");
 
@@ -38,6 +38,21 @@ public final class RegistryPrefix {
       prefixes.add(name.substring(0, end));
     }
     return prefixes;
+  }
+
+  /** Returns the host of the image's registry; "" for an image's id. */
+  public static String hostOf(String image) {
+    return host(canonical(ImageReference.repository(image).orElse("")));
+  }
+
+  /** Returns the host in a login's server address, which may be a URL. */
+  public static String hostOfServer(String address) {
+    return host(canonical(address.replaceFirst("^https?://", "")));
+  }
+
+  /** Returns the server address under which Docker knows the logins of that host. */
+  public static String serverOf(String host) {
+    return host.equals(HUB) ? "https://index." + HUB + "/v1/" : host;
   }
 
   private static String canonical(String name) {

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param dialect by default that of the stack
  * @param check the checksum of the plan that the caller has seen
  * @param rules the version of the deploy rules, see {@link StackMemory}; by default the stack's
+ * @param registryAuth logins by registry host, each as in {@code X-Registry-Auth}. If it is
+ *     present, 0.3 refuses the request
  */
 @RecordBuilder
 public record DeployRequest(
@@ -30,7 +32,8 @@ public record DeployRequest(
     Optional<ResolveImage> resolveImage,
     Optional<String> check,
     String message,
-    Optional<Integer> rules)
+    Optional<Integer> rules,
+    Optional<Map<String, String>> registryAuth)
     implements DeployRequestBuilder.With {
   /** When the registry is asked for a digest; by default always. */
   public enum ResolveImage {
@@ -59,6 +62,7 @@ public record DeployRequest(
         Optional.empty(),
         Optional.empty(),
         "",
+        Optional.empty(),
         Optional.empty());
   }
 

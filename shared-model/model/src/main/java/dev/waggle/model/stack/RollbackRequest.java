@@ -1,5 +1,7 @@
 package dev.waggle.model.stack;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -7,6 +9,23 @@ import java.util.Optional;
  *
  * @param revision by default the newest earlier one that converged
  * @param from the request is refused unless this revision is the newest
+ * @param registryAuth as in {@link DeployRequest}
  */
+@RecordBuilder
 public record RollbackRequest(
-    Optional<Long> revision, Optional<Long> from, Optional<String> check, String message) {}
+    Optional<Long> revision,
+    Optional<Long> from,
+    Optional<String> check,
+    String message,
+    Optional<Map<String, String>> registryAuth)
+    implements RollbackRequestBuilder.With {
+  public RollbackRequest(
+      Optional<Long> revision, Optional<Long> from, Optional<String> check, String message) {
+    this(revision, from, check, message, Optional.empty());
+  }
+
+  @Override
+  public String toString() {
+    return "RollbackRequest[" + revision + "]"; // without the logins
+  }
+}

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param target the revision that a rollback returns to
  * @param check the plan's checksum; a request that carries it is refused if its plan differs
  * @param unchanged how many services stay as they are
+ * @param registries the hosts of all images, so that a client knows which logins a rollback needs
  */
 @RecordBuilder
 public record StackPlan(
@@ -23,7 +24,8 @@ public record StackPlan(
     List<Change> changes,
     int unchanged,
     List<Note> notes,
-    List<DataLine> data)
+    List<DataLine> data,
+    List<String> registries)
     implements StackPlanBuilder.With {
   /** What happens to an object or a field. */
   public enum Action {

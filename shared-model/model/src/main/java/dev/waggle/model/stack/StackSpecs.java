@@ -1,6 +1,7 @@
 package dev.waggle.model.stack;
 
 import dev.waggle.model.api.NetworkCreateRequest;
+import dev.waggle.model.policy.RegistryPrefix;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -23,5 +24,17 @@ public record StackSpecs(
     networks = List.copyOf(networks);
     secrets = List.copyOf(secrets);
     configs = List.copyOf(configs);
+  }
+
+  /** Returns the hosts of the registries that these services pull from. */
+  public static List<String> registriesOf(List<ServiceSpec> services) {
+    return services.stream()
+        .map(
+            spec ->
+                RegistryPrefix.hostOf(spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty()))
+        .filter(host -> !host.isEmpty())
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

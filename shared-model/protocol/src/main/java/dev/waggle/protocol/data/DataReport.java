@@ -13,6 +13,8 @@ import java.util.Map;
  * @param imageVolumes the {@code VOLUME}s of each image of the query that the node has
  * @param remoteVolumes the volumes, queried by full name, that are on a file server or use a
  *     plugin. A spec does not reveal this for an external volume
+ * @param imagesFromRegistry whether each image was pulled from or pushed to its repository; no
+ *     entry if the engine cannot tell
  */
 public record DataReport(
     String storage,
@@ -20,14 +22,15 @@ public record DataReport(
     List<HostPath> paths,
     List<DataUser> containers,
     Map<String, List<String>> imageVolumes,
-    List<String> remoteVolumes) {
+    List<String> remoteVolumes,
+    Map<String, Boolean> imagesFromRegistry) {
   public DataReport(
       String storage,
       List<VolumeCopy> volumes,
       List<HostPath> paths,
       List<DataUser> containers,
       Map<String, List<String>> imageVolumes) {
-    this(storage, volumes, paths, containers, imageVolumes, List.of());
+    this(storage, volumes, paths, containers, imageVolumes, List.of(), Map.of());
   }
 
   /**

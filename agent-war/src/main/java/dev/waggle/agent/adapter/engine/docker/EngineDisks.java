@@ -10,6 +10,7 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.stack.StackName;
+import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.DataUser;
@@ -89,13 +90,39 @@ final class EngineDisks {
     Map<String, List<String>> images = new TreeMap<>();
     Set.copyOf(query.images())
         .forEach(image -> volumesOf(image).ifPresent(all -> images.put(image, all)));
+    Map<String, Boolean> fromRegistry = new TreeMap<>();
+    images
+        .keySet()
+        .forEach(
+            image ->
+                queries
+                    .image(image)
+                    .flatMap(found -> isFromRegistry(image, found))
+                    .ifPresent(is -> fromRegistry.put(image, is)));
     return new DataReport(
         paths.storage(),
         volumes,
         query.paths().stream().map(paths::inspect).toList(),
         users,
         images,
-        remoteVolumes(query, volumes));
+        remoteVolumes(query, volumes),
+        fromRegistry);
+  }
+
+  /** Empty with containerd's image store, which lists every image's own id as a digest. */
+  private static Optional<Boolean> isFromRegistry(String image, JsonNode inspection) {
+    List<String> digests =
+        inspection
+            .path("RepoDigests")
+            .valueStream()
+            .map(JsonNode::asText)
+            .filter(
+                digest ->
+                    ImageReference.repository(digest).equals(ImageReference.repository(image)))
+            .toList();
+    return digests.stream().anyMatch(digest -> digest.endsWith("@" + EngineAnswers.id(inspection)))
+        ? Optional.empty()
+        : Optional.of(!digests.isEmpty());
   }
 
   /** Lists all volumes only if a name was not found locally: the engine must ask its plugins. */

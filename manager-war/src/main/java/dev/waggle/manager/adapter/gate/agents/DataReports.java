@@ -45,7 +45,8 @@ final class DataReports {
         mapAll(raw.paths(), DataReports::sanitized),
         mapAll(raw.containers(), DataReports::sanitized),
         images,
-        mapAll(raw.remoteVolumes(), DataReports::text));
+        mapAll(raw.remoteVolumes(), DataReports::text),
+        Map.copyOf(raw.imagesFromRegistry()));
   }
 
   private static HostPath sanitized(HostPath raw) {

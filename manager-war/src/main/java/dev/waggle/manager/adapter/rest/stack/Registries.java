@@ -15,18 +15,20 @@ import java.util.concurrent.TimeUnit;
 record Registries(HostEngine engine, Duration timeout) {
   private static final int THREADS = 8;
 
-  Map<ImagePins.Lookup, HostEngine.Manifest> fetch(List<ImagePins.Lookup> lookups) {
-    Map<ImagePins.Lookup, HostEngine.Manifest> found = new ConcurrentHashMap<>();
+  Map<ImagePins.Lookup, HostEngine.Answer> fetch(List<ImagePins.Lookup> lookups) {
+    Map<ImagePins.Lookup, HostEngine.Answer> found = new ConcurrentHashMap<>();
+    lookups.forEach(
+        lookup ->
+            found.put(
+                lookup,
+                HostEngine.Failed.unavailable("no answer in " + timeout.toSeconds() + " s")));
     ExecutorService threads =
         Executors.newFixedThreadPool(THREADS, work -> new Thread(work, "waggle-registry"));
     try {
       lookups.forEach(
           lookup ->
               threads.execute(
-                  () ->
-                      engine
-                          .manifest(lookup.image(), lookup.auth())
-                          .ifPresent(manifest -> found.put(lookup, manifest))));
+                  () -> found.put(lookup, engine.lookUp(lookup.image(), lookup.logins()))));
       threads.shutdown();
       threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {

@@ -9,8 +9,10 @@ import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.commands.stack.DataSurvey;
 import dev.waggle.manager.core.commands.stack.DesiredStack;
+import dev.waggle.manager.core.commands.stack.FailedLookups;
 import dev.waggle.manager.core.commands.stack.ImagePins;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
+import dev.waggle.manager.core.commands.stack.SentLogins;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.StackData;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
@@ -84,13 +86,16 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
         .flatMap(secret -> secret.driverName().stream())
         .distinct()
         .forEach(driver -> engine.secretDrivers().require(driver));
+    SentLogins logins = SentLogins.of(request.registryAuth());
     ImagePins pins =
         new ImagePins(
-            stack, specs, request.resolveImage().orElse(DeployRequest.ResolveImage.ALWAYS));
-    Map<ImagePins.Lookup, HostEngine.Manifest> found =
+            stack, specs, request.resolveImage().orElse(DeployRequest.ResolveImage.ALWAYS), logins);
+    Map<ImagePins.Lookup, HostEngine.Answer> found =
         new Registries(engine, REGISTRY_TIMEOUT).fetch(pins.lookups());
     List<Note> notes = new ArrayList<>(loaded.notes());
-    pins.warning(found).filter(any -> engine.isConfigured()).ifPresent(notes::add);
+    if (engine.isConfigured()) {
+      notes.addAll(new FailedLookups(pins, found).check(disks));
+    }
     specs.services().forEach(spec -> notes.addAll(warnings(spec)));
     specs
         .networks()
@@ -139,7 +144,9 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             notes,
             Optional.empty(),
             StackMemory.NONE.withRules(rules),
-            DataSurvey.NONE);
+            DataSurvey.NONE,
+            loaded.inactive(),
+            logins);
     return StackCommand.deploy(
         stack.name(),
         new StackData(stack, loaded.binds(), disks).applyTo(wanted),

@@ -85,11 +85,7 @@ public class StacksResource {
   @Path("rollback/plan")
   public PlannedStack planRollback(@PathParam("stack") String name, byte[] body) {
     RollbackRequest request = Fields.strict(body, RollbackRequest.class);
-    return dryRun(
-        StackCommand.rollback(
-            name,
-            new RollbackRequest(request.revision(), request.from(), Optional.empty(), ""),
-            new LogCodec()));
+    return dryRun(StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()));
   }
 
   @POST

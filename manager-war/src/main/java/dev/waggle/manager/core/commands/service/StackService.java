@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.policy.Labels;
@@ -19,21 +20,42 @@ import java.util.Optional;
 public final class StackService {
   private StackService() {}
 
-  /** Creates or updates the service, with its stored credentials for the image's registry. */
+  /** Creates or updates the service. Without a login it keeps its own for the image's registry. */
   public static Verdict<ServiceId> write(
-      Draft draft, ServiceSpec spec, boolean rollback, DecisionContext context) {
+      Draft draft,
+      ServiceSpec spec,
+      Optional<String> login,
+      boolean rollback,
+      DecisionContext context) {
     Service old = draft.state().serviceNamed(spec.nameOrEmpty()).orElse(null);
     if (old == null) {
       Cause cause = rollback ? Cause.STACK_ROLLBACK : Cause.CREATE;
-      Optional<String> auth = rollback ? siblingsLogin(draft.base(), spec) : Optional.empty();
+      Optional<String> auth = rollback ? login.or(() -> siblingsLogin(draft.base(), spec)) : login;
       return ServiceCommands.create(cause, SpecCheck.validate(spec, true), auth, draft, context);
     }
     Cause cause = rollback ? Cause.STACK_ROLLBACK : Cause.UPDATE;
     ServiceUpdate update =
-        new ServiceUpdate(
-            old.version().index(), spec, Optional.empty(), ServiceUpdate.AuthFrom.SAME_REGISTRY);
+        new ServiceUpdate(old.version().index(), spec, login, ServiceUpdate.AuthFrom.SAME_REGISTRY);
     return ServiceCommands.command(old.key(), update, decision -> decision.update(cause))
         .decide(draft, context);
+  }
+
+  /**
+   * Gives an unchanged service a new login. That is no update: no task restarts, no job runs, and
+   * the previous spec stays.
+   */
+  public static Service renewLogin(Draft draft, Service service, Optional<String> login) {
+    if (login.equals(service.bookkeeping().registryAuth())) {
+      return service;
+    }
+    Service renewed = service.withBookkeeping(service.bookkeeping().withRegistryAuth(login));
+    draft.put(renewed);
+    draft
+        .state()
+        .retainedSpecs()
+        .get(RetainedSpec.key(service.id(), service.bookkeeping().specVersion()))
+        .ifPresent(retained -> draft.put(retained.withRegistryAuth(login)));
+    return renewed;
   }
 
   /** A removed service has lost its credentials, so it takes those of another in its stack. */

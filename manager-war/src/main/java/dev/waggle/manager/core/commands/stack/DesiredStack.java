@@ -24,6 +24,8 @@ import java.util.function.Supplier;
  * @param prune whether the stack's other services are removed
  * @param places where the file defines each service
  * @param target the revision that a rollback returns to
+ * @param inactive the services that have no active profile. They stay as they are
+ * @param logins the logins that came with the request
  */
 @RecordBuilder
 public record DesiredStack(
@@ -37,7 +39,9 @@ public record DesiredStack(
     List<Note> notes,
     Optional<StackRevision> target,
     StackMemory memory,
-    DataSurvey survey)
+    DataSurvey survey,
+    List<String> inactive,
+    SentLogins logins)
     implements DesiredStackBuilder.With {
   @Override
   public String toString() {

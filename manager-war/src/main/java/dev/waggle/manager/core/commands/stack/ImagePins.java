@@ -5,7 +5,6 @@ import static dev.waggle.manager.core.commands.stack.Specs.image;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.update.RegistryLogin;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
-import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
@@ -15,7 +14,6 @@ import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.stack.DeployRequest.ResolveImage;
-import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.validation.ImageReference;
 import java.util.List;
@@ -27,9 +25,9 @@ import java.util.stream.Stream;
  * Pins images to digests as {@code docker stack deploy} does, so that switching between the two
  * commands restarts nothing.
  */
-public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
+public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLogins sent) {
   /** A digest lookup at a registry. */
-  public record Lookup(String image, Optional<String> auth) {
+  public record Lookup(String image, List<String> logins) {
     @Override
     public String toString() {
       return image;
@@ -40,17 +38,28 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
     return specs.services().stream().flatMap(spec -> lookup(spec).stream()).distinct().toList();
   }
 
-  private Optional<Lookup> lookup(ServiceSpec spec) {
+  Optional<Lookup> lookup(ServiceSpec spec) {
     boolean needsLookup =
         mode == ResolveImage.ALWAYS
             || (mode == ResolveImage.CHANGED && deployedWithImage(spec).isEmpty());
     return Optional.of(image(spec))
         .filter(image -> needsLookup && ImageReference.repository(image).isPresent())
-        .map(image -> new Lookup(image, auth(spec)));
+        .map(image -> new Lookup(image, logins(spec)));
   }
 
-  /** Returns credentials from a registry secret, possibly this deploy's, or else the service. */
-  private Optional<String> auth(ServiceSpec spec) {
+  /** Returns the logins that the nodes will pull with after this deploy. */
+  private List<String> logins(ServiceSpec spec) {
+    Optional<String> own =
+        sent.forImageOf(spec)
+            .or(
+                () ->
+                    stack
+                        .service(spec.nameOrEmpty())
+                        .flatMap(service -> RegistryLogin.forRegistryOf(service, spec)));
+    return Stream.concat(secretLogin(spec).stream(), own.stream()).toList();
+  }
+
+  private Optional<String> secretLogin(ServiceSpec spec) {
     return RegistryPrefix.covering(image(spec)).stream()
         .flatMap(
             prefix ->
@@ -60,21 +69,17 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
                     stack.state().registrySecret(prefix).map(Secret::spec).stream()))
         .flatMap(secret -> secret.data().stream())
         .findFirst()
-        .map(data -> RegistryAccount.of(data).authFor(image(spec)))
-        .or(
-            () ->
-                stack
-                    .service(spec.nameOrEmpty())
-                    .flatMap(service -> RegistryLogin.forRegistryOf(service, spec)));
+        .map(data -> RegistryAccount.of(data).authFor(image(spec)));
   }
 
   /** Adds the digests. If a lookup failed, an unchanged image keeps its deployed digest. */
-  public List<ServiceSpec> pinned(Map<Lookup, HostEngine.Manifest> manifests) {
+  public List<ServiceSpec> pinned(Map<Lookup, HostEngine.Answer> answers) {
     return specs.services().stream()
         .map(
             spec ->
                 lookup(spec)
-                    .map(manifests::get)
+                    .map(answers::get)
+                    .flatMap(HostEngine.Answer::found)
                     .map(
                         manifest ->
                             withDigest(
@@ -99,25 +104,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
         .toList();
   }
 
-  public Optional<Note> warning(Map<Lookup, HostEngine.Manifest> manifests) {
-    List<String> images =
-        lookups().stream()
-            .filter(lookup -> !manifests.containsKey(lookup))
-            .map(Lookup::image)
-            .filter(image -> !ImageReference.hasDigest(image))
-            .distinct()
-            .toList();
-    return Optional.of(images)
-        .filter(any -> !images.isEmpty())
-        .map(
-            any ->
-                Note.warning(
-                    "no registry gave the digest of "
-                        + Words.names(images)
-                        + ". A digest that runs is kept; without one, nodes may run different versions. For local images use --resolve-image never"));
-  }
-
-  private Optional<ServiceSpec> deployedWithImage(ServiceSpec spec) {
+  Optional<ServiceSpec> deployedWithImage(ServiceSpec spec) {
     return stack
         .service(spec.nameOrEmpty())
         .map(Service::spec)

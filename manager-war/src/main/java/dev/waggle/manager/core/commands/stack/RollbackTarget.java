@@ -91,7 +91,9 @@ final class RollbackTarget {
         notes,
         Optional.of(target),
         BindSources.merge(stack.memory(), Stack.memoryOf(target)).withRules(stack.memory().rules()),
-        DataSurvey.NONE);
+        DataSurvey.NONE,
+        List.of(),
+        SentLogins.of(request.registryAuth()));
   }
 
   /** Whether the stack drifted from its newest revision, so that a rollback returns to that. */

@@ -45,14 +45,21 @@ record ServicesWriter(
     DesiredStack wanted,
     List<Change> changes,
     List<Note> notes) {
-  /** Removes services that left the Compose file, if pruning. Otherwise returns their names. */
+  /** Removes services that left the Compose file, if pruning. Returns the others that stay. */
   List<String> prune() {
     List<String> leftOver = new ArrayList<>();
     Set<String> wantedNames =
         wanted.services().stream().map(ServiceSpec::nameOrEmpty).collect(Collectors.toSet());
     for (Service other :
         before.services().stream().filter(one -> !wantedNames.contains(one.name())).toList()) {
-      if (wanted.prune()) {
+      if (wanted.inactive().contains(other.name())) {
+        leftOver.add(other.name());
+        notes.add(
+            Note.info(
+                "service "
+                    + other.name()
+                    + " has no active profile, and stays as it is: \"docker service rm\" removes it"));
+      } else if (wanted.prune()) {
         remove(other);
       } else {
         leftOver.add(other.name());
@@ -135,6 +142,10 @@ record ServicesWriter(
         && PolicyAdmission.writeWouldActivate(state, running.get())) {
       fields = List.of(StackFields.hidden("Policies", Action.UPDATE));
     }
+    Optional<String> login = wanted.logins().forImageOf(spec);
+    if (fields.isEmpty() && login.isPresent()) {
+      running = Optional.of(StackService.renewLogin(draft, running.get(), login));
+    }
     return new Step(spec, running, fields);
   }
 
@@ -164,7 +175,13 @@ record ServicesWriter(
       wanted.attempt(
           "service",
           name,
-          () -> StackService.write(draft, step.spec(), wanted.target().isPresent(), context));
+          () ->
+              StackService.write(
+                  draft,
+                  step.spec(),
+                  wanted.logins().forImageOf(step.spec()),
+                  wanted.target().isPresent(),
+                  context));
     }
     if (wanted.target().isPresent()
         && !step.spec().isJob()

@@ -19,6 +19,7 @@ import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.stack.StackSpecs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -204,7 +205,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 written.changes(),
                 written.unchanged(),
                 written.notes(),
-                written.data())));
+                written.data(),
+                StackSpecs.registriesOf(next.services()))));
   }
 
   private Optional<Rejection> tooLarge(ClusterState before, Draft draft) {

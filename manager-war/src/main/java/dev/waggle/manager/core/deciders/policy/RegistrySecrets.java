@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.model.api.RegistryAuth;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.policy.Label;
@@ -16,7 +17,9 @@ import dev.waggle.model.policy.RegistryPrefix;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +31,18 @@ public final class RegistrySecrets {
 
   public static boolean areInUse(ClusterState state) {
     return state.hasRegistrySecrets() && Features.isEnabled(state, Feature.POLICIES);
+  }
+
+  /** Returns the secrets that are in effect, by their prefix. */
+  public static Map<String, Secret> byPrefix(ClusterState state) {
+    Map<String, Secret> all = new TreeMap<>();
+    if (areInUse(state)) {
+      state.secrets().stream()
+          .flatMap(secret -> Labels.registry(secret.spec()).stream())
+          .forEach(
+              prefix -> state.registrySecret(prefix).ifPresent(secret -> all.put(prefix, secret)));
+    }
+    return all;
   }
 
   /** Returns the registry secret with the longest prefix that matches the task's image. */
@@ -49,7 +64,13 @@ public final class RegistrySecrets {
         of(state, task)
             .flatMap(secret -> secret.spec().data())
             .map(data -> RegistryAccount.of(data).authFor(image));
-    return Stream.concat(fromSecret.stream(), own.stream()).toList();
+    return Stream.concat(
+            fromSecret.stream(),
+            own
+                .filter(
+                    login -> fromSecret.isEmpty() || !RegistryAuth.isForOtherRegistry(login, image))
+                .stream())
+        .toList();
   }
 
   /** Checks a secret's registry label. Enables the feature, so call it right before the write. */

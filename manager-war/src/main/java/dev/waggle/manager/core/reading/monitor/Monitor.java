@@ -22,4 +22,7 @@ public interface Monitor {
   Check live();
 
   List<Metric> metrics();
+
+  /** What the background checks have found, for {@code docker info}. */
+  List<String> warnings();
 }

@@ -12,6 +12,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
+import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
@@ -22,8 +23,10 @@ import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.RegistryAccount;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.AssignmentChange;
@@ -102,6 +105,17 @@ class RegistrySecretsTest {
               assertThat(one.logins()).hasSize(2).endsWith("b3du");
               assertThat(one.withoutCredentials().logins()).isEmpty();
             });
+  }
+
+  @Test
+  void a_login_for_another_registry_is_no_fallback() {
+    runner.done(SecretCommands.create(login("all", "r.test", "me:pw")));
+    TaskSpec task = runner.state().serviceNamed("web").orElseThrow().spec().taskTemplateOrEmpty();
+    RegistryAccount own = RegistryAccount.of(Payloads.bytes("me:own"));
+    assertThat(RegistrySecrets.logins(runner.state(), task, Optional.of(own.authFor("r.test/a"))))
+        .hasSize(2);
+    assertThat(RegistrySecrets.logins(runner.state(), task, Optional.of(own.authFor("s.test/a"))))
+        .hasSize(1);
   }
 
   /** Returns every kind of command by which a secret can claim the registry prefix. */

@@ -15,6 +15,7 @@ import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.SecretDrivers;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeNetwork;
@@ -79,6 +80,9 @@ public final class Shop {
     final Map<String, String> digests = new ConcurrentHashMap<>();
     final Map<String, Optional<String>> asked = new ConcurrentHashMap<>();
 
+    /** The error for a login, or for "" without one. */
+    final Map<String, RegistryError> errors = new ConcurrentHashMap<>();
+
     String push(String image, char digit) {
       digests.put(image, "sha256:" + String.valueOf(digit).repeat(64));
       return image + "@" + digests.get(image);
@@ -105,9 +109,15 @@ public final class Shop {
     }
 
     @Override
-    public Optional<Manifest> manifest(String image, Optional<String> auth) {
+    public Answer manifest(String image, Optional<String> auth) {
       asked.put(image, auth);
-      return Optional.ofNullable(digests.get(image)).map(digest -> new Manifest(digest, List.of()));
+      RegistryError error = errors.get(auth.orElse(""));
+      if (error != null) {
+        return new Failed(error, "its words");
+      }
+      return digests.containsKey(image)
+          ? new Manifest(digests.get(image), List.of())
+          : Failed.unavailable("timeout");
     }
   }
 

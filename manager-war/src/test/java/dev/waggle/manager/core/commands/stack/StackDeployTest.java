@@ -234,7 +234,10 @@ class StackDeployTest {
 
     shop.registry.digests.remove("web:1");
     assertThat(shop.plan(FILE).changes()).isEmpty();
-    assertThat(shop.plan(FILE).notes()).singleElement().asString().contains("digest of web:1.");
+    assertThat(shop.plan(FILE).notes())
+        .singleElement()
+        .asString()
+        .contains("digest of web:1: timeout.");
   }
 
   @Test

@@ -32,6 +32,8 @@ public final class Disks implements NodeDisks {
   public final Map<String, List<String>> imageVolumes = new HashMap<>();
   public final Set<String> silent = new HashSet<>();
   public final Map<String, List<String>> remote = new HashMap<>();
+  public final Set<String> missingImages = new HashSet<>();
+  public final Map<String, Boolean> imagesFromRegistry = new HashMap<>();
   public boolean oneEngine;
   private final Map<String, Map<String, Content>> contents = new HashMap<>();
 
@@ -78,10 +80,12 @@ public final class Disks implements NodeDisks {
             .toList(),
         containers.getOrDefault(node, List.of()),
         query.images().stream()
+            .filter(image -> !missingImages.contains(image))
             .collect(
                 Collectors.toMap(
                     image -> image, image -> imageVolumes.getOrDefault(image, List.of()))),
-        remote.getOrDefault(node, List.of()));
+        remote.getOrDefault(node, List.of()),
+        imagesFromRegistry);
   }
 
   /** Marks all nodes as running this version, so that the leader queries their data. */

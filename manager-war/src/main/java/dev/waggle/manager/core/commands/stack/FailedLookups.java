@@ -1,0 +1,141 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.membership.cluster.HostEngine;
+import dev.waggle.manager.core.membership.cluster.HostEngine.Failed;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.api.RegistryError;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.RegistryPrefix;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.validation.ImageReference;
+import dev.waggle.protocol.data.DataQuery;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a deploy goes on without an image's digest. A registry's refusal stops it, unless
+ * the image exists only on the nodes.
+ */
+public final class FailedLookups {
+  private final ImagePins pins;
+  private final List<Miss> misses = new ArrayList<>();
+
+  /**
+   * @param deployed the service's image, if it has the same name. It may have a digest
+   */
+  private record Miss(String image, Failed answer, Optional<String> deployed) {
+    boolean isRefusal() {
+      return answer.error() != RegistryError.UNAVAILABLE;
+    }
+
+    String remedy() {
+      return answer.error() == RegistryError.DENIED
+          ? "Check the name, then run \"docker login\" and deploy with --with-registry-auth, or renew the registry secret"
+          : "Check the tag, or push the image";
+    }
+  }
+
+  public FailedLookups(ImagePins pins, Map<ImagePins.Lookup, HostEngine.Answer> answers) {
+    this.pins = pins;
+    for (ServiceSpec spec : pins.specs().services()) {
+      if (pins.lookup(spec).map(answers::get).orElse(null) instanceof Failed failed) {
+        misses.add(
+            new Miss(Specs.image(spec), failed, pins.deployedWithImage(spec).map(Specs::image)));
+      }
+    }
+  }
+
+  /**
+   * Returns the warnings. After a refusal it asks the nodes, which may take seconds.
+   *
+   * @throws RejectedException if the nodes would run no image, or perhaps an outdated one
+   */
+  public List<Note> check(NodeDisks disks) {
+    List<Miss> refused = misses.stream().filter(Miss::isRefusal).toList();
+    if (!refused.isEmpty()) {
+      Inventory nodes =
+          disks.ask(
+              pins.stack().state().nodes().values(),
+              new DataQuery(List.of(), List.of(), images(refused), List.of()));
+      List<Miss> fatal = refused.stream().filter(miss -> !mayRunFromNodes(miss, nodes)).toList();
+      if (!fatal.isEmpty()) {
+        throw refusal(fatal);
+      }
+    }
+    return misses.stream()
+        .filter(miss -> !ImageReference.hasDigest(miss.image()))
+        .collect(Collectors.groupingBy(Miss::answer, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(FailedLookups::warning)
+        .toList();
+  }
+
+  private boolean mayRunFromNodes(Miss miss, Inventory nodes) {
+    String image = miss.image();
+    boolean mayExist =
+        miss.deployed().isPresent()
+            || nodes.reports().values().stream()
+                .anyMatch(report -> report.imageVolumes().containsKey(image))
+            || pins.stack().state().nodes().stream()
+                .anyMatch(
+                    node ->
+                        node.status().state() != NodeState.DOWN
+                            && nodes.silent().containsKey(node.id()));
+    return mayExist && (ImageReference.hasDigest(image) || !mayBeOutdated(miss, nodes));
+  }
+
+  private static boolean mayBeOutdated(Miss miss, Inventory nodes) {
+    if (miss.deployed().filter(ImageReference::hasDigest).isPresent()) {
+      return true; // the registry has served this tag before
+    }
+    String image = miss.image();
+    List<Boolean> fromRegistry =
+        nodes.reports().values().stream()
+            .flatMap(report -> Stream.ofNullable(report.imagesFromRegistry().get(image)))
+            .toList();
+    if (miss.answer().error() == RegistryError.NOT_FOUND) {
+      // After "docker tag nginx:1 nginx:mine" the image counts as the registry's, too.
+      return fromRegistry.contains(true) && ImageReference.tag(image).equals(Optional.of("latest"));
+    }
+    // If no node can tell, the name does: that of a local build rarely has a registry's host.
+    return fromRegistry.isEmpty()
+        ? !RegistryPrefix.hostOf(image).equals(RegistryPrefix.HUB)
+        : fromRegistry.contains(true);
+  }
+
+  private static RejectedException refusal(List<Miss> fatal) {
+    Miss first = fatal.get(0);
+    List<Miss> alike = fatal.stream().filter(miss -> miss.answer().equals(first.answer())).toList();
+    return new RejectedException(
+        Rejection.badParameter(
+            "the registry refused %s: %s. %s. To run what the nodes have, use --resolve-image never"
+                .formatted(Words.names(images(alike)), first.answer().reason(), first.remedy())));
+  }
+
+  private static Note warning(List<Miss> alike) {
+    Miss first = alike.get(0);
+    return Note.warning(
+        "no registry gave the digest of %s: %s. %s. For local images use --resolve-image never"
+            .formatted(
+                Words.names(images(alike)),
+                first.answer().reason(),
+                first.isRefusal()
+                    ? "Each node needs its own copy"
+                    : "A digest that runs is kept; without one, nodes may run different versions"));
+  }
+
+  private static List<String> images(List<Miss> misses) {
+    return misses.stream().map(Miss::image).distinct().toList();
+  }
+}

@@ -1,0 +1,41 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.policy.RegistryPrefix;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The registry logins of a deploy or rollback. They are stored only with the services. */
+public final class SentLogins {
+  private static final Pattern BASE64 = Pattern.compile("[\\w+/=-]{1,65536}");
+
+  private final Map<String, String> byHost = new TreeMap<>();
+
+  private SentLogins() {}
+
+  /**
+   * @throws RejectedException if a login is malformed
+   */
+  public static SentLogins of(Optional<Map<String, String>> sent) {
+    SentLogins logins = new SentLogins();
+    sent.orElse(Map.of())
+        .forEach(
+            (server, login) -> {
+              if (!BASE64.matcher(login).matches()) {
+                throw new RejectedException(
+                    Rejection.badParameter(
+                        "invalid RegistryAuth: write each login as in X-Registry-Auth, in 64 KB at most"));
+              }
+              logins.byHost.put(RegistryPrefix.hostOfServer(server), login);
+            });
+    return logins;
+  }
+
+  Optional<String> forImageOf(ServiceSpec spec) {
+    return Optional.ofNullable(byHost.get(RegistryPrefix.hostOf(Specs.image(spec))));
+  }
+}
