@@ -125,8 +125,9 @@ public final class ReleaseRules {
             .anyMatch(
                 task ->
                     task.state() == TaskState.RUNNING
-                        ? context.clusterMillis() - task.bookkeeping().runningSinceMillis()
-                            >= steadyMillis
+                        ? task.status().isConfirmedRunning()
+                            && context.clusterMillis() - task.bookkeeping().runningSinceMillis()
+                                >= steadyMillis
                         : !unfinished);
   }
 
