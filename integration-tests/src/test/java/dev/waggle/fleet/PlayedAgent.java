@@ -15,6 +15,7 @@ import dev.waggle.protocol.AgentMessage.Statuses;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.PullReport;
 import dev.waggle.protocol.network.MemberRow;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoop;
@@ -69,6 +70,7 @@ final class PlayedAgent {
     private boolean hasTable;
     private boolean reportedAll;
     private boolean reporting;
+    private List<PullReport> pulls = List.of();
 
     Session(LeaderRoute route, ManagerMessage.SessionStarted started) {
       this.route = route;
@@ -230,6 +232,13 @@ final class PlayedAgent {
       table = text.appliedTo(table);
       from.hasTable = true;
       applied(networks);
+    } else if (message instanceof ManagerMessage.Pulls pulls) {
+      from.pulls =
+          pulls.orders().stream()
+              .map(order -> new PullReport(order.id(), PullReport.State.PRESENT, ""))
+              .toList();
+      stepper.requestUrgentBeat();
+      loop.execute(this::step);
     }
     tasks.step(table);
     report(from);
@@ -257,6 +266,7 @@ final class PlayedAgent {
       tally.heartbeats++;
       Heartbeat beat =
           node.heartbeat(in.sequence, applied)
+              .withPulls(in.pulls)
               .withTimeout(SessionStepper.timeout(swarmSize()))
               .withUsage(hasSample ? Optional.of(tasks.sample()) : Optional.empty());
       hasSample = false;

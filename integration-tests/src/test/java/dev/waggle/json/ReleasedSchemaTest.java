@@ -99,6 +99,8 @@ class ReleasedSchemaTest {
           "answers agents that say which life they follow",
           "ManagerMessage.Networks",
           "goes to agents that report on networks",
+          "ManagerMessage.Pulls",
+          "goes to agents that read format 6",
           "ManagerMessage.UnusedImages",
           "answers agents that ask about images",
           "ManagerMessage.Volumes",

@@ -77,6 +77,7 @@ final class AgentLoop
   private final NodeTasks tasks;
   private final DiskWatch disks;
   private final ImageCleaner images;
+  private final PullRunner pulls;
   private final VolumeRunner volumes;
   private final EpochChoice epochs;
   private final MachineShutdown shutdown = new MachineShutdown();
@@ -119,6 +120,7 @@ final class AgentLoop
     this.images =
         new ImageCleaner(
             config.dataDir(), ports.images(), runner::runBlocking, inbox::add, this::nowMillis);
+    this.pulls = new PullRunner(ports.images(), runner::runBlocking, inbox::add);
     this.volumes =
         new VolumeRunner(
             config.dataDir(), ports.storage(), runner::runBlocking, inbox::add, this::nowMillis);
@@ -289,6 +291,7 @@ final class AgentLoop
     LOG.log(Level.INFO, "this node has left the swarm: stopping and removing its tasks");
     swarm.leave();
     images.sweeper().onSwarmLeft();
+    pulls.core().onSwarmLeft();
     volumes.core().onSwarmLeft();
     link = Optional.empty();
     enqueue(tasks.onSwarmLeft(now()));
@@ -338,6 +341,7 @@ final class AgentLoop
                 ports.networks().report())
             .withFaults(faults)
             .withVolumes(volumes.core().outcomes())
+            .withPulls(pulls.core().reports())
             .withImages(images.sweeper().question()));
     ports
         .condition()
@@ -414,6 +418,8 @@ final class AgentLoop
       swarm.reject();
     } else if (message instanceof ManagerMessage.UnusedImages answer) {
       images.sweeper().onAnswer(answer, tasks.work());
+    } else if (message instanceof ManagerMessage.Pulls orders) {
+      pulls.core().onOrders(orders, tasks.work());
     } else if (!(message instanceof ManagerMessage.Networks table)) {
       enqueue(tasks.onMessage(message, now()));
       volumes.core().onMessage(message, tasks.work(), nowMillis());

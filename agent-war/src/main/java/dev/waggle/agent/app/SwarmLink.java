@@ -272,6 +272,7 @@ final class SwarmLink implements AutoCloseable {
     boolean isUrgent =
         !urgentPart(beat).equals(urgentPart(heartbeat))
             || !beat.faults().equals(heartbeat.faults())
+            || beat.pulls().isPresent() && !beat.pulls().equals(heartbeat.pulls())
             || beat.volumes().isPresent() && !beat.volumes().equals(heartbeat.volumes());
     boolean confirms = !appliedIndex(beat).equals(appliedIndex(heartbeat));
     // Send an image query early, because it may expire before a long heartbeat period ends.

@@ -2,6 +2,7 @@ package dev.waggle.sim.agent;
 
 import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.assign.AssignmentReducer;
+import dev.waggle.agent.core.image.OrderedPulls;
 import dev.waggle.agent.core.node.Effect;
 import dev.waggle.agent.core.node.EngineOutage;
 import dev.waggle.agent.core.node.EpochSteering;
@@ -22,6 +23,7 @@ import dev.waggle.protocol.Fence;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeFaults;
+import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.RefusedRestores;
 import dev.waggle.sim.check.SecretReach;
 import dev.waggle.sim.world.Bug;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -51,6 +54,7 @@ public final class SimAgent {
   private final SimAlarm nextTick;
   private final SimTable table;
   private final SimVolumes volumes;
+  private final OrderedPulls pulls = new OrderedPulls(this::pullAhead);
   private final EngineOutage absence = new EngineOutage();
   private final EpochSteering steering;
   private boolean left;
@@ -98,6 +102,24 @@ public final class SimAgent {
           faults.engineAway() || shutsDown);
     }
     return faults;
+  }
+
+  OrderedPulls pulls() {
+    return pulls;
+  }
+
+  private Runnable pullAhead(PullOrder order) {
+    order.logins().forEach(login -> reach.checkLogin(host, login, order.image()));
+    AtomicBoolean cancelled = new AtomicBoolean();
+    host.engine()
+        .pullAhead(
+            order,
+            cancelled::get,
+            report -> {
+              pulls.onReport(order, report);
+              session.beatNow();
+            });
+    return () -> cancelled.set(true);
   }
 
   SimVolumes volumes() {
@@ -220,6 +242,7 @@ public final class SimAgent {
     session.close();
     host.disk().storeRemoval();
     volumes.core().onSwarmLeft();
+    pulls.onSwarmLeft();
     run(tasks.onSwarmLeft(tick()));
     return true;
   }
@@ -263,6 +286,7 @@ public final class SimAgent {
     host.troubled();
     session.farewell(Farewell.LEAVING, session::close);
     volumes.core().onSwarmLeft();
+    pulls.onSwarmLeft();
     run(tasks.onSwarmLeft(tick()));
   }
 
@@ -297,6 +321,8 @@ public final class SimAgent {
       host.disk().storeRole(assigned.role());
     } else if (message instanceof ManagerMessage.UnusedImages answer) {
       host.engine().images().answered(answer);
+    } else if (message instanceof ManagerMessage.Pulls orders) {
+      pulls.onOrders(orders, tasks.work());
     }
     long before = tasks.work().highest().map(Fence::epoch).orElse(0L);
     if (!(message instanceof ManagerMessage.NodesGone) || !world.has(Bug.FORMER_SELF_FORGOTTEN)) {

@@ -7,6 +7,8 @@ import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
+import dev.waggle.protocol.PullOrder;
+import dev.waggle.protocol.PullReport;
 import dev.waggle.protocol.data.DataGuard;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -190,16 +193,51 @@ public final class SimEngine {
     stopTakes = Optional.of(millis);
   }
 
+  private long pullTakes() {
+    if (world.now() < stallsUntil) {
+      return stallsUntil - world.now();
+    }
+    return world.faults().strikes(Fault.SLOW_PULL)
+        ? world.engineDice().between(2_000, SLOW_PULL_TAKES)
+        : world.engineDice().between(20, 300);
+  }
+
+  /** Tries the order until the engine gives a result, or it is cancelled. */
+  void pullAhead(PullOrder order, BooleanSupplier isCancelled, Consumer<PullReport> ended) {
+    host.later(
+        pullTakes(),
+        () -> {
+          if (isCancelled.getAsBoolean()) {
+            return;
+          }
+          StepOutcome outcome =
+              answers() ? pull(order.image()) : StepOutcome.temporary("no engine");
+          if (!(outcome instanceof StepOutcome.Failed failed)) {
+            ended.accept(new PullReport(order.id(), PullReport.State.PRESENT, ""));
+          } else if (failed.temporary()) {
+            pullAhead(order, isCancelled, ended);
+          } else {
+            ended.accept(new PullReport(order.id(), PullReport.State.MISSING, failed.text()));
+          }
+        });
+  }
+
+  private StepOutcome pull(String image) {
+    if (image.startsWith(MISSING)) {
+      return StepOutcome.fatal("No such image: " + image);
+    }
+    if (images.isRemoving(image)) {
+      return StepOutcome.temporary("the image is being removed");
+    }
+    images.pull(image);
+    return StepOutcome.done();
+  }
+
   /** Returns how long the action takes. Removing a running container includes its stop. */
   private long duration(TaskId task, TaskAction action) {
     Dice dice = world.engineDice();
-    if (action instanceof TaskAction.Prepare && world.now() < stallsUntil) {
-      return stallsUntil - world.now();
-    }
     if (action instanceof TaskAction.Prepare) {
-      return world.faults().strikes(Fault.SLOW_PULL)
-          ? dice.between(2_000, SLOW_PULL_TAKES)
-          : dice.between(20, 300);
+      return pullTakes();
     }
     boolean stops =
         action instanceof TaskAction.Stop
@@ -247,13 +285,9 @@ public final class SimEngine {
           ? StepOutcome.temporary("registry does not answer")
           : StepOutcome.fatal("No such image: alpine");
     }
-    if (imageOf(local).startsWith(MISSING)) {
-      return StepOutcome.fatal("No such image: " + imageOf(local));
+    if (pull(imageOf(local)) instanceof StepOutcome.Failed failed) {
+      return failed;
     }
-    if (images.isRemoving(imageOf(local))) {
-      return StepOutcome.temporary("the image is being removed");
-    }
-    images.pull(imageOf(local));
     Optional<String> gone = host.volumes().gone(local.assigned());
     if (gone.isPresent()) {
       return StepOutcome.temporary("volume " + gone.get() + DataGuard.GONE);

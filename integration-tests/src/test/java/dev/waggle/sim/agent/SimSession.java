@@ -299,6 +299,7 @@ final class SimSession {
                 agent.table().report())
             .withFaults(agent.faults())
             .withVolumes(agent.volumes().core().outcomes())
+            .withPulls(agent.pulls().reports())
             .withImages(host.engine().images().question())
             .withTimeout(SessionStepper.timeout(agent.table().nodes()))
             .withUsage(sample());

@@ -41,7 +41,15 @@ public final class SecretReach {
 
   /** Asserts after each message that the node has only the secrets and configs of its tasks. */
   public void checkAssigned(SimHost host, AssignedWork work) {
-    work.tasks().values().forEach(task -> checkLogin(host, task));
+    work.tasks()
+        .values()
+        .forEach(
+            task ->
+                task.logins()
+                    .forEach(
+                        login ->
+                            checkLogin(
+                                host, login, task.spec().containerOrEmpty().imageOrEmpty())));
     Set<String> secrets =
         named(
             work, container -> container.secretsOrEmpty().stream().map(SecretReference::secretId));
@@ -64,10 +72,9 @@ public final class SecretReach {
     }
   }
 
-  private void checkLogin(SimHost host, AssignedTask task) {
-    Matcher user = USER.matcher(login(task));
+  public void checkLogin(SimHost host, String login, String image) {
+    Matcher user = USER.matcher(decoded(login));
     if (user.find()) {
-      String image = task.task().spec().orElseThrow().containerOrEmpty().imageOrEmpty();
       world
           .invariants()
           .require(
@@ -78,9 +85,11 @@ public final class SecretReach {
 
   /** The task's credentials as JSON; empty without any. */
   public static String login(AssignedTask task) {
-    return task.registryAuth()
-        .map(auth -> new String(RegistryAuth.decode(auth), StandardCharsets.UTF_8))
-        .orElse("");
+    return task.registryAuth().map(SecretReach::decoded).orElse("");
+  }
+
+  private static String decoded(String login) {
+    return new String(RegistryAuth.decode(login), StandardCharsets.UTF_8);
   }
 
   private static Set<String> named(

@@ -84,7 +84,9 @@ public sealed interface AgentMessage {
    * @param usage empty unless there is a new sample
    * @param patience the agent's idle timeout on the assignment stream; empty means 3 s
    * @param volumes new outcomes of cluster volume orders, if any
+   * @param pulls the progress and results of pull orders, if any
    */
+  @RecordBuilder
   record Heartbeat(
       long sequence,
       Optional<Fence> refused,
@@ -96,8 +98,9 @@ public sealed interface AgentMessage {
       Optional<ImageQuestion> images,
       Optional<UsageReport> usage,
       Optional<Duration> patience,
-      Optional<List<VolumeOutcome>> volumes)
-      implements AgentMessage {
+      Optional<List<VolumeOutcome>> volumes,
+      Optional<List<PullReport>> pulls)
+      implements AgentMessage, AgentMessageHeartbeatBuilder.With {
     /** Limits the size, because a manager parses heartbeats on a thread shared by connections. */
     public static final int MAX_BYTES = 256 << 10;
 
@@ -123,47 +126,24 @@ public sealed interface AgentMessage {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 
     public Heartbeat withFaults(NodeFaults found) {
-      Optional<NodeFaults> any = Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE));
-      return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, any, images, usage, patience,
-          volumes);
-    }
-
-    public Heartbeat withImages(Optional<ImageQuestion> question) {
-      return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, faults, question, usage, patience,
-          volumes);
-    }
-
-    public Heartbeat withUsage(Optional<UsageReport> sample) {
-      return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, faults, images, sample, patience,
-          volumes);
+      return withFaults(Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE)));
     }
 
     public Heartbeat withTimeout(Optional<Duration> limit) {
-      return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, faults, images, usage, limit,
-          volumes);
+      return withPatience(limit);
     }
 
     public Heartbeat withVolumes(List<VolumeOutcome> outcomes) {
-      return new Heartbeat(
-          sequence,
-          refused,
-          notReady,
-          beside,
-          remark,
-          network,
-          faults,
-          images,
-          usage,
-          patience,
-          Optional.of(outcomes).filter(all -> !all.isEmpty()));
+      return withVolumes(Optional.of(outcomes).filter(all -> !all.isEmpty()));
+    }
+
+    public Heartbeat withPulls(List<PullReport> reports) {
+      return withPulls(Optional.of(reports).filter(all -> !all.isEmpty()));
     }
 
     public Heartbeat(

@@ -156,6 +156,13 @@ public sealed interface ManagerMessage {
     }
   }
 
+  /** All orders to pull ahead, replacing the previous ones. Older versions never get it. */
+  record Pulls(Fence fence, List<PullOrder> orders) implements ManagerMessage {
+    public Pulls {
+      orders = Copies.of(orders);
+    }
+  }
+
   /**
    * The node is no longer in the swarm, and must stop and remove its tasks.
    *

@@ -1,13 +1,19 @@
 package dev.waggle.agent.core.image;
 
+import dev.waggle.agent.core.task.StepOutcome.Progress;
+import dev.waggle.protocol.PullOrder;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** The engine's images, as far as clean-up needs them. Shared between threads. */
+/** The engine's images, for clean-up and for pulling ahead. Shared between threads. */
 public interface ImageStore {
   /** For a runtime without images. */
   ImageStore NONE =
       new ImageStore() {
+        @Override
+        public void pullAhead(PullOrder order, Consumer<Progress> progress) {}
+
         @Override
         public List<PullResult> takePulls() {
           return List.of();
@@ -44,6 +50,9 @@ public interface ImageStore {
     IN_USE,
     FAILED
   }
+
+  /** Blocks until the engine has the image. Fails as a task with that image would. */
+  void pullAhead(PullOrder order, Consumer<Progress> progress);
 
   /** The pulls since the last call. Does not block. */
   List<PullResult> takePulls();

@@ -55,6 +55,7 @@ public final class Deciders {
     pausable.addAll(
         taskDeciders(
             new CronClock(true),
+            new RollingUpdater(dispatcher.pulls()),
             new Allocator(dispatcher.releases()),
             dispatcher::takesTasks,
             isSettled));
@@ -69,6 +70,7 @@ public final class Deciders {
   /** Returns the deciders for tasks. A {@link Forecast} runs only these. */
   public static List<Decider> taskDeciders(
       CronClock cron,
+      RollingUpdater updater,
       Allocator allocator,
       Predicate<NodeId> takesTasks,
       Predicate<ClusterState> isSettled) {
@@ -83,7 +85,7 @@ public final class Deciders {
         new ReplicatedOrchestrator(),
         new GlobalOrchestrator(),
         new ReplicatedJobOrchestrator(),
-        new RollingUpdater(),
+        updater,
         new DelayedStart(),
         new CrashLoop(),
         new Rebalancer(takesTasks),

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.csi.VolumeOutcomes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.policy.CronClock;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.update.RollingUpdater;
 import dev.waggle.manager.core.reading.forecast.ForecastTrace;
 import dev.waggle.manager.core.reading.forecast.ForecastTrace.Ending;
 import dev.waggle.manager.core.reading.forecast.IdealAgents;
@@ -80,7 +81,11 @@ final class DryRun {
                 VolumeOutcomes.simulated(this::isAvailable),
                 DataSearch.simulated(this::isAvailable)),
             Deciders.taskDeciders(
-                new CronClock(false), new Allocator(), this::isAvailable, any -> true)
+                new CronClock(false),
+                new RollingUpdater(),
+                new Allocator(),
+                this::isAvailable,
+                any -> true)
                 .stream())
         .toList();
   }

@@ -28,6 +28,7 @@ public enum Feature {
   EXTERNAL_CA(5, "an external CA"),
   STACK_REVISIONS(5, "deploying a stack with revisions"),
   // 0.4
+  PULL_AHEAD(6, "pulling ahead"),
   LOCAL_DATA(6, "this label or setting for volumes");
 
   private static final long NO_FORMAT = 0;

@@ -168,7 +168,7 @@ public final class DockerEngine
 
   /** Returns a store for image clean-up. It queues a record of each pull, which callers drain. */
   public ImageStore imageStore() {
-    EngineImages store = new EngineImages(queries, clients.client(queryHttp));
+    EngineImages store = new EngineImages(queries, clients.client(queryHttp), images);
     images.recordPullsIn(store);
     return store;
   }

@@ -7,7 +7,9 @@ import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.core.image.ImageStore;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.model.validation.ImageReference;
+import dev.waggle.protocol.PullOrder;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -29,6 +32,7 @@ final class EngineImages implements ImageStore {
 
   private final EngineQueries queries;
   private final DockerClient client;
+  private final ImagePuller puller;
   private final Queue<PullResult> pulls = new ConcurrentLinkedQueue<>();
 
   /** The state before each running pull, by image name. Tasks that share a pull share this. */
@@ -43,9 +47,15 @@ final class EngineImages implements ImageStore {
    */
   private record BeforePull(Optional<String> oldId, Set<String> ids) {}
 
-  EngineImages(EngineQueries queries, DockerClient client) {
+  EngineImages(EngineQueries queries, DockerClient client, ImagePuller puller) {
     this.queries = queries;
     this.client = client;
+    this.puller = puller;
+  }
+
+  @Override
+  public void pullAhead(PullOrder order, Consumer<Progress> progress) {
+    puller.pullAhead(order, progress);
   }
 
   /** Waits while the image is being removed, so that the caller's pull comes afterwards. */

@@ -7,7 +7,9 @@ import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.adapter.engine.docker.translate.ImageRef;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.model.api.RegistryError;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.PullOrder;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -23,7 +25,9 @@ import java.util.regex.Pattern;
 /** Decides whether a task's image is pulled, and says why it is missing. Shared between threads. */
 final class ImagePuller implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ImagePuller.class.getName());
-  private static final int MAX_ERRORS = 1_000;
+  private static final int MAX_ENTRIES = 1_000;
+  private static final String NO_SUCH_IMAGE = "No such image: ";
+  private static final String PULL_FAILED = ": the pull failed: ";
 
   /** Matches URL queries, to hide them: engine errors may quote a registry's signed URL. */
   private static final Pattern QUERY = Pattern.compile("(https?://[^\\s\"?]*+\\?)[^\\s\"]*+");
@@ -37,14 +41,12 @@ final class ImagePuller implements AutoCloseable {
   private volatile Optional<EngineImages> store = Optional.empty();
 
   /** The error of each image's last pull, or none. */
-  private final Map<WantedImage, Optional<String>> errors =
-      Collections.synchronizedMap(
-          new LinkedHashMap<>(16, 0.75f, true) {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<WantedImage, Optional<String>> eldest) {
-              return size() > MAX_ERRORS;
-            }
-          });
+  private final Map<WantedImage, Optional<String>> errors = recentEntries();
+
+  /** The update run for which each service's image was last pulled ahead. */
+  private final Map<ServiceId, PulledAhead> pulledAhead = recentEntries();
+
+  private record PulledAhead(long run, ImageRef image) {}
 
   /**
    * @param preferOffline whether images are never pulled
@@ -55,17 +57,42 @@ final class ImagePuller implements AutoCloseable {
     this.preferOffline = preferOffline;
   }
 
+  private static <K, V> Map<K, V> recentEntries() {
+    return Collections.synchronizedMap(
+        new LinkedHashMap<>(16, 0.75f, true) {
+          @Override
+          protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+            return size() > MAX_ENTRIES;
+          }
+        });
+  }
+
   void recordPullsIn(EngineImages images) {
     store = Optional.of(images);
   }
 
   /** Pulls the newest image. A registry error is only recorded: the node may have the image. */
   void pull(AssignedTask task, Consumer<Progress> progress) {
-    pull(new ContainerSpecTranslator(task).image(), task.logins(), progress);
+    ImageRef image = new ContainerSpecTranslator(task).image();
+    // Do not ask the registry again while the slot is down.
+    boolean isPulled =
+        task.task()
+            .bookkeeping()
+            .trial()
+            .filter(
+                trial ->
+                    task.task()
+                        .serviceId()
+                        .map(pulledAhead::get)
+                        .equals(Optional.of(new PulledAhead(trial.run(), image))))
+            .isPresent();
+    if (!isPulled || !queries.hasImage(image.name())) {
+      pull(image, task.logins(), progress);
+    }
   }
 
   /** Pulls with the first login that the registry accepts, or else with none. Returns the error. */
-  Optional<String> pull(ImageRef image, List<String> logins, Consumer<Progress> progress) {
+  private Optional<String> pull(ImageRef image, List<String> logins, Consumer<Progress> progress) {
     if (preferOffline || image.isBareId()) {
       return Optional.empty();
     }
@@ -87,6 +114,19 @@ final class ImagePuller implements AutoCloseable {
     return error;
   }
 
+  /** Pulls for an update, and fails unless the engine then has the image. */
+  void pullAhead(PullOrder order, Consumer<Progress> progress) {
+    ImageRef image = ImageRef.of(order.image());
+    Optional<String> error = pull(image, order.logins(), progress);
+    if (!queries.hasImage(image.name())) {
+      throw EngineFailure.fatal(
+          NO_SUCH_IMAGE + image.name() + error.map(PULL_FAILED::concat).orElse(""));
+    }
+    if (error.isEmpty()) {
+      pulledAhead.put(order.service(), new PulledAhead(order.run(), image));
+    }
+  }
+
   /** Explains a "not found" from a container create by the result of the preceding pull. */
   EngineFailure explain(AssignedTask task, EngineFailure notFound) {
     WantedImage wanted = imageOf(task);
@@ -95,14 +135,14 @@ final class ImagePuller implements AutoCloseable {
       return notFound;
     }
     return error
-        .map(why -> EngineFailure.fatal(notFound.text() + ": the pull failed: " + why, notFound))
+        .map(why -> EngineFailure.fatal(notFound.text() + PULL_FAILED + why, notFound))
         .orElseGet(
             () -> EngineFailure.unclear("the image was removed after its pull: pulling it again"));
   }
 
   /** Like {@link #explain}, for an image that is found missing before the create. */
   EngineFailure missingImage(AssignedTask task) {
-    return explain(task, EngineFailure.fatal("No such image: " + imageOf(task).name()));
+    return explain(task, EngineFailure.fatal(NO_SUCH_IMAGE + imageOf(task).name()));
   }
 
   @Override

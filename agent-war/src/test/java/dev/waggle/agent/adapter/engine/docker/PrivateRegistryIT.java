@@ -17,11 +17,13 @@ import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.policy.RegistryAccount;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.PullOrder;
 import dev.waggle.testing.PrivateRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -237,6 +240,25 @@ class PrivateRegistryIT {
     assertMissing(IMAGE, Optional.empty(), "no basic auth credentials");
     assertMissing(IMAGE, Optional.of(running.orElseThrow().credentials("wrong")), "unauthorized");
     assertMissing(IMAGE, Optional.of("not base64 of anything!"), "no basic auth credentials");
+  }
+
+  @Test
+  void a_pull_ahead_fails_as_a_task_would_unless_the_image_is_here() {
+    Consumer<List<String>> pull =
+        logins ->
+            engine
+                .imageStore()
+                .pullAhead(
+                    new PullOrder("a.1", new ServiceId("s".repeat(25)), 1, IMAGE, logins),
+                    progress -> {});
+    assertThatThrownBy(() -> pull.accept(List.of()))
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessageStartingWith("No such image: " + IMAGE + ": the pull failed: ");
+
+    pull.accept(credentials().stream().toList());
+    pull.accept(List.of());
+
+    assertRuns(IMAGE, Optional.empty());
   }
 
   @Test

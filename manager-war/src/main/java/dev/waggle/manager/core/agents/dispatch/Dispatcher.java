@@ -3,6 +3,7 @@ package dev.waggle.manager.core.agents.dispatch;
 import dev.waggle.manager.core.agents.nettable.Impairments;
 import dev.waggle.manager.core.agents.nettable.NodeReports;
 import dev.waggle.manager.core.agents.nettable.TableFeeds;
+import dev.waggle.manager.core.deciders.update.ImagePulls;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -50,6 +51,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   private final NodeLiveness liveness = new NodeLiveness();
   private final NodeReports reports = new NodeReports();
   private final UsageBook usage = new UsageBook();
+  private final ImagePulls pulls = new ImagePulls(this::takesTasks, this::isSettled);
   private final WriteBudget budget = new WriteBudget();
   private final DegradedNodes degraded = new DegradedNodes(sessions, liveness);
   private final RejoinBarrier barrier = new RejoinBarrier();
@@ -119,6 +121,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
         draft.markDirty(hello.nodeId()); // so that Impairments clears the flag in this round
       }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
+      pulls.onNodesChanged();
       liveness.onHeartbeat(hello.nodeId(), context.clusterMillis());
       return Verdict.accepted(
           new ManagerMessage.SessionStarted(
@@ -208,6 +211,10 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
     return usage;
   }
 
+  public ImagePulls pulls() {
+    return pulls;
+  }
+
   public WriteBudget budget() {
     return budget;
   }
@@ -225,6 +232,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
         .ifPresentOrElse(
             report -> reports.onReport(node, report), () -> reports.onMissingReport(node));
     degraded.onHeartbeat(node, beat.faults().orElse(NodeFaults.NONE), atMillis);
+    beat.pulls().ifPresent(all -> pulls.onReports(node, all, atMillis));
     boolean wasReady = takesTasks(node);
     boolean keepsSession = sessions.onHeartbeat(node, beat, sentSequence, atMillis);
     readinessChanged |= takesTasks(node) != wasReady;
@@ -326,6 +334,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
   public void newTerm(ClusterState state, long clusterMillis) {
     sessions.clear();
     reports.clear();
+    pulls.clear();
     tableDigests.clear();
     statusCache.clear();
     liveness.clear();
@@ -408,6 +417,9 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.NodeConn
    */
   @Override
   public void decide(Draft draft, DecisionContext context) {
+    if (readinessChanged) {
+      pulls.onNodesChanged();
+    }
     readinessChanged = false;
     liveness
         .toMarkDown()

@@ -54,6 +54,7 @@ public final class SessionFeeds {
   private final ImageCleanup cleanup = new ImageCleanup();
   private final Dispatcher dispatcher;
   private final TableFeeds tables;
+  private final PullFeed pulls;
   private final SortedMap<NodeId, OpenStream> streams = new TreeMap<>();
   private final SortedSet<NodeId> affected = new TreeSet<>();
   private boolean nodesDirty;
@@ -92,6 +93,7 @@ public final class SessionFeeds {
 
   public SessionFeeds(Dispatcher dispatcher) {
     this.dispatcher = dispatcher;
+    this.pulls = new PullFeed(dispatcher.pulls());
     this.tables = new TableFeeds(dispatcher.reports(), dispatcher.impairments(), dispatcher);
   }
 
@@ -133,6 +135,7 @@ public final class SessionFeeds {
     close(node);
     OpenStream opened = new OpenStream(session, stream, new AssignmentFeed(node, term));
     streams.put(node, opened);
+    pulls.onOpened(node);
     tables.onOpened(node, dispatcher.takeTableDigest(node));
     nodesDirty = true;
     affected.add(node);
@@ -158,6 +161,7 @@ public final class SessionFeeds {
       nodesDirty |= !found.colocated.equals(beat.beside());
       found.appliedTable = applied;
       found.colocated = beat.beside();
+      beat.pulls().ifPresent(any -> pulls.onReports(node));
       found.idleSeconds = beat.patience().map(SessionFeeds::idleSeconds).orElse(1);
     }
   }
@@ -213,11 +217,18 @@ public final class SessionFeeds {
 
   private void sendAssignments(ClusterState state) {
     for (NodeId node : affected) {
-      Optional.ofNullable(streams.get(node))
-          .filter(stream -> dispatcher.isCurrent(node, stream.session))
-          .ifPresent(stream -> sendChanges(node, stream, state));
+      currentStream(node).ifPresent(stream -> sendChanges(node, stream, state));
     }
     affected.clear();
+    pulls.send(
+        state,
+        term,
+        (node, orders) -> currentStream(node).ifPresent(stream -> deliver(node, stream, orders)));
+  }
+
+  private Optional<OpenStream> currentStream(NodeId node) {
+    return Optional.ofNullable(streams.get(node))
+        .filter(stream -> dispatcher.isCurrent(node, stream.session));
   }
 
   private void sweep(ClusterState state, long nowMillis) {

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
@@ -27,6 +28,9 @@ public final class Scheduler implements Decider {
 
   /** Message of a task that waits for other services. It is stored, so it never changes. */
   public static final String HELD = "pending start order";
+
+  /** Message of a task whose node could not pull its image ahead. It is stored, too. */
+  public static final String IMAGE_MISSING = "pulling the image ahead";
 
   /** How long to wait for further nodes after one has returned. */
   static final Duration NODE_WAIT = Duration.ofSeconds(5);
@@ -95,6 +99,31 @@ public final class Scheduler implements Decider {
   @Override
   public long nextMillis() {
     return arrivals.nextMillis();
+  }
+
+  /** Places the tasks that a throwaway draft has added to the service, and returns them. */
+  public static List<Task> preview(
+      Draft copy, DecisionContext context, ServiceId service, Predicate<NodeId> hasSession) {
+    List<Task> added =
+        copy.state().unassignedTasksOf(service).stream()
+            .filter(task -> !copy.base().tasks().contains(task.id()))
+            .toList();
+    SchedulingRound round =
+        new SchedulingRound(
+            copy,
+            context,
+            hasSession,
+            new RefusalMemory(),
+            new FailureMemory(),
+            new ReturningNodes(NODE_WAIT));
+    round.place(WaitingTask.inSchedulingOrder(added));
+    round.end(false, true);
+    return added.stream().flatMap(task -> copy.state().tasks().get(task.id()).stream()).toList();
+  }
+
+  public static boolean lacksImage(Task task) {
+    return task.state() == TaskState.REJECTED
+        && IMAGE_MISSING.equals(task.status().message().orElse(""));
   }
 
   public static boolean isHeld(Task task) {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.stack;
 
+
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
@@ -10,6 +11,7 @@ import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.deciders.update.ImageWait;
 import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
@@ -67,7 +69,8 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             : service.spec().modeOrDefault().wantedTasks();
     long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
     // Paused alone is no failure: the status stays even if the task came up on a retry.
-    if (service.isUpdatePaused() && (ready < wanted || !isStable())) {
+    if (ImageWait.isBlocked(service)
+        || (service.isUpdatePaused() && (ready < wanted || !isStable()))) {
       return progress(Rollout.FAILED, ready, wanted, updateMessage());
     }
     if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {

@@ -13,7 +13,9 @@ import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
@@ -168,7 +170,12 @@ record MonitoredTasks(
 
   /** Returns the task whose failure exceeds the maximum failure ratio, if any. */
   Optional<Task> failureOverLimit(long slots) {
-    List<Task> failed = tasks.stream().filter(this::hasFailed).sorted(BY_END).toList();
+    Map<Place, Task> bySlot = new LinkedHashMap<>();
+    tasks.stream()
+        .filter(this::hasFailed)
+        .sorted(BY_END)
+        .forEach(task -> bySlot.putIfAbsent(Place.of(service, task), task));
+    List<Task> failed = List.copyOf(bySlot.values());
     // In single precision, as Docker counts: 3 of 10 are not more than a ratio of 0.3.
     for (int count = 1; count <= failed.size(); count++) {
       if ((float) count / slots > (float) rules.maxFailureRatio()) {

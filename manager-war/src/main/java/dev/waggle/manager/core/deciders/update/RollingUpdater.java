@@ -34,9 +34,25 @@ import java.util.stream.LongStream;
 public final class RollingUpdater implements Decider {
   private final ReplicatedOrchestrator replicated = new ReplicatedOrchestrator();
   private final GlobalOrchestrator global = new GlobalOrchestrator();
+  private final Optional<ImagePulls> pulls;
+
+  /** Creates an updater for which every node has every image, as in a forecast. */
+  public RollingUpdater() {
+    this.pulls = Optional.empty();
+  }
+
+  public RollingUpdater(ImagePulls pulls) {
+    this.pulls = Optional.of(pulls);
+  }
+
+  @Override
+  public long nextMillis() {
+    return pulls.map(ImagePulls::nextMillis).orElse(Long.MAX_VALUE);
+  }
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
+    pulls.ifPresent(all -> all.markDue(draft, context.clusterMillis()));
     Set<ServiceId> dirty = draft.dirtyServices();
     for (ServiceId id : AffectedServices.of(draft)) {
       draft
@@ -61,11 +77,12 @@ public final class RollingUpdater implements Decider {
     updateTrials(draft, context, service);
     List<SlotUpdate> overlapping = SlotUpdate.withExtraTasks(draft, service);
     overlapping.forEach(slot -> slot.stopExtraTasks(draft, context));
-    if (service.hold().isPresent()) {
-      return;
-    }
     Optional<UpdateRun> run = service.bookkeeping().updateRun();
-    if (run.isEmpty()) {
+    if (service.hold().isPresent()) {
+      pulls
+          .filter(any -> run.isPresent())
+          .ifPresent(all -> all.track(draft.state(), service, context));
+    } else if (run.isEmpty()) {
       catchUp(draft, context, service);
     } else if (run.get().slots().isEmpty()) {
       begin(draft, context, service, run.get(), overlapping);
@@ -169,7 +186,7 @@ public final class RollingUpdater implements Decider {
     }
   }
 
-  private static void updateNextSlots(
+  private void updateNextSlots(
       Draft draft, DecisionContext context, Service service, UpdateRun run, MonitoredTasks trials) {
     long now = context.clusterMillis();
     List<SlotUpdate> waiting =
@@ -177,12 +194,26 @@ public final class RollingUpdater implements Decider {
             .filter(slot -> slot.isDirty() && !slot.isTried(run))
             .sorted(Comparator.comparing(SlotUpdate::rank))
             .toList();
-    waiting.stream()
-        .limit(Math.max(0, trials.rules().parallelism() - trials.inFlight(now)))
-        .forEach(slot -> slot.replace(draft, context, run, trials.rules()));
+    long inFlight = trials.inFlight(now);
+    long room = Math.max(0, trials.rules().parallelism() - inFlight);
+    Optional<ImageGate> gate = pulls.map(all -> new ImageGate(draft, context, trials, all));
+    List<SlotUpdate> next =
+        gate.map(images -> images.admit(waiting, room))
+            .orElseGet(() -> waiting.stream().limit(room).toList());
+    if (gate.filter(ImageGate::hasRejected).isPresent()) {
+      return; // the next round counts the failure
+    }
+    next.forEach(slot -> slot.replace(draft, context, run, trials.rules()));
+    Service explained =
+        ImageWait.with(
+            service,
+            gate.filter(any -> next.isEmpty() && inFlight == 0)
+                .flatMap(ImageGate::waitReason)
+                .orElse(""));
+    draft.put(explained);
     boolean isOver = waiting.isEmpty() && trials.areAllDecided();
     if (isOver && trials.monitorEnd().orElse(now) <= now) {
-      end(draft, context, UpdateStatuses.completed(service, context));
+      end(draft, context, UpdateStatuses.completed(explained, context));
     }
   }
 

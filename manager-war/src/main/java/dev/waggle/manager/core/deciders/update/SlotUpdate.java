@@ -3,6 +3,7 @@ package dev.waggle.manager.core.deciders.update;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -10,12 +11,14 @@ import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,7 @@ record SlotUpdate(
     Place place,
     List<Task> currentTasks,
     List<Task> attempts) {
+
   private static final Comparator<Task> RUNNING_THEN_NEW =
       Comparator.<Task, Boolean>comparing(task -> task.state() == TaskState.RUNNING)
           .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
@@ -95,7 +99,22 @@ record SlotUpdate(
 
   /** Whether the run has already updated this slot. It never tries twice. */
   boolean isTried(UpdateRun run) {
-    return attempts.stream().anyMatch(task -> MonitoredTasks.isIn(run, task));
+    return attempts.stream()
+        .anyMatch(task -> MonitoredTasks.isIn(run, task) && !Scheduler.lacksImage(task));
+  }
+
+  List<Task> imageRejections(UpdateRun run) {
+    return attempts.stream()
+        .filter(task -> MonitoredTasks.isIn(run, task) && Scheduler.lacksImage(task))
+        .toList();
+  }
+
+  /** Returns the node on which the slot's task runs. */
+  Optional<NodeId> runningOn() {
+    return wanted().stream()
+        .filter(task -> task.state() == TaskState.RUNNING)
+        .findFirst()
+        .flatMap(Task::nodeId);
   }
 
   /**
@@ -161,7 +180,7 @@ record SlotUpdate(
   }
 
   /** Returns the old task that keeps running while its replacement starts, if any. */
-  private Optional<Task> overlapping(UpdateRules rules) {
+  Optional<Task> overlapping(UpdateRules rules) {
     return rules.isStartFirst()
         ? serving().filter(task -> !new TaskData(state, task).isSoleWriter())
         : Optional.empty();
@@ -215,6 +234,18 @@ record SlotUpdate(
         .filter(kept -> kept.trial().isPresent())
         .flatMap(kept -> kept.awaits().stream())
         .findFirst();
+  }
+
+  /** Records a failed pull as a rejected task of the run. The slot's other tasks stay. */
+  void rejectForImage(
+      Draft draft, DecisionContext context, UpdateRun run, NodeId node, String error) {
+    Task created =
+        UpdatableSlots.newTask(draft, context, service, place, attempts).withNodeId(node);
+    TaskStatus status =
+        TaskStatus.of(context.wallClock(), TaskState.REJECTED, Scheduler.IMAGE_MISSING)
+            .withErr(error);
+    Task rejected = TaskStamps.observed(MonitoredTasks.startTrial(run, created), status, context);
+    stop(draft, context, MonitoredTasks.updated(rejected, context.clusterMillis()));
   }
 
   /** Replaces a failed task of the current spec with a new one that the run monitors. */

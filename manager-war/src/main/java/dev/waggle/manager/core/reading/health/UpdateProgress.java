@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.reading.health;
 
+
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.update.ImageWait;
 import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.Place;
@@ -37,7 +39,7 @@ public record UpdateProgress(
                 .map(attempt -> Place.of(service.service(), attempt.task()))
                 .distinct()
                 .count());
-    String count = done + " of " + total + " replaced";
+    String count = done + " of " + total + " replaced" + ImageWait.of(service.service());
     String text =
         switch (status.state()) {
           case UPDATING, COMPLETED -> count + waitText(state, service);

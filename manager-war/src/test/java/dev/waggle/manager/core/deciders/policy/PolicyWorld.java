@@ -14,6 +14,8 @@ import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
 import dev.waggle.manager.core.deciders.reap.PayloadReaper;
 import dev.waggle.manager.core.deciders.stack.StackKeeper;
+import dev.waggle.manager.core.deciders.update.ImagePulls;
+import dev.waggle.manager.core.deciders.update.RollingUpdater;
 import dev.waggle.manager.core.leader.ControlLimits;
 import dev.waggle.manager.core.leader.Deadlines;
 import dev.waggle.manager.core.leader.Deciders;
@@ -84,6 +86,7 @@ public final class PolicyWorld {
   private final List<Applied> entries = new ArrayList<>();
   private UsageBook usage = new UsageBook();
   private Optional<Function<Task, Use>> load = Optional.empty();
+  private Optional<ImagePulls> pulls = Optional.empty();
   private List<Decider> deciders = newDeciders(usage);
   private Predicate<Task> hangs = task -> false;
   private Consumer<Runnable> around = Runnable::run;
@@ -126,7 +129,12 @@ public final class PolicyWorld {
   private List<Decider> newDeciders(UsageBook figures) {
     return Stream.of(
             Stream.of(new Autoscaler(figures)),
-            Deciders.taskDeciders(new CronClock(true), new Allocator(), this::answers, any -> true)
+            Deciders.taskDeciders(
+                new CronClock(true),
+                pulls.map(RollingUpdater::new).orElseGet(RollingUpdater::new),
+                new Allocator(),
+                this::answers,
+                any -> true)
                 .stream(),
             Stream.of(new StackKeeper(), new PayloadReaper()))
         .<Decider>flatMap(some -> some)
@@ -148,6 +156,7 @@ public final class PolicyWorld {
   /** Starts a leader without soft state, whose wall clock is ahead by this offset. */
   public void newLeader(Duration ahead) {
     skew = ahead;
+    pulls.ifPresent(ImagePulls::clear);
     usage = new UsageBook();
     deciders = newDeciders(usage);
     change(Draft::requestFullCheck);
@@ -160,6 +169,12 @@ public final class PolicyWorld {
 
   void setClock(Duration ahead) {
     skew = ahead;
+  }
+
+  /** From now on updates wait until the test reports their pulls. */
+  public void pullAhead(ImagePulls images) {
+    pulls = Optional.of(images);
+    deciders = newDeciders(usage);
   }
 
   /** Keeps the matching tasks from ever starting. */

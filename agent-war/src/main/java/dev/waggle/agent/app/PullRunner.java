@@ -1,0 +1,70 @@
+package dev.waggle.agent.app;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.image.ImageStore;
+import dev.waggle.agent.core.image.OrderedPulls;
+import dev.waggle.protocol.PullOrder;
+import dev.waggle.protocol.PullReport;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+
+/** Carries out the {@link OrderedPulls}, each on a thread of its own. */
+final class PullRunner {
+  private static final long RETRY_MILLIS = 1_000;
+
+  private final ImageStore store;
+  private final Executor worker;
+  private final Executor loop;
+  private final OrderedPulls pulls = new OrderedPulls(this::start);
+
+  PullRunner(ImageStore store, Executor worker, Executor loop) {
+    this.store = store;
+    this.worker = worker;
+    this.loop = loop;
+  }
+
+  OrderedPulls core() {
+    return pulls;
+  }
+
+  private Runnable start(PullOrder order) {
+    FutureTask<Boolean> pull =
+        new FutureTask<>(
+            () -> {
+              while (!attempt(order)) {
+                Thread.sleep(RETRY_MILLIS);
+              }
+              return true;
+            });
+    worker.execute(pull);
+    return () -> pull.cancel(true);
+  }
+
+  /** Returns whether the order has a result. An engine that fails says nothing about the image. */
+  private boolean attempt(PullOrder order) {
+    try {
+      store.pullAhead(
+          order,
+          progress ->
+              report(
+                  order,
+                  progress.trouble().isPresent()
+                      ? PullReport.State.STALLED
+                      : PullReport.State.PULLING,
+                  progress.trouble().orElse(progress.message())));
+      report(order, PullReport.State.PRESENT, "");
+      return true;
+    } catch (EngineFailure e) {
+      report(
+          order, e.isTemporary() ? PullReport.State.STALLED : PullReport.State.MISSING, e.text());
+      return !e.isTemporary();
+    } catch (RuntimeException e) {
+      report(order, PullReport.State.MISSING, e.toString());
+      return true;
+    }
+  }
+
+  private void report(PullOrder order, PullReport.State state, String text) {
+    loop.execute(() -> pulls.onReport(order, new PullReport(order.id(), state, text)));
+  }
+}

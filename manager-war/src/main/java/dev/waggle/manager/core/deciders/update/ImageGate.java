@@ -1,0 +1,185 @@
+package dev.waggle.manager.core.deciders.update;
+
+import dev.waggle.manager.core.deciders.data.DataHints;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.protocol.PullReport;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the slots that an update replaces in this round. A running task is stopped only if the
+ * node of its replacement has the image. If that node cannot pull it, the slot gets a rejected task
+ * and keeps the running one.
+ */
+final class ImageGate {
+  /** Each preview ranks all nodes, so a round tries only this many sets of slots. */
+  private static final int MAX_PREVIEWS = 6;
+
+  /** The most rejected tasks of a slot in one run. Later pulls are retried without a task. */
+  private static final int MAX_REJECTIONS = 3;
+
+  private final Draft draft;
+  private final DecisionContext context;
+  private final MonitoredTasks trials;
+  private final UpdatePulls pulls;
+  private final boolean settled;
+  private final SortedSet<NodeId> awaited = new TreeSet<>();
+  private int awaitedRank = Integer.MAX_VALUE;
+  private boolean rejected;
+
+  ImageGate(Draft draft, DecisionContext context, MonitoredTasks trials, ImagePulls all) {
+    this.draft = draft;
+    this.context = context;
+    this.trials = trials;
+    this.pulls = all.track(draft.state(), trials.service(), context);
+    this.settled = all.isSettled(draft.state());
+  }
+
+  /** Returns at most {@code room} of the waiting slots, which are sorted by rank. */
+  List<SlotUpdate> admit(List<SlotUpdate> waiting, long room) {
+    List<SlotUpdate> admitted = room == 0 ? List.of() : choose(waiting, room);
+    pulls.setWaiting(admitted.size() < Math.min(room, waiting.size()));
+    return admitted;
+  }
+
+  /** Whether {@link #admit} has added a rejected task, which the run must count first. */
+  boolean hasRejected() {
+    return rejected;
+  }
+
+  /** Names an awaited node with its progress or error. Empty while the wait is short. */
+  Optional<String> waitReason() {
+    return awaited.stream()
+        .flatMap(
+            node ->
+                pulls
+                    .lastReport(node)
+                    .filter(report -> report.state() != PullReport.State.PRESENT)
+                    .map(report -> Map.entry(node, report))
+                    .stream())
+        .min(Comparator.comparing(entry -> entry.getValue().state()))
+        .map(
+            entry ->
+                ImageWait.text(draft.state(), trials.service(), entry.getKey(), entry.getValue()));
+  }
+
+  private List<SlotUpdate> choose(List<SlotUpdate> waiting, long room) {
+    List<SlotUpdate> candidates = new ArrayList<>();
+    for (SlotUpdate slot : waiting) {
+      // A start-first slot loses nothing by going, but would hold up the slots of quicker nodes.
+      if (isPulling(slot) && !stopsFirst(slot) && waiting.size() > room) {
+        await(slot, slot.runningOn().orElseThrow());
+      } else {
+        candidates.add(slot);
+      }
+    }
+    candidates.sort(
+        Comparator.comparing(SlotUpdate::rank)
+            .thenComparing(this::isOnTroubledNode)
+            .thenComparing(this::isPulling));
+    for (int i = 0; i < MAX_PREVIEWS && !rejected; i++) {
+      // A slot overtakes only those of its own rank, because the ranks limit what an update can
+      // cost.
+      List<SlotUpdate> batch =
+          candidates.stream().limit(room).filter(slot -> slot.rank() <= awaitedRank).toList();
+      Set<Place> blocked = blocked(batch);
+      if (blocked.isEmpty()) {
+        return batch;
+      }
+      candidates.removeIf(slot -> blocked.contains(slot.place()));
+    }
+    return List.of();
+  }
+
+  private void await(SlotUpdate slot, NodeId node) {
+    awaited.add(node);
+    awaitedRank = Math.min(awaitedRank, slot.rank());
+  }
+
+  private boolean isPulling(SlotUpdate slot) {
+    return slot.runningOn().filter(node -> pulls.isPulling(draft.state(), node)).isPresent();
+  }
+
+  private boolean stopsFirst(SlotUpdate slot) {
+    return slot.runningOn().isPresent() && slot.overlapping(trials.rules()).isEmpty();
+  }
+
+  private boolean isOnTroubledNode(SlotUpdate slot) {
+    return slot.runningOn().filter(node -> !pulls.takesTasks(node)).isPresent()
+        || !slot.imageRejections(trials.run()).isEmpty();
+  }
+
+  /** Returns the slots of the batch that would stop a task for a node without the image. */
+  private Set<Place> blocked(List<SlotUpdate> batch) {
+    List<SlotUpdate> stopping = batch.stream().filter(this::stopsFirst).toList();
+    Map<Place, NodeId> targets = stopping.isEmpty() || !settled ? Map.of() : targets(batch);
+    Set<Place> blocked = new HashSet<>();
+    for (SlotUpdate slot : stopping) {
+      // A task that finds no node at first gets the room that the old one frees.
+      NodeId node = targets.getOrDefault(slot.place(), slot.runningOn().orElseThrow());
+      if (!settled || !hasImage(slot, node)) {
+        blocked.add(slot.place());
+        await(slot, node);
+      }
+    }
+    return blocked;
+  }
+
+  /** Replaces the slots in a copy of the state, and asks the scheduler where the tasks would go. */
+  private Map<Place, NodeId> targets(List<SlotUpdate> batch) {
+    Service service = trials.service();
+    if (service.spec().isGlobal()) {
+      return Map.of();
+    }
+    Draft copy = new Draft(draft.state());
+    batch.forEach(slot -> slot.replace(copy, context, trials.run(), trials.rules()));
+    new DataHints().decide(copy, context);
+    return Scheduler.preview(copy, context, service.id(), pulls::takesTasks).stream()
+        .filter(task -> task.nodeId().isPresent())
+        .collect(
+            Collectors.toMap(task -> Place.of(service, task), task -> task.nodeId().orElseThrow()));
+  }
+
+  private boolean hasImage(SlotUpdate slot, NodeId node) {
+    if (!pulls.needsPull(draft.state(), node)) {
+      return true;
+    }
+    Optional<PullReport> result = pulls.await(node, context.clusterMillis());
+    result
+        .filter(report -> report.state() == PullReport.State.MISSING && isNewFailure(slot, node))
+        .ifPresent(
+            report -> {
+              slot.rejectForImage(draft, context, trials.run(), node, report.text());
+              rejected = true;
+            });
+    return result.filter(report -> report.state() == PullReport.State.PRESENT).isPresent();
+  }
+
+  /**
+   * A rejection makes the scheduler avoid its node, so the slot tries another if the run goes on.
+   */
+  private boolean isNewFailure(SlotUpdate slot, NodeId node) {
+    List<Task> earlier = slot.imageRejections(trials.run());
+    long since = context.clusterMillis() - Scheduler.FAILURE_WINDOW.toMillis();
+    return earlier.size() < MAX_REJECTIONS
+        && earlier.stream()
+            .noneMatch(
+                task ->
+                    task.nodeId().equals(Optional.of(node))
+                        && task.bookkeeping().statusAppliedAtMillis() > since);
+  }
+}

@@ -1,0 +1,227 @@
+package dev.waggle.manager.core.deciders.update;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.validation.ImageReference;
+import dev.waggle.protocol.PullOrder;
+import dev.waggle.protocol.PullReport;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The nodes that pull the image of one update run, and what they have reported. */
+final class UpdatePulls {
+  /** The most nodes that pull ahead at a time. Stalled pulls do not count. */
+  static final int MAX_NODES = 20;
+
+  /** How long a result holds at most. Then the node is asked again: images get pruned. */
+  private static final long RESULT_MILLIS = 60_000;
+
+  /** A failure holds this much longer with each attempt. */
+  private static final long RETRY_MILLIS = 5_000;
+
+  /** The least time between two progress reports of a node, since each may cost a log entry. */
+  private static final long PROGRESS_MILLIS = 4_000;
+
+  private final String id;
+  private final Service service;
+  private final long run;
+  private final Predicate<NodeId> takesTasks;
+  private final Map<NodeId, NodePull> nodes = new LinkedHashMap<>();
+  private boolean waiting;
+  private long dueMillis = Long.MAX_VALUE;
+
+  private static final class NodePull {
+    private int attempt = 1;
+    private boolean open = true;
+    private boolean awaited;
+    private Optional<PullReport> report = Optional.empty();
+    private long reportMillis;
+
+    private boolean is(PullReport.State state) {
+      return report.filter(last -> last.state() == state).isPresent();
+    }
+
+    private long expiryMillis() {
+      return reportMillis
+          + (is(PullReport.State.MISSING)
+              ? Math.min(RESULT_MILLIS, attempt * RETRY_MILLIS)
+              : RESULT_MILLIS);
+    }
+  }
+
+  /**
+   * Queues the nodes that have a task to replace and suit the new spec, in the order of the slots.
+   */
+  UpdatePulls(String id, ClusterState state, Service service, Predicate<NodeId> takesTasks) {
+    this.id = id;
+    this.service = service;
+    this.run = service.bookkeeping().updateRun().orElseThrow().number();
+    this.takesTasks = takesTasks;
+    state.tasksOf(service.id()).stream()
+        .filter(
+            task ->
+                DesiredState.isWanted(task)
+                    && TaskStaleness.isDirty(state, service, task)
+                    && TaskStaleness.nodeFitsNewSpec(state, service, task))
+        .sorted(Comparator.comparing(task -> Place.of(service, task)))
+        .flatMap(task -> task.nodeId().stream())
+        .distinct()
+        .filter(node -> needsPull(state, node))
+        .forEach(node -> nodes.put(node, new NodePull()));
+  }
+
+  boolean isCurrent(ClusterState state) {
+    return state
+        .services()
+        .get(service.id())
+        .filter(stored -> imageOf(stored).equals(imageOf(service)))
+        .flatMap(stored -> stored.bookkeeping().updateRun())
+        .filter(current -> current.number() == run)
+        .isPresent();
+  }
+
+  private static String imageOf(Service service) {
+    return service.spec().taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+  }
+
+  /** False if the node's version cannot pull ahead, or if the service runs the image there. */
+  boolean needsPull(ClusterState state, NodeId node) {
+    return state.nodes().get(node).filter(found -> found.supports(Feature.PULL_AHEAD)).isPresent()
+        && state.tasksOn(node).stream().noneMatch(task -> runsImage(state, task));
+  }
+
+  private boolean runsImage(ClusterState state, Task task) {
+    String image = imageOf(service);
+    return task.state() == TaskState.RUNNING
+        && task.serviceId().equals(Optional.of(service.id()))
+        && state.templateOf(task).containerOrEmpty().imageOrEmpty().equals(image)
+        // A tag may have moved since an outdated task pulled it.
+        && (ImageReference.hasDigest(image) || !TaskStaleness.isDirty(state, service, task));
+  }
+
+  boolean takesTasks(NodeId node) {
+    return takesTasks.test(node);
+  }
+
+  /**
+   * Whether the node pulls, or is queued. A node that was drained or paused is no longer queued.
+   */
+  boolean isPulling(ClusterState state, NodeId node) {
+    NodePull pull = nodes.get(node);
+    return pull != null
+        && pull.open
+        && takesTasks(node)
+        && state
+            .nodes()
+            .get(node)
+            .filter(
+                found ->
+                    found.supports(Feature.PULL_AHEAD)
+                        && (pull.awaited
+                            || found.spec().availabilityOrDefault() == Availability.ACTIVE))
+            .isPresent();
+  }
+
+  /** Returns the node's last report, however old. */
+  Optional<PullReport> lastReport(NodeId node) {
+    return Optional.ofNullable(nodes.get(node)).flatMap(pull -> pull.report);
+  }
+
+  /** Returns the node's recent result. Without one, orders a pull past the queue. */
+  Optional<PullReport> await(NodeId node, long nowMillis) {
+    NodePull pull = nodes.computeIfAbsent(node, any -> new NodePull());
+    pull.awaited = true;
+    if (!pull.open && nowMillis >= pull.expiryMillis()) {
+      pull.open = true;
+      pull.attempt++;
+    }
+    if (!pull.open && pull.is(PullReport.State.MISSING)) {
+      dueMillis = Math.min(dueMillis, pull.expiryMillis());
+    }
+    return pull.report.filter(any -> !pull.open && takesTasks(node));
+  }
+
+  /** Takes the report on the node's open order. Returns whether it is news. */
+  boolean onReports(NodeId node, List<PullReport> reports, long nowMillis) {
+    NodePull pull = nodes.get(node);
+    if (pull == null || !pull.open) {
+      return false;
+    }
+    Optional<PullReport> report =
+        reports.stream()
+            .filter(one -> one.order().equals(orderId(pull)))
+            .findFirst()
+            .filter(
+                one ->
+                    one.hasEnded()
+                        || pull.report.isEmpty()
+                        || nowMillis >= pull.reportMillis + PROGRESS_MILLIS);
+    if (report.isEmpty() || report.equals(pull.report)) {
+      return false;
+    }
+    pull.report = report;
+    pull.reportMillis = nowMillis;
+    pull.open = !report.get().hasEnded();
+    wake();
+    return true;
+  }
+
+  private String orderId(NodePull pull) {
+    return id + "." + pull.attempt;
+  }
+
+  Map<NodeId, PullOrder> orders(ClusterState state, Function<Service, List<String>> loginsOf) {
+    Map<NodeId, PullOrder> orders = new LinkedHashMap<>();
+    List<String> logins = loginsOf.apply(service);
+    int room = MAX_NODES;
+    for (Map.Entry<NodeId, NodePull> entry : nodes.entrySet()) {
+      NodePull pull = entry.getValue();
+      boolean counts = !pull.is(PullReport.State.STALLED);
+      // A pull that has reported progress keeps its order.
+      if ((room > 0 || pull.awaited || pull.report.isPresent())
+          && isPulling(state, entry.getKey())) {
+        room -= counts ? 1 : 0;
+        orders.put(
+            entry.getKey(),
+            new PullOrder(orderId(pull), service.id(), run, imageOf(service), logins));
+      }
+    }
+    return orders;
+  }
+
+  /** Sets whether a slot waits for the image. Only then do reports cause a round. */
+  void setWaiting(boolean waits) {
+    waiting = waits;
+  }
+
+  void wake() {
+    if (waiting) {
+      dueMillis = 0;
+    }
+  }
+
+  long dueMillis() {
+    return dueMillis;
+  }
+
+  boolean takeDue(long nowMillis) {
+    boolean due = dueMillis <= nowMillis;
+    if (due) {
+      dueMillis = Long.MAX_VALUE;
+    }
+    return due;
+  }
+}
