@@ -94,29 +94,21 @@ class ReleasedSchemaTest {
    * never receive it. They could not parse it, and a manager stops at such a log entry.
    */
   private static final Map<String, String> NEVER_MET =
-      Map.of(
-          "ManagerMessage.LaterLife",
-          "answers agents that say which life they follow",
-          "ManagerMessage.Networks",
-          "goes to agents that report on networks",
-          "ManagerMessage.Pulls",
-          "goes to agents that read format 6",
-          "ManagerMessage.UnusedImages",
-          "answers agents that ask about images",
-          "ManagerMessage.Volumes",
-          "goes to agents that read format 5",
-          "ManagerMessage.Lean",
-          "goes to agents that ask for it",
-          "ManagerMessage.Packed",
-          "goes to agents that ask for it",
-          "StoredObject.ConsoleSession",
-          "is stored only in format 3, which waits for all managers (Feature.CONSOLE_SESSIONS)",
-          "StoredObject.StackRevision",
-          "is stored only in format 5 (Feature.STACK_REVISIONS)",
-          "ObjectKind.STACK_REVISION",
-          "names only objects of that kind",
-          "ObjectKind.CONSOLE_SESSION",
-          "names only objects of that kind");
+      Map.ofEntries(
+          Map.entry("ManagerMessage.LaterLife", "answers agents that say which life they follow"),
+          Map.entry("ManagerMessage.Networks", "goes to agents that report on networks"),
+          Map.entry("ManagerMessage.Pulls", "goes to agents that read format 6"),
+          Map.entry("ManagerMessage.UnusedImages", "answers agents that ask about images"),
+          Map.entry("ManagerMessage.Volumes", "goes to agents that read format 5"),
+          Map.entry("ManagerMessage.Lean", "goes to agents that ask for it"),
+          Map.entry("ManagerMessage.Packed", "goes to agents that ask for it"),
+          Map.entry(
+              "StoredObject.ConsoleSession",
+              "is stored only in format 3, which waits for all managers (Feature.CONSOLE_SESSIONS)"),
+          Map.entry(
+              "StoredObject.StackRevision", "is stored only in format 5 (Feature.STACK_REVISIONS)"),
+          Map.entry("ObjectKind.STACK_REVISION", "names only objects of that kind"),
+          Map.entry("ObjectKind.CONSOLE_SESSION", "names only objects of that kind"));
 
   private final List<String> troubles = new ArrayList<>();
   private final Set<List<String>> seen = new HashSet<>();

@@ -134,7 +134,8 @@ public final class TaskFixture implements Clusters.Part {
             Optional.empty(),
             OptionalLong.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.empty());
     return new Task(
         Clusters.taskId(name),
         Version.NONE,

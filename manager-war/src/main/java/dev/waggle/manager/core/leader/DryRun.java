@@ -62,7 +62,7 @@ final class DryRun {
         new VirtualContext(env.now(), Math.max(env.now().clusterMillis(), initial.clusterMillis()));
     lastRoundMillis = context.clusterMillis();
     trace = new ForecastTrace(initial, lastRoundMillis);
-    agents = new IdealAgents(this::isAvailable);
+    agents = new IdealAgents(initial, this::isAvailable);
     deciders = newDeciders();
   }
 

@@ -112,6 +112,8 @@ public record Task(
    * @param failures the failures of its immediate predecessors in the slot
    * @param startedAtMillis when it began to run; recorded only once a later status is applied
    * @param handover present if its predecessor did not fail, so that it counts as no restart
+   * @param startupMillis how long it was starting, if that was more than {@link
+   *     #QUICK_START_MILLIS}
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -127,8 +129,11 @@ public record Task(
       Optional<Failures> failures,
       OptionalLong startedAtMillis,
       Optional<DataHint> data,
-      Optional<Boolean> handover)
+      Optional<Boolean> handover,
+      OptionalLong startupMillis)
       implements TaskBookkeepingBuilder.With {
+    public static final long QUICK_START_MILLIS = 2_000;
+
     /** Returns the state of a new task without delay or predecessor. */
     public static Bookkeeping of(long specVersion, long nowMillis) {
       return new Bookkeeping(
@@ -144,7 +149,8 @@ public record Task(
           Optional.empty(),
           OptionalLong.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          OptionalLong.empty());
     }
 
     /** When the task began to run. If it never ran, the time of its last status. */

@@ -8,13 +8,16 @@ import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,14 +25,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The agents of a forecast: every task starts and stops in a fixed time and never fails, and the
- * task of a job completes. Times are cluster time in milliseconds.
+ * The agents of a forecast: every task starts in its {@link StartTimes}, stops in a fixed time and
+ * never fails, and the task of a job completes. Times are cluster time in milliseconds.
  */
 public final class IdealAgents {
-  static final long START_MILLIS = 2_000;
+
   static final long STOP_MILLIS = 1_000;
   static final long JOB_MILLIS = 2_000;
 
+  private final ClusterState real;
+  private final Map<ServiceId, StartTimes> startTimes = new HashMap<>();
   private final Predicate<NodeId> isReachable;
   private final TreeMap<Long, List<Step>> steps = new TreeMap<>();
   private final Set<Step> begun = new HashSet<>();
@@ -41,7 +46,8 @@ public final class IdealAgents {
    *
    * @param isReachable whether the node's agent responds; those of Down nodes never do
    */
-  public IdealAgents(Predicate<NodeId> isReachable) {
+  public IdealAgents(ClusterState real, Predicate<NodeId> isReachable) {
+    this.real = real;
     this.isReachable = isReachable;
   }
 
@@ -58,12 +64,23 @@ public final class IdealAgents {
     if (step.isPresent()) {
       long duration =
           switch (step.get().to()) {
-            case RUNNING -> START_MILLIS;
+            case RUNNING -> startMillis(state, task);
             case COMPLETE -> JOB_MILLIS;
             default -> STOP_MILLIS;
           };
       steps.computeIfAbsent(nowMillis + duration, at -> new ArrayList<>()).add(step.get());
     }
+  }
+
+  private long startMillis(ClusterState state, Task task) {
+    return task.serviceId()
+        .flatMap(state.services()::get)
+        .map(
+            service ->
+                startTimes
+                    .computeIfAbsent(service.id(), id -> StartTimes.of(real, service))
+                    .forTask(state, task))
+        .orElse(Task.Bookkeeping.QUICK_START_MILLIS);
   }
 
   private boolean hasLiveAgent(ClusterState state, Task task) {

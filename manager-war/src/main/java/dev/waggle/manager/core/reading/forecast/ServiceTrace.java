@@ -29,6 +29,7 @@ import java.util.Set;
  */
 final class ServiceTrace {
   private final Map<TaskId, NodeId> running = new HashMap<>();
+  private final ClusterState initial;
   private final List<NodeId> initialNodes;
   private final boolean beganStable;
   private final boolean hasFailedLately;
@@ -43,6 +44,7 @@ final class ServiceTrace {
   private long parallelism;
 
   ServiceTrace(ClusterState initial, Service service, long beginMillis) {
+    this.initial = initial;
     this.service = service;
     List<Task> tasks = initial.tasksOf(service.id());
     tasks.stream()
@@ -150,7 +152,7 @@ final class ServiceTrace {
     Set<Place> updatable =
         isUpdating ? UpdatableSlots.of(state, service, nowMillis).keySet() : Set.of();
     UpdateRules rules = UpdateRules.of(service);
-    long duration = IdealAgents.START_MILLIS + (rules.isStartFirst() ? 0 : IdealAgents.STOP_MILLIS);
+    long duration = startTimes().usual() + (rules.isStartFirst() ? 0 : IdealAgents.STOP_MILLIS);
     long delay = Math.min(rules.delayMillis(), ForecastTrace.HORIZON_MILLIS);
     long replaced = 0;
     for (Map.Entry<Place, List<Task>> place : Place.group(state, service.id()).entrySet()) {
@@ -193,6 +195,10 @@ final class ServiceTrace {
   /** Whether the task runs, or its start is extrapolated. */
   boolean countsAsRunning(Task task) {
     return running.containsKey(task.id());
+  }
+
+  StartTimes startTimes() {
+    return StartTimes.of(initial, service);
   }
 
   boolean beganStable() {

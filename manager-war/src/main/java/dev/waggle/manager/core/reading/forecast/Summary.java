@@ -128,12 +128,32 @@ final class Summary {
         managers.isPresent()
             && effects.withRequest().requestNodes().stream()
                 .anyMatch(node -> NodeStanding.isLost(effects.withRequest().latest(), node));
-    return "%s about %s if each task starts in %s s%s."
+    return "%s about %s if %s%s."
         .formatted(
             hasLoss ? "Once the leader has noticed the loss, it takes" : "It takes",
             Words.roughly(effects.duration()),
-            IdealAgents.START_MILLIS / 1_000,
+            assumedStarts(),
             hasJob ? " and a job's task is done in " + IdealAgents.JOB_MILLIS / 1_000 + " s" : "");
+  }
+
+  private String assumedStarts() {
+    List<StartTimes> all =
+        effects.services().stream()
+            .filter(effect -> effect.starts().findAny().isPresent())
+            .map(effect -> effect.trace().startTimes())
+            .distinct()
+            .toList();
+    if (all.size() != 1) {
+      return "tasks start as quickly as last time";
+    }
+    StartTimes times = all.get(0);
+    boolean waitsForCheck = replaced > 0 && !isMove && times.first() > times.usual();
+    return "each task starts in "
+        + times.usual() / 1_000
+        + " s"
+        + (waitsForCheck
+            ? " and the first passes its health check after " + times.first() / 1_000 + " s"
+            : "");
   }
 
   /** Returns the button's label: "Start 3 tasks" if one verb covers the plan, else the title. */

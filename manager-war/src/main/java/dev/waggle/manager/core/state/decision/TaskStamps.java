@@ -30,6 +30,12 @@ public final class TaskStamps {
     if (task.state() == TaskState.RUNNING) {
       book = book.withStartedAtMillis(OptionalLong.of(book.runningSinceMillis()));
     }
+    long elapsed = context.clusterMillis() - book.statusAppliedAtMillis();
+    if (task.state() == TaskState.STARTING
+        && status.state() == TaskState.RUNNING
+        && elapsed > Task.Bookkeeping.QUICK_START_MILLIS) {
+      book = book.withStartupMillis(OptionalLong.of(elapsed));
+    }
     return task.withStatus(status)
         .withBookkeeping(book.withStatusAppliedAtMillis(context.clusterMillis()))
         .withUpdatedAt(context.wallClock());
