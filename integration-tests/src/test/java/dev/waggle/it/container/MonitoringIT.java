@@ -98,10 +98,12 @@ class MonitoringIT {
     String handbook = Files.readString(ROOT.resolve("docs/monitoring.md"));
     List<String> served = names("(?m)(?<=^|^# TYPE )waggle_\\w+", scrape);
     // A plain process takes no limits, so those metrics have no sample here. Nor has an external
-    // CA.
+    // CA or a registry secret.
     String named =
         (Files.readString(RULES) + handbook)
-            .replaceAll("waggle_service_\\w+_limit_\\w+|waggle_external_ca_up", "");
+            .replaceAll(
+                "waggle_service_\\w+_limit_\\w+|waggle_external_ca_up|waggle_registry_secret_refused",
+                "");
     assertThat(served).containsAll(names("waggle_\\w+\\b(?!\\()", named));
     assertThat(handbook).contains(names("(?m)(?<=^# TYPE )waggle_\\w+", scrape));
     assertThat(scrape).contains("memory_usedHeap_bytes").doesNotContain("ft_retry");
