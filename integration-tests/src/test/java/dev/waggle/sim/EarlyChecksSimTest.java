@@ -120,6 +120,19 @@ class EarlyChecksSimTest {
     assertThat(new Dependencies(world.state(), node -> true, 0).of(APP)).isPresent();
   }
 
+  @Test
+  void a_failed_update_that_was_continued_proves_nothing() {
+    begin(
+        Mishap.config(config -> config.withFailureAction("continue"))
+            .apply(Operator.pinging(APP, 1)),
+        "stop-first",
+        1);
+    release(BAD);
+    await(UpdateState.COMPLETED, INTERVAL);
+    world.pass(2 * INTERVAL);
+    awaitProvisional();
+  }
+
   private void begin(ServiceSpec spec, String order, long parallelism) {
     work.begin(1, 0);
     operator.create(

@@ -42,9 +42,10 @@ public final class SpecProof {
           ? Optional.of(EarlyChecks.TRUSTED)
           : Optional.empty();
     }
-    boolean inUpdate = service.bookkeeping().updateRun().isPresent() || service.isUpdatePaused();
+    // The last good release stays known if a failed update was continued to its end.
+    boolean isNew = service.hasUnfinishedUpdate() || service.lastGood().isPresent();
     return Optional.of(
-        inUpdate && !isProven(state, service) ? EarlyChecks.PROVISIONAL : EarlyChecks.TRUSTED);
+        isNew && !isProven(state, service) ? EarlyChecks.PROVISIONAL : EarlyChecks.TRUSTED);
   }
 
   private static boolean startsBesideOldTask(ClusterState state, Service service, Task task) {
