@@ -207,6 +207,7 @@ groups:
             and on (job, instance) (waggle_manager_has_leader == 1)
             unless waggle_service_update_paused == 1
             unless waggle_service_repeated_failures > 0
+            unless waggle_job_unsuccessful_runs > 0
           )
         for: 15m
         labels: {severity: warning}
@@ -259,6 +260,28 @@ groups:
         annotations:
           summary: "The last update of {{ $labels.service }} failed and was rolled back"
           description: "docker service inspect --pretty {{ $labels.service }} says why. Any docker service update ends this alert."
+      - alert: WaggleJobUnsuccessful
+        expr: |
+          max by (job, service) (
+            waggle_job_unsuccessful_runs > 0 and on (job, instance) (waggle_manager_has_leader == 1)
+          )
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last run of {{ $labels.service }} failed, or was skipped, missed or replaced"
+          description: "waggle explain {{ $labels.service }} says why. A run that completes ends this alert."
+      # A job that runs rarely skips no run for a long time.
+      - alert: WaggleJobTakesLong
+        expr: |
+          time() - max by (job, service) (
+            waggle_job_running_since_timestamp_seconds > 0
+            and on (job, instance) (waggle_manager_has_leader == 1)
+          ) > 6 * 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A task of the job {{ $labels.service }} has run for {{ $value | humanizeDuration }}"
+          description: "See its logs. The label dev.waggle.timeout stops a run that hangs."
       - alert: WaggleNetworkNearlyFull
         expr: |
           min by (job, network) (

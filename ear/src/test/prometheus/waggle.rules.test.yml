@@ -119,6 +119,26 @@ tests:
           - {labels: '{alertname="WaggleServiceDown"}', value: 1}
           - {labels: '{alertname="WaggleServiceNotAsWanted"}', value: 1}
 
+  - name: a job that hangs and skips its runs, beside one that is idle
+    interval: 1m
+    input_series:
+      - series: 'waggle_manager_has_leader{job="waggle",instance="a"}'
+        values: 1x400
+      - series: 'waggle_job_unsuccessful_runs{job="waggle",instance="a",service="hung"}'
+        values: 1x400
+      - series: 'waggle_job_unsuccessful_runs{job="waggle",instance="a",service="idle"}'
+        values: 0x400
+      - series: 'waggle_job_running_since_timestamp_seconds{job="waggle",instance="a",service="hung"}'
+        values: 60x400
+      - series: 'waggle_job_running_since_timestamp_seconds{job="waggle",instance="a",service="idle"}'
+        values: 0x400
+    promql_expr_test:
+      - expr: count by (alertname, service) (ALERTS{alertstate="firing"})
+        eval_time: 390m
+        exp_samples:
+          - {labels: '{alertname="WaggleJobUnsuccessful",service="hung"}', value: 1}
+          - {labels: '{alertname="WaggleJobTakesLong",service="hung"}', value: 1}
+
   - name: a rolling update is no trouble
     interval: 1m
     input_series:

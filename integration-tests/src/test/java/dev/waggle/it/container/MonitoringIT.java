@@ -32,6 +32,10 @@ class MonitoringIT {
       {"Name":"idle","TaskTemplate":{"ContainerSpec":{"Image":"none","Command":["sleep","300"]},
        "Resources":{"Reservations":{"NanoCPUs":10000000,"MemoryBytes":8388608}}}}
       """;
+  private static final String JOB =
+      """
+      {"Name":"job","Labels":{"dev.waggle.cron":"manual"},"Mode":{"ReplicatedJob":{}},
+       "TaskTemplate":{"ContainerSpec":{"Image":"none","Args":["true"]}}}""";
   private static final String UNPLACEABLE =
       """
       {"Name":"web","TaskTemplate":{"ContainerSpec":{"Image":"none","Args":["true"]},
@@ -79,6 +83,8 @@ class MonitoringIT {
         assertThat(node.api().post("/services/create", MEASURED).status()).isEqualTo(201);
         finds("waggle_service_memory_used_bytes > 0 and waggle_service_cpu_used_cores");
         finds("waggle_node_cpu_used_cores > 0");
+        assertThat(node.api().post("/services/create", JOB).status()).isEqualTo(201);
+        finds("waggle_job_unsuccessful_runs == 0");
         hasAllThatRulesAndHandbookName(get(metricsPort, "/metrics").body());
         assertThat(doctor(node)).contains("ready, a manager", "all nodes are Ready");
 

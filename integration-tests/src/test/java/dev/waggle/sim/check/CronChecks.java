@@ -1,12 +1,12 @@
 package dev.waggle.sim.check;
 
+import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.JobStatus;
-import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.check.PolicyChecks.Met;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Operator;
@@ -115,8 +115,8 @@ final class CronChecks implements PolicyCheck {
     boolean overlaps =
         step.before().tasksOf(job.id()).stream()
             .filter(Invariants::wanted)
-            // A global run ends without the nodes that have not taken their task.
-            .filter(task -> task.nodeId().isEmpty() || !task.state().isBefore(TaskState.ASSIGNED))
+            // A run ends without the tasks that cannot start.
+            .filter(task -> !JobProgress.cannotStart(task))
             .flatMap(task -> step.after().tasks().get(task.id()).stream())
             .anyMatch(task -> !task.state().isTerminal());
     require(!(overlaps && skips(job)), job, "begins a run before the last has ended");

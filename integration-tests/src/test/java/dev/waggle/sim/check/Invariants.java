@@ -248,6 +248,12 @@ public final class Invariants {
     List<Task> live =
         newest.tasksOf(task.serviceId().orElseThrow()).stream()
             .filter(other -> placeOf(other).equals(place) && wanted(other))
+            // The next run of a migration waits without a node while the last one finishes.
+            .filter(
+                other ->
+                    other.jobIteration().equals(task.jobIteration())
+                        || !(other.state() == TaskState.PENDING
+                            || task.state() == TaskState.PENDING))
             .toList();
     boolean oneFollowsTheOther =
         live.size() == 2

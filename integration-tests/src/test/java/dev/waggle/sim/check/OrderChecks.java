@@ -103,16 +103,26 @@ final class OrderChecks implements PolicyCheck {
     }
     for (Task task : step.assigned()) {
       invariants.require(
-          cleared.contains(Release.of(state, task)),
+          cleared.contains(Release.of(state, task)) || isLiveRun(step, task),
           () -> "a task of a held spec gets a node: " + task);
     }
     for (Task task : step.stopped()) {
       invariants.require(
           cleared.contains(Release.of(step.serviceOf(task).orElseThrow()))
               || step.isDrained(task)
+              || step.serviceOf(task).flatMap(Service::cron).isPresent()
               || Step.beside(state, task).stream().anyMatch(Step::serves),
           () -> "a task is stopped for a held spec: " + task);
     }
+  }
+
+  /** A cron job runs without a new release of its dependencies, but never with a held spec. */
+  private static boolean isLiveRun(Step step, Task task) {
+    Service job = step.serviceOf(task).orElseThrow();
+    return job.cron().isPresent()
+        && (job.hold().isEmpty()
+            || (job.previousSpecServes()
+                && task.bookkeeping().specVersion() == job.bookkeeping().previousSpecVersion()));
   }
 
   private void written(Step step, Service service) {
@@ -182,6 +192,7 @@ final class OrderChecks implements PolicyCheck {
               .filter(
                   task ->
                       Invariants.wanted(task)
+                          && !task.status().err().orElse("").contains("its previous run")
                           && task.status()
                               .err()
                               .orElse("")
@@ -197,7 +208,7 @@ final class OrderChecks implements PolicyCheck {
       } else {
         idle.remove(service.id());
       }
-      if (service.hold().isEmpty() || service.previousSpecServes()) {
+      if (service.cron().isEmpty() && (service.hold().isEmpty() || service.previousSpecServes())) {
         invariants.require(
             waiting.stream()
                 .allMatch(

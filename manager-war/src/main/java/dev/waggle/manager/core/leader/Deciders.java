@@ -6,6 +6,7 @@ import dev.waggle.manager.core.deciders.csi.VolumeKeeper;
 import dev.waggle.manager.core.deciders.data.DataHints;
 import dev.waggle.manager.core.deciders.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
+import dev.waggle.manager.core.deciders.orchestrator.OutdatedJobTasks;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedJobOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.StrandedTasks;
@@ -24,6 +25,7 @@ import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.DelayedStart;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.stack.JobSupervisor;
 import dev.waggle.manager.core.deciders.stack.StackKeeper;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
@@ -79,7 +81,9 @@ public final class Deciders {
         new ConstraintEnforcer(),
         new VolumePinner(),
         cron,
+        new JobSupervisor(cron.startsRuns()),
         new StartOrder(takesTasks),
+        new OutdatedJobTasks(),
         new MoveSupervisor(takesTasks),
         new StrandedTasks(takesTasks),
         new ReplicatedOrchestrator(),

@@ -29,7 +29,8 @@ public enum Feature {
   STACK_REVISIONS(5, "deploying a stack with revisions"),
   // 0.4
   PULL_AHEAD(6, "pulling ahead"),
-  LOCAL_DATA(6, "this label or setting for volumes");
+  LOCAL_DATA(6, "this label or setting for volumes"),
+  JOB_TIMEOUT(6, "a timeout for a job");
 
   private static final long NO_FORMAT = 0;
 

@@ -117,8 +117,7 @@ public record Service(
   public Service inNextRun(Instant now) {
     long index = jobStatus.map(last -> last.jobIteration().index() + 1).orElse(0L);
     return withJobStatus(new JobStatus(new JobIteration(index), Optional.of(now)))
-        .withBookkeeping(
-            bookkeeping.withPolicy(bookkeeping.policy().map(state -> state.withRunClosed(false))));
+        .withBookkeeping(bookkeeping.withPolicy(bookkeeping.policy().map(PolicyState::inNextRun)));
   }
 
   public Policies policies() {
@@ -202,6 +201,18 @@ public record Service(
 
   public boolean isRunClosed() {
     return bookkeeping.policy().filter(PolicyState::runClosed).isPresent();
+  }
+
+  public boolean isUnscheduledJob() {
+    return spec.isJob() && policies().cron().isEmpty();
+  }
+
+  /** Why the job has given up its run. It gets no task until the next one. */
+  public Optional<String> runFailure() {
+    return bookkeeping
+        .policy()
+        .flatMap(PolicyState::runFailure)
+        .filter(any -> isUnscheduledJob() && !isRunClosed());
   }
 
   public Optional<String> stack() {

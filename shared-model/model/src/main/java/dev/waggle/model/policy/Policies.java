@@ -2,6 +2,7 @@ package dev.waggle.model.policy;
 
 import dev.waggle.model.meta.Copies;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param rebalance empty where the swarm's setting decides
  * @param dependsOn full service names, with the stack's prefix
  * @param pinned whether tasks stay with their local volumes
+ * @param timeout how long a run of a job may take
  */
 @RecordBuilder
 public record Policies(
@@ -20,7 +22,8 @@ public record Policies(
     boolean pinned,
     Optional<RunOptions> run,
     Optional<Autoscale> autoscale,
-    Optional<VolumeRules> volumes)
+    Optional<VolumeRules> volumes,
+    Optional<Duration> timeout)
     implements PoliciesBuilder.With {
   public static final Policies NONE =
       new Policies(
@@ -28,6 +31,7 @@ public record Policies(
           List.of(),
           Optional.empty(),
           false,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty());

@@ -19,6 +19,7 @@ final class ServiceLabels {
   private static final Duration DEFAULT_LATE = Duration.ofHours(1);
   private static final Duration MIN_LATE = Duration.ofMinutes(1);
   private static final Duration MAX_LATE = Duration.ofDays(7);
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(30);
 
   private final ServiceSpec spec;
   private final LabelReader reader;
@@ -41,7 +42,8 @@ final class ServiceLabels {
                 value -> RunParser.parse(value, spec.taskTemplateOrEmpty().reservations()))
             .flatMap(options -> options),
         new AutoscaleLabels(spec, reader).read(),
-        volumes.rules());
+        volumes.rules(),
+        reader.read(Label.TIMEOUT, this::timeout));
   }
 
   List<LabelFault> faults() {
@@ -146,5 +148,12 @@ final class ServiceLabels {
     return GoDuration.parse(value)
         .filter(late -> late.compareTo(MIN_LATE) >= 0 && late.compareTo(MAX_LATE) <= 0)
         .orElseThrow(() -> new BadValue("it must be a duration from 1m to 168h"));
+  }
+
+  private Duration timeout(String value) {
+    BadValue.unless(spec.isJob(), needsMode(spec, "replicated-job or global-job"));
+    return GoDuration.parse(value)
+        .filter(time -> time.toSeconds() >= 1 && time.compareTo(MAX_TIMEOUT) <= 0)
+        .orElseThrow(() -> new BadValue("it must be a duration from 1s to 720h"));
   }
 }

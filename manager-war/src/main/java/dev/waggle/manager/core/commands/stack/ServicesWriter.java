@@ -190,18 +190,13 @@ record ServicesWriter(
       notes.add(Note.warning("service " + name + " is no job, so it runs again with its old spec"));
     }
     if (wanted.target().isEmpty() && step.running().filter(this::isRunningJob).isPresent()) {
-      notes.add(
-          Note.warning(
-              "job "
-                  + name
-                  + " is running, and is stopped for its new run: wait if that is not safe"));
+      notes.add(Note.warning("job " + name + " is running: its new run waits for its end"));
     }
     changes.add(new Change("service", name, action, step.fields()));
   }
 
   private boolean isRunningJob(Service service) {
-    return service.spec().isJob()
-        && service.cron().isEmpty()
+    return service.isUnscheduledJob()
         && before.state().tasksOf(service.id()).stream()
             .anyMatch(task -> task.state() == TaskState.RUNNING);
   }

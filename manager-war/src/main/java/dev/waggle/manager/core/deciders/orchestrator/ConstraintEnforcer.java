@@ -8,6 +8,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.constraint.ConstraintMatcher;
@@ -175,7 +176,7 @@ public final class ConstraintEnforcer implements Decider {
    */
   private static Stream<TaskSpec> specsInForce(ClusterState state, Task task) {
     Service service = task.serviceId().flatMap(state.services()::get).orElse(null);
-    if (service == null) {
+    if (service == null || !DesiredState.isOfThisRun(service, task)) {
       return Stream.of(state.templateOf(task));
     }
     TaskSpec current = service.spec().taskTemplateOrEmpty();

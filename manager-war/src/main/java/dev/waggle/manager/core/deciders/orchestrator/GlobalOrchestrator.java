@@ -106,7 +106,9 @@ public final class GlobalOrchestrator implements Decider {
           .ofEarlierRuns()
           .forEach(task -> ReplicatedJobOrchestrator.cancelEarlierRunTask(draft, context, task));
     } else {
-      setDesired(draft, context, nodeTasks.ofEarlierRuns(), TaskState.REMOVE);
+      nodeTasks.ofEarlierRuns().stream()
+          .filter(task -> !Migrations.mayFinish(draft.state(), service, task))
+          .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
     }
     if (nodeTasks.attempts().stream().anyMatch(DesiredState::isJobDone)) {
       setDesired(draft, context, unfinished(nodeTasks), TaskState.SHUTDOWN);

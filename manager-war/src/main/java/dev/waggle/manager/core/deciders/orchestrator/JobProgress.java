@@ -8,6 +8,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,27 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
     return completed < (Place.isGlobal(job) ? 1 : job.spec().modeOrDefault().wantedTasks());
   }
 
+  /** The wanted tasks of the current run that have not completed. */
+  public static List<Task> remaining(ClusterState state, Service job) {
+    return state
+        .streamTasksOf(job.id())
+        .filter(task -> DesiredState.isOfThisRun(job, task))
+        .filter(task -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
+        .toList();
+  }
+
+  /** Whether the task has no node, or reports an error instead of starting. */
+  public static boolean cannotStart(Task task) {
+    return task.state()
+        .isBefore(
+            task.status().err().orElse("").isEmpty() ? TaskState.ASSIGNED : TaskState.STARTING);
+  }
+
+  /** Whether the task's program may have started, even if its node has not reported that yet. */
+  public static boolean mayHaveStarted(Task task) {
+    return task.desiredState() != TaskState.READY && !cannotStart(task);
+  }
+
   /** The nodes on which a global job would run now. */
   public static List<NodeId> eligibleNodes(ClusterState state, Service job) {
     EligibleNodes eligible = EligibleNodes.of(state, job);
@@ -74,6 +96,7 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
   /** A cron job gets tasks only during a run, and only on the nodes of that run. */
   static boolean mayGetTask(Service service, Place place) {
     return !service.isRunClosed()
+        && service.runFailure().isEmpty()
         && service
             .cron()
             .map(

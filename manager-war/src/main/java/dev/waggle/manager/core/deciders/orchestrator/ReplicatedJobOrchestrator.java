@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 /**
  * Creates the tasks of replicated jobs, up to {@code TotalCompletions} per run and {@code
  * MaxConcurrent} at a time. Each change of a job starts a new run. Unfinished tasks of earlier runs
- * are removed; ended ones stay as history. If a slot uses up its attempts, the run continues with
- * the other slots and ends incomplete.
+ * are removed, except those of {@link Migrations}; ended ones stay as history. If a slot uses up
+ * its attempts, the run continues with the other slots and ends incomplete.
  */
 public final class ReplicatedJobOrchestrator implements Decider {
   private final RestartRule rule = new RestartRule();
@@ -57,6 +57,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
     Collection<Task> tasks = DirtyPlaces.tasks(draft, service.id());
     tasks.stream()
         .filter(task -> !DesiredState.isOfThisRun(service, task))
+        .filter(task -> !Migrations.mayFinish(draft.state(), service, task))
         .forEach(task -> cancelEarlierRunTask(draft, context, task));
     Set<Long> completedSlots =
         ofThisRun(service, tasks).stream()

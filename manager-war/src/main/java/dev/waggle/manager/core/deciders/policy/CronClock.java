@@ -8,16 +8,12 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
-import dev.waggle.manager.core.state.slot.DesiredState;
-import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Schedule;
-import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -44,6 +40,10 @@ public final class CronClock implements Decider {
    */
   public CronClock(boolean startsRuns) {
     this.startsRuns = startsRuns;
+  }
+
+  public boolean startsRuns() {
+    return startsRuns;
   }
 
   @Override
@@ -90,7 +90,7 @@ public final class CronClock implements Decider {
         job,
         progress
             .failed()
-            .map(task -> UpdateFailure.ofTask(state, task))
+            .map(task -> UpdateFailure.ofRun(state, task))
             .or(
                 () ->
                     Optional.of("no node could run it")
@@ -115,46 +115,35 @@ public final class CronClock implements Decider {
           ? job
           : CronRuns.refreshStatus(CronRuns.withCron(job, cron.withNext(first)), context);
     }
-    return startDueRun(state, withoutStuckRun(state, job, context), context);
+    return startDueRun(state, job, context);
   }
 
-  /** Fails a global run with only pending tasks left, so one node cannot block later runs. */
+  /** Fails a run that cannot start, so that it does not block later runs. */
   private static Service withoutStuckRun(ClusterState state, Service job, DecisionContext context) {
-    List<Task> remaining =
-        state.tasksOf(job.id()).stream()
-            .filter(task -> DesiredState.isWanted(task) && !DesiredState.isJobDone(task))
-            .toList();
-    boolean stuck =
-        Place.isGlobal(job)
-            && job.cron().flatMap(CronState::run).isPresent()
-            && job.hold().isEmpty()
-            && !remaining.isEmpty()
-            && remaining.stream().allMatch(task -> task.state().isBefore(TaskState.ASSIGNED));
-    return stuck
-        ? CronRuns.endRun(
-            job,
-            Optional.of(
-                "on "
-                    + OpenMove.nodeName(state, remaining.get(0).nodeId())
-                    + ", "
-                    + UpdateFailure.ofTask(state, remaining.get(0))),
-            context)
-        : job;
+    return CronRuns.stuckTasks(state, job).stream()
+        .findFirst()
+        .map(
+            task ->
+                CronRuns.endRun(job, Optional.of(UpdateFailure.ofUnstarted(state, task)), context))
+        .orElse(job);
   }
 
   /** Handles the overdue scheduled times. Only the newest runs, unless it is too late. */
-  private static Service startDueRun(ClusterState state, Service job, DecisionContext context) {
-    CronState cron = job.cron().orElseThrow();
-    Schedule schedule = CronRuns.schedule(job);
+  private static Service startDueRun(ClusterState state, Service stored, DecisionContext context) {
+    Instant countedTo = stored.cron().orElseThrow().countedTo();
+    Schedule schedule = CronRuns.schedule(stored);
     Instant now = context.wallClock();
     Optional<Instant> due =
         schedule
-            .after(Collections.max(List.of(cron.countedTo(), now.minus(schedule.late()))))
+            .after(Collections.max(List.of(countedTo, now.minus(schedule.late()))))
             .takeWhile(instant -> !instant.isAfter(now))
             .reduce((older, newer) -> newer);
-    cron =
+    Service job = due.isPresent() ? withoutStuckRun(state, stored, context) : stored;
+    CronState cron =
         CronRuns.advanceTo(
-            recordMissed(cron, schedule, due.orElse(now), now), schedule, due.orElse(now));
+            recordMissed(job.cron().orElseThrow(), schedule, due.orElse(now), now),
+            schedule,
+            due.orElse(now));
     if (due.isPresent() && (cron.run().isEmpty() || schedule.replaces())) {
       return CronRuns.startRun(state, CronRuns.withCron(job, cron), due.get(), false, context);
     }

@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
+import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
@@ -16,6 +18,8 @@ import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Schedule;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,7 +62,10 @@ public record Dependencies(
             name ->
                 (unwritten.contains(name)
                         ? duringDeploy(name)
-                        : rolledBack(name, service).or(() -> of(name)))
+                        : rolledBack(name, service)
+                            .or(() -> of(name))
+                            .or(() -> heldSpec(name))
+                            .or(() -> outdatedRun(name)))
                     .stream())
         .max(Comparator.comparing(Unready::failed));
   }
@@ -68,16 +75,88 @@ public record Dependencies(
     long since = held.hold().map(Hold::writtenAtMillis).orElse(Long.MAX_VALUE);
     return state
         .serviceNamed(name)
-        .filter(other -> held.cron().isEmpty() && UpdateFailure.wasRolledBack(other))
         .filter(
             other ->
-                state.tasksOf(other.id()).stream()
+                (held.cron().isEmpty() || held.previousSpecServes())
+                    && UpdateFailure.wasRolledBack(other))
+        .filter(
+            other ->
+                (UpdateFailure.wasRolledBackForDependency(other)
+                        && held.hold()
+                            .filter(hold -> !other.updatedAt().isBefore(hold.since()))
+                            .isPresent())
+                    || state.tasksOf(other.id()).stream()
+                        .anyMatch(
+                            task ->
+                                RestartRule.hasEndedByItself(task)
+                                    && task.bookkeeping().statusAppliedAtMillis() > since
+                                    && TaskStaleness.isDirty(state, other, task)))
+        .map(other -> new Unready(name, "its update was rolled back", true));
+  }
+
+  /** A cron job whose runs go on is not ready for a new spec while its own is held. */
+  private Optional<Unready> heldSpec(String name) {
+    return state
+        .serviceNamed(name)
+        .filter(job -> job.cron().isPresent() && job.hold().isPresent())
+        .map(job -> new Unready(name, "its new spec is held", false));
+  }
+
+  /** A manual job does not run when it is deployed, so its last run may be of an older release. */
+  private Optional<Unready> outdatedRun(String name) {
+    return state
+        .serviceNamed(name)
+        .filter(job -> job.policies().cron().filter(Schedule::isManual).isPresent())
+        .filter(
+            job ->
+                state
+                    .streamTasksOf(job.id())
                     .anyMatch(
                         task ->
-                            RestartRule.hasEndedByItself(task)
-                                && task.bookkeeping().statusAppliedAtMillis() > since
-                                && TaskStaleness.isDirty(state, other, task)))
-        .map(other -> new Unready(name, "its update was rolled back", true));
+                            DesiredState.isOfThisRun(job, task)
+                                && DesiredState.isJobDone(task)
+                                && !hasSpecOf(job, task)))
+        .map(
+            job ->
+                new Unready(
+                    name,
+                    "its new spec has not run yet: docker service update --force " + name,
+                    false));
+  }
+
+  /** Ignores the counter of --force, which some clients reset. */
+  private boolean hasSpecOf(Service job, Task task) {
+    TaskSpec wanted = TaskFactory.retainedSpec(job).taskTemplate();
+    return SpecEquivalence.sameButForPlacement(
+        state.templateOf(task).withForceUpdate(wanted.forceUpdate()), wanted);
+  }
+
+  /**
+   * Returns the dependency that a cron job's run waits for before its first task. The live spec
+   * needs no new release of a dependency, so a failed one does not block it.
+   */
+  public Optional<Unready> blockerOfRun(Service job) {
+    boolean begins =
+        job.cron().flatMap(CronState::run).isPresent()
+            && state
+                .streamTasksOf(job.id())
+                .allMatch(
+                    task ->
+                        !DesiredState.isOfThisRun(job, task)
+                            || task.state().isBefore(TaskState.ASSIGNED));
+    return TaskFactory.effective(job).policies().dependsOn().stream()
+        .filter(name -> begins && state.serviceNamed(name).filter(this::allowsRun).isEmpty())
+        .flatMap(name -> of(name).stream())
+        .findFirst();
+  }
+
+  private boolean allowsRun(Service other) {
+    return other.spec().isJob()
+        ? other.isUnscheduledJob()
+            && state
+                .streamTasksOf(other.id())
+                .noneMatch(task -> RestartRule.mayStillRun(state, task))
+        : whyUnready(other, any -> true).isEmpty();
   }
 
   /** Treats a dependency as pending during a deploy: its state may be from the previous one. */
@@ -133,7 +212,8 @@ public record Dependencies(
         progress.isOver()
             && progress.failed().isEmpty()
             && !progress.lacksCompletions(job)
-            && job.hold().isEmpty();
+            && job.runFailure().or(() -> failedRun(job)).isEmpty()
+            && (job.hold().isEmpty() || job.previousSpecServes());
     return Optional.of("its run is not complete").filter(any -> !complete);
   }
 

@@ -1,8 +1,11 @@
 package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.allocate.Allocator;
+import dev.waggle.manager.core.deciders.orchestrator.Migrations;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
@@ -14,10 +17,12 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * Keeps tasks from the scheduler until their service's dependencies are ready. The first tasks of a
@@ -58,32 +63,73 @@ public final class StartGate implements Decider {
 
   private void holdOrRelease(
       Draft draft, DecisionContext context, Service service, Dependencies dependencies) {
-    boolean held = service.hold().isPresent() && !service.previousSpecServes();
-    Optional<String> why =
-        held
-            ? Optional.of(
-                dependencies
-                    .blockerOfHold(service)
-                    .map(Dependencies.Unready::text)
-                    .orElse("waits for its dependencies"))
-            : dependencies
-                .blockerOfNewTask(TaskFactory.effective(service))
-                .map(Dependencies.Unready::text);
+    if (draft.state().unassignedTasksOf(service.id()).isEmpty()) {
+      return;
+    }
+    Optional<Wait> wait =
+        forEarlierRun(draft.state(), service, context.clusterMillis())
+            .or(() -> forDependency(service, dependencies));
     for (Task task : draft.state().unassignedTasksOf(service.id())) {
       if (!DesiredState.isWanted(task) || Allocator.awaitsAllocation(task)) {
         continue;
       }
-      long deadline = held ? Long.MAX_VALUE : deadline(task);
-      if (why.isPresent() && context.clusterMillis() < deadline) {
+      long deadline = wait.map(found -> found.deadline().applyAsLong(task)).orElse(0L);
+      if (wait.isPresent() && context.clusterMillis() < deadline) {
         nextMillis = Math.min(nextMillis, deadline);
         waiting.add(service.id());
         setStatus(
-            draft, context, task, task.status().withMessage(Scheduler.HELD).withErr(why.get()));
+            draft,
+            context,
+            task,
+            task.status().withMessage(Scheduler.HELD).withErr(wait.get().why()));
       } else if (Scheduler.isHeld(task)) {
         setStatus(
             draft, context, task, task.status().withMessage(Allocator.ALLOCATED).withoutErr());
       }
     }
+  }
+
+  private record Wait(String why, ToLongFunction<Task> deadline) {
+    static Wait endless(String why) {
+      return new Wait(why, task -> Long.MAX_VALUE);
+    }
+  }
+
+  private static Optional<Wait> forDependency(Service service, Dependencies dependencies) {
+    // A client that forces a run asks for the newest spec.
+    if (service.hold().isPresent()
+        && (!service.previousSpecServes() || CronRuns.isAwaited(service))) {
+      return Optional.of(
+          Wait.endless(
+              dependencies
+                  .blockerOfHold(service)
+                  .map(Dependencies.Unready::text)
+                  .orElse("waits for its dependencies")));
+    }
+    return dependencies
+        .blockerOfRun(service)
+        .map(unready -> Wait.endless(unready.text()))
+        .or(
+            () ->
+                dependencies
+                    .blockerOfNewTask(TaskFactory.effective(service))
+                    .map(unready -> new Wait(unready.text(), StartGate::deadline)));
+  }
+
+  /** Keeps two runs of a job apart, whatever their slots and nodes. */
+  private static Optional<Wait> forEarlierRun(ClusterState state, Service job, long nowMillis) {
+    List<Task> earlier = job.spec().isJob() ? Migrations.stillRunning(state, job) : List.of();
+    String why = "waits for " + job.name() + ": its previous run is ";
+    if (earlier.stream().anyMatch(DesiredState::isWanted)) {
+      return Optional.of(
+          Wait.endless(
+              why + "still running. To stop it: docker service update --force " + job.name()));
+    }
+    return earlier.stream()
+        .map(old -> RestartRule.stopDeadline(state, old))
+        .max(Long::compare)
+        .filter(end -> nowMillis < end)
+        .map(end -> new Wait(why + "stopping", task -> end));
   }
 
   /** Returns when the task stops waiting. Tasks of an update or a move never wait. */

@@ -1,12 +1,10 @@
 package dev.waggle.manager.core.deciders.policy;
 
-import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.update.AutoRollback;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.deciders.write.Holds;
 import dev.waggle.manager.core.deciders.write.Statuses;
-import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -19,7 +17,6 @@ import dev.waggle.model.spec.service.FailureAction;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Lets a deferred (held) spec or job run start once the service's dependencies are ready. Until
@@ -42,7 +39,7 @@ public final class StartOrder implements Decider {
           Label.DEPENDS_ON,
           () -> {
             deploys.observe(draft, context.clusterMillis());
-            showFailedJobs(draft, context);
+
             Dependencies dependencies =
                 new Dependencies(draft.state(), takesTasks, context.clusterMillis());
             for (Service service : draft.state().servicesWithPolicies()) {
@@ -62,44 +59,6 @@ public final class StartOrder implements Decider {
   @Override
   public long nextMillis() {
     return nextMillis;
-  }
-
-  /** Marks failed jobs as paused. Otherwise the Docker CLI would wait for them forever. */
-  private static void showFailedJobs(Draft draft, DecisionContext context) {
-    ClusterState state = draft.state();
-    List<Service> jobs =
-        draft.dirtyServices().stream()
-            .flatMap(id -> state.services().get(id).stream())
-            .flatMap(
-                service ->
-                    Stream.concat(
-                        Stream.of(service),
-                        service.policies().dependsOn().stream()
-                            .flatMap(name -> state.serviceNamed(name).stream())))
-            .filter(job -> job.spec().isJob() && job.cron().isEmpty() && job.hold().isEmpty())
-            .distinct()
-            .filter(job -> !job.isRunClosed() && hasDependencyLink(state, job))
-            .toList();
-    for (Service job : jobs) {
-      draft.put(
-          JobProgress.of(state, job, context.clusterMillis())
-              .failed()
-              .map(
-                  task ->
-                      Statuses.withStatus(
-                          job,
-                          UpdateState.PAUSED,
-                          "the run failed: " + UpdateFailure.ofTask(state, task),
-                          context))
-              .orElse(job.isUpdatePaused() ? job.withoutUpdateStatus() : job));
-    }
-  }
-
-  private static boolean hasDependencyLink(ClusterState state, Service job) {
-    return !job.policies().dependsOn().isEmpty()
-        || state.servicesWithPolicies().stream()
-            .flatMap(other -> other.policies().dependsOn().stream())
-            .anyMatch(job.name()::equalsIgnoreCase);
   }
 
   private List<String> notYetDeployed(

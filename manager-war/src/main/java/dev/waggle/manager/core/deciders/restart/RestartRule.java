@@ -144,6 +144,12 @@ public final class RestartRule {
     return new StartCondition(startAtMillis, awaits, Math.max(startAtMillis, until));
   }
 
+  /** Returns when the wait for the end of a stopping task is given up. */
+  public static long stopDeadline(ClusterState state, Task task) {
+    return task.bookkeeping().desiredShutdownAtMillis().orElse(0)
+        + UnreportedEnds.stopGrace(state, task).plus(STOP_TIMEOUT).toMillis();
+  }
+
   private static long delayMillis(ClusterState state, Task old) {
     return NodeStanding.mustLeave(state, old) ? 0 : delayOf(state, old).toMillis();
   }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.stack;
 
-
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
@@ -70,6 +69,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
     // Paused alone is no failure: the status stays even if the task came up on a retry.
     if (ImageWait.isBlocked(service)
+        || service.runFailure().isPresent()
         || (service.isUpdatePaused() && (ready < wanted || !isStable()))) {
       return progress(Rollout.FAILED, ready, wanted, updateMessage());
     }

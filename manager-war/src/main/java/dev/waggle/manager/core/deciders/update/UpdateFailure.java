@@ -3,7 +3,10 @@ package dev.waggle.manager.core.deciders.update;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
@@ -39,6 +42,33 @@ public final class UpdateFailure {
     return "task " + idAndReason(state, failed);
   }
 
+  /** Like {@link #ofTask}, for the last task of a job's run, which may have no error of its own. */
+  public static String ofRun(ClusterState state, Task last) {
+    if (!reason(state, last).isBlank() || RestartRule.hasEndedByItself(last)) {
+      return ofTask(state, last);
+    }
+    return ofTask(state, last)
+        + last.nodeId()
+            .filter(node -> NodeStanding.losesTasks(state, node))
+            .map(
+                node ->
+                    ": its node "
+                        + nameOf(state, node)
+                        + (NodeStanding.isLost(state, node) ? " was lost" : " was drained"))
+            .orElse(": it was stopped");
+  }
+
+  public static String ofUnstarted(ClusterState state, Task task) {
+    return "it could not start"
+        + task.nodeId().map(node -> " on " + nameOf(state, node)).orElse("")
+        + ": "
+        + ofTask(state, task);
+  }
+
+  private static String nameOf(ClusterState state, NodeId node) {
+    return state.nodes().get(node).map(Node::displayName).orElse(node.value());
+  }
+
   private static String idAndReason(ClusterState state, Task failed) {
     String reason = Printable.line(reason(state, failed)).replaceAll(" +", " ").strip();
     return failed.id() + (reason.isEmpty() ? "" : ": " + Printable.cut(reason, MAX_REASON_LENGTH));
@@ -69,5 +99,13 @@ public final class UpdateFailure {
             .map(UpdateStatus::state)
             .filter(s -> s == UpdateState.ROLLBACK_STARTED || s == UpdateState.ROLLBACK_COMPLETED)
             .isPresent();
+  }
+
+  /** Whether a held update was rolled back, so that no failed task of its own shows it. */
+  public static boolean wasRolledBackForDependency(Service service) {
+    return service
+        .updateStatus()
+        .filter(status -> status.message().contains(DEPENDENCY))
+        .isPresent();
   }
 }

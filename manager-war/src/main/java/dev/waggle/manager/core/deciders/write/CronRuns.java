@@ -1,12 +1,14 @@
 package dev.waggle.manager.core.deciders.write;
 
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.JobIteration;
 import dev.waggle.model.object.service.JobStatus;
@@ -95,11 +97,26 @@ public final class CronRuns {
       ClusterState state, Service job, Instant due, boolean forced, DecisionContext context) {
     CronState cron = archiveRun(job, CronState.Result.REPLACED, "the next run began", context);
     return refreshStatus(
-        Holds.holdRun(
-            withCron(job, cron.withRun(Optional.of(newRun(state, job, due, forced))))
-                .inNextRun(context.wallClock()),
-            context),
+        withCron(job, cron.withRun(Optional.of(newRun(state, job, due, forced))))
+            .inNextRun(context.wallClock()),
         context);
+  }
+
+  /**
+   * Returns the run's remaining tasks if none of them can start. A wait for a dependency counts
+   * only if it has paused a forced run: a scheduled run would use the live spec instead.
+   */
+  public static List<Task> stuckTasks(ClusterState state, Service job) {
+    List<Task> remaining = JobProgress.remaining(state, job);
+    boolean stuck =
+        job.cron().flatMap(CronState::run).isPresent()
+            && remaining.stream()
+                .allMatch(
+                    task ->
+                        Scheduler.isHeld(task)
+                            ? job.isUpdatePaused()
+                            : JobProgress.cannotStart(task));
+    return stuck ? remaining : List.of();
   }
 
   public static Service endRun(Service job, Optional<String> failure, DecisionContext context) {

@@ -40,11 +40,25 @@ public final class Holds {
             .filter(
                 old -> TaskStaleness.isSameButForPlacement(TaskFactory.lastReleased(old), after))
             .isEmpty();
-    if (after.cron().isPresent() && (!specChanged || CronRuns.isAwaited(after))) {
+    // The runs of a cron job go on with its previous spec, as the tasks of a service do.
+    boolean keepsRunning =
+        after.cron().isPresent()
+            && before.flatMap(Service::cron).isPresent()
+            && after.previousSpec().isPresent();
+    if (CronRuns.isAwaited(after)) {
+      // A forced run is no part of a deploy, so it waits for no further write.
+      Hold.Previous old = keepsRunning ? Hold.Previous.SERVES : Hold.Previous.NONE;
+      return withHold(
+          after,
+          after
+              .hold()
+              .orElse(new Hold(old, context.wallClock(), List.of(), context.clusterMillis())));
+    }
+    if (after.cron().isPresent() && !specChanged && !after.previousSpecServes()) {
       return after;
     }
     if (before.isEmpty()
-        || after.spec().isJob()
+        || (after.spec().isJob() && !keepsRunning)
         || previous.equals(Optional.of(Hold.Previous.NONE))) {
       return putOnHold(state, after, Hold.Previous.NONE, context);
     }
@@ -53,7 +67,8 @@ public final class Holds {
       return putOnHold(
           state,
           after,
-          previous.orElse(hasLiveTasks ? Hold.Previous.SERVES : Hold.Previous.STOPPED),
+          previous.orElse(
+              hasLiveTasks || keepsRunning ? Hold.Previous.SERVES : Hold.Previous.STOPPED),
           context);
     }
     dropOutdated(draft, context, after);
@@ -84,15 +99,6 @@ public final class Holds {
                       && TaskStaleness.isDirty(draft.state(), service, task))
           .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.REMOVE, context)));
     }
-  }
-
-  /** Holds the new run of a scheduled job that has dependencies. */
-  static Service holdRun(Service job, DecisionContext context) {
-    return job.policies().dependsOn().isEmpty() || job.hold().isPresent()
-        ? job
-        : withHold(
-            job,
-            new Hold(Hold.Previous.NONE, context.wallClock(), List.of(), context.clusterMillis()));
   }
 
   public static Service withHold(Service service, Hold hold) {

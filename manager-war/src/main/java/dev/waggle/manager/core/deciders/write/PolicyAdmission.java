@@ -51,12 +51,7 @@ public final class PolicyAdmission {
     ClusterState state = draft.state();
     Optional<Rejection> refusal =
         conflict(state, service, next.spec(), wanted)
-            .or(
-                () ->
-                    Features.require(
-                        draft,
-                        context,
-                        wanted.volumes().isPresent() ? Feature.LOCAL_DATA : Feature.POLICIES));
+            .or(() -> Features.require(draft, context, newestFeature(wanted)));
     if (refusal.isEmpty()) {
       return Verdict.accepted(next.withPolicyState(same -> same));
     }
@@ -65,6 +60,13 @@ public final class PolicyAdmission {
             && service.bookkeeping().policy().isEmpty()
             && wanted.equals(Labels.policies(service.spec()));
     return isAlreadyStored ? Verdict.accepted(next) : Verdict.refused(refusal.get());
+  }
+
+  private static Feature newestFeature(Policies policies) {
+    if (policies.timeout().isPresent()) {
+      return Feature.JOB_TIMEOUT;
+    }
+    return policies.volumes().isPresent() ? Feature.LOCAL_DATA : Feature.POLICIES;
   }
 
   /** Whether the service's policy labels are inactive because an older version stored them. */

@@ -106,7 +106,7 @@ public final class PolicyRules {
       case ROLLBACK -> applyRun(write, next, false);
         // A stack rollback starts no job, because it may be an old database migration.
       case STACK_ROLLBACK ->
-          isUnscheduledJob(next)
+          next.isUnscheduledJob()
               ? closeRun(
                   write.draft(),
                   write.isNew() ? applyRun(write, next, false) : next,
@@ -126,10 +126,6 @@ public final class PolicyRules {
 
   private static long forceCounter(Service service) {
     return service.spec().taskTemplateOrEmpty().forceUpdateOrZero();
-  }
-
-  private static boolean isUnscheduledJob(Service service) {
-    return service.spec().isJob() && service.policies().cron().isEmpty();
   }
 
   /** Ends the job's run, so no more tasks start. Running ones stay, as they may be migrations. */

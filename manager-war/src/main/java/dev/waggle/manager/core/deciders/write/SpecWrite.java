@@ -123,9 +123,14 @@ public record SpecWrite(
    * the previous one again.
    */
   public static Optional<Rejection> justRolledBack(Draft draft, Service service) {
-    ServiceSpec committed = draft.base().services().get(service.id()).orElse(service).spec();
+    Service committed = draft.base().services().get(service.id()).orElse(service);
+    // Other writes clear the status, but a cron job's always shows its schedule.
+    boolean isRollback =
+        service.cron().isPresent()
+            ? committed.previousSpec().equals(Optional.of(service.spec()))
+            : service.updateStatus().isPresent();
     String why = " has just been rolled back: change it in a later request";
-    return service.updateStatus().isPresent() && !committed.equals(service.spec())
+    return isRollback && !committed.spec().equals(service.spec())
         ? Optional.of(Rejection.conflict("service " + service.name() + why))
         : Optional.empty();
   }

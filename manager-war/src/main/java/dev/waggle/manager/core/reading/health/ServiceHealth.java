@@ -79,7 +79,8 @@ public final class ServiceHealth {
                 .filter(Optional::isPresent)
                 .map(Optional::get)
                 .toList());
-    this.health = computeHealth();
+    Health ofTasks = computeHealth();
+    this.health = lostRun().isPresent() && !ofTasks.isProblem() ? Health.WARN : ofTasks;
   }
 
   /** Whether a slot without a wanted task still counts, by the orchestrators' own rule. */
@@ -218,6 +219,27 @@ public final class ServiceHealth {
                     .map(status -> status.message().replaceFirst("^the run failed: ", "")));
   }
 
+  Optional<CronState.Past> lostRun() {
+    return service.cron().flatMap(CronState::lostRun);
+  }
+
+  /** Counts the job's runs in a row that did not complete. */
+  public long unsuccessfulRuns() {
+    boolean failed = runFailure().isPresent() || !inPhase(Attempt.Phase.GAVE_UP).isEmpty();
+    return service
+        .cron()
+        .map(CronState::unsuccessfulRuns)
+        .orElse(failed && !service.isRunClosed() ? 1L : 0L);
+  }
+
+  /** Returns when the job's oldest running task was last reported, which is usually its start. */
+  public Optional<Instant> runningSince() {
+    return attempts.stream()
+        .filter(Attempt::isRunning)
+        .map(Attempt::since)
+        .min(Comparator.naturalOrder());
+  }
+
   /** Returns the last run if it failed. Only a new run clears that; a deploy does not. */
   private Optional<CronState.Past> failedRun() {
     return service.cron().filter(any -> isBetweenRuns()).stream()
@@ -299,7 +321,7 @@ public final class ServiceHealth {
         .filter(attempt -> attempt.health().isProblem())
         .map(attempt -> attempt.crashLoop().map(Failures::since).orElseGet(attempt::since))
         .min(Comparator.naturalOrder())
-        .or(() -> failedRun().map(CronState.Past::endedAt));
+        .or(() -> failedRun().or(this::lostRun).map(CronState.Past::endedAt));
   }
 
   public List<String> remedies() {
@@ -310,6 +332,9 @@ public final class ServiceHealth {
     }
     return Stream.of(
             failing.flatMap(any -> logHint()).stream(),
+            lostRun()
+                .map(any -> "Begin a new run now: docker service update --force " + name())
+                .stream(),
             dependency.flatMap(DependencyWait::remedy).stream(),
             waiting().stream().flatMap(why -> why.remedies().stream()))
         .flatMap(Function.identity())

@@ -56,6 +56,9 @@ final class ServiceReasons {
                 reasons.tasks(Attempt.Phase.STUCK, "cannot start", "cannot start"),
                 reasons.tasks(
                     Attempt.Phase.LOST, "is on a node that is Down", "are on nodes that are Down"),
+                service
+                    .lostRun()
+                    .map(run -> "A run was " + run.result().apiName() + ": " + run.why()),
                 reasons.rollbackText())
             .flatMap(Optional::stream)
             .limit(MAX_SENTENCES)

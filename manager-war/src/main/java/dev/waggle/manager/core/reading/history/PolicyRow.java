@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.reading.history;
 
+import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Label;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -12,6 +14,8 @@ public record PolicyRow(HistoryRow row) {
   private static final Pattern OF_CRON = Pattern.compile("the run of |(no )?next run|runs only ");
   private static final Pattern BEGAN = Pattern.compile("the run of \\S+ \\S+ \\S+ began$");
   private static final Pattern FAILED = Pattern.compile("the run of \\S+ \\S+ \\S+ failed: (.*)");
+  private static final Pattern LOST =
+      Pattern.compile("the run of \\S+ \\S+ \\S+ was (skipped|missed|replaced): ([^;]*)");
   private static final Pattern SETBACK =
       Pattern.compile("^called off | (failed|was skipped|was missed): ");
 
@@ -47,6 +51,21 @@ public record PolicyRow(HistoryRow row) {
   /** Why the last run failed. */
   public Optional<String> failure() {
     return FAILED.matcher(message()).results().findFirst().map(found -> found.group(1));
+  }
+
+  /** The run that the schedule has skipped, missed or replaced. */
+  public Optional<CronState.Past> lostRun() {
+    return LOST.matcher(message())
+        .results()
+        .reduce((older, newer) -> newer)
+        .filter(any -> isByPolicy())
+        .map(
+            found ->
+                new CronState.Past(
+                    row.at(),
+                    row.at(),
+                    CronState.Result.valueOf(found.group(1).toUpperCase(Locale.ROOT)),
+                    found.group(2)));
   }
 
   public boolean isSetback() {

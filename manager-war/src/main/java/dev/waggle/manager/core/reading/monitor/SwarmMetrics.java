@@ -129,6 +129,8 @@ final class SwarmMetrics {
                     .thenComparingLong(one -> -one.lastFailure()))
             .limit(MAX_SERVICES)
             .toList();
+    List<ServiceStat> jobs =
+        labelled.stream().filter(one -> one.service().service().spec().isJob()).toList();
     List<ServiceStat> nonJobs =
         labelled.stream().filter(one -> !one.service().service().spec().isJob()).toList();
     return List.of(
@@ -157,6 +159,15 @@ final class SwarmMetrics {
             "waggle_service_update_rolled_back",
             "1 from the automatic rollback of an update until the service is changed again.",
             samples(labelled, one -> one.wasRolledBack() ? 1 : 0)),
+        gauge(
+            "waggle_job_unsuccessful_runs",
+            "Runs in a row that failed, or were skipped, missed or replaced; 0 once a run completes.",
+            samples(jobs, one -> one.service().unsuccessfulRuns())),
+        gauge(
+            "waggle_job_running_since_timestamp_seconds",
+            "When the oldest running task of the job started; 0 if none runs.",
+            samples(
+                jobs, one -> one.service().runningSince().map(Instant::getEpochSecond).orElse(0L))),
         gauge(
             "waggle_service_replicas_desired",
             "Tasks that the service should have.",

@@ -64,6 +64,15 @@ public record PolicyReport(
       reports.add(
           dependencyReport(service, new Dependencies(state, takesTasks, state.clusterMillis())));
     }
+    policies
+        .timeout()
+        .ifPresent(
+            time ->
+                reports.add(
+                    of(
+                        Label.TIMEOUT,
+                        "a run is stopped after " + Words.time(time),
+                        Stream.empty())));
     pins(state, service).ifPresent(reports::add);
     if (service.spec().isReplicated()
         && (policies.rebalance().isPresent() || Mobility.isOnForSwarm(state))) {
@@ -105,6 +114,7 @@ public record PolicyReport(
         service
             .hold()
             .flatMap(any -> dependencies.blockerOfHold(service))
+            .or(() -> dependencies.blockerOfRun(service))
             .map(Dependencies.Unready::text)
             .orElse("waits for nothing now");
     return of(

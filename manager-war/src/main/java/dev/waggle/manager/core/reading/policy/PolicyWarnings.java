@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** The warnings in {@code docker info} about labels and policies that need attention. */
 public final class PolicyWarnings {
   private static final int MAX = 10;
-  private static final int SKIPPED_IN_A_ROW = 3;
+
   private static final Duration MISSING_GRACE = Duration.ofMinutes(1);
   private static final Duration LONG_WAIT = Duration.ofMinutes(10);
   private static final Duration WRONG_CLOCK = Duration.ofDays(1);
@@ -127,7 +127,7 @@ public final class PolicyWarnings {
     ServiceSpec pending = service.spec();
     return service
         .previousSpec()
-        .filter(any -> service.previousSpecServes())
+        .filter(any -> service.previousSpecServes() && !pending.isJob())
         .filter(
             serving ->
                 !SpecEquivalence.same(serving.endpointSpec(), pending.endpointSpec())
@@ -166,11 +166,15 @@ public final class PolicyWarnings {
                     new Dependencies(state, node -> true, state.clusterMillis())
                         .blockerOfHold(service))
             .filter(unready -> state.serviceNamed(unready.name()).isPresent())
-            .map(unready -> "it " + unready.text())
+            .map(unready -> (service.cron().isPresent() ? "its new spec " : "it ") + unready.text())
             .stream();
     return Stream.of(
             missing,
             waits,
+            service
+                .runFailure()
+                .map(why -> "its run failed: " + why + ". Deploy again to retry")
+                .stream(),
             AutoscaleReport.warning(state, service).stream(),
             service.cron().stream().flatMap(cron -> cronWarnings(service, cron, now)))
         .flatMap(some -> some);
@@ -191,19 +195,14 @@ public final class PolicyWarnings {
                         + ". \"docker service update --force "
                         + job.name()
                         + "\" runs it now"));
-    if (cron.past().stream()
-            .skip(Math.max(0, cron.past().size() - SKIPPED_IN_A_ROW))
-            .filter(
-                past ->
-                    past.result() == CronState.Result.SKIPPED
-                        || past.result() == CronState.Result.REPLACED)
-            .count()
-        == SKIPPED_IN_A_ROW) {
-      found.add(
-          "three runs in a row were skipped or replaced, because none has ended in time. See \"docker service ps "
-              + job.name()
-              + "\"");
-    }
+    cron.lostRun()
+        .filter(lost -> lost.result() != CronState.Result.MISSED)
+        .ifPresent(
+            lost ->
+                found.add(
+                    lost.text(schedule)
+                        + ". See \"docker service ps %s\". The label %s limits a run's time"
+                            .formatted(job.name(), Label.TIMEOUT.key())));
     cron.clockWasWrongAt()
         .filter(at -> at.plus(WRONG_CLOCK).isAfter(now))
         .ifPresent(

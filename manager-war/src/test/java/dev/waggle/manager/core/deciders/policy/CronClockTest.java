@@ -5,13 +5,18 @@ import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.commands.service.ServiceAdjustment;
 import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The wall clock begins at 07:00 UTC. */
 class CronClockTest {
@@ -71,16 +76,13 @@ class CronClockTest {
   }
 
   @Test
-  void a_run_that_is_under_way_skips_the_next_and_three_in_a_row_are_a_warning() {
+  void a_run_that_is_under_way_skips_the_next_which_is_a_warning() {
     world.deploy(job(EACH_MINUTE));
-    world.pass(185);
+    world.pass(65);
     assertThat(world.warnings()).isEmpty();
     world.pass(60);
     assertThat(world.starts()).hasSize(1);
-    assertThat(world.warnings())
-        .singleElement()
-        .asString()
-        .contains("three runs in a row were skipped");
+    assertThat(world.warnings()).singleElement().asString().contains("07:02 UTC was skipped");
   }
 
   @Test
@@ -92,7 +94,7 @@ class CronClockTest {
     assertThat(world.explain("job"))
         .endsWith("the run of 2026-11-24 07:01 UTC was replaced: the next run began");
     world.pass(120);
-    assertThat(world.warnings()).singleElement().asString().contains("skipped or replaced");
+    assertThat(world.warnings()).singleElement().asString().contains("was replaced");
   }
 
   @Test
@@ -242,5 +244,61 @@ class CronClockTest {
     world.pass(60);
     assertThat(world.nodesOf("job")).containsExactly("n2", "n3");
     assertThat(world.warnings()).singleElement().asString().contains("failed", "port");
+  }
+
+  @Test
+  void a_run_whose_node_is_lost_says_so() {
+    world.deploy(spec(service("job").job(1, 1).restart("none"), EACH_MINUTE));
+    world.pass(62);
+    world.set("n1", NodeState.DOWN);
+    assertThat(world.status("job")).endsWith("its node n1 was lost");
+  }
+
+  @Test
+  void an_update_and_a_forced_run_fit_in_one_round() {
+    world.deploy(job("cron=manual"));
+    var force = new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty());
+    var update = world.write(spec(service("job").job(1, 1).image("new"), "cron=manual"));
+    world.change(
+        draft -> {
+          update.decide(draft, world.now()).orThrow();
+          force.command("job").decide(draft, world.now()).orThrow();
+        });
+    world.pass(1);
+    assertThat(world.starts()).containsExactly("new");
+  }
+
+  @Test
+  void a_run_that_replaces_another_waits_for_all_its_slots() {
+    world.deploy(spec(service("job").job(1, 2), EACH_MINUTE, "cron.overlap=replace"));
+    world.pass(62);
+    complete();
+    world.pass(59);
+    assertThat(world.waits("job")).containsExactly("waits for job: its previous run is stopping");
+    world.pass(2);
+    assertThat(world.running("job")).hasSize(1);
+  }
+
+  @Test
+  void a_timeout_ends_each_run_that_hangs_also_under_a_new_leader() {
+    world.deploy(job(EACH_MINUTE, "timeout=20s"));
+    world.pass(70);
+    world.newLeader(Duration.ZERO);
+    world.pass(11);
+    assertThat(world.running("job")).isEmpty();
+    assertThat(world.status("job")).contains("failed: it took longer than its timeout of 20");
+    world.pass(55);
+    assertThat(world.running("job")).hasSize(1);
+    assertThat(world.stored("job").cron().orElseThrow().unsuccessfulRuns()).isOne();
+    complete();
+    world.pass(20);
+    assertThat(world.stored("job").cron().orElseThrow().unsuccessfulRuns()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0s", "-1m", "5", "721h", "soon"})
+  void a_wrong_timeout_is_refused(String value) {
+    assertThatThrownBy(() -> world.deploy(job("timeout=" + value)))
+        .hasMessageContaining("from 1s to 720h");
   }
 }

@@ -88,8 +88,10 @@ class PolicyViewsTest {
     assertThat(line("report")).isEqualTo("IDLE –");
     assertThat(view(world.state(), "report").service().nextRun())
         .contains(Clusters.WALL_CLOCK.plusSeconds(60));
-    world.pass(125);
+    world.pass(65);
     assertThat(line("report")).isEqualTo("OK 0 of 1 done");
+    world.pass(60);
+    assertThat(line("report")).startsWith("WARN 0 of 1 done A run was skipped");
     world.end(world.running("report"), TaskState.FAILED);
     assertThat(line("report")).startsWith("BAD – The last run failed").endsWith("exit status 1.");
     assertThat(explain("report").help())

@@ -82,4 +82,18 @@ public record CronState(
   public Optional<Past> last() {
     return past.stream().reduce((older, newer) -> newer);
   }
+
+  /** Counts the kept runs since the last one that completed. */
+  public long unsuccessfulRuns() {
+    return past.size()
+        - 1L
+        - past.stream().map(Past::result).toList().lastIndexOf(Result.COMPLETED);
+  }
+
+  /** The last run if it was skipped, missed or replaced, unless a client has forced one since. */
+  public Optional<Past> lostRun() {
+    return last()
+        .filter(last -> last.result() != Result.COMPLETED && last.result() != Result.FAILED)
+        .filter(any -> run.filter(Run::awaited).isEmpty());
+  }
 }

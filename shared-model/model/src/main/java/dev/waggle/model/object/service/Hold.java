@@ -20,7 +20,7 @@ public record Hold(Previous previous, Instant since, List<String> unwritten, lon
 
   /** The state of the previous spec during a hold. Only with SERVES are new tasks scheduled. */
   public enum Previous {
-    /** The service has been held since it was created, or is a job. */
+    /** The service has been held since it was created, or is a job without a schedule. */
     NONE,
     /** The previous spec was in effect before the hold, and has no tasks. */
     STOPPED,

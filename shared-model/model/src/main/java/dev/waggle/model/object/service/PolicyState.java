@@ -5,6 +5,7 @@ import dev.waggle.model.policy.Policies;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A service's policies (cron, autoscaling and others, set by labels) and their progress. A service
@@ -15,6 +16,9 @@ import java.util.Optional;
  * @param runClosed its stack was rolled back, so the job gets no task until its next run
  * @param scaleSteps the autoscaler's steps, newest first
  * @param beyondMax whether the service has long needed more replicas than its autoscale maximum
+ * @param runStartMillis the cluster time from which a job's timeout counts
+ * @param runFailure why a job without a schedule has given up its run. An older manager ignores it,
+ *     and tries on as it always did
  */
 @RecordBuilder
 public record PolicyState(
@@ -25,7 +29,9 @@ public record PolicyState(
     List<EndedMove> moves,
     boolean runClosed,
     List<ScaleStep> scaleSteps,
-    boolean beyondMax)
+    boolean beyondMax,
+    OptionalLong runStartMillis,
+    Optional<String> runFailure)
     implements PolicyStateBuilder.With {
   public PolicyState {
     moves = Copies.of(moves);
@@ -41,6 +47,14 @@ public record PolicyState(
         List.of(),
         false,
         List.of(),
-        false);
+        false,
+        OptionalLong.empty(),
+        Optional.empty());
+  }
+
+  public PolicyState inNextRun() {
+    return withRunClosed(false)
+        .withRunStartMillis(OptionalLong.empty())
+        .withRunFailure(Optional.empty());
   }
 }

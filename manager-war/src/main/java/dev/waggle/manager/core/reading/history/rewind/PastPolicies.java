@@ -36,6 +36,7 @@ final class PastPolicies {
         pastRow
             .flatMap(PolicyRow::failure)
             .map(why -> new CronState.Past(at, at, CronState.Result.FAILED, why))
+            .or(() -> pastRow.flatMap(PolicyRow::lostRun))
             .stream()
             .toList(),
         Optional.empty());
