@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.orchestrator;
 
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -108,6 +109,7 @@ public record ServingRelease(ClusterState state, Service service) {
   private boolean hasTask(UpdateRun run) {
     return state
         .streamTasksOf(service.id())
+        .filter(task -> !Scheduler.lacksImage(task))
         .flatMap(task -> task.bookkeeping().trial().stream())
         .anyMatch(trial -> trial.run() == run.number());
   }

@@ -9,7 +9,7 @@ import java.util.Comparator;
  */
 final class Candidate {
   /** This many recent failures outweigh all other ranking criteria. */
-  static final int TOO_MANY_FAILURES = 5;
+  private static final int TOO_MANY_FAILURES = 5;
 
   static final Comparator<Candidate> SPREAD = Candidate::compare;
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Builds the {@link Candidate} nodes for the tasks of one spec. */
 final class Candidates {
@@ -30,6 +31,13 @@ final class Candidates {
     memory.loadOnce(state, demand.service(), nowMillis);
     Map<NodeId, Integer> failures = memory.of(demand, nowMillis);
     Map<NodeId, Integer> outgoing = new ReplacedTasks(state, demand.service()).outgoing();
+    Set<NodeId> withoutImage =
+        state
+            .services()
+            .get(demand.service())
+            .filter(service -> service.bookkeeping().specVersion() == demand.specVersion())
+            .map(service -> Scheduler.nodesWithoutImage(state, service))
+            .orElse(Set.of());
     List<Candidate> candidates = new ArrayList<>(views.size());
     for (NodeView view : views) {
       NodeId node = view.node().id();
@@ -40,7 +48,7 @@ final class Candidates {
               tasks.activeOn(node),
               outgoing.getOrDefault(node, 0),
               affinities.getOrDefault(node, 0),
-              failures.getOrDefault(node, 0)));
+              withoutImage.contains(node) ? Integer.MAX_VALUE : failures.getOrDefault(node, 0)));
     }
     return candidates;
   }

@@ -31,19 +31,17 @@ final class FailureMemory {
 
   private record Spec(ServiceId service, long version) {}
 
-  private record Failure(long millis, int weight) {}
-
   /** The tasks with the times at which they were known to have failed, the oldest first. */
-  private static final class Failures extends LinkedHashMap<TaskId, Failure> {
+  private static final class Failures extends LinkedHashMap<TaskId, Long> {
     private static final long serialVersionUID = 1;
 
     @Override
-    protected boolean removeEldestEntry(Map.Entry<TaskId, Failure> eldest) {
+    protected boolean removeEldestEntry(Map.Entry<TaskId, Long> eldest) {
       return size() > MAX;
     }
 
     private boolean isEmptyAfter(long beginMillis) {
-      values().removeIf(failure -> failure.millis() <= beginMillis);
+      values().removeIf(millis -> millis <= beginMillis);
       return isEmpty();
     }
   }
@@ -76,16 +74,15 @@ final class FailureMemory {
     boolean isFailure =
         (task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED)
             && failedAt > nowMillis - WINDOW
-            && !RestartRule.wasEvicted(task);
+            && !RestartRule.wasEvicted(task)
+            && !Scheduler.lacksImage(task);
     if (isFailure && task.serviceId().isPresent() && task.nodeId().isPresent()) {
-      // A task that lacks its image is not restarted, so it stands for all further failures.
-      int weight = Scheduler.lacksImage(task) ? Candidate.TOO_MANY_FAILURES : 1;
       failures
           .computeIfAbsent(
               new Spec(task.serviceId().get(), task.bookkeeping().specVersion()),
               spec -> new HashMap<>())
           .computeIfAbsent(task.nodeId().get(), node -> new Failures())
-          .put(task.id(), new Failure(failedAt, weight));
+          .put(task.id(), failedAt);
     }
   }
 
@@ -98,8 +95,7 @@ final class FailureMemory {
     }
     forgetOld(nodes, nowMillis);
     Map<NodeId, Integer> counts = new HashMap<>();
-    nodes.forEach(
-        (node, tasks) -> counts.put(node, tasks.values().stream().mapToInt(Failure::weight).sum()));
+    nodes.forEach((node, tasks) -> counts.put(node, tasks.size()));
     return counts;
   }
 

@@ -7,7 +7,10 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +18,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Assigns tasks to nodes; an assignment is final. Tasks of one spec form a group, and the group
@@ -124,6 +130,21 @@ public final class Scheduler implements Decider {
   public static boolean lacksImage(Task task) {
     return task.state() == TaskState.REJECTED
         && IMAGE_MISSING.equals(task.status().message().orElse(""));
+  }
+
+  /**
+   * Returns the nodes that could not pull the image in the service's update run. They rank last.
+   */
+  public static Set<NodeId> nodesWithoutImage(ClusterState state, Service service) {
+    Optional<Long> run = service.bookkeeping().updateRun().map(UpdateRun::number);
+    return run.isEmpty()
+        ? Set.of()
+        : state
+            .streamTasksOf(service.id())
+            .filter(
+                task -> lacksImage(task) && task.bookkeeping().trial().map(Trial::run).equals(run))
+            .flatMap(task -> task.nodeId().stream())
+            .collect(Collectors.toSet());
   }
 
   public static boolean isHeld(Task task) {

@@ -7,7 +7,6 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.Task;
 import dev.waggle.protocol.PullReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,9 +18,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Chooses the slots that an update replaces in this round. A running task is stopped only if the
+ * Chooses the slots that an update replaces in this round. A healthy task is stopped only if the
  * node of its replacement has the image. If that node cannot pull it, the slot gets a rejected task
  * and keeps the running one.
  */
@@ -29,8 +29,8 @@ final class ImageGate {
   /** Each preview ranks all nodes, so a round tries only this many sets of slots. */
   private static final int MAX_PREVIEWS = 6;
 
-  /** The most rejected tasks of a slot in one run. Later pulls are retried without a task. */
-  private static final int MAX_REJECTIONS = 3;
+  /** How many nodes without the image a run tries to avoid, each at the cost of a rejected task. */
+  private static final int MAX_AVOIDED = 20;
 
   private final Draft draft;
   private final DecisionContext context;
@@ -40,6 +40,7 @@ final class ImageGate {
   private final SortedSet<NodeId> awaited = new TreeSet<>();
   private int awaitedRank = Integer.MAX_VALUE;
   private boolean rejected;
+  private boolean allFailed = true;
 
   ImageGate(Draft draft, DecisionContext context, MonitoredTasks trials, ImagePulls all) {
     this.draft = draft;
@@ -52,7 +53,7 @@ final class ImageGate {
   /** Returns at most {@code room} of the waiting slots, which are sorted by rank. */
   List<SlotUpdate> admit(List<SlotUpdate> waiting, long room) {
     List<SlotUpdate> admitted = room == 0 ? List.of() : choose(waiting, room);
-    pulls.setWaiting(admitted.size() < Math.min(room, waiting.size()));
+    pulls.setWaiting(admitted.size() < Math.min(room, waiting.size()), context.clusterMillis());
     return admitted;
   }
 
@@ -68,10 +69,10 @@ final class ImageGate {
             node ->
                 pulls
                     .lastReport(node)
-                    .filter(report -> report.state() != PullReport.State.PRESENT)
+                    .filter(report -> allFailed || !report.hasEnded())
                     .map(report -> Map.entry(node, report))
                     .stream())
-        .min(Comparator.comparing(entry -> entry.getValue().state()))
+        .findFirst()
         .map(
             entry ->
                 ImageWait.text(draft.state(), trials.service(), entry.getKey(), entry.getValue()));
@@ -82,7 +83,7 @@ final class ImageGate {
     for (SlotUpdate slot : waiting) {
       // A start-first slot loses nothing by going, but would hold up the slots of quicker nodes.
       if (isPulling(slot) && !stopsFirst(slot) && waiting.size() > room) {
-        await(slot, slot.runningOn().orElseThrow());
+        await(slot, slot.healthyOn().orElseThrow());
       } else {
         candidates.add(slot);
       }
@@ -107,34 +108,55 @@ final class ImageGate {
 
   private void await(SlotUpdate slot, NodeId node) {
     awaited.add(node);
+    allFailed &=
+        slot.hasImageRejection(trials.run())
+            && pulls.lastReport(node).filter(ImageGate::isMissing).isPresent();
     awaitedRank = Math.min(awaitedRank, slot.rank());
   }
 
+  private static boolean isMissing(PullReport report) {
+    return report.state() == PullReport.State.MISSING;
+  }
+
   private boolean isPulling(SlotUpdate slot) {
-    return slot.runningOn().filter(node -> pulls.isPulling(draft.state(), node)).isPresent();
+    return slot.healthyOn().filter(node -> pulls.isPulling(draft.state(), node)).isPresent();
   }
 
   private boolean stopsFirst(SlotUpdate slot) {
-    return slot.runningOn().isPresent() && slot.overlapping(trials.rules()).isEmpty();
+    return slot.healthyTask().isPresent() && slot.overlapping(trials.rules()).isEmpty();
   }
 
   private boolean isOnTroubledNode(SlotUpdate slot) {
-    return slot.runningOn().filter(node -> !pulls.takesTasks(node)).isPresent()
-        || !slot.imageRejections(trials.run()).isEmpty();
+    return slot.healthyOn().filter(node -> !pulls.takesTasks(node)).isPresent()
+        || slot.hasImageRejection(trials.run());
   }
 
   /** Returns the slots of the batch that would stop a task for a node without the image. */
   private Set<Place> blocked(List<SlotUpdate> batch) {
     List<SlotUpdate> stopping = batch.stream().filter(this::stopsFirst).toList();
-    Map<Place, NodeId> targets = stopping.isEmpty() || !settled ? Map.of() : targets(batch);
+    if (stopping.isEmpty() || !settled) {
+      return stopping.stream().map(SlotUpdate::place).collect(Collectors.toSet());
+    }
+    Map<Place, NodeId> targets = targets(batch);
     Set<Place> blocked = new HashSet<>();
+    // A task that finds no node at first gets the room that one of the old tasks frees.
+    boolean needsOldNodes = targets.size() < batch.size();
     for (SlotUpdate slot : stopping) {
-      // A task that finds no node at first gets the room that the old one frees.
-      NodeId node = targets.getOrDefault(slot.place(), slot.runningOn().orElseThrow());
-      if (!settled || !hasImage(slot, node)) {
-        blocked.add(slot.place());
-        await(slot, node);
-      }
+
+      List<NodeId> needed =
+          Stream.concat(
+                  Stream.ofNullable(targets.get(slot.place())),
+                  slot.healthyOn().filter(any -> needsOldNodes).stream())
+              .map(node -> pulls.standInFor(draft.state(), node))
+              .toList();
+      needed.stream()
+          .filter(node -> !hasImage(slot, node))
+          .findFirst()
+          .ifPresent(
+              node -> {
+                blocked.add(slot.place());
+                await(slot, node);
+              });
     }
     return blocked;
   }
@@ -160,10 +182,11 @@ final class ImageGate {
     }
     Optional<PullReport> result = pulls.await(node, context.clusterMillis());
     result
-        .filter(report -> report.state() == PullReport.State.MISSING && isNewFailure(slot, node))
+        .filter(report -> isMissing(report) && isNewFailure(slot, node))
         .ifPresent(
             report -> {
-              slot.rejectForImage(draft, context, trials.run(), node, report.text());
+              slot.rejectForImage(
+                  draft, context, trials.run(), slot.place().node().orElse(node), report.text());
               rejected = true;
             });
     return result.filter(report -> report.state() == PullReport.State.PRESENT).isPresent();
@@ -173,13 +196,12 @@ final class ImageGate {
    * A rejection makes the scheduler avoid its node, so the slot tries another if the run goes on.
    */
   private boolean isNewFailure(SlotUpdate slot, NodeId node) {
-    List<Task> earlier = slot.imageRejections(trials.run());
-    long since = context.clusterMillis() - Scheduler.FAILURE_WINDOW.toMillis();
-    return earlier.size() < MAX_REJECTIONS
-        && earlier.stream()
-            .noneMatch(
-                task ->
-                    task.nodeId().equals(Optional.of(node))
-                        && task.bookkeeping().statusAppliedAtMillis() > since);
+    if (!slot.hasImageRejection(trials.run())) {
+      return true;
+    }
+    Set<NodeId> avoided = Scheduler.nodesWithoutImage(draft.state(), trials.service());
+    return avoided.size() < MAX_AVOIDED
+        && !avoided.contains(node)
+        && !trials.service().spec().isGlobal();
   }
 }

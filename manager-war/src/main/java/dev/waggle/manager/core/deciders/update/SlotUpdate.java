@@ -103,18 +103,25 @@ record SlotUpdate(
         .anyMatch(task -> MonitoredTasks.isIn(run, task) && !Scheduler.lacksImage(task));
   }
 
-  List<Task> imageRejections(UpdateRun run) {
+  boolean hasImageRejection(UpdateRun run) {
     return attempts.stream()
-        .filter(task -> MonitoredTasks.isIn(run, task) && Scheduler.lacksImage(task))
-        .toList();
+        .anyMatch(task -> MonitoredTasks.isIn(run, task) && Scheduler.lacksImage(task));
   }
 
-  /** Returns the node on which the slot's task runs. */
-  Optional<NodeId> runningOn() {
+  /** Returns the task that runs, or that is about to restart a release that has worked. */
+  Optional<Task> healthyTask() {
     return wanted().stream()
-        .filter(task -> task.state() == TaskState.RUNNING)
-        .findFirst()
-        .flatMap(Task::nodeId);
+        .filter(
+            task ->
+                task.state() == TaskState.RUNNING
+                    || (service.lastGood().isPresent()
+                        && !task.state().isTerminal()
+                        && task.bookkeeping().trial().isEmpty()))
+        .findFirst();
+  }
+
+  Optional<NodeId> healthyOn() {
+    return healthyTask().flatMap(Task::nodeId);
   }
 
   /**

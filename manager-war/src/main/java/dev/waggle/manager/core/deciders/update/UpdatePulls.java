@@ -29,7 +29,7 @@ final class UpdatePulls {
   /** How long a result holds at most. Then the node is asked again: images get pruned. */
   private static final long RESULT_MILLIS = 60_000;
 
-  /** A failure holds this much longer with each attempt. */
+  /** How often a waiting update looks again. A failure holds this much longer with each attempt. */
   private static final long RETRY_MILLIS = 5_000;
 
   /** The least time between two progress reports of a node, since each may cost a log entry. */
@@ -40,7 +40,7 @@ final class UpdatePulls {
   private final long run;
   private final Predicate<NodeId> takesTasks;
   private final Map<NodeId, NodePull> nodes = new LinkedHashMap<>();
-  private boolean waiting;
+
   private long dueMillis = Long.MAX_VALUE;
 
   private static final class NodePull {
@@ -88,6 +88,9 @@ final class UpdatePulls {
         .services()
         .get(service.id())
         .filter(stored -> imageOf(stored).equals(imageOf(service)))
+        .filter(
+            stored ->
+                stored.bookkeeping().registryAuth().equals(service.bookkeeping().registryAuth()))
         .flatMap(stored -> stored.bookkeeping().updateRun())
         .filter(current -> current.number() == run)
         .isPresent();
@@ -99,8 +102,26 @@ final class UpdatePulls {
 
   /** False if the node's version cannot pull ahead, or if the service runs the image there. */
   boolean needsPull(ClusterState state, NodeId node) {
-    return state.nodes().get(node).filter(found -> found.supports(Feature.PULL_AHEAD)).isPresent()
+    return canPull(state, node)
         && state.tasksOn(node).stream().noneMatch(task -> runsImage(state, task));
+  }
+
+  private static boolean canPull(ClusterState state, NodeId node) {
+    return state.nodes().get(node).filter(found -> found.supports(Feature.PULL_AHEAD)).isPresent();
+  }
+
+  /**
+   * Returns the node itself or, if it cannot pull ahead, another that shows whether the image
+   * exists.
+   */
+  NodeId standInFor(ClusterState state, NodeId node) {
+    return canPull(state, node)
+        ? node
+        : nodes.entrySet().stream()
+            .filter(other -> takesTasks(other.getKey()))
+            .max(Comparator.comparing(other -> other.getValue().is(PullReport.State.PRESENT)))
+            .map(Map.Entry::getKey)
+            .orElse(node);
   }
 
   private boolean runsImage(ClusterState state, Task task) {
@@ -147,9 +168,6 @@ final class UpdatePulls {
     if (!pull.open && nowMillis >= pull.expiryMillis()) {
       pull.open = true;
       pull.attempt++;
-    }
-    if (!pull.open && pull.is(PullReport.State.MISSING)) {
-      dueMillis = Math.min(dueMillis, pull.expiryMillis());
     }
     return pull.report.filter(any -> !pull.open && takesTasks(node));
   }
@@ -203,12 +221,12 @@ final class UpdatePulls {
   }
 
   /** Sets whether a slot waits for the image. Only then do reports cause a round. */
-  void setWaiting(boolean waits) {
-    waiting = waits;
+  void setWaiting(boolean waits, long nowMillis) {
+    dueMillis = waits ? nowMillis + RETRY_MILLIS : Long.MAX_VALUE;
   }
 
   void wake() {
-    if (waiting) {
+    if (dueMillis < Long.MAX_VALUE) {
       dueMillis = 0;
     }
   }

@@ -10,12 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.commands.service.StackService;
 import dev.waggle.manager.core.deciders.stack.ServiceRollout;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.PullReport;
 import java.time.Duration;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,22 +40,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PullAheadTest {
   private PolicyWorld world = new PolicyWorld();
   private boolean settled = true;
-  private long format = Feature.newestFormat();
-  private final ImagePulls pulls = new ImagePulls(node -> world.answers(node), any -> settled);
+  private Set<String> older = Set.of();
+  private Set<NodeId> silent = Set.of();
+  private final ImagePulls pulls =
+      new ImagePulls(node -> world.answers(node) && !silent.contains(node), any -> settled);
 
   /** Runs the first spec, and begins the update to the second. */
   private void update(ServiceSpec from, ServiceSpec to) {
     world.pullAhead(pulls);
-    world.change(
-        draft ->
-            world
-                .state()
-                .nodes()
-                .forEach(
-                    node ->
-                        draft.put(
-                            node.withBookkeeping(
-                                node.bookkeeping().withReadsFormat(OptionalLong.of(format))))));
+    for (Node node : world.state().nodes()) {
+      OptionalLong format =
+          OptionalLong.of(older.contains(node.displayName()) ? 5 : Feature.newestFormat());
+      world.change(
+          draft -> draft.put(node.withBookkeeping(node.bookkeeping().withReadsFormat(format))));
+    }
     world.deploy(from);
     world.pass(20);
     world.deploy(to);
@@ -70,7 +73,7 @@ class PullAheadTest {
   private Map<String, PullOrder> orders() {
     Map<String, PullOrder> byName = new TreeMap<>();
     pulls
-        .orders(world.state(), service -> List.of())
+        .orders(world.state(), service -> service.bookkeeping().registryAuth().stream().toList())
         .forEach(
             (node, orders) ->
                 byName.put(OpenMove.nodeName(world.state(), Optional.of(node)), orders.get(0)));
@@ -149,14 +152,15 @@ class PullAheadTest {
   }
 
   @Test
-  void an_update_that_continues_tries_another_node() {
+  void an_update_that_continues_tries_the_other_nodes() {
+    world = new PolicyWorld(Clusters.node("n4"), Clusters.node("n5"));
     update(web(1, "continue"));
 
-    report(MISSING, "n1");
+    List.of("n1", "n2", "n3", "n4").forEach(node -> report(MISSING, node));
     assertThat(running()).isEqualTo("n1=web:1");
 
-    report(PRESENT, "n2");
-    assertThat(running()).isEqualTo("n2=web:2");
+    report(PRESENT, "n5");
+    assertThat(running()).isEqualTo("n5=web:2");
   }
 
   @Test
@@ -196,6 +200,7 @@ class PullAheadTest {
     world.pass(20);
     report("n1", first, old);
     world.pass(5);
+    assertThat(world.status("web")).isEqualTo("updating: update in progress");
     assertThat(running()).isEqualTo("n1=web:1");
 
     report(PRESENT, "n1");
@@ -244,10 +249,75 @@ class PullAheadTest {
 
   @Test
   void an_older_node_is_not_waited_for() {
-    format = 5;
+    older = Set.of("n1");
 
     update(web(1, "pause"));
 
     assertThat(running()).isEqualTo("n1=web:2");
+  }
+
+  @Test
+  void a_task_that_crashes_meanwhile_restarts_as_the_old_release() {
+    update(web(1, "continue").constraints("node.hostname==n1"));
+    report(MISSING, "n1");
+
+    world.end(world.running("web"), TaskState.FAILED);
+    world.pass(10);
+
+    assertThat(running()).isEqualTo("n1=web:1");
+  }
+
+  @Test
+  void a_lost_target_is_replaced_by_another() {
+    update(web(1, "pause").port("host", 80));
+
+    silent = Set.of(world.node("n2").id());
+    world.pass(10);
+
+    assertThat(orders()).containsKey("n3");
+  }
+
+  @Test
+  void the_next_update_returns_to_the_node_that_lacked_the_image() {
+    update(web(1, "pause"));
+    report(MISSING, "n1");
+
+    world.deploy(
+        spec(service("other").replicas(1).constraints("node.hostname==n1")),
+        spec(web(1, "rollback").image("web:2")));
+    report(PRESENT, "n1");
+
+    assertThat(running()).isEqualTo("n1=web:2");
+  }
+
+  @Test
+  void a_task_without_room_may_get_any_node_that_is_freed() {
+    update(web(2, "pause").port("host", 80).updating(config -> config.withParallelism(2L)));
+
+    report(PRESENT, "n2", "n3");
+
+    world.pass(5);
+    assertThat(running()).isEqualTo("n2=web:2 n3=web:2");
+  }
+
+  @Test
+  void a_renewed_login_is_ordered() {
+    update(web(1, "pause"));
+
+    world.change(
+        draft -> StackService.renewLogin(draft, world.stored("web"), Optional.of("fresh")));
+
+    assertThat(orders().get("n1").logins()).containsExactly("fresh");
+  }
+
+  @Test
+  void another_node_shows_whether_an_older_one_will_find_the_image() {
+    older = Set.of("n1");
+    update(service("web").global());
+
+    report(MISSING, "n2");
+
+    assertThat(world.status("web")).startsWith("paused");
+    assertThat(running()).isEqualTo("n1=web:1 n2=web:1 n3=web:1");
   }
 }
