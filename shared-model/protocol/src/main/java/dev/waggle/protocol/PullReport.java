@@ -20,4 +20,8 @@ public record PullReport(String order, State state, String text) {
   public boolean hasEnded() {
     return state == State.PRESENT || state == State.MISSING;
   }
+
+  public boolean hasImage() {
+    return state == State.PRESENT;
+  }
 }

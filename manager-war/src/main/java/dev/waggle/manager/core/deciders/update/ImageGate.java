@@ -189,7 +189,7 @@ final class ImageGate {
                   draft, context, trials.run(), slot.place().node().orElse(node), report.text());
               rejected = true;
             });
-    return result.filter(report -> report.state() == PullReport.State.PRESENT).isPresent();
+    return result.filter(PullReport::hasImage).isPresent();
   }
 
   /**

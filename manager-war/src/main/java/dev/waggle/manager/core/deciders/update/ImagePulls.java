@@ -51,7 +51,7 @@ public final class ImagePulls {
 
   /** Forgets the updates that have ended, and marks those that have news or a retry. */
   void markDue(Draft draft, long nowMillis) {
-    updates.values().removeIf(update -> !update.isCurrent(draft.state()));
+    updates.values().removeIf(update -> !update.isCurrent(draft.state()) || update.hasCaughtUp());
     updates.forEach(
         (service, update) -> {
           if (update.takeDue(nowMillis)) {

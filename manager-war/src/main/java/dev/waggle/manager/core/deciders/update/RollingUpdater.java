@@ -2,7 +2,6 @@ package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
-import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.AffectedServices;
 import dev.waggle.manager.core.deciders.write.ReleaseRules;
 import dev.waggle.manager.core.state.ClusterState;
@@ -83,26 +82,11 @@ public final class RollingUpdater implements Decider {
           .filter(any -> run.isPresent())
           .ifPresent(all -> all.track(draft.state(), service, context));
     } else if (run.isEmpty()) {
-      catchUp(draft, context, service);
+      CatchUp.apply(draft, context, service, pulls);
     } else if (run.get().slots().isEmpty()) {
       begin(draft, context, service, run.get(), overlapping);
     } else {
       continueRun(draft, context, service, run.get());
-    }
-  }
-
-  /**
-   * A node that was paused while a global service was updated gets the new task when it takes tasks
-   * again, as Docker does without regard to the update's pace. An update that was paused stays so.
-   */
-  private static void catchUp(Draft draft, DecisionContext context, Service service) {
-    if (service.spec().isGlobal()
-        && !service.isUpdatePaused()
-        && DirtyPlaces.tasks(draft, service.id()).stream()
-            .anyMatch(task -> TaskStaleness.isDirty(draft.state(), service, task))) {
-      SlotUpdate.of(draft, context, service).stream()
-          .filter(slot -> slot.isDirty() && !slot.hasTriedCurrentSpec())
-          .forEach(slot -> slot.catchUp(draft, context));
     }
   }
 
@@ -114,7 +98,7 @@ public final class RollingUpdater implements Decider {
   }
 
   // Adopt the still-starting tasks of a superseded run, or no run would count their failures. A
-  // slot whose extra task was just stopped counts as updated, as in Docker.
+  // slot whose extra task was just stopped, or lacked its image, counts as updated, as in Docker.
   private void begin(
       Draft draft,
       DecisionContext context,
@@ -125,7 +109,7 @@ public final class RollingUpdater implements Decider {
     Set<Place> places = new HashSet<>();
     overlapping.forEach(slot -> places.add(slot.place()));
     SlotUpdate.of(draft, context, service).stream()
-        .filter(SlotUpdate::isDirty)
+        .filter(slot -> slot.isDirty() || (service.isRollingBack() && slot.lastLackedImage()))
         .forEach(slot -> places.add(slot.place()));
     adopted.forEach(task -> places.add(Place.of(service, task)));
     if (places.isEmpty()) {

@@ -86,8 +86,7 @@ record SlotUpdate(
 
   /** Whether the newest task is clean and has completed as intended. */
   private boolean isDone() {
-    return attempts.stream()
-        .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
+    return newest()
         .filter(task -> MonitoredTasks.isDone(state, task) && !isDirty(task))
         .isPresent();
   }
@@ -101,6 +100,15 @@ record SlotUpdate(
   boolean isTried(UpdateRun run) {
     return attempts.stream()
         .anyMatch(task -> MonitoredTasks.isIn(run, task) && !Scheduler.lacksImage(task));
+  }
+
+  private Optional<Task> newest() {
+    return attempts.stream()
+        .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
+  }
+
+  boolean lastLackedImage() {
+    return newest().filter(Scheduler::lacksImage).isPresent();
   }
 
   boolean hasImageRejection(UpdateRun run) {

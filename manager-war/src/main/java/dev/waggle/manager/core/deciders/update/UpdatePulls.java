@@ -8,6 +8,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
@@ -34,6 +35,8 @@ final class UpdatePulls {
 
   /** The least time between two progress reports of a node, since each may cost a log entry. */
   private static final long PROGRESS_MILLIS = 4_000;
+
+  private static final long NO_RUN = -1;
 
   private final String id;
   private final Service service;
@@ -68,7 +71,7 @@ final class UpdatePulls {
   UpdatePulls(String id, ClusterState state, Service service, Predicate<NodeId> takesTasks) {
     this.id = id;
     this.service = service;
-    this.run = service.bookkeeping().updateRun().orElseThrow().number();
+    this.run = runOf(service);
     this.takesTasks = takesTasks;
     state.tasksOf(service.id()).stream()
         .filter(
@@ -91,9 +94,17 @@ final class UpdatePulls {
         .filter(
             stored ->
                 stored.bookkeeping().registryAuth().equals(service.bookkeeping().registryAuth()))
-        .flatMap(stored -> stored.bookkeeping().updateRun())
-        .filter(current -> current.number() == run)
+        .filter(stored -> runOf(stored) == run)
         .isPresent();
+  }
+
+  /** Whether these pulls were for a {@link CatchUp} that no longer waits. */
+  boolean hasCaughtUp() {
+    return run == NO_RUN && dueMillis == Long.MAX_VALUE;
+  }
+
+  private static long runOf(Service service) {
+    return service.bookkeeping().updateRun().map(UpdateRun::number).orElse(NO_RUN);
   }
 
   private static String imageOf(Service service) {

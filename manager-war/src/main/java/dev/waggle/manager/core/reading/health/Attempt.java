@@ -107,7 +107,7 @@ public record Attempt(Task task, Phase phase, List<Task> earlier, Optional<Failu
     boolean hasCurrentSpec =
         task.bookkeeping().specVersion() == service.bookkeeping().specVersion();
     return earlier.stream().anyMatch(DesiredState::isWanted)
-        && !(hasCurrentSpec && hasFailed(task));
+        && !(hasCurrentSpec && hasFailed(task) && !Scheduler.lacksImage(task));
   }
 
   private static Phase phaseOfWanted(

@@ -13,10 +13,13 @@ import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.commands.service.StackService;
 import dev.waggle.manager.core.deciders.stack.ServiceRollout;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
+import dev.waggle.manager.core.reading.health.HealthSurvey;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.task.TaskState;
@@ -138,6 +141,8 @@ class PullAheadTest {
     assertThat(world.status("web")).startsWith(state).endsWith(": No such image");
     assertThat(world.running("web")).hasSize(3);
     assertThat(world.starts()).hasSize(3);
+    assertThat(new HealthSurvey(world.state(), RuntimeFacts.NONE).service("web").why().orElse(""))
+        .doesNotContain("not restarted");
   }
 
   @Test
@@ -319,5 +324,36 @@ class PullAheadTest {
 
     assertThat(world.status("web")).startsWith("paused");
     assertThat(running()).isEqualTo("n1=web:1 n2=web:1 n3=web:1");
+  }
+
+  @Test
+  void a_node_that_missed_the_update_of_a_global_service_also_pulls_first() {
+    update(service("web").global());
+    world.set("n3", Availability.PAUSE);
+    report(PRESENT, "n1", "n2");
+    world.pass(10);
+
+    world.set("n3", Availability.ACTIVE);
+    report(MISSING, "n3");
+    assertThat(running()).endsWith("n3=web:1");
+    assertThat(world.status("web")).endsWith("on n3, which tries again: No such image");
+
+    world.pass(5);
+    report(PRESENT, "n3");
+    assertThat(running()).endsWith("n3=web:2");
+    assertThat(world.status("web")).isEqualTo("completed: update completed");
+  }
+
+  /** Docker's CLI 20.10 fails if a rollback completes before it has seen the tasks. */
+  @Test
+  void a_rollback_after_a_missing_image_lasts_the_monitor_period() {
+    update(web(1, "pause"));
+    report(MISSING, "n1");
+
+    world.rollBack("web");
+    assertThat(world.status("web")).startsWith("rollback_started");
+
+    world.pass(5);
+    assertThat(world.status("web")).startsWith("rollback_completed");
   }
 }
