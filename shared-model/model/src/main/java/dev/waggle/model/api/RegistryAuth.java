@@ -3,6 +3,7 @@ package dev.waggle.model.api;
 import dev.waggle.model.policy.RegistryPrefix;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,8 +18,7 @@ public final class RegistryAuth {
   public static boolean isForOtherRegistry(String header, String image) {
     try {
       Matcher server = SERVER.matcher(new String(decode(header), StandardCharsets.UTF_8));
-      return server.find()
-          && !RegistryPrefix.hostOfServer(server.group(1)).equals(RegistryPrefix.hostOf(image));
+      return server.find() && !host(server.group(1)).equals(host(RegistryPrefix.hostOf(image)));
     } catch (IllegalArgumentException notBase64) {
       return false;
     }
@@ -31,5 +31,15 @@ public final class RegistryAuth {
    */
   public static byte[] decode(String header) {
     return Base64.getUrlDecoder().decode(header.strip().replace('+', '-').replace('/', '_'));
+  }
+
+  /** Ignores a default port, and the backslashes with which some clients escape slashes. */
+  private static String host(String address) {
+    return RegistryPrefix.hostOfServer(
+        address
+            .strip()
+            .toLowerCase(Locale.ROOT)
+            .replace("\\", "")
+            .replaceFirst(":(?:443|80)(?=/|$)", ""));
   }
 }

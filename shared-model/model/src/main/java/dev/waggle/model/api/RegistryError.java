@@ -20,6 +20,11 @@ public enum RegistryError {
   private static final Pattern NO_VERDICT =
       Pattern.compile(
           "(?i)too ?many ?requests|(?:status|http|code) (?:429|5\\d\\d)\\b|dial tcp|proxyconnect|x509|by plugin|^(?:404 )?(?:page )?not found$");
+
+  /** A proxy that refuses the tunnel: its status text follows the request, without a code. */
+  private static final Pattern PROXY =
+      Pattern.compile("(?:Get|Head|Post) (?:Forbidden|Access Denied)|(?i:proxy authentication)");
+
   private static final Pattern DENIAL =
       Pattern.compile(
           "(?i)unauthorized|denied|forbidden|authenticat|authorization|no basic auth|(?:status|http|code) 40[13]\\b");
@@ -34,7 +39,7 @@ public enum RegistryError {
       rest = rest.replaceAll("(?<=[/:]|for )" + word + "\\b|\\b" + word + "(?=/|:\\w)", "x");
     }
     String words = SEPARATOR.matcher(rest).replaceAll(" ");
-    if (NO_VERDICT.matcher(words).find()) {
+    if (NO_VERDICT.matcher(words).find() || PROXY.matcher(words).find()) {
       return UNAVAILABLE;
     }
     if (DENIAL.matcher(words).find()) {

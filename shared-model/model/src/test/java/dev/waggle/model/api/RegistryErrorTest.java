@@ -22,6 +22,11 @@ UNAVAILABLE|error parsing HTTP 503 response body: authentication backend not fou
 UNAVAILABLE|dial tcp 192.0.2.1:443: connect: permission denied
 UNAVAILABLE|authorization denied by plugin opa
 UNAVAILABLE|page not found
+UNAVAILABLE|Get "https://r.test/v2/": Forbidden
+UNAVAILABLE|failed to do request: Head "https://r.test/v2/app/manifests/1": Forbidden
+UNAVAILABLE|Get https://r.test/v2/: Proxy Authentication Required
+DENIED|Get "https://r.test/v2/": denied: Forbidden
+DENIED|unexpected status from HEAD request to https://r.test/v2/app/manifests/1: 403 Forbidden
 """)
   void only_the_registry_can_refuse(RegistryError expected, String message) {
     assertThat(RegistryError.of("r.test/app:1", message)).isEqualTo(expected);

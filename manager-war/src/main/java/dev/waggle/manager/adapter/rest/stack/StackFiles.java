@@ -146,7 +146,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             StackMemory.NONE.withRules(rules),
             DataSurvey.NONE,
             loaded.inactive(),
-            logins);
+            pins.checkedLogins(found));
     return StackCommand.deploy(
         stack.name(),
         new StackData(stack, loaded.binds(), disks).applyTo(wanted),

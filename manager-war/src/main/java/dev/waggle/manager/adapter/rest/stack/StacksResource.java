@@ -3,6 +3,8 @@ package dev.waggle.manager.adapter.rest.stack;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
+import dev.waggle.manager.core.commands.stack.RestoredImages;
+import dev.waggle.manager.core.commands.stack.SentLogins;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -45,6 +47,9 @@ public class StacksResource {
   /** The planned changes, and their effect on tasks. */
   public record PlannedStack(StackPlan stack, Plan forecast) {}
 
+  /** A rollback is urgent, and needs no registry. */
+  private static final Duration ROLLBACK_LOOKUP_TIMEOUT = Duration.ofSeconds(2);
+
   private final Proposals proposals;
   private final Forecaster forecaster;
   private final HostEngine engine;
@@ -85,7 +90,13 @@ public class StacksResource {
   @Path("rollback/plan")
   public PlannedStack planRollback(@PathParam("stack") String name, byte[] body) {
     RollbackRequest request = Fields.strict(body, RollbackRequest.class);
-    return dryRun(StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()));
+    PlannedStack planned =
+        dryRun(StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()));
+    RestoredImages images =
+        new RestoredImages(existing(name), planned.stack(), SentLogins.of(request.registryAuth()));
+    Registries registries = new Registries(engine, ROLLBACK_LOOKUP_TIMEOUT);
+    return new PlannedStack(
+        images.planWithWarnings(registries.fetch(images.lookups())), planned.forecast());
   }
 
   @POST

@@ -24,7 +24,8 @@ import java.util.function.Supplier;
  * @param prune whether the stack's other services are removed
  * @param places where the file defines each service
  * @param target the revision that a rollback returns to
- * @param inactive the services that have no active profile. They stay as they are
+ * @param inactive the services that have no active profile, or that a rollback spares. They stay as
+ *     they are
  * @param logins the logins that came with the request
  */
 @RecordBuilder
@@ -57,7 +58,22 @@ public record DesiredStack(
       String why = refused.rejection().reason();
       throw new RejectedException(
           Rejection.badParameter(
-              (place == null ? type + " " + name + ": " : place.format()) + why));
+              (place == null ? type + " " + name + ": " : place.format())
+                  + why
+                  + inactiveHint(why)));
     }
+  }
+
+  /** Explains a conflict, as over a port, with a service that the user expects to be gone. */
+  private String inactiveHint(String why) {
+    return inactive.stream()
+        .filter(name -> why.contains("service '" + name + "'"))
+        .findFirst()
+        .map(
+            name ->
+                ". That service has no active profile, so it stays even with --prune: run \"docker service rm "
+                    + name
+                    + "\" first")
+        .orElse("");
   }
 }

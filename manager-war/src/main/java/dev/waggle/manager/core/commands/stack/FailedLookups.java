@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a deploy goes on without an image's digest. A registry's refusal stops it, unless
- * the image exists only on the nodes.
+ * the image exists only on the nodes, or its fixed tag was deleted while it runs by digest.
  */
 public final class FailedLookups {
   private final ImagePins pins;
@@ -38,10 +38,35 @@ public final class FailedLookups {
       return answer.error() != RegistryError.UNAVAILABLE;
     }
 
+    boolean keepsDigest() {
+      return deployed.filter(ImageReference::hasDigest).isPresent();
+    }
+
+    /**
+     * Some registries answer 404 to a bad login, which would hide that "stable" has moved. So only
+     * a tag with a digit, such as a version or a commit, counts as fixed.
+     */
+    boolean isDeletedFixedTag() {
+      return answer.error() == RegistryError.NOT_FOUND
+          && keepsDigest()
+          && ImageReference.tag(image).orElse("").chars().anyMatch(Character::isDigit);
+    }
+
+    String consequence() {
+      if (keepsDigest()) {
+        return "The digest that runs is kept"
+            + (isRefusal()
+                ? ", but nodes may be unable to pull it: check the login, or push the image"
+                : "");
+      }
+      return (isRefusal() ? "Each node needs its own copy" : "Nodes may run different versions")
+          + ". For local images use --resolve-image never";
+    }
+
     String remedy() {
       return answer.error() == RegistryError.DENIED
           ? "Check the name, then run \"docker login\" and deploy with --with-registry-auth, or renew the registry secret"
-          : "Check the tag, or push the image";
+          : "Check the tag and the login, or push the image";
     }
   }
 
@@ -61,7 +86,8 @@ public final class FailedLookups {
    * @throws RejectedException if the nodes would run no image, or perhaps an outdated one
    */
   public List<Note> check(NodeDisks disks) {
-    List<Miss> refused = misses.stream().filter(Miss::isRefusal).toList();
+    List<Miss> refused =
+        misses.stream().filter(miss -> miss.isRefusal() && !miss.isDeletedFixedTag()).toList();
     if (!refused.isEmpty()) {
       Inventory nodes =
           disks.ask(
@@ -74,7 +100,11 @@ public final class FailedLookups {
     }
     return misses.stream()
         .filter(miss -> !ImageReference.hasDigest(miss.image()))
-        .collect(Collectors.groupingBy(Miss::answer, LinkedHashMap::new, Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(
+                miss -> List.of(miss.answer(), miss.keepsDigest()),
+                LinkedHashMap::new,
+                Collectors.toList()))
         .values()
         .stream()
         .map(FailedLookups::warning)
@@ -96,7 +126,7 @@ public final class FailedLookups {
   }
 
   private static boolean mayBeOutdated(Miss miss, Inventory nodes) {
-    if (miss.deployed().filter(ImageReference::hasDigest).isPresent()) {
+    if (miss.keepsDigest()) {
       return true; // the registry has served this tag before
     }
     String image = miss.image();
@@ -119,20 +149,21 @@ public final class FailedLookups {
     List<Miss> alike = fatal.stream().filter(miss -> miss.answer().equals(first.answer())).toList();
     return new RejectedException(
         Rejection.badParameter(
-            "the registry refused %s: %s. %s. To run what the nodes have, use --resolve-image never"
-                .formatted(Words.names(images(alike)), first.answer().reason(), first.remedy())));
+            "the registry refused %s: %s. %s. %s"
+                .formatted(
+                    Words.names(images(alike)),
+                    first.answer().reason(),
+                    first.remedy(),
+                    fatal.stream().anyMatch(Miss::keepsDigest)
+                        ? "--resolve-image never keeps a digest that runs, so it deploys no new image under the same tag"
+                        : "To run what the nodes have, use --resolve-image never")));
   }
 
   private static Note warning(List<Miss> alike) {
     Miss first = alike.get(0);
     return Note.warning(
-        "no registry gave the digest of %s: %s. %s. For local images use --resolve-image never"
-            .formatted(
-                Words.names(images(alike)),
-                first.answer().reason(),
-                first.isRefusal()
-                    ? "Each node needs its own copy"
-                    : "A digest that runs is kept; without one, nodes may run different versions"));
+        "no registry gave the digest of %s: %s. %s"
+            .formatted(Words.names(images(alike)), first.answer().reason(), first.consequence()));
   }
 
   private static List<String> images(List<Miss> misses) {

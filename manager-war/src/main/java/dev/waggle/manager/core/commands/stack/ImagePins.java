@@ -19,6 +19,7 @@ import dev.waggle.model.validation.ImageReference;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +103,17 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
                                                 .platformsOrEmpty())))
                     .orElse(spec))
         .toList();
+  }
+
+  /** Returns the sent logins, marked as checked for the services whose lookup succeeded. */
+  public SentLogins checkedLogins(Map<Lookup, HostEngine.Answer> answers) {
+    return sent.checkedFor(
+        specs.services().stream()
+            .filter(
+                spec ->
+                    lookup(spec).map(answers::get).flatMap(HostEngine.Answer::found).isPresent())
+            .map(ServiceSpec::nameOrEmpty)
+            .collect(Collectors.toSet()));
   }
 
   Optional<ServiceSpec> deployedWithImage(ServiceSpec spec) {

@@ -11,10 +11,14 @@ import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackContent;
+import dev.waggle.model.stack.StackPlan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,18 +59,19 @@ final class RollbackTarget {
       notes.add(Note.warning("revision " + target.number() + " did not converge"));
     }
     StackContent content = target.content();
-    content
-        .services()
-        .forEach(
-            spec ->
-                UsedPayloads.missing(stack.state(), PayloadReferences.resolved(stack.state(), spec))
-                    .ifPresent(
-                        missing -> {
-                          throw new RejectedException(
-                              Rejection.badParameter(
-                                  "revision %s cannot be restored: %s. Deploy its files again, or choose another revision"
-                                      .formatted(target.number(), missing.reason())));
-                        }));
+    List<String> spared = spared(stack, target);
+    List<ServiceSpec> services =
+        content.services().stream().filter(spec -> !spared.contains(spec.nameOrEmpty())).toList();
+    services.forEach(
+        spec ->
+            UsedPayloads.missing(stack.state(), PayloadReferences.resolved(stack.state(), spec))
+                .ifPresent(
+                    missing -> {
+                      throw new RejectedException(
+                          Rejection.badParameter(
+                              "revision %s cannot be restored: %s. Deploy its files again, or choose another revision"
+                                  .formatted(target.number(), missing.reason())));
+                    }));
     List<PayloadSpec> payloads =
         content.payloads().stream()
             .flatMap(owned -> StackPayloads.of(stack.state(), owned).stream())
@@ -74,12 +79,12 @@ final class RollbackTarget {
             .filter(spec -> Labels.registry(spec).isEmpty())
             .toList();
     Set<Optional<String>> usedNetworks =
-        content.services().stream()
+        services.stream()
             .flatMap(spec -> spec.taskNetworks().stream())
             .map(NetworkAttachmentConfig::target)
             .collect(Collectors.toSet());
     return new DesiredStack(
-        content.services(),
+        services,
         content.networks().stream()
             .filter(network -> usedNetworks.contains(network.name()))
             .toList(),
@@ -92,8 +97,37 @@ final class RollbackTarget {
         Optional.of(target),
         BindSources.merge(stack.memory(), Stack.memoryOf(target)).withRules(stack.memory().rules()),
         DataSurvey.NONE,
-        List.of(),
+        spared,
         SentLogins.of(request.registryAuth()));
+  }
+
+  /** Returns the services that the target left alone, unless they were changed or pruned since. */
+  private static List<String> spared(Stack stack, StackRevision target) {
+    List<String> changed =
+        Drift.of(stack, target).stream()
+            .filter(change -> change.type().equals("service"))
+            .map(StackPlan.Change::name)
+            .toList();
+    return target.leftOver().stream()
+        .filter(
+            name ->
+                stack.service(name).isPresent()
+                    ? !changed.contains(name)
+                    : !wasPruned(stack, target, name))
+        .toList();
+  }
+
+  /** A removal by hand first shows in a revision that was found, or in none. */
+  private static boolean wasPruned(Stack stack, StackRevision target, String name) {
+    return stack.revisions().stream()
+        .filter(later -> later.number() > target.number())
+        .filter(
+            later ->
+                later.content().services().stream()
+                    .noneMatch(spec -> spec.nameOrEmpty().equals(name)))
+        .min(Comparator.comparingLong(StackRevision::number))
+        .filter(first -> first.summary().origin() != RevisionSummary.Origin.FOUND)
+        .isPresent();
   }
 
   /** Whether the stack drifted from its newest revision, so that a rollback returns to that. */

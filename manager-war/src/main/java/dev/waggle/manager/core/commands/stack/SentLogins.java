@@ -6,6 +6,7 @@ import dev.waggle.model.policy.RegistryPrefix;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -15,13 +16,17 @@ public final class SentLogins {
 
   private final Map<String, String> byHost = new TreeMap<>();
 
-  private SentLogins() {}
+  private final Set<String> checkedServices;
+
+  private SentLogins(Set<String> checkedServices) {
+    this.checkedServices = checkedServices;
+  }
 
   /**
    * @throws RejectedException if a login is malformed
    */
   public static SentLogins of(Optional<Map<String, String>> sent) {
-    SentLogins logins = new SentLogins();
+    SentLogins logins = new SentLogins(Set.of());
     sent.orElse(Map.of())
         .forEach(
             (server, login) -> {
@@ -37,5 +42,16 @@ public final class SentLogins {
 
   Optional<String> forImageOf(ServiceSpec spec) {
     return Optional.ofNullable(byHost.get(RegistryPrefix.hostOf(Specs.image(spec))));
+  }
+
+  SentLogins checkedFor(Set<String> services) {
+    SentLogins checked = new SentLogins(services);
+    checked.byHost.putAll(byHost);
+    return checked;
+  }
+
+  /** Whether the registry has served the image with the logins that the service would get. */
+  boolean isCheckedFor(ServiceSpec spec) {
+    return checkedServices.contains(spec.nameOrEmpty());
   }
 }

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.commands.service.StackService;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.deciders.update.RegistryLogin;
 import dev.waggle.manager.core.deciders.write.PolicyAdmission;
 import dev.waggle.manager.core.deciders.write.PolicyRules;
 import dev.waggle.manager.core.deciders.write.SpecWrite;
@@ -58,7 +59,10 @@ record ServicesWriter(
             Note.info(
                 "service "
                     + other.name()
-                    + " has no active profile, and stays as it is: \"docker service rm\" removes it"));
+                    + (wanted.target().isPresent()
+                        ? " was not deployed by that revision"
+                        : " has no active profile")
+                    + ", and stays as it is: \"docker service rm\" removes it"));
       } else if (wanted.prune()) {
         remove(other);
       } else {
@@ -144,9 +148,26 @@ record ServicesWriter(
     }
     Optional<String> login = wanted.logins().forImageOf(spec);
     if (fields.isEmpty() && login.isPresent()) {
-      running = Optional.of(StackService.renewLogin(draft, running.get(), login));
+      running = Optional.of(renewLogin(running.get(), login));
     }
     return new Step(spec, running, fields);
+  }
+
+  /** An unchecked login may be stale, so it does not replace that of a service that works. */
+  private Service renewLogin(Service service, Optional<String> login) {
+    Optional<String> own = RegistryLogin.forRegistryOf(service, service.spec());
+    if (own.isEmpty()
+        || own.equals(login)
+        || wanted.logins().isCheckedFor(service.spec())
+        || (service.isUnscheduledJob() && wanted.target().isEmpty()) // a run takes it anyway
+        || StackReport.rollout(before, service).progress().state() != Rollout.CONVERGED) {
+      return StackService.renewLogin(draft, service, login);
+    }
+    notes.add(
+        Note.info(
+            "service %s keeps its login, because no lookup confirmed the new one: \"docker service update --with-registry-auth\" replaces it"
+                .formatted(service.name())));
+    return service;
   }
 
   private Optional<Action> action(Step step, boolean changed) {

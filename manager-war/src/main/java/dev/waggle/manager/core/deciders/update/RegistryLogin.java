@@ -52,21 +52,25 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
 
   /**
    * The credentials for a spec that comes without any: the service's own, unless the image returns
-   * to the registry of the previous spec.
+   * to the registry of the previous spec. They do not follow it to a registry that they do not
+   * name. Only a move drops them, because client libraries name Docker Hub by default.
    */
   public static Optional<String> forNext(Service service, ServiceSpec next) {
     RegistryLogin current = current(service);
     return previous(service)
         .filter(older -> older.isLoggedIn() && older.hasRegistryOf(next))
         .filter(older -> !current.hasRegistryOf(next))
-        .orElse(current)
-        .auth();
+        .or(
+            () ->
+                Optional.of(current)
+                    .filter(own -> own.hasRegistryOf(next) || !own.namesOtherRegistry(next)))
+        .flatMap(RegistryLogin::auth);
   }
 
   /** Returns the service's credentials for that spec's registry, never those for another. */
   public static Optional<String> forRegistryOf(Service service, ServiceSpec next) {
     return Stream.concat(Stream.of(current(service)), previous(service).stream())
-        .filter(login -> login.hasRegistryOf(next))
+        .filter(login -> login.hasRegistryOf(next) && !login.namesOtherRegistry(next))
         .findFirst()
         .flatMap(RegistryLogin::auth);
   }
@@ -94,6 +98,11 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
 
   private boolean hasRegistryOf(ServiceSpec other) {
     return registry(spec).equals(registry(other));
+  }
+
+  private boolean namesOtherRegistry(ServiceSpec next) {
+    return auth.filter(login -> RegistryAuth.isForOtherRegistry(login, repository(next)))
+        .isPresent();
   }
 
   private static String registry(ServiceSpec spec) {

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.validation.ImageReference;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +43,9 @@ class StackRegistryTest {
     shop.rollOut(FILE);
     shop.registry.errors.put("", RegistryError.DENIED);
     assertThatThrownBy(() -> shop.plan(FILE))
-        .hasMessageContainingAll(WEB, "db:1", "its words", "--with-registry-auth");
+        .hasMessageContainingAll(
+            WEB, "db:1", "its words", "--with-registry-auth", "deploys no new image")
+        .hasMessageNotContaining("what the nodes have");
   }
 
   @ParameterizedTest
@@ -132,5 +138,87 @@ class StackRegistryTest {
     shop.rollOut(FILE);
     shop.rollBack("{\"RegistryAuth\":{\"r.test\":\"new\"}}");
     assertThat(loginOf("shop_web")).contains("new");
+  }
+
+  private static String loginAt(String server) {
+    String json = "{\"password\":\"p\",\"serveraddress\":\"" + server + "\"}";
+    return Base64.getUrlEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "r.test, s.test, false",
+    "r.test, r.test:5000, false",
+    "https://index.docker.io/v1/, s.test, false",
+    "https://index.docker.io/v1/, r.test, true",
+    "registry-1.docker.io:443, docker.io, true",
+    "r.test, r.test:443, true",
+    "HTTPS://S.test:443/v2/, s.test, true",
+    "https:\\/\\/s.test\\/, s.test, true",
+    "'', s.test, true"
+  })
+  void a_login_does_not_follow_the_image_to_another_registry(
+      String server, String host, boolean stays) {
+    deployWith(loginAt(server), FILE);
+    shop.setImage("shop_web", host + "/web:2");
+    assertThat(loginOf("shop_web").isPresent()).isEqualTo(stays);
+  }
+
+  @Test
+  void a_lookup_omits_a_stored_login_of_another_registry() {
+    deployWith(loginAt("s.test"), FILE);
+    shop.plan(FILE);
+    assertThat(shop.registry.asked).containsEntry(WEB, Optional.empty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.4.2, true", "latest, false", "stable, false"})
+  void a_deleted_fixed_tag_keeps_its_digest_and_its_login(String tag, boolean passes) {
+    String pinned = shop.registry.push("r.test/web:" + tag, 'b');
+    String yaml = FILE.replace("r.test/web", "'r.test/web:" + tag + "'");
+    deployWith("old", yaml);
+    shop.converge();
+    shop.registry.errors.put("new", RegistryError.NOT_FOUND);
+    if (passes) {
+      assertThat(deployWith("new", yaml).answer().notes())
+          .anyMatch(note -> note.text().contains("The digest that runs is kept"));
+    } else {
+      assertThatThrownBy(() -> deployWith("new", yaml)).hasMessageContaining("registry refused");
+    }
+    assertThat(shop.image("shop_web")).isEqualTo(pinned);
+    assertThat(loginOf("shop_web")).contains("old");
+  }
+
+  @Test
+  void an_unchecked_login_does_not_replace_that_of_an_unchanged_service() {
+    deployWith("old", FILE);
+    shop.converge();
+    shop.deploy(
+        shop.request(FILE.replace("db:1", "db:2"))
+            .withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER))
+            .withRegistryAuth(Optional.of(Map.of("r.test", "stale")))
+            .withStrict(true));
+    shop.converge();
+    assertThat(shop.rollBack("{\"RegistryAuth\":{\"r.test\":\"stale\"}}").notes())
+        .anyMatch(note -> note.text().contains("shop_web keeps its login"));
+    assertThat(loginOf("shop_web")).contains("old");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOT_FOUND, 1", "DENIED, 1", "UNAVAILABLE, 0"})
+  void a_rollback_warns_of_a_restored_image_that_the_registry_refuses(
+      RegistryError error, int warnings) {
+    deployWith("own", FILE);
+    shop.converge();
+    ImagePins.Lookup old = new ImagePins.Lookup(shop.image("shop_web"), List.of("own"));
+    shop.registry.push(WEB, 'b');
+    shop.rollOut(FILE);
+    RestoredImages images =
+        new RestoredImages(shop.stack(), shop.rollBack(), SentLogins.of(Optional.empty()));
+    assertThat(images.lookups()).containsExactly(old);
+    assertThat(
+            images.planWithWarnings(Map.of(old, new HostEngine.Failed(error, "its words"))).notes())
+        .filteredOn(note -> note.text().contains("its words"))
+        .hasSize(warnings);
   }
 }
