@@ -3,6 +3,7 @@ package dev.waggle.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.task.CheckSchedule;
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.stack.ServiceRollout;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
@@ -13,6 +14,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -22,6 +24,8 @@ import dev.waggle.sim.world.Operator;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,9 +58,104 @@ class EarlyChecksSimTest {
     assertThat(new ServiceRollout(world.state(), app(), 0).progress().toString())
         .contains("waits for the first new task");
     await(UpdateState.COMPLETED, INTERVAL);
+  }
 
+  @Test
+  void a_rollback_is_quick_where_no_healthy_task_is_at_stake() {
+    begin(Operator.pinging(APP, 1), "stop-first", 1);
+    release(BAD);
+    await(UpdateState.PAUSED, INTERVAL);
     operator.rollback(APP);
-    world.await("the old tasks", INTERVAL, () -> wanted(GOOD).isEmpty());
+    await(UpdateState.ROLLBACK_COMPLETED, INTERVAL / 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 3})
+  void a_rollback_from_a_healthy_release_needs_its_own_proof(long replicas) {
+    begin(Operator.pinging(APP, replicas), "stop-first", 1);
+    release(GOOD);
+    await(UpdateState.COMPLETED, 2 * INTERVAL);
+    operator.rollback(APP);
+    crashAfter(20_000, awaitProvisional());
+    await(UpdateState.ROLLBACK_PAUSED, INTERVAL);
+    assertThat(wanted(GOOD)).hasSize((int) replicas - 1);
+  }
+
+  @Test
+  void tasks_on_other_nodes_do_not_prove_a_new_placement() {
+    begin(Operator.pinging(APP, 3), "stop-first", 1);
+    var move = Mishap.constraints("node.id==" + wanted(OLD).get(0).nodeId().orElseThrow().value());
+    operator.attempt("move", state -> Operator.changed(app(), move));
+    crashAfter(20_000, awaitProvisional());
+    await(UpdateState.PAUSED, INTERVAL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"start-first, 20, PAUSED", "stop-first, 20, PAUSED", "stop-first, 45, COMPLETED"})
+  void a_later_task_is_monitored_as_long_as_with_regular_checks(
+      String order, long seconds, UpdateState end) {
+    begin(
+        Mishap.config(config -> config.withDelay(Duration.ofSeconds(50)))
+            .apply(Operator.pinging(APP, 3)),
+        order,
+        1);
+    release(GOOD);
+    world.await("the second task", 4 * INTERVAL, () -> wanted(GOOD).size() == 2);
+    crashAfter(
+        seconds * 1_000, Collections.max(wanted(GOOD), Comparator.comparing(Task::createdAt)));
+    await(end, 2 * INTERVAL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 0, 55, 4", "5, 10, 20, 2"})
+  void the_pace_is_regular_for_an_interval_and_a_long_monitor_period(
+      long monitor, long startPeriod, long crash, int spared) {
+    Healthcheck check =
+        EngineJson.api()
+            .fromJson("{\"StartPeriod\":" + startPeriod * 1_000_000_000 + "}", Healthcheck.class);
+    begin(
+        Mishap.task(
+                task ->
+                    task.withContainerSpec(
+                        task.containerOrEmpty().withHealthcheck(Optional.of(check))))
+            .apply(Operator.pinging(APP, 6)),
+        "stop-first",
+        1);
+    var change =
+        Mishap.config(config -> config.withMonitor(Duration.ofSeconds(monitor)))
+            .andThen(Mishap.image(GOOD + "-exit" + crash));
+    operator.attempt("release", state -> Operator.changed(app(), change::apply));
+    world.pass((crash + 2) * 1_000);
+    assertThat(wanted(OLD)).hasSizeGreaterThanOrEqualTo(spared);
+  }
+
+  @Test
+  void a_new_dependency_of_a_live_service_must_pass_a_regular_check() {
+    begin(Operator.pinging(APP, 3), "stop-first", 1);
+    operator.update(
+        APP,
+        GOOD,
+        spec -> has(spec.taskTemplateOrEmpty(), GOOD),
+        spec -> PolicySpecs.labelled(Mishap.image(GOOD).apply(spec), "depends-on", "api"));
+    operator.create(Mishap.image(BAD).apply(Operator.pinging("api", 1)));
+    world.pass(2 * INTERVAL);
+    assertThat(wanted(OLD)).hasSize(3);
+  }
+
+  @Test
+  void the_next_release_takes_the_slot_of_a_provisional_task_first() {
+    begin(Operator.pinging(APP, 3), "stop-first", 1);
+    // An idle slot goes first, so the provisional task is not in the slot that is first anyway.
+    crashAfter(0, Collections.max(wanted(OLD), Comparator.comparing(Task::slot)));
+    world.await(
+        "an idle slot",
+        INTERVAL,
+        () -> wanted(OLD).stream().anyMatch(task -> task.state() != TaskState.RUNNING));
+    release(BAD);
+    assertThat(awaitProvisional().slot()).isEqualTo(3);
+    release(GOOD);
+    world.await("a new task", INTERVAL, () -> !wanted(GOOD).isEmpty());
+    assertThat(wanted(GOOD)).extracting(Task::slot).containsExactly(3L);
   }
 
   @ParameterizedTest
@@ -145,6 +244,19 @@ class EarlyChecksSimTest {
                     .withMonitor(Duration.ofSeconds(5))));
     operator.awaitRunning(
         APP, spec.isGlobal() ? world.hosts().size() : spec.replicas(), INTERVAL / 5);
+  }
+
+  private void crashAfter(long millis, Task task) {
+    world.pass(millis);
+    world
+        .state()
+        .tasks()
+        .get(task.id())
+        .flatMap(Task::nodeId)
+        .flatMap(world::hostOf)
+        .orElseThrow()
+        .engine()
+        .lose(task.id());
   }
 
   private void release(String image) {

@@ -60,7 +60,7 @@ enum Mishap {
     return task(task -> task.withContainerSpec(task.containerOrEmpty().withImage(image)));
   }
 
-  private static UnaryOperator<ServiceSpec> constraints(String... all) {
+  static UnaryOperator<ServiceSpec> constraints(String... all) {
     return task(
         task -> task.withPlacement(task.placementOrDefault().withConstraints(List.of(all))));
   }

@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
  * {@code -sick20} it fails again, and with {@code -exit20} the program crashes.
  */
 final class SimProgram {
-  private static final int LOG_LENGTH = 5;
 
   private final String image;
   private final CheckSchedule schedule;
@@ -70,7 +69,7 @@ final class SimProgram {
     age = age.plus(untilNextCheck());
     boolean passed = hasBecome("ready") && !hasBecome("sick");
     log.add(new CheckSchedule.Result(age, passed));
-    if (log.size() > LOG_LENGTH) {
+    if (log.size() > CheckSchedule.LOG_LENGTH) {
       log.remove(0);
     }
     if (passed) {

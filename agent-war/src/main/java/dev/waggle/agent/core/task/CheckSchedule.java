@@ -15,12 +15,20 @@ import java.util.Optional;
  * @param startInterval zero unless the spec or the image sets it
  */
 public record CheckSchedule(
-    Duration interval, Duration startPeriod, Duration startInterval, long retries) {
+    Duration interval,
+    Duration startPeriod,
+    Duration startInterval,
+    long retries,
+    Duration timeout) {
   public static final CheckSchedule DEFAULT =
-      new CheckSchedule(Duration.ofSeconds(30), Duration.ZERO, Duration.ZERO, 3);
+      new CheckSchedule(
+          Healthcheck.DEFAULT_INTERVAL, Duration.ZERO, Duration.ZERO, 3, Duration.ofSeconds(30));
 
   /** The default start interval from Docker Engine 27 on. Before, it was the interval. */
   public static final Duration ENGINE_START_INTERVAL = Duration.ofSeconds(5);
+
+  /** How many results the engine keeps. */
+  public static final int LOG_LENGTH = 5;
 
   private static final Duration EARLY_INTERVAL = Duration.ofSeconds(1);
 
@@ -33,7 +41,8 @@ public record CheckSchedule(
         or(check.interval(), interval),
         or(check.startPeriod(), startPeriod),
         or(check.startInterval(), startInterval),
-        check.retries().filter(count -> count > 0).orElse(retries));
+        check.retries().filter(count -> count > 0).orElse(retries),
+        or(check.timeout(), timeout));
   }
 
   private static Duration or(Optional<Duration> own, Duration inherited) {
@@ -42,7 +51,7 @@ public record CheckSchedule(
 
   /**
    * Returns the schedule with early checks, or empty if this one should stay. The start period
-   * grows by one regular wait, so the first failure that counts comes no sooner than without them.
+   * grows, so the first failure that counts comes no sooner than without them.
    *
    * @param engineDefault the engine's start interval if none is set
    */
@@ -52,9 +61,16 @@ public record CheckSchedule(
         Collections.min(List.of(wait, interval)).compareTo(EARLY_INTERVAL.multipliedBy(2)) <= 0;
     // A confirmation takes a whole interval, which may be far longer than the wait that is saved.
     boolean delaysUpdate = mode == EarlyChecks.PROVISIONAL && wait.compareTo(interval) < 0;
-    return !startInterval.isZero() || isQuick || delaysUpdate
+    // The log must hold two passes beside the failures, or a sick task looks like a slow starter.
+    boolean losesPasses = !startPeriod.isZero() && retries > LOG_LENGTH - 2;
+    // A regular check may begin just before the period ends. The next wait begins after it.
+    Duration period =
+        startPeriod.isZero()
+            ? interval
+            : startPeriod.plus(timeout).plus(Collections.max(List.of(wait, interval)));
+    return !startInterval.isZero() || isQuick || delaysUpdate || losesPasses
         ? Optional.empty()
-        : Optional.of(new CheckSchedule(interval, startPeriod.plus(wait), EARLY_INTERVAL, retries));
+        : Optional.of(new CheckSchedule(interval, period, EARLY_INTERVAL, retries, timeout));
   }
 
   /**
@@ -70,7 +86,8 @@ public record CheckSchedule(
     }
     if (verdict == Health.UNHEALTHY) {
       Duration counted = log.get(log.size() - 1).after().minus(startPeriod);
-      return counted.isNegative() || counted.dividedBy(interval) < retries - 1
+      long late = log.stream().filter(check -> check.after().compareTo(startPeriod) >= 0).count();
+      return late < Math.min(retries, LOG_LENGTH) || counted.dividedBy(interval) < retries - 1
           ? Health.STARTING
           : verdict;
     }

@@ -171,8 +171,9 @@ record MonitoredTasks(
   /** Returns the task whose failure exceeds the maximum failure ratio, if any. */
   Optional<Task> failureOverLimit(long slots) {
     Map<Place, Task> bySlot = new LinkedHashMap<>();
+    long firstStart = firstStartMillis();
     tasks.stream()
-        .filter(this::hasFailed)
+        .filter(task -> hasFailed(task, firstStart))
         .sorted(BY_END)
         .forEach(task -> bySlot.putIfAbsent(Place.of(service, task), task));
     List<Task> failed = List.copyOf(bySlot.values());
@@ -185,11 +186,33 @@ record MonitoredTasks(
     return Optional.empty();
   }
 
-  private boolean hasFailed(Task task) {
+  private boolean hasFailed(Task task, long firstStart) {
     Trial trial = trialOf(task);
     return trial.endedAtMillis().isPresent()
         && !isDone(state, task)
         && trial.endedAtMillis().getAsLong() - rules.monitorMillis()
-            <= trial.ranAtMillis().orElse(Long.MAX_VALUE);
+            <= regularPassMillis(task, firstStart);
+  }
+
+  /** Returns how long the run's first task took to pass a regular check; 0 if none has. */
+  private long firstStartMillis() {
+    return tasks.stream()
+        .filter(task -> trialOf(task).ranAtMillis().isPresent())
+        .min(Comparator.comparingLong(MonitoredTasks::ranAt))
+        .map(first -> ranAt(first) - SpecProof.containerStartMillis(first))
+        .orElse(0L);
+  }
+
+  /**
+   * Estimates when the task would have run without early checks, which save an interval at most.
+   */
+  private long regularPassMillis(Task task, long firstStart) {
+    long regular = SpecProof.containerStartMillis(task) + firstStart;
+    long ranAt = ranAt(task);
+    return regular <= ranAt ? ranAt : Math.min(regular, ranAt + SpecProof.intervalMillis(service));
+  }
+
+  private static long ranAt(Task task) {
+    return trialOf(task).ranAtMillis().orElse(Long.MAX_VALUE);
   }
 }

@@ -8,6 +8,9 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.spec.container.Healthcheck;
+import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.EarlyChecks;
 import java.util.HashMap;
@@ -18,7 +21,8 @@ import java.util.function.Predicate;
 
 /**
  * Decides which tasks get early health checks. An update's spec is <em>proven</em> once one of its
- * tasks has passed a regular check. Until then an early pass must not stop an old task.
+ * tasks has passed a regular check and has lasted. Until then an early pass must not stop an old
+ * task.
  */
 public final class SpecProof {
   private SpecProof() {}
@@ -43,7 +47,10 @@ public final class SpecProof {
           : Optional.empty();
     }
     // The last good release stays known if a failed update was continued to its end.
-    boolean isNew = service.hasUnfinishedUpdate() || service.lastGood().isPresent();
+    boolean isNew =
+        service.hasUnfinishedUpdate()
+            || service.lastGood().isPresent()
+            || holdsLiveService(state, service);
     return Optional.of(
         isNew && !isProven(state, service) ? EarlyChecks.PROVISIONAL : EarlyChecks.TRUSTED);
   }
@@ -58,14 +65,76 @@ public final class SpecProof {
         .anyMatch(other -> TaskStaleness.isDirty(state, service, other));
   }
 
+  private static boolean holdsLiveService(ClusterState state, Service service) {
+    return state.servicesWithPolicies().stream()
+        .anyMatch(
+            other ->
+                other.previousSpecServes()
+                    && other.policies().dependsOn().contains(service.name()));
+  }
+
+  /** During a run, earlier tasks prove nothing: they started with other data, or elsewhere. */
   private static boolean isProven(ClusterState state, Service service) {
-    return anyOfSpec(
-            state,
-            service,
-            task -> task.status().isConfirmedRunning() && CrashLoop.of(state, task).isEmpty())
+    UpdateRun run = service.bookkeeping().updateRun().orElse(null);
+    if (run == null) {
+      return anyOfSpec(state, service, task -> isHealthy(state, task));
+    }
+    return state
+            .streamTasksOf(service.id())
+            .anyMatch(
+                task ->
+                    MonitoredTasks.isIn(run, task)
+                        && isHealthy(state, task)
+                        && hasLasted(state, service, task))
         || (service.isRollingBack()
+            && state
+                .streamTasksOf(service.id())
+                .noneMatch(task -> isAtStake(state, service, run, task))
             && anyOfSpec(state, service, SpecProof::hasRun)
             && !anyOfSpec(state, service, RestartRule::hasEndedByItself));
+  }
+
+  private static boolean isHealthy(ClusterState state, Task task) {
+    return task.status().isConfirmedRunning() && CrashLoop.of(state, task).isEmpty();
+  }
+
+  /** Whether the task has lasted one interval, and a monitor period that is above the default. */
+  private static boolean hasLasted(ClusterState state, Service service, Task task) {
+    long now = state.clusterMillis();
+    long monitor = UpdateRules.of(service).monitorMillis();
+    long ranAt = task.bookkeeping().trial().orElseThrow().ranAtMillis().orElse(now);
+    // The leader hears of a start a little late, which must not cost another interval.
+    return now - containerStartMillis(task) >= intervalMillis(service) * 9 / 10
+        && (monitor <= UpdateConfig.DEFAULT_MONITOR.toMillis() || now - ranAt >= monitor);
+  }
+
+  static long containerStartMillis(Task task) {
+    return task.bookkeeping().runningSinceMillis()
+        - task.bookkeeping().startupMillis().orElse(Task.Bookkeeping.QUICK_START_MILLIS);
+  }
+
+  /** Only the nodes know an image's own interval, so the default stands in for it. */
+  static long intervalMillis(Service service) {
+    return service
+        .spec()
+        .taskTemplateOrEmpty()
+        .containerOrEmpty()
+        .healthcheck()
+        .map(Healthcheck::intervalOrDefault)
+        .orElse(Healthcheck.DEFAULT_INTERVAL)
+        .toMillis();
+  }
+
+  /** Whether the task is a healthy one that the run will stop, or has stopped. */
+  private static boolean isAtStake(ClusterState state, Service service, UpdateRun run, Task task) {
+    boolean healthy =
+        DesiredState.isWanted(task)
+            ? isHealthy(state, task)
+            : task.bookkeeping().desiredShutdownAtMillis().orElse(0)
+                    >= run.begunAtMillis().orElse(0)
+                && (task.status().isConfirmedRunning() || hasRun(task))
+                && !RestartRule.hasEndedByItself(task);
+    return healthy && TaskStaleness.isDirty(state, service, task);
   }
 
   private static boolean hasRun(Task task) {
@@ -93,7 +162,7 @@ public final class SpecProof {
       return Optional.of("waits for the first new task to pass a regular health check");
     }
     return undecided.stream().anyMatch(task -> task.state() == TaskState.STARTING)
-            && !isProven(state, service)
+            && !anyOfSpec(state, service, task -> isHealthy(state, task))
         ? Optional.of("waits for the first new task to become healthy")
         : Optional.empty();
   }

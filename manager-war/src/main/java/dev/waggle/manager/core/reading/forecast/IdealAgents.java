@@ -125,9 +125,14 @@ public final class IdealAgents {
   }
 
   private static Task applyStep(Step step, Task task, DecisionContext context) {
+    // Coming from STARTING records how long the start took, which sets the update's pace.
+    Task before =
+        step.to() == TaskState.RUNNING
+            ? task.withStatus(task.status().withState(TaskState.STARTING))
+            : task;
     return task.state().isTerminal()
         ? RestartRule.confirmStop(task, context.clusterMillis())
         : TaskStamps.observed(
-            task, TaskStatus.of(context.wallClock(), step.to(), step.to().apiName()), context);
+            before, TaskStatus.of(context.wallClock(), step.to(), step.to().apiName()), context);
   }
 }

@@ -20,7 +20,6 @@ import java.util.Optional;
  * @param first that of an update's first task, which must pass a regular health check
  */
 record StartTimes(long usual, long first) {
-  private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
 
   /** Reads the tasks of {@code real}, the state before the forecast. */
   static StartTimes of(ClusterState real, Service service) {
@@ -61,10 +60,7 @@ record StartTimes(long usual, long first) {
     boolean isQuick =
         check.test().equals(Optional.of(List.of("NONE")))
             || !check.startPeriod().orElse(Duration.ZERO).isZero();
-    return isQuick
-        ? 0
-        : inWholeSeconds(
-            check.interval().filter(set -> !set.isZero()).orElse(DEFAULT_INTERVAL).toMillis());
+    return isQuick ? 0 : inWholeSeconds(check.intervalOrDefault().toMillis());
   }
 
   private static long firstOfLastUpdate(List<Task.Bookkeeping> started) {

@@ -62,9 +62,9 @@ class PlannedStartTest {
   @Test
   void or_as_long_as_in_the_last_update() {
     world.deploy(spec(web.image("web:2")));
-    List.of(20, 4, 4).forEach(this::startWaitingTasksIn);
+    List.of(40, 4, 4).forEach(this::startWaitingTasksIn);
     world.pass(10);
 
-    assertThat(duration(web.image("web:3"))).startsWith("It takes about 29 s");
+    assertThat(duration(web.image("web:3"))).startsWith("It takes about 49 s");
   }
 }

@@ -15,7 +15,13 @@ public record Healthcheck(
     Optional<Duration> startInterval,
     Optional<Long> retries,
     Extra extra) {
+  public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
+
   public Healthcheck {
     test = test.map(Copies::of);
+  }
+
+  public Duration intervalOrDefault() {
+    return interval.filter(set -> !set.isZero()).orElse(DEFAULT_INTERVAL);
   }
 }
