@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.DelayedStart;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
+import dev.waggle.manager.core.deciders.write.ReleaseRules;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -48,6 +49,9 @@ public final class Deadlines {
     state.nodes().forEach(node -> put(node, Orphaning.deadlines(node)));
     state.consoleSessions().forEach(session -> put(session, SessionExpiry.deadlines(session)));
     changed.addAll(state.updatingServices());
+    state.services().stream()
+        .filter(service -> service.lastGood().isPresent())
+        .forEach(service -> changed.add(service.id()));
   }
 
   public void onApplied(List<ClusterEvent> events) {
@@ -100,7 +104,11 @@ public final class Deadlines {
   private void refreshServices(ClusterState state) {
     for (ServiceId id : changed) {
       LongStream at =
-          state.services().get(id).stream().flatMapToLong(s -> RollingUpdater.deadlines(state, s));
+          state.services().get(id).stream()
+              .flatMapToLong(
+                  s ->
+                      LongStream.concat(
+                          RollingUpdater.deadlines(state, s), ReleaseRules.deadlines(state, s)));
       put(new ObjectRef(ObjectKind.SERVICE, id.value()), at.toArray());
     }
     changed.clear();

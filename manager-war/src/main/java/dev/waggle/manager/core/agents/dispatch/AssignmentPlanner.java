@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.agents.dispatch;
 
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.deciders.update.RegistryLogin;
 import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -159,10 +160,18 @@ public final class AssignmentPlanner {
         state
             .specWithDefaultsOf(task)
             .orElseThrow(() -> new AssertionError("no spec retained for task " + task.id()));
+    // An old release's token may have expired. It comes last, in case the newer one is refused.
+    Optional<String> newest =
+        state
+            .services()
+            .get(spec.serviceId())
+            .filter(any -> mayPull(task))
+            .flatMap(service -> RegistryLogin.forRetained(service, spec))
+            .or(spec::registryAuth);
     List<String> logins =
         login(state, task).isPresent()
-            ? RegistrySecrets.logins(state, spec.taskTemplate(), spec.registryAuth())
-            : spec.registryAuth().stream().toList();
+            ? RegistrySecrets.logins(state, spec.taskTemplate(), newest)
+            : Stream.concat(newest.stream(), spec.registryAuth().stream()).distinct().toList();
     return new AssignedTask(
         task.withSpec(spec.taskTemplate()),
         spec.serviceName(),
@@ -184,15 +193,17 @@ public final class AssignmentPlanner {
 
   /** Returns the task's registry credentials, but only while it may still pull its image. */
   private static Optional<Payload> login(ClusterState state, Task task) {
-    boolean mayPull =
-        task.state().isBefore(TaskState.RUNNING)
-            && task.desiredState().isBefore(TaskState.SHUTDOWN);
-    return mayPull && RegistrySecrets.areInUse(state)
+    return mayPull(task) && RegistrySecrets.areInUse(state)
         ? state
             .specOf(task)
             .flatMap(spec -> RegistrySecrets.of(state, spec.taskTemplate()))
             .flatMap(secret -> secret.spec().data())
         : Optional.empty();
+  }
+
+  private static boolean mayPull(Task task) {
+    return task.state().isBefore(TaskState.RUNNING)
+        && task.desiredState().isBefore(TaskState.SHUTDOWN);
   }
 
   static ManagerMessage.NodeRemoved removalNotice(ClusterState state, long term) {

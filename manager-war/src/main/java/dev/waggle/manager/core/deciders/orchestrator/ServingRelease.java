@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.orchestrator;
 
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -7,7 +8,9 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
@@ -15,11 +18,12 @@ import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Chooses the spec for tasks that no update creates: restarts, moves and new replicas. While an
- * update is stalled, the last good release keeps its slots and gets the new ones. Otherwise each
- * restart would hand another slot to a release that does not work.
+ * update is stalled, each slot keeps its release, and new slots get the last good one. Otherwise
+ * each restart would hand another slot to a release that does not work.
  */
 public record ServingRelease(ClusterState state, Service service) {
   /** Whether the update is stalled, and new replicas get an older release that still has tasks. */
@@ -30,40 +34,41 @@ public record ServingRelease(ClusterState state, Service service) {
 
   /** Returns the service to create the task's successor from. An updated slot stays updated. */
   public Service after(Task old) {
-    return lastGood().filter(any -> isOutdated(old)).orElseGet(this::newest);
+    return keptRelease(old).orElseGet(this::newest);
   }
 
   /** Returns the service to create a task from in a slot or on a node that has none. */
   Service forEmpty(Place place, List<Task> earlier) {
-    return lastGood()
-        .filter(
-            any ->
-                TaskStaleness.hasDirtyTask(state, newest())
-                    || (place.node().isPresent() && wasOutdated(earlier)))
-        .filter(
-            good ->
-                place.node().stream()
-                    .allMatch(
-                        node ->
-                            EligibleNodes.of(state, good).at(node)
-                                == EligibleNodes.Eligibility.ELIGIBLE))
+    return place
+        .node()
+        .flatMap(any -> lastToServe(earlier))
+        .map(this::after)
+        .or(
+            () ->
+                lastGood()
+                    .filter(
+                        good -> TaskStaleness.hasDirtyTask(state, newest()) && canRun(good, place)))
         .orElseGet(this::newest);
   }
 
   /**
    * Stops a failed update's retries beside a task that must be replaced, so that the slot stays
-   * with the release that works. Returns the slot's tasks after that.
+   * with the release that works. Returns the slot's tasks after that, without an update's task that
+   * waits for a node.
    */
   public List<Task> stopRetriesBeside(
       Draft draft, DecisionContext context, Task old, List<Task> slot) {
-    if (lastGood().isEmpty() || !isOutdated(old)) {
+    if (keptRelease(old).isEmpty()) {
       return slot;
     }
     Place place = Place.of(service, old);
     place.tasks(draft.state(), service.id()).stream()
-        .filter(task -> !isOutdated(task) && task.state() != TaskState.RUNNING)
+        .filter(
+            task -> !isOutdated(task) && task.state() != TaskState.RUNNING && !waitsForNode(task))
         .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
-    return place.tasks(draft.state(), service.id());
+    return place.tasks(draft.state(), service.id()).stream()
+        .filter(task -> !waitsForNode(task))
+        .toList();
   }
 
   private Service newest() {
@@ -74,31 +79,103 @@ public record ServingRelease(ClusterState state, Service service) {
     return TaskStaleness.isDirty(state, newest(), task);
   }
 
-  /** Whether an older release had the node until it lost its tasks, as in a drain. */
-  private boolean wasOutdated(List<Task> earlier) {
+  /** The older release that the task's slot stays with, if any. */
+  private Optional<Service> keptRelease(Task old) {
+    return lastGood()
+        .filter(any -> isOutdated(old) && !givesWay(old))
+        // A later release may have upgraded the slot's data.
+        .flatMap(
+            good ->
+                old.bookkeeping().specVersion() > good.bookkeeping().specVersion()
+                    ? state
+                        .specOf(old)
+                        .map(own -> TaskFactory.withRetained(service, own))
+                        .filter(this::isComplete)
+                    : Optional.of(good))
+        .filter(release -> canRun(release, Place.of(service, old)));
+  }
+
+  /** Whether the task keeps failing, while the new spec runs or is being tried in its slot. */
+  private boolean givesWay(Task old) {
+    return CrashLoop.of(state, old).isPresent()
+        && state
+            .streamTasksOf(service.id())
+            .filter(task -> DesiredState.isWanted(task) && !isOutdated(task) && !waitsForNode(task))
+            .anyMatch(
+                task ->
+                    Place.of(service, task).equals(Place.of(service, old))
+                        || (task.status().isConfirmedRunning()
+                            && CrashLoop.of(state, task).isEmpty()));
+  }
+
+  /** False if only the new spec has a node to run on. */
+  private boolean canRun(Service release, Place place) {
+    return hasNode(release, place) || !hasNode(newest(), place);
+  }
+
+  private boolean hasNode(Service release, Place place) {
+    EligibleNodes eligible = EligibleNodes.of(state, release);
+    return place
+        .node()
+        .map(Stream::of)
+        .orElseGet(() -> state.nodes().stream().map(Node::id))
+        .anyMatch(node -> eligible.at(node) == EligibleNodes.Eligibility.ELIGIBLE);
+  }
+
+  /** The task that had the node until it lost its tasks, as in a drain. */
+  private Optional<Task> lastToServe(List<Task> earlier) {
     return earlier.stream()
         .max(
             Comparator.<Task>comparingLong(
                     task -> task.bookkeeping().desiredShutdownAtMillis().orElse(0))
-                .thenComparing(this::isOutdated))
-        .filter(this::isOutdated)
-        .isPresent();
+                .thenComparing(this::isOutdated));
   }
 
   /** The last good release, if the update is stalled and nothing that it needs was removed. */
   private Optional<Service> lastGood() {
     return TaskFactory.lastGood(service)
         .filter(good -> isStalled() && !TaskStaleness.isSameRelease(good, newest()))
-        .filter(good -> UsedPayloads.missing(state, good.spec()).isEmpty())
-        .filter(good -> NetworkTargets.refusal(state, good.spec()).isEmpty());
+        .filter(this::isComplete);
   }
 
-  /** Whether the update is held, is paused, or has touched no slot as it waits for its image. */
+  private boolean isComplete(Service release) {
+    return UsedPayloads.missing(state, release.spec()).isEmpty()
+        && NetworkTargets.refusal(state, release.spec()).isEmpty();
+  }
+
+  /** Whether the update has a task that fits on no node, in a slot that has had one. */
+  public boolean waitsForNode() {
+    return service.bookkeeping().updateRun().isPresent()
+        && service.lastGood().isPresent()
+        && state
+            .streamTasksOf(service.id())
+            .filter(this::waitsForNode)
+            .flatMap(task -> Place.of(service, task).tasks(state, service.id()).stream())
+            .anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED));
+  }
+
+  private boolean waitsForNode(Task task) {
+    return task.state() == TaskState.PENDING
+        && task.desiredState() == TaskState.RUNNING
+        && task.status().err().isPresent()
+        && task.bookkeeping()
+            .trial()
+            .flatMap(
+                trial ->
+                    service.bookkeeping().updateRun().filter(run -> run.number() == trial.run()))
+            .isPresent();
+  }
+
+  /**
+   * Whether the update is held, is paused, waits for a node, or has touched no slot as it waits for
+   * its image.
+   */
   private boolean isStalled() {
     if (service.hold().isPresent()) {
       return service.previousSpecServes();
     }
     return service.isUpdatePaused()
+        || waitsForNode()
         || service
             .bookkeeping()
             .updateRun()

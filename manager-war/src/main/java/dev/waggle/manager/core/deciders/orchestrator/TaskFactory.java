@@ -101,6 +101,18 @@ public final class TaskFactory {
     return service.lastGood().map(good -> withRelease(service, good));
   }
 
+  /** The service with the spec that some of its tasks were made from. */
+  static Service withRetained(Service service, RetainedSpec own) {
+    ServiceSpec spec =
+        service
+            .spec()
+            .withTaskTemplate(own.taskTemplate())
+            .withNetworks(Optional.empty())
+            .withEndpointSpec(own.endpoint());
+    return withRelease(
+        service, new Release(spec, own.specVersion(), own.registryAuth(), own.policiesOrNone()));
+  }
+
   private static Service withRelease(Service service, Release release) {
     return service
         .withSpec(release.spec())

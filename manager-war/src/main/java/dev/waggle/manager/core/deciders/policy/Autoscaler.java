@@ -172,15 +172,19 @@ public final class Autoscaler implements Decider {
     if (tasks.stream().anyMatch(state::isMovingAway)) {
       return current; // wait while a task moves to another node
     }
+    boolean isStuck = new ServingRelease(state, service).waitsForNode();
     if (need.exceeds(current)) {
       boolean waits =
           recentStep.filter(step -> step.to() > step.from()).isPresent()
-              || tasks.stream().anyMatch(ReplicaNeed::isUnplaced);
+              || tasks.stream()
+                  .filter(task -> !isStuck || task.bookkeeping().trial().isEmpty())
+                  .anyMatch(ReplicaNeed::isUnplaced);
       return waits
           ? current
           : Math.min((long) Math.ceil(need.min()), current + Math.max(current, MIN_STEP_LIMIT));
     }
-    return recentStep.isPresent() ? current : Math.min(current, window.highest());
+    // Without its pending slot, a stuck update would stop the next healthy task.
+    return recentStep.isPresent() || isStuck ? current : Math.min(current, window.highest());
   }
 
   private static void write(Draft draft, DecisionContext context, Service service, ScaleStep step) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.model.api.RegistryAuth;
 import dev.waggle.model.api.RegistryError;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -73,6 +74,13 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
         .filter(login -> login.hasRegistryOf(next) && !login.namesOtherRegistry(next))
         .findFirst()
         .flatMap(RegistryLogin::auth);
+  }
+
+  /** The newest credentials that suit the image of one of the service's older tasks. */
+  public static Optional<String> forRetained(Service service, RetainedSpec older) {
+    return new RegistryLogin(
+            service.spec().withTaskTemplate(older.taskTemplate()), older.registryAuth())
+        .renewedBy(current(service));
   }
 
   private static RegistryLogin current(Service service) {

@@ -2,6 +2,9 @@ package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.AffectedServices;
 import dev.waggle.manager.core.deciders.write.ReleaseRules;
 import dev.waggle.manager.core.state.ClusterState;
@@ -83,6 +86,7 @@ public final class RollingUpdater implements Decider {
           .ifPresent(all -> all.track(draft.state(), service, context));
     } else if (run.isEmpty()) {
       CatchUp.apply(draft, context, service, pulls);
+      ReleaseRules.forgetIfWorked(draft, context, service);
     } else if (run.get().slots().isEmpty()) {
       begin(draft, context, service, run.get(), overlapping);
     } else {
@@ -173,9 +177,12 @@ public final class RollingUpdater implements Decider {
   private void updateNextSlots(
       Draft draft, DecisionContext context, Service service, UpdateRun run, MonitoredTasks trials) {
     long now = context.clusterMillis();
+    // Let a new replica of the old release get its node, so that it serves meanwhile.
+    boolean isStuck = new ServingRelease(draft.state(), service).waitsForNode();
     List<SlotUpdate> waiting =
         SlotUpdate.of(draft, context, service).stream()
             .filter(slot -> slot.isDirty() && !slot.isTried(run))
+            .filter(slot -> !(isStuck && slot.awaitsScheduler()))
             .sorted(Comparator.comparing(SlotUpdate::rank))
             .toList();
     long inFlight = trials.inFlight(now);
@@ -209,8 +216,16 @@ public final class RollingUpdater implements Decider {
             && MonitoredTasks.of(draft.state(), service, run)
                 .failureOverLimit(run.slots().orElse(0))
                 .isEmpty();
-    Service ended = succeeded ? ReleaseRules.afterSuccess(draft.state(), service) : service;
-    draft.put(withRun(ended, Optional.empty(), context));
+    boolean keptAllTasks =
+        run.slots().isEmpty()
+            && TaskFactory.lastGood(service)
+                .filter(good -> TaskStaleness.isSameButForPlacement(good, service))
+                .isPresent();
+    Service ended =
+        succeeded || keptAllTasks ? ReleaseRules.afterSuccess(draft.state(), service) : service;
+    Service idle = withRun(ended, Optional.empty(), context);
+    draft.put(idle);
+    ReleaseRules.forgetIfWorked(draft, context, idle);
   }
 
   private static Service withRun(

@@ -205,8 +205,25 @@ record SlotUpdate(
   private Optional<Task> serving() {
     return wanted().stream()
         .filter(this::isDirty)
-        .filter(task -> !task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal())
+        .filter(
+            task ->
+                task.state().isBefore(TaskState.ASSIGNED)
+                    ? isRestartBesideUpdate(task)
+                    : !task.state().isTerminal())
         .max(RUNNING_THEN_NEW);
+  }
+
+  private boolean isRestartBesideUpdate(Task old) {
+    return wanted().stream()
+        .filter(task -> MonitoredTasks.isUndecided(task) && !isDirty(task))
+        .anyMatch(
+            task -> task.bookkeeping().createdAtMillis() < old.bookkeeping().createdAtMillis());
+  }
+
+  /** Whether the scheduler has yet to look at a task of the slot. */
+  boolean awaitsScheduler() {
+    return wanted().stream()
+        .anyMatch(task -> task.state() == TaskState.PENDING && task.status().err().isEmpty());
   }
 
   /**

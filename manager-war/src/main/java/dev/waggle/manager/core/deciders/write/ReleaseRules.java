@@ -6,6 +6,7 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Service;
@@ -15,6 +16,7 @@ import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Keeps track of the last release of a service that worked. */
@@ -25,7 +27,12 @@ public final class ReleaseRules {
   static Service lastGood(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case CREATE, AUTO_ROLLBACK, AUTOSCALE -> next;
-      case UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, STACK_ROLLBACK ->
+        // The user rejects the spec that they leave, however well its tasks run.
+      case ROLLBACK, STACK_ROLLBACK ->
+          isLastGood(TaskFactory.lastReleased(write.origin())) && !isLastGood(next)
+              ? next.withLastGood(Optional.empty())
+              : next;
+      case UPDATE, ADJUST, REPLACE_SECRET ->
           write.isNew() || next.spec().isJob() ? next : remember(write, next);
     };
   }
@@ -71,7 +78,7 @@ public final class ReleaseRules {
     // A new run would stop another healthy task for the spec that has failed.
     return replicas > 0
             && old.hold().isEmpty()
-            && new ServingRelease(write.draft().state(), old).isOld()
+            && (old.isUpdatePaused() || new ServingRelease(write.draft().state(), old).isOld())
         ? scaled
             .withUpdateStatus(old.updateStatus())
             .withBookkeeping(scaled.bookkeeping().withUpdateRun(old.bookkeeping().updateRun()))
@@ -83,6 +90,33 @@ public final class ReleaseRules {
     return service.lastGood().isPresent() && workingTasks(state, service).findAny().isPresent()
         ? service.withLastGood(Optional.empty())
         : service;
+  }
+
+  /** Forgets the older release once a spec whose update failed or was cut short has lasted. */
+  public static void forgetIfWorked(Draft draft, DecisionContext context, Service service) {
+    if (isUnproven(service) && hasWorked(draft.state(), service, context)) {
+      draft.put(service.withLastGood(Optional.empty()));
+    }
+  }
+
+  /** When, in cluster time, the tasks of such a spec will have lasted. */
+  public static LongStream deadlines(ClusterState state, Service service) {
+    return isUnproven(service)
+        ? workingTasks(state, service).mapToLong(task -> steadyAtMillis(service, task))
+        : LongStream.empty();
+  }
+
+  private static boolean isUnproven(Service service) {
+    return service.lastGood().isPresent()
+        && service.bookkeeping().updateRun().isEmpty()
+        && service.hold().isEmpty();
+  }
+
+  private static long steadyAtMillis(Service service, Task task) {
+    return task.bookkeeping().runningSinceMillis()
+        + Math.max(
+            Failures.MIN_STEADY_MILLIS,
+            service.spec().updateOrDefault().monitorOrDefault().toMillis());
   }
 
   /** Returns the service with the target of an automatic rollback as its previous spec. */
@@ -116,18 +150,14 @@ public final class ReleaseRules {
       return service.updateStatus().flatMap(UpdateStatus::completedAt).isPresent()
           || workingTasks(state, service).findAny().isPresent();
     }
-    long steadyMillis =
-        Math.max(
-            Failures.MIN_STEADY_MILLIS,
-            service.spec().updateOrDefault().monitorOrDefault().toMillis());
+
     return !(unfinished && TaskStaleness.hasDirtyTask(state, service))
         && workingTasks(state, service)
             .anyMatch(
                 task ->
                     task.state() == TaskState.RUNNING
                         ? task.status().isConfirmedRunning()
-                            && context.clusterMillis() - task.bookkeeping().runningSinceMillis()
-                                >= steadyMillis
+                            && context.clusterMillis() >= steadyAtMillis(service, task)
                         : !unfinished);
   }
 

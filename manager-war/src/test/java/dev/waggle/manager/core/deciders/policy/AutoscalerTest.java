@@ -11,6 +11,7 @@ import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.usage.UsageHour;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.Placement;
@@ -178,6 +179,23 @@ class AutoscalerTest {
     world.pass(200);
     assertThat(world.running("api")).hasSize(7);
     assertThat(world.status("api")).startsWith("paused");
+  }
+
+  @Test
+  void the_old_release_only_grows_while_the_new_one_fits_on_no_node() {
+    Placement nowhere =
+        Clusters.service("api")
+            .constraints("node.labels.new==yes")
+            .build()
+            .spec()
+            .taskTemplateOrEmpty()
+            .placementOrDefault();
+    world.deploy(
+        API.withTaskTemplate(API.taskTemplateOrEmpty().withPlacement(Optional.of(nowhere))));
+    load(4, 100);
+    List<Task> grown = world.running("api");
+    load(0, 700);
+    assertThat(world.running("api")).hasSizeGreaterThan(2).containsAll(grown);
   }
 
   @Test

@@ -156,6 +156,136 @@ class FailedReleaseTest {
     assertThat(serving()).isEmpty();
   }
 
+  /** Deploys a release whose first task fails once, which pauses the update. */
+  private void pauseOnce(ServiceFixture service) {
+    world.hang(any -> true);
+    deploy(service);
+    world.end(
+        world.tasks("web").stream()
+            .filter(
+                task ->
+                    task.state() == TaskState.ASSIGNED && task.bookkeeping().trial().isPresent())
+            .toList(),
+        TaskState.FAILED);
+    hangBadImages();
+    assertThat(world.status("web")).startsWith("paused");
+  }
+
+  private void crash(String image) {
+    world.end(
+        world.running("web").stream().filter(task -> image(task).equals(image)).toList(),
+        TaskState.FAILED);
+    world.pass(10);
+  }
+
+  @Test
+  void an_updated_node_returns_with_the_new_release() {
+    deploy(web("v1", "pause").global());
+    pauseOnce(web("v2", "pause").global());
+    world.pass(10);
+    for (String node : world.nodesOf("web")) {
+      world.set(node, Availability.DRAIN);
+      world.pass(5);
+      world.set(node, Availability.ACTIVE);
+      world.pass(5);
+    }
+    assertThat(serving()).containsExactlyInAnyOrder("v1", "v1", "v2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void the_older_release_is_forgotten_once_the_spec_has_lasted(boolean pauses) {
+    deploy(web("v1", "pause"));
+    if (pauses) {
+      pauseOnce(web("v2", "pause"));
+    } else {
+      world.deploy(spec(web("v2", "pause")));
+      world.pass(4);
+      deploy(web("v2", "pause"));
+    }
+    world.pass(60);
+    world.end(world.running("web"), TaskState.FAILED);
+    deploy(web("bad", "rollback"));
+    failBadTasks();
+    assertThat(serving()).containsExactly("v2");
+  }
+
+  @Test
+  void a_constraint_that_replaces_no_task_leaves_no_record() {
+    deploy(web("v1", "pause"));
+    world.deploy(spec(web("v1", "pause").constraints("node.labels.out!=yes")));
+    assertThat(world.stored("web").lastGood()).isEmpty();
+  }
+
+  @Test
+  void each_slot_keeps_its_own_release() {
+    deploy(Specs.startingFirst(web("v1", "pause").replicas(3)));
+    pauseOnce(Specs.startingFirst(web("v2", "pause").replicas(3)));
+    world.pass(10);
+    deploy(Specs.startingFirst(web("bad", "pause").replicas(3)));
+    failBadTasks();
+    crash("v2");
+    assertThat(serving()).containsExactlyInAnyOrder("v1", "v1", "v2");
+  }
+
+  @Test
+  void a_release_that_the_user_rolled_back_is_not_good() {
+    deploy(web("v1", "pause"));
+    deploy(web("harmful", "pause"));
+    world.pass(30);
+    world.rollBack("web");
+    deploy(web("bad", "rollback"));
+    failBadTasks();
+    assertThat(serving()).containsExactly("v1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"fix, fix, 3", "bad, v1, 2"})
+  void a_crash_loop_gives_way_only_to_a_release_that_runs(String next, String serves, int count) {
+    deploy(web("v1", "pause").replicas(3));
+    pauseOnce(web(next, "pause").replicas(3));
+    Stream.of("v1", "v1", "v1").forEach(this::crash);
+    assertThat(serving()).hasSize(count).containsOnly(serves);
+  }
+
+  @Test
+  void tasks_follow_the_new_constraint_if_no_node_meets_the_old() {
+    deploy(web("v1", "pause").replicas(2).constraints("node.hostname==n2"));
+    pauseOnce(Specs.startingFirst(web("v1", "pause").replicas(2).constraints("node.hostname==n3")));
+    world.set("n2", NodeState.DOWN);
+    world.pass(80);
+    assertThat(world.nodesOf("web")).containsExactly("n3", "n3");
+  }
+
+  /** Without that status, the Docker CLI would wait for ever for the failing tasks. */
+  @Test
+  void scaling_keeps_the_pause_when_no_old_task_is_left() {
+    deploy(web("v1", "pause"));
+    pauseOnce(web("bad", "pause"));
+    world.scale("web", 2);
+    assertThat(world.status("web")).startsWith("paused");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop-first, 3", "start-first, 4"})
+  void the_old_release_stays_whole_until_the_new_one_finds_a_node(String order, int count) {
+    deploy(web("v1", "pause").replicas(3));
+    deploy(
+        web("v2", "pause")
+            .replicas(3)
+            .constraints("node.labels.new==yes")
+            .updating(config -> config.withOrder(order)));
+    crash("v1");
+    world.scale("web", 4);
+    world.pass(10);
+    assertThat(serving()).hasSize(count);
+    assertThat(Autoscaler.whyPaused(world.state(), world.stored("web"))).isEmpty();
+    world.label("n1", Map.of("new", "yes"));
+    world.pass(60);
+    assertThat(serving()).hasSize(4).containsOnly("v2");
+    assertThat(world.status("web")).startsWith("completed");
+  }
+
   /** Takes the only running task away, and then mends its node. */
   private void lose(String event) {
     String node = world.nodesOf("web").get(0);
