@@ -142,22 +142,6 @@ class EarlyChecksSimTest {
     assertThat(wanted(OLD)).hasSize(3);
   }
 
-  @Test
-  void the_next_release_takes_the_slot_of_a_provisional_task_first() {
-    begin(Operator.pinging(APP, 3), "stop-first", 1);
-    // An idle slot goes first, so the provisional task is not in the slot that is first anyway.
-    crashAfter(0, Collections.max(wanted(OLD), Comparator.comparing(Task::slot)));
-    world.await(
-        "an idle slot",
-        INTERVAL,
-        () -> wanted(OLD).stream().anyMatch(task -> task.state() != TaskState.RUNNING));
-    release(BAD);
-    assertThat(awaitProvisional().slot()).isEqualTo(3);
-    release(GOOD);
-    world.await("a new task", INTERVAL, () -> !wanted(GOOD).isEmpty());
-    assertThat(wanted(GOOD)).extracting(Task::slot).containsExactly(3L);
-  }
-
   @ParameterizedTest
   @CsvSource({
     "start-first, exit20, 3, 1, 3",

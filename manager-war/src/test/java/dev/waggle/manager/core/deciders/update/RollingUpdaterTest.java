@@ -36,6 +36,7 @@ import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -662,6 +663,13 @@ class RollingUpdaterTest {
                 task("web", 2).on("n1")));
     assertThat(replacedSlots(draft)).containsExactly(1L);
     assertThat(find(draft.state(), "stuck").desiredState()).isEqualTo(TaskState.SHUTDOWN);
+  }
+
+  @Test
+  void a_provisional_task_is_replaced_first() {
+    TaskFixture provisional = task("web", 2).on("n1").message(TaskStatus.PROVISIONAL);
+    assertThat(replacedSlots(decide(state(changed(2), task("web", 1).on("n1"), provisional))))
+        .containsExactly(2L);
   }
 
   @Test
