@@ -68,7 +68,12 @@ public final class StackService {
   /** Retries a failed service. If it waits for dependencies, their past failures are ignored. */
   public static void retry(Draft draft, Service service, DecisionContext context) {
     if (service.hold().isPresent()) {
-      Hold hold = service.hold().get().withWrittenAtMillis(context.clusterMillis());
+      Hold hold =
+          service
+              .hold()
+              .get()
+              .withSince(context.wallClock())
+              .withWrittenAtMillis(context.clusterMillis());
       draft.put(Holds.withHold(service.withoutUpdateStatus(), hold));
     } else {
       UpdateRetry.begin(draft, service, context);

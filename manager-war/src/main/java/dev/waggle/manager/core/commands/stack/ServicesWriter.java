@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.service.StackService;
+import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
+import dev.waggle.manager.core.deciders.orchestrator.Migrations;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -17,8 +19,10 @@ import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -26,7 +30,6 @@ import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Change;
 import dev.waggle.model.stack.StackPlan.Field;
-import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import java.util.ArrayList;
@@ -63,6 +66,14 @@ record ServicesWriter(
                         ? " was not deployed by that revision"
                         : " has no active profile")
                     + ", and stays as it is: \"docker service rm\" removes it"));
+      } else if (wanted.prune() && runningJobTask(other).isPresent()) {
+        // It may be a database migration, which must not stop half-way.
+        draft.put(PolicyRules.closeRun(draft, other, context));
+        leftOver.add(other.name());
+        notes.add(
+            Note.warning(
+                "job %s is running, and stays to finish: remove it afterwards with --prune or \"docker service rm\""
+                    .formatted(other.name())));
       } else if (wanted.prune()) {
         remove(other);
       } else {
@@ -210,16 +221,29 @@ record ServicesWriter(
             == RestartCondition.NONE) {
       notes.add(Note.warning("service " + name + " is no job, so it runs again with its old spec"));
     }
-    if (wanted.target().isEmpty() && step.running().filter(this::isRunningJob).isPresent()) {
-      notes.add(Note.warning("job " + name + " is running: its new run waits for its end"));
+    if (wanted.target().isEmpty()) {
+      step.running().flatMap(this::runningJobTask).ifPresent(task -> warnOfWait(name, task));
     }
     changes.add(new Change("service", name, action, step.fields()));
   }
 
-  private boolean isRunningJob(Service service) {
-    return service.isUnscheduledJob()
-        && before.state().tasksOf(service.id()).stream()
-            .anyMatch(task -> task.state() == TaskState.RUNNING);
+  private void warnOfWait(String name, Task running) {
+    String limit =
+        draft
+            .state()
+            .serviceNamed(name)
+            .flatMap(job -> JobProgress.timeout(draft.state(), job, running))
+            .map(timeout -> ", or stops it at the timeout of " + Words.time(timeout))
+            .orElse("");
+    notes.add(Note.warning("job " + name + " is running: its new run waits for its end" + limit));
+  }
+
+  private Optional<Task> runningJobTask(Service service) {
+    return before
+        .state()
+        .streamTasksOf(service.id())
+        .filter(task -> service.isUnscheduledJob() && Migrations.isUnderWay(task))
+        .findFirst();
   }
 
   private static void refuseIf(boolean condition, String why) {

@@ -11,7 +11,6 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Writes a stack's objects by the commands that Docker's requests use, and lists what it did. A
@@ -65,7 +65,11 @@ record StackWriter(
         writer.changes,
         unchanged,
         writer.notes,
-        wanted.target().map(StackRevision::leftOver).orElse(leftOver),
+        Stream.concat(
+                wanted.target().stream().flatMap(target -> target.leftOver().stream()),
+                leftOver.stream())
+            .distinct()
+            .toList(),
         lines.lines());
   }
 

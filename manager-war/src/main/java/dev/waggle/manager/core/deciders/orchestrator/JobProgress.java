@@ -5,10 +5,13 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.task.TaskState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +84,15 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
   /** Whether the task's program may have started, even if its node has not reported that yet. */
   public static boolean mayHaveStarted(Task task) {
     return task.desiredState() != TaskState.READY && !cannotStart(task);
+  }
+
+  /** The timeout of the task's own spec, or else that of the spec in effect. */
+  public static Optional<Duration> timeout(ClusterState state, Service job, Task task) {
+    return state
+        .specOf(task)
+        .flatMap(RetainedSpec::policies)
+        .flatMap(Policies::timeout)
+        .or(() -> TaskFactory.effective(job).policies().timeout());
   }
 
   /** The nodes on which a global job would run now. */

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,11 +27,16 @@ public final class Migrations {
             other -> other.policies().dependsOn().stream().anyMatch(job.name()::equalsIgnoreCase));
   }
 
+  /** Whether the task is starting or running. One that is still pulling can safely be stopped. */
+  public static boolean isUnderWay(Task task) {
+    return DesiredState.isWanted(task)
+        && !task.state().isBefore(TaskState.STARTING)
+        && !task.state().isTerminal();
+  }
+
   /** Whether the task goes on when the job's next run begins. Only --force stops it. */
   public static boolean mayFinish(ClusterState state, Service job, Task task) {
-    return DesiredState.isWanted(task)
-        && !task.state().isTerminal()
-        && JobProgress.mayHaveStarted(task)
+    return isUnderWay(task)
         && !NodeStanding.mustLeave(state, task)
         && job.spec().taskTemplateOrEmpty().forceUpdateOrZero()
             <= state.templateOf(task).forceUpdateOrZero()

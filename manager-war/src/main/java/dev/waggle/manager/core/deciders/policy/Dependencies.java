@@ -21,6 +21,7 @@ import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Schedule;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -83,7 +84,7 @@ public record Dependencies(
             other ->
                 (UpdateFailure.wasRolledBackForDependency(other)
                         && held.hold()
-                            .filter(hold -> !other.updatedAt().isBefore(hold.since()))
+                            .filter(hold -> !rolledBackAt(other).isBefore(hold.since()))
                             .isPresent())
                     || state.tasksOf(other.id()).stream()
                         .anyMatch(
@@ -92,6 +93,10 @@ public record Dependencies(
                                     && task.bookkeeping().statusAppliedAtMillis() > since
                                     && TaskStaleness.isDirty(state, other, task)))
         .map(other -> new Unready(name, "its update was rolled back", true));
+  }
+
+  private static Instant rolledBackAt(Service service) {
+    return service.updateStatus().flatMap(UpdateStatus::completedAt).orElse(service.updatedAt());
   }
 
   /** A cron job whose runs go on is not ready for a new spec while its own is held. */

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.stack;
 
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.Migrations;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.restart.AffectedServices;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
@@ -97,7 +98,9 @@ public final class JobSupervisor implements Decider {
     }
 
     void run() {
-      job.policies().timeout().ifPresent(timeout -> apply(Label.TIMEOUT, () -> limit(timeout)));
+      job.bookkeeping()
+          .policy()
+          .ifPresent(policy -> apply(Label.TIMEOUT, () -> limit(policy.runStartMillis())));
       if (job.cron().isPresent()) {
         apply(Label.CRON, this::failIfLate);
       } else {
@@ -124,15 +127,26 @@ public final class JobSupervisor implements Decider {
       return hasDeadlines && end <= context.clusterMillis();
     }
 
-    private void limit(Duration timeout) {
-      Migrations.stillRunning(draft.state(), job).stream()
-          .filter(task -> isOver(task.bookkeeping().runningSinceMillis(), timeout))
-          .forEach(this::stop);
-      List<Task> remaining = JobProgress.remaining(draft.state(), job);
-      OptionalLong stored = job.bookkeeping().policy().orElseThrow().runStartMillis();
-      if (stored.isEmpty()
-          ? remaining.stream().allMatch(Scheduler::isHeld)
-          : JobProgress.of(draft.state(), job, context.clusterMillis()).isOver()) {
+    private void limit(OptionalLong stored) {
+      ClusterState state = draft.state();
+      for (Task task : Migrations.stillRunning(state, job)) {
+        JobProgress.timeout(state, job, task)
+            .filter(timeout -> isOver(task.bookkeeping().runningSinceMillis(), timeout))
+            .ifPresent(any -> stop(task));
+      }
+      if (stored.isPresent() && JobProgress.of(state, job, context.clusterMillis()).isOver()) {
+        // A global job runs again on a node that joins later.
+        job = job.withPolicyState(policy -> policy.withRunStartMillis(OptionalLong.empty()));
+        return;
+      }
+      List<Task> remaining = JobProgress.remaining(state, job);
+      Duration timeout =
+          remaining.stream()
+              .flatMap(task -> JobProgress.timeout(state, job, task).stream())
+              .max(Duration::compareTo)
+              .or(() -> TaskFactory.effective(job).policies().timeout())
+              .orElse(null);
+      if (timeout == null || (stored.isEmpty() && remaining.stream().allMatch(Scheduler::isHeld))) {
         return;
       }
       long start = stored.orElse(context.clusterMillis());

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.deciders.stack;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.UnschedulableSlots;
 import dev.waggle.manager.core.deciders.reap.TaskReaper;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
@@ -54,12 +55,11 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
           .thenComparing(Task::id);
 
   public Part progress() {
-    if (service.cron().isPresent() || service.isRunClosed()) {
-      return progress(
-          Rollout.CONVERGED,
-          0,
-          0,
-          service.cron().isPresent() ? "runs by its schedule" : "not run by a rollback");
+    if (service.cron().isPresent()) {
+      return ofCronJob();
+    }
+    if (service.isRunClosed()) {
+      return progress(Rollout.CONVERGED, 0, 0, "not run by a rollback");
     }
     Collection<List<Task>> slots = slots();
     long wanted =
@@ -109,6 +109,23 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
                             : " was stopped, and its restart policy allows no other")))
         .orElseGet(
             () -> progress(Rollout.PROGRESSING, ready, wanted, waitReason(slots).orElse("")));
+  }
+
+  /** No deploy waits for a cron job's held spec: its dependency may not run until tomorrow. */
+  private Part ofCronJob() {
+    Dependencies.Unready blocker =
+        Optional.of(service)
+            .filter(Service::previousSpecServes)
+            .flatMap(new Dependencies(state, any -> true, state.clusterMillis())::blockerOfHold)
+            .orElse(null);
+    if (blocker == null) {
+      return progress(Rollout.CONVERGED, 0, 0, "runs by its schedule");
+    }
+    String text = "runs its previous spec: its new spec waits for " + blocker.name();
+    // The failed run of another cron job may be just what this deploy mends.
+    return blocker.failed() && state.serviceNamed(blocker.name()).flatMap(Service::cron).isEmpty()
+        ? progress(Rollout.FAILED, 0, 0, text + ", which has failed")
+        : progress(Rollout.CONVERGED, 0, 0, text);
   }
 
   /** Reports a crash loop. A looping service has not converged, even while its tasks run. */

@@ -37,11 +37,13 @@ public final class CronRuns {
     if (before.policies().cron().filter(schedule::hasSameTimes).isEmpty()) {
       cron = fromNow(cron, schedule, context);
     }
+    // A forced run keeps waiting for the held spec. Otherwise it would start with the previous one.
+    boolean awaited = isAwaited(before) && before.previousSpecServes();
     Service updated =
         withCron(
             job.withJobStatus(
                 job.jobStatus().orElse(new JobStatus(new JobIteration(0), Optional.empty()))),
-            cron.withRun(cron.run().map(run -> run.withAwaited(false))));
+            cron.withRun(cron.run().map(run -> run.withAwaited(awaited))));
     return forced
         ? startRun(state, updated, context.wallClock(), true, context)
         : refreshStatus(updated, context);

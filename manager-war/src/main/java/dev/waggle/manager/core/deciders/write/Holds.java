@@ -45,7 +45,8 @@ public final class Holds {
         after.cron().isPresent()
             && before.flatMap(Service::cron).isPresent()
             && after.previousSpec().isPresent();
-    if (CronRuns.isAwaited(after)) {
+    if (CronRuns.isAwaited(after)
+        && !after.jobStatus().equals(before.flatMap(Service::jobStatus))) {
       // A forced run is no part of a deploy, so it waits for no further write.
       Hold.Previous old = keepsRunning ? Hold.Previous.SERVES : Hold.Previous.NONE;
       return withHold(
@@ -85,7 +86,15 @@ public final class Holds {
                     service.stack().isPresent()
                         && state.serviceNamed(name).flatMap(Service::stack).equals(service.stack()))
             .toList();
-    Instant since = service.hold().map(Hold::since).orElse(context.wallClock());
+    // A new spec begins a new wait, so that an earlier rollback of a dependency does not fail it.
+    Instant since =
+        state
+            .services()
+            .get(service.id())
+            .filter(old -> TaskStaleness.isSameButForPlacement(old, service))
+            .flatMap(Service::hold)
+            .map(Hold::since)
+            .orElse(context.wallClock());
     return withHold(service, new Hold(previous, since, unwritten, context.clusterMillis()));
   }
 

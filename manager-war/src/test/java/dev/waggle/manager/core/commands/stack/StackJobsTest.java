@@ -8,7 +8,9 @@ import dev.waggle.manager.core.state.PayloadIds;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +32,10 @@ class StackJobsTest {
             mode: replicated-job
             labels: {dev.waggle.cron: "* * * * *"}
       """;
+  private static final String CRON_AFTER_WEB =
+      Shop.WITH_JOB
+          + "    deploy: {update_config: {failure_action: rollback}}\n"
+          + CRON.replace("[migrate]", "[web]");
   private static final String NOWHERE = "      placement: {constraints: [node.hostname==gone]}\n";
 
   private final Shop shop = new Shop();
@@ -154,11 +160,7 @@ class StackJobsTest {
 
   @Test
   void cron_keeps_the_release_that_its_dependency_went_back_to() {
-    startSecondRelease(
-        (Shop.WITH_JOB
-                + "    deploy: {update_config: {failure_action: rollback}}\n"
-                + CRON.replace("[migrate]", "[web]"))
-            .replace(":1", ":2"));
+    startSecondRelease(CRON_AFTER_WEB.replace(":1", ":2"));
     failMigration();
     world.pass(30);
     assertThat(world.starts()).endsWith("report:1");
@@ -219,5 +221,113 @@ class StackJobsTest {
       complete(MIGRATE);
       assertThat(world.starts()).contains("web:" + number);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_withdrawn_migration_that_is_pulling_never_starts(boolean rollback) {
+    shop.rollOut(release(1));
+    world.hang(task -> true);
+    shop.deploy(release(2));
+    world.pass(2);
+    if (rollback) {
+      world.rollBack(MIGRATE);
+    } else {
+      shop.deploy(release(3));
+    }
+    world.hang(task -> false);
+    world.pass(3);
+    assertThat(world.running(MIGRATE)).hasSize(1);
+    assertThat(world.starts()).doesNotContain("migrate:2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_running_migration_is_not_pruned(boolean rollback) {
+    String without = "services: {web: {image: 'web:0'}}";
+    DeployRequest prune = shop.request(without).withPrune(true);
+    shop.rollOut(without);
+    shop.deploy(Shop.WITH_JOB);
+    world.pass(2);
+    StackPlan plan = rollback ? shop.rollBack() : shop.deploy(prune).plan().orElseThrow();
+    assertThat(plan.notes().toString()).contains("job shop_migrate is running, and stays");
+    assertThat(shop.stack().newest().orElseThrow().leftOver()).containsExactly(MIGRATE);
+    shop.crash(MIGRATE);
+    shop.converge();
+    assertThat(world.starts()).containsOnlyOnce("migrate:1");
+
+    shop.deploy(prune);
+    assertThat(shop.stack().service(MIGRATE)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_forced_run_waits_for_the_newest_spec_after_another_write(boolean rollback) {
+    startSecondRelease(release(2));
+    failMigration();
+    world.force(REPORT);
+    shop.setImage(REPORT, "report:9");
+    world.pass(2);
+    assertThat(world.running(REPORT)).isEmpty();
+    if (rollback) {
+      shop.rollBack();
+      shop.converge();
+    } else {
+      shop.rollOut(release(3));
+    }
+    assertThat(world.starts())
+        .filteredOn(image -> image.startsWith("report"))
+        .containsExactly(rollback ? "report:1" : "report:3");
+  }
+
+  @Test
+  void a_node_that_joins_a_finished_global_job_gets_the_whole_timeout() {
+    world.set("n3", Availability.DRAIN);
+    shop.rollOut(withMigrationLabel(1, "timeout: 10s").replace("replicated-job", "global-job"));
+    world.set("n3", Availability.ACTIVE);
+    world.pass(5);
+    assertThat(world.nodesOf(MIGRATE)).containsExactly("n3");
+    world.pass(10);
+    assertThat(world.status(MIGRATE)).contains("timeout");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"report:2", "report:3"})
+  void an_old_rollback_does_not_hold_the_next_deploy(String image) {
+    startSecondRelease(CRON_AFTER_WEB.replace(":1", ":2"));
+    failMigration();
+    world.pass(2);
+    shop.rollOut(CRON_AFTER_WEB.replace("report:1", image));
+    world.pass(10);
+    assertThat(world.starts()).endsWith(image);
+  }
+
+  @Test
+  void the_rollout_says_that_the_new_spec_of_a_cron_job_waits() {
+    startSecondRelease(release(2));
+    assertThat(shop.status().toString()).contains("its new spec waits for shop_migrate");
+    failMigration();
+    assertThat(shop.status().services()).allMatch(part -> part.state() == Rollout.FAILED);
+  }
+
+  @Test
+  void the_timeout_of_a_held_spec_spares_the_live_release() {
+    shop.rollOut(release(1));
+    shop.deploy(release(2).replace("labels: {", "labels: {dev.waggle.timeout: 2s, "));
+    failMigration();
+    world.pass(40);
+    assertThat(world.running(REPORT)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"timeout: 5s", "timeout: 1h"})
+  void a_running_migration_keeps_its_own_timeout(String next) {
+    startSecondRelease(withMigrationLabel(2, "timeout: 30s"));
+    StackPlan plan = shop.deploy(withMigrationLabel(3, next));
+    world.pass(20);
+    assertThat(world.starts()).doesNotContain("migrate:3");
+    world.pass(15);
+    assertThat(world.starts()).contains("migrate:3");
+    assertThat(plan.notes().toString()).contains("timeout of 30");
   }
 }
