@@ -50,6 +50,7 @@ import dev.waggle.protocol.AgentMessage.Hello;
 import dev.waggle.protocol.AgentMessage.Statuses;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.NodeFaults;
+import dev.waggle.protocol.PullReport;
 import dev.waggle.protocol.SessionId;
 import dev.waggle.protocol.TaskStatusUpdate;
 import dev.waggle.protocol.lean.LeanReader;
@@ -136,6 +137,7 @@ public final class NetworkedSwarm {
     private Optional<SessionId> session = Optional.empty();
     private long applied;
     private long received;
+    private List<PullReport> pulls = List.of();
 
     /** Called for each table message that the agent keeps. */
     public BiConsumer<ManagerMessage.Networks, TableBase> tap = (news, base) -> {};
@@ -156,6 +158,12 @@ public final class NetworkedSwarm {
     @Override
     public boolean offer(ManagerMessage message) {
       keepAlives += message instanceof ManagerMessage.KeepAlive ? 1 : 0;
+      if (message instanceof ManagerMessage.Pulls orders) {
+        pulls =
+            orders.orders().stream()
+                .map(order -> new PullReport(order.id(), PullReport.State.PRESENT, ""))
+                .toList();
+      }
       if (message instanceof ManagerMessage.Networks news) {
         received = news.fence().index();
       }
@@ -298,6 +306,7 @@ public final class NetworkedSwarm {
                   agent.remark,
                   agent.report.map(report -> report.withApplied(agent.applied)))
               .withFaults(agent.faults)
+              .withPulls(agent.pulls)
               .withTimeout(agent.timeout);
       agent.session.ifPresent(
           id -> unread.add(Clusters.nodeId(name), id, beat, context.clusterMillis()));
@@ -374,6 +383,12 @@ public final class NetworkedSwarm {
     long index;
     do {
       index = state().appliedIndex();
+      agents.forEach(
+          (name, agent) -> {
+            if (!agent.pulls.isEmpty()) {
+              beat(name);
+            }
+          });
       agents.forEach(
           (name, agent) ->
               state().tasksOn(Clusters.nodeId(name)).stream()
