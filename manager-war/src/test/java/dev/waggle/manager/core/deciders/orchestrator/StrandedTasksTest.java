@@ -73,6 +73,7 @@ class StrandedTasksTest {
     swarm.work();
     Task old = newest();
     swarm.done(swarm.updateTo(spec("{\"Replicated\":{}}", "\"ContainerSpec\":{\"Image\":\"b\"}")));
+    swarm.beat(); // reports the pull
     swarm.observes(newest(), TaskState.READY);
     swarm.observes(old, TaskState.SHUTDOWN);
     Task stranded = newest();
