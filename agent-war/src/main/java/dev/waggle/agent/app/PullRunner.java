@@ -1,24 +1,26 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.image.OrderedPulls;
+import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.PullReport;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Carries out the {@link OrderedPulls}, each on a thread of its own. */
 final class PullRunner {
   private static final long RETRY_MILLIS = 1_000;
 
-  private final ImageStore store;
+  private final BiConsumer<PullOrder, Consumer<Progress>> puller;
   private final Executor worker;
   private final Executor loop;
   private final OrderedPulls pulls = new OrderedPulls(this::start);
 
-  PullRunner(ImageStore store, Executor worker, Executor loop) {
-    this.store = store;
+  PullRunner(BiConsumer<PullOrder, Consumer<Progress>> puller, Executor worker, Executor loop) {
+    this.puller = puller;
     this.worker = worker;
     this.loop = loop;
   }
@@ -43,7 +45,7 @@ final class PullRunner {
   /** Returns whether the order has a result. An engine that fails says nothing about the image. */
   private boolean attempt(PullOrder order) {
     try {
-      store.pullAhead(
+      puller.accept(
           order,
           progress ->
               report(

@@ -3,7 +3,6 @@ package dev.waggle.agent.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.image.OrderedPulls;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
@@ -27,37 +26,18 @@ class PullRunnerTest {
       new PullOrder("a.1", new ServiceId("s".repeat(25)), 1, "app:2", List.of("password"));
 
   private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
-  private final BlockingQueue<Optional<EngineFailure>> results = new LinkedBlockingQueue<>();
+  private final BlockingQueue<EngineFailure> failures = new LinkedBlockingQueue<>();
   private final CountDownLatch interrupted = new CountDownLatch(1);
   private final OrderedPulls pulls =
-      new PullRunner(new ScriptedStore(), job -> Threads.daemon("pull", job).start(), loop::add)
-          .core();
+      new PullRunner(this::pullAhead, job -> Threads.daemon("pull", job).start(), loop::add).core();
 
-  private final class ScriptedStore implements ImageStore {
-    @Override
-    public void pullAhead(PullOrder order, Consumer<Progress> progress) {
-      progress.accept(new Progress("1 of 2 layers", Optional.empty()));
-      try {
-        results
-            .take()
-            .ifPresent(
-                failure -> {
-                  throw failure;
-                });
-      } catch (InterruptedException e) {
-        interrupted.countDown();
-        throw EngineFailure.interrupted(e);
-      }
-    }
-
-    @Override
-    public List<PullResult> takePulls() {
-      return List.of();
-    }
-
-    @Override
-    public Result remove(Removal removal) {
-      return Result.ABSENT;
+  private void pullAhead(PullOrder order, Consumer<Progress> progress) {
+    progress.accept(new Progress("1 of 2 layers", Optional.empty()));
+    try {
+      throw failures.take();
+    } catch (InterruptedException e) {
+      interrupted.countDown();
+      throw EngineFailure.interrupted(e);
     }
   }
 
@@ -76,8 +56,8 @@ class PullRunnerTest {
   @Test
   void an_engine_that_fails_is_tried_again_and_a_missing_image_is_not()
       throws InterruptedException {
-    results.add(Optional.of(EngineFailure.temporary("no engine")));
-    results.add(Optional.of(EngineFailure.fatal("No such image")));
+    failures.add(EngineFailure.temporary("no engine"));
+    failures.add(EngineFailure.fatal("No such image"));
     order(ORDER);
     order(ORDER);
 
