@@ -24,7 +24,7 @@ class DockerLoginsTest {
         "compose.yaml", "services: {a: {image: me/a}, b: {image: r.test/b}, c: {image: s.test/c}}");
     user.file(
         "docker-credential-test",
-        """
+"""
 #!/bin/sh
 case $(cat) in
   https://index.docker.io/v1/) echo '{"Username":"me","Secret":"hub"}' ;;

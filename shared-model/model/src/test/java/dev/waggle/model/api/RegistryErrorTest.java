@@ -10,7 +10,7 @@ class RegistryErrorTest {
   @CsvSource(
       delimiter = '|',
       textBlock =
-          """
+"""
 DENIED|errors: denied: requested access to the resource is denied unauthorized: authentication required
 DENIED|Head "http://r.test/v2/app/manifests/1": no basic auth credentials
 DENIED|error parsing HTTP 403 response body: unexpected end of JSON input

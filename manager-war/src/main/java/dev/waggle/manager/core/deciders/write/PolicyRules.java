@@ -29,7 +29,7 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, STACK_ROLLBACK ->
           withPolicies(next, write.origin().spec().replicas());
-        // The failed update may have changed the replicas, so restore the previous spec's count.
+      // The failed update may have changed the replicas, so restore the previous spec's count.
       case AUTO_ROLLBACK -> withPolicies(next, next.spec().replicas());
       case AUTOSCALE -> next;
     };
@@ -104,7 +104,7 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST -> applyRun(write, next, forced);
       case ROLLBACK -> applyRun(write, next, false);
-        // A stack rollback starts no job, because it may be an old database migration.
+      // A stack rollback starts no job, because it may be an old database migration.
       case STACK_ROLLBACK ->
           next.isUnscheduledJob()
               ? closeRun(

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.reading.health;
 
-
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.update.ImageWait;
 import dev.waggle.manager.core.deciders.update.SpecProof;

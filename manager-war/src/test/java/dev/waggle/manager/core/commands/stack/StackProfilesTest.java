@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StackProfilesTest {
   private static final String FILE =
-      """
+"""
 services:
   web: {image: 'web:1', secrets: [key]}
   backup: {image: backup, profiles: [backup], networks: [vault], secrets: [key, own], configs: [plan]}
