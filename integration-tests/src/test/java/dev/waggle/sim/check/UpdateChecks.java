@@ -1,5 +1,6 @@
 package dev.waggle.sim.check;
 
+import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
@@ -68,15 +69,19 @@ final class UpdateChecks {
     return service.id() + "." + run.number() + "." + Place.of(service, task);
   }
 
-  /** Returns whether this task replaces one that was stopped on a usable node. */
+  /** Returns whether this task replaces one that could have stayed on its node. */
   private boolean replacesStoppedTask(Task task) {
     ClusterState state = invariants.newest();
     Optional<TaskId> stopped = task.bookkeeping().awaits();
     return stopped.isPresent()
         && stopped
             .flatMap(state.tasks()::get)
-            .flatMap(Task::nodeId)
-            .filter(node -> NodeStanding.losesTasks(state, node))
+            .filter(
+                old ->
+                    RestartRule.wasEvicted(old)
+                        || old.nodeId()
+                            .filter(node -> NodeStanding.losesTasks(state, node))
+                            .isPresent())
             .isEmpty();
   }
 
