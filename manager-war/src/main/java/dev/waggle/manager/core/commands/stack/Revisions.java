@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -40,13 +41,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
             || Drift.manualDrift(before, newest).stream()
                 .anyMatch(change -> !isRecreated(change)))) {
       StackRevision found = revision(before, ++number, Origin.FOUND, before.dialect());
-      put(
-          found.withSummary(
-              found
-                  .summary()
-                  .withBy("")
-                  .withState(StackReport.worst(StackReport.currentProgress(before)))),
-          0);
+      put(found.withSummary(found.summary().withBy("").withState(foundState())), 0);
     }
     StackRevision next =
         revision(
@@ -66,6 +61,15 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         Math.max(0, draft.state().payloadBytes() - before.state().payloadBytes()));
     trim();
     return number;
+  }
+
+  /** An update that is replaced before its spec has run is no target for a rollback. */
+  private Rollout foundState() {
+    boolean neverRan =
+        before.newest().isPresent()
+            && before.services().stream()
+                .anyMatch(service -> new ServingRelease(before.state(), service).isOld());
+    return neverRan ? Rollout.FAILED : StackReport.worst(StackReport.currentProgress(before));
   }
 
   /** Whether this deploy recreates a removed service. The state in between gets no revision. */

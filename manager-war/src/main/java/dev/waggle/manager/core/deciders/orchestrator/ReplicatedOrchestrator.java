@@ -90,7 +90,7 @@ public final class ReplicatedOrchestrator implements Decider {
     List<Long> order =
         ownData
             ? List.copyOf(present.keySet())
-            : service.isUpdatePaused()
+            : service.isUpdatePaused() || new ServingRelease(state, service).isOld()
                 ? ScaleDownOrder.runningFirst(present)
                 : ScaleDownOrder.of(present);
     return order.subList(Math.toIntExact(service.spec().replicas()), order.size());

@@ -14,6 +14,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.spec.service.FailureAction;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
@@ -63,8 +64,7 @@ public record ServingRelease(ClusterState state, Service service) {
     }
     Place place = Place.of(service, old);
     place.tasks(draft.state(), service.id()).stream()
-        .filter(
-            task -> !isOutdated(task) && task.state() != TaskState.RUNNING && !waitsForNode(task))
+        .filter(task -> !isOutdated(task) && task.state() != TaskState.RUNNING && !isOnTrial(task))
         .forEach(task -> draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context)));
     return place.tasks(draft.state(), service.id()).stream()
         .filter(task -> !waitsForNode(task))
@@ -81,7 +81,12 @@ public record ServingRelease(ClusterState state, Service service) {
 
   /** The older release that the task's slot stays with, if any. */
   private Optional<Service> keptRelease(Task old) {
-    return lastGood()
+    // A task of the new spec from before the run's start would escape its monitoring.
+    boolean isDue =
+        service.hold().isEmpty()
+            && service.bookkeeping().updateRun().filter(run -> run.slots().isEmpty()).isPresent();
+    return olderRelease()
+        .filter(any -> isDue || isStalled())
         .filter(any -> isOutdated(old) && !givesWay(old))
         // A later release may have upgraded the slot's data.
         .flatMap(
@@ -131,10 +136,14 @@ public record ServingRelease(ClusterState state, Service service) {
                 .thenComparing(this::isOutdated));
   }
 
-  /** The last good release, if the update is stalled and nothing that it needs was removed. */
   private Optional<Service> lastGood() {
+    return olderRelease().filter(any -> isStalled());
+  }
+
+  /** The last good release, if nothing that it needs was removed. */
+  private Optional<Service> olderRelease() {
     return TaskFactory.lastGood(service)
-        .filter(good -> isStalled() && !TaskStaleness.isSameRelease(good, newest()))
+        .filter(good -> !TaskStaleness.isSameRelease(good, newest()))
         .filter(this::isComplete);
   }
 
@@ -158,18 +167,19 @@ public record ServingRelease(ClusterState state, Service service) {
     return task.state() == TaskState.PENDING
         && task.desiredState() == TaskState.RUNNING
         && task.status().err().isPresent()
-        && task.bookkeeping()
-            .trial()
-            .flatMap(
-                trial ->
-                    service.bookkeeping().updateRun().filter(run -> run.number() == trial.run()))
-            .isPresent();
+        && isOnTrial(task);
   }
 
-  /**
-   * Whether the update is held, is paused, waits for a node, or has touched no slot as it waits for
-   * its image.
-   */
+  /** Whether the update awaits the result of this task, which may be the fix for the old one. */
+  private boolean isOnTrial(Task task) {
+    return task.bookkeeping()
+        .trial()
+        .flatMap(
+            trial -> service.bookkeeping().updateRun().filter(run -> run.number() == trial.run()))
+        .isPresent();
+  }
+
+  /** Whether the update is held, is paused, waits for a node, or has no task that has run yet. */
   private boolean isStalled() {
     if (service.hold().isPresent()) {
       return service.previousSpecServes();
@@ -179,15 +189,19 @@ public record ServingRelease(ClusterState state, Service service) {
         || service
             .bookkeeping()
             .updateRun()
-            .filter(run -> run.slots().isPresent() && !hasTask(run))
+            .filter(run -> run.slots().isPresent() && !hasProgressed(run))
             .isPresent();
   }
 
-  private boolean hasTask(UpdateRun run) {
+  /** An update that ignores failures need not show that its spec runs. */
+  private boolean hasProgressed(UpdateRun run) {
+    boolean continues =
+        service.spec().updateOrDefault().failureActionOrDefault() == FailureAction.CONTINUE;
     return state
         .streamTasksOf(service.id())
         .filter(task -> !Scheduler.lacksImage(task))
         .flatMap(task -> task.bookkeeping().trial().stream())
-        .anyMatch(trial -> trial.run() == run.number());
+        .anyMatch(
+            trial -> trial.run() == run.number() && (continues || trial.ranAtMillis().isPresent()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.update;
 
+import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
@@ -71,6 +72,18 @@ record MonitoredTasks(
         undecided(state, service).stream()
             .filter(task -> !isUnschedulable(task) || displacedHealthyTask(state, task));
     return Stream.concat(starting, delayed).map(task -> Place.of(service, task)).distinct().count();
+  }
+
+  /** Returns the slots that may have their turn: none gives up a task for one that cannot run. */
+  List<SlotUpdate> withoutSpared(List<SlotUpdate> waiting) {
+    boolean isStalled = new ServingRelease(state, service).isOld();
+    boolean lacksRoom =
+        service.spec().isReplicated()
+            && undecided(state, service).stream().anyMatch(MonitoredTasks::isUnschedulable);
+    return waiting.stream()
+        .filter(slot -> !(isStalled && slot.isRecovering(run)))
+        .filter(slot -> !(lacksRoom && slot.stopsWithoutGain(rules)))
+        .toList();
   }
 
   private static boolean isUnschedulable(Task task) {

@@ -2,7 +2,6 @@ package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
-import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.AffectedServices;
@@ -177,20 +176,19 @@ public final class RollingUpdater implements Decider {
   private void updateNextSlots(
       Draft draft, DecisionContext context, Service service, UpdateRun run, MonitoredTasks trials) {
     long now = context.clusterMillis();
-    // Let a new replica of the old release get its node, so that it serves meanwhile.
-    boolean isStuck = new ServingRelease(draft.state(), service).waitsForNode();
+
     List<SlotUpdate> waiting =
         SlotUpdate.of(draft, context, service).stream()
             .filter(slot -> slot.isDirty() && !slot.isTried(run))
-            .filter(slot -> !(isStuck && slot.awaitsScheduler()))
             .sorted(Comparator.comparing(SlotUpdate::rank))
             .toList();
     long inFlight = trials.inFlight(now);
     long room = Math.max(0, trials.rules().parallelism() - inFlight);
     Optional<ImageGate> gate = pulls.map(all -> new ImageGate(draft, context, trials, all));
+    List<SlotUpdate> due = trials.withoutSpared(waiting);
     List<SlotUpdate> next =
-        gate.map(images -> images.admit(waiting, room))
-            .orElseGet(() -> waiting.stream().limit(room).toList());
+        gate.map(images -> images.admit(due, room))
+            .orElseGet(() -> due.stream().limit(room).toList());
     if (gate.filter(ImageGate::hasRejected).isPresent()) {
       return; // the next round counts the failure
     }

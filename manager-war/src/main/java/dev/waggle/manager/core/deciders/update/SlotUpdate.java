@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
@@ -39,6 +40,7 @@ record SlotUpdate(
     List<Task> currentTasks,
     List<Task> attempts) {
 
+  private static final int RANK_UNFIT_NODE = 3;
   private static final Comparator<Task> RUNNING_THEN_NEW =
       Comparator.<Task, Boolean>comparing(task -> task.state() == TaskState.RUNNING)
           .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
@@ -96,9 +98,13 @@ record SlotUpdate(
     return currentTasks.stream().allMatch(this::isDirty);
   }
 
-  /** Whether the run has already updated this slot. It never tries twice. */
+  /**
+   * Whether the run has already updated this slot. It tries again only after the old release has
+   * returned to it.
+   */
   boolean isTried(UpdateRun run) {
     return attempts.stream()
+        .filter(task -> task.bookkeeping().createdAtMillis() >= newestMillis())
         .anyMatch(task -> MonitoredTasks.isIn(run, task) && !Scheduler.lacksImage(task));
   }
 
@@ -146,7 +152,7 @@ record SlotUpdate(
     return currentTasks.stream()
             .anyMatch(task -> TaskStaleness.nodeFitsNewSpec(state, service, task))
         ? 2
-        : 3;
+        : RANK_UNFIT_NODE;
   }
 
   /**
@@ -220,10 +226,29 @@ record SlotUpdate(
             task -> task.bookkeeping().createdAtMillis() < old.bookkeeping().createdAtMillis());
   }
 
-  /** Whether the scheduler has yet to look at a task of the slot. */
-  boolean awaitsScheduler() {
+  /** Whether the slot got an old task by a move or during the run, which is about to serve. */
+  boolean isRecovering(UpdateRun run) {
     return wanted().stream()
-        .anyMatch(task -> task.state() == TaskState.PENDING && task.status().err().isEmpty());
+        .anyMatch(
+            task ->
+                task.state().isBefore(TaskState.RUNNING)
+                    && (task.openMove().isPresent()
+                        || task.bookkeeping().createdAtMillis()
+                            > run.begunAtMillis().orElse(Long.MAX_VALUE))
+                    && (task.status().err().isEmpty() || Scheduler.isHeld(task))
+                    && CrashLoop.of(state, task).isEmpty());
+  }
+
+  /** Whether the update would stop a running task, and free no room that a new one can use. */
+  boolean stopsWithoutGain(UpdateRules rules) {
+    return rank() == RANK_UNFIT_NODE && overlapping(rules).isEmpty();
+  }
+
+  private long newestMillis() {
+    return currentTasks.stream()
+        .mapToLong(task -> task.bookkeeping().createdAtMillis())
+        .max()
+        .orElse(0);
   }
 
   /**
@@ -232,11 +257,7 @@ record SlotUpdate(
    */
   boolean hasTriedCurrentSpec() {
     long current = service.bookkeeping().specVersion();
-    long since =
-        currentTasks.stream()
-            .mapToLong(task -> task.bookkeeping().createdAtMillis())
-            .max()
-            .orElse(0);
+    long since = newestMillis();
     return attempts.stream()
         .filter(task -> task.bookkeeping().specVersion() == current)
         .filter(RestartRule::hasEndedByItself)

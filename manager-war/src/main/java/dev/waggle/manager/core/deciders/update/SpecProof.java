@@ -38,7 +38,13 @@ public final class SpecProof {
   private static Optional<EarlyChecks> earlyChecks(ClusterState state, Service service, Task task) {
     boolean monitored = task.bookkeeping().trial().isPresent();
     if (service.spec().isJob() || TaskStaleness.isDirty(state, service, task)) {
-      return monitored ? Optional.empty() : Optional.of(EarlyChecks.TRUSTED);
+      // A superseded release may never have worked, and must not pass for the healthy one.
+      boolean unproven =
+          service
+              .lastGood()
+              .filter(good -> good.specVersion() < task.bookkeeping().specVersion())
+              .isPresent();
+      return monitored || unproven ? Optional.empty() : Optional.of(EarlyChecks.TRUSTED);
     }
     if (startsBesideOldTask(state, service, task)) {
       // The old task serves, so waiting costs nothing. An unmonitored task here follows a failure.

@@ -328,4 +328,14 @@ class StackRollbackTest {
     assertThat(shop.image("shop_web")).isEqualTo("web:1");
     assertThat(world.state().secrets().contains(key.id())).isTrue();
   }
+
+  @Test
+  void it_skips_a_found_update_that_never_ran() {
+    shop.rollOut(FILE);
+    world.hang(any -> true);
+    shop.setImage("shop_web", "web:2");
+    shop.deploy(FILE.replace("web:1", "web:3"));
+    shop.rollBack();
+    assertThat(shop.image("shop_web")).isEqualTo("web:1");
+  }
 }

@@ -169,8 +169,7 @@ class AutoscalerTest {
   void the_old_release_scales_once_the_update_has_paused() {
     world.hang(task -> true);
     world.force("api");
-    load(8, 100);
-    assertThat(steps()).isEmpty();
+    load(8, 10);
     long failed = world.stored("api").bookkeeping().specVersion();
     world.hang(task -> task.bookkeeping().specVersion() == failed);
     world.end(

@@ -68,13 +68,13 @@ class DrainTest {
   }
 
   @Test
-  void an_update_meanwhile_starts_no_task_of_the_old_spec() {
+  void an_update_meanwhile_lets_the_move_end_first() {
     drainOnlyTaskOf(startingFirst(service("web").image("web:1")));
     world.deploy(spec(startingFirst(service("web").replicas(1).image("web:2"))));
     assertThat(world.nodesOf("web")).containsExactly("n1");
     world.hang(task -> false);
     world.pass(20);
-    assertThat(world.starts()).containsExactly("web:1", "web:2");
+    assertThat(world.starts()).containsExactly("web:1", "web:1", "web:2");
   }
 
   @Test

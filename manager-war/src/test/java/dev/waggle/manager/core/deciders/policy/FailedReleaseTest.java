@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
@@ -118,6 +119,63 @@ class FailedReleaseTest {
     Task old = world.running("web").get(0);
     lose(event);
     assertThat(world.running("web")).hasSize(1).doesNotContain(old);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"crash", "drain", "down"})
+  void a_release_that_fits_nowhere_gets_no_slot_until_it_fits(String event) {
+    deploy(Specs.startingFirst(web("good", "pause")));
+    deploy(Specs.startingFirst(web("next", "pause").constraints("node.labels.new==yes")));
+    lose(event);
+    world.scale("web", 2);
+    world.pass(10);
+    assertThat(serving()).containsExactly("good", "good");
+    world.label("n1", Map.of("new", "yes"));
+    world.pass(30);
+    assertThat(serving()).containsExactly("next", "next");
+  }
+
+  @Test
+  void old_slots_keep_their_release_while_the_first_new_task_starts() {
+    deploy(web("good", "pause").replicas(3));
+    deploy(web("bad", "pause").replicas(3));
+    world.end(world.running("web"), TaskState.FAILED);
+    world.scale("web", 4);
+    failBadTasks();
+    assertThat(serving()).hasSize(3);
+  }
+
+  @Test
+  void a_release_that_meets_a_drain_is_still_monitored() {
+    deploy(Specs.startingFirst(web("good", "rollback")));
+    world.set(world.nodesOf("web").get(0), Availability.DRAIN);
+    deploy(Specs.startingFirst(web("bad", "rollback")));
+    failBadTasks();
+    assertThat(serving()).containsExactly("good");
+  }
+
+  @Test
+  void the_restart_of_a_superseded_release_gets_no_early_checks() {
+    deploy(web("good", "pause"));
+    deploy(web("bad", "pause"));
+    deploy(web("next", "pause"), "depends-on=absent");
+    failBadTasks();
+    assertThat(world.tasks("web"))
+        .filteredOn(DesiredState::isWanted)
+        .map(task -> SpecProof.earlyChecks(world.state(), task))
+        .containsExactly(Optional.empty());
+  }
+
+  @Test
+  void a_drain_lets_a_release_that_fits_nowhere_stop_no_further_task() {
+    deploy(web("good", "pause").replicas(3));
+    deploy(web("next", "pause").replicas(3).constraints("node.labels.new==yes"));
+    Stream.of("n1", "n2", "n3")
+        .filter(node -> !world.nodesOf("web").contains(node))
+        .limit(1)
+        .forEach(node -> world.set(node, Availability.DRAIN));
+    world.pass(10);
+    assertThat(serving()).hasSize(2);
   }
 
   @Test
