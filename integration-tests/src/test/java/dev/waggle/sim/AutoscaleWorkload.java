@@ -1,6 +1,5 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Resources;
@@ -94,13 +93,7 @@ final class AutoscaleWorkload {
       case 4 -> someAgentsAreOld();
       case 5, 6 -> release(name, dice.chance(0.2) ? SimEngine.CRASHING : "alpine");
       case 7, 8 -> write(name, "another range", dice.between(0, 2), this::ranged);
-      case 9 ->
-          operator.attempt(
-              "rollback of " + name,
-              state -> {
-                Service service = Operator.service(state, name);
-                return ServiceCommands.rollback(name, Operator.updateOf(service, service.spec()));
-              });
+      case 9 -> operator.attemptRollback(name);
       default -> load(name);
     }
   }

@@ -3,7 +3,6 @@ package dev.waggle.sim;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.core.image.ImageSweeper;
-import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -55,17 +54,7 @@ class CleanupSimTest {
       world.pass(15_000);
       deploy(operator, release(number));
     }
-    operator.achieve(
-        "clean-up",
-        state -> state.cluster().orElseThrow().bookkeeping().settings().cleanup(),
-        state ->
-            new SettingsChange(
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of(true),
-                    Optional.of(Duration.ofMinutes(1)),
-                    Optional.empty())
-                .command());
+    operator.cleanUpAfter(Duration.ofMinutes(1));
 
     world.pass(3 * ImageSweeper.QUERY_MILLIS);
     world.faults().everything();

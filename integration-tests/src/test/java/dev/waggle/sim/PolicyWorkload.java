@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** An operator who changes services with policies at random, while machines and leaders fail. */
@@ -84,7 +83,7 @@ final class PolicyWorkload {
     }
     shuffled(specs).forEach(operator::create);
     work.workers().forEach(host -> operator.availability(host, Availability.ACTIVE));
-    until(moves ? 90_000 : 0, () -> !world.state().movingTasks().isEmpty());
+    world.passUntil(moves ? 90_000 : 0, () -> !world.state().movingTasks().isEmpty());
     world.faults().everything();
     if (moves) {
       // A move needs a minute under one leader, and with all tasks running.
@@ -108,7 +107,7 @@ final class PolicyWorkload {
   private void steps(int count) {
     for (int i = 0; i < count; i++) {
       // Moves are short, so faults must be aimed at them.
-      until(
+      world.passUntil(
           dice.between(0, dice.oneOf(List.of(500, 5_000, 40_000))),
           () -> !world.state().movingTasks().isEmpty());
       world.pass(dice.between(0, 1_000));
@@ -180,7 +179,7 @@ final class PolicyWorkload {
     world.pass(limit / 2);
     work.depose();
     world.state().movingTasks().stream().findFirst().ifPresent(next -> change(serviceOf(next)));
-    until(stall - limit / 2, () -> world.state().movingTasks().isEmpty());
+    world.passUntil(stall - limit / 2, () -> world.state().movingTasks().isEmpty());
   }
 
   private String serviceOf(Task task) {
@@ -263,7 +262,7 @@ final class PolicyWorkload {
     }
     String volume = "shard-1";
     operator.remove(PolicySpecs.SHARDS);
-    if (until(
+    if (world.passUntil(
         Budgets.ATTEMPT,
         () ->
             world.state().retainedSpecs().stream()
@@ -317,7 +316,7 @@ final class PolicyWorkload {
         write(spec, image, any -> PolicySpecs.withImage(spec, image));
       }
     }
-    until(
+    world.passUntil(
         SETTLES_WITHIN,
         () -> {
           chooseAmongCopies();
@@ -350,14 +349,6 @@ final class PolicyWorkload {
                 task ->
                     task.state() == TaskState.RUNNING
                         && !TaskStaleness.isDirty(state, service, task));
-  }
-
-  private boolean until(long max, BooleanSupplier condition) {
-    long end = world.now() + max;
-    while (world.now() < end && !condition.getAsBoolean()) {
-      world.pass(250);
-    }
-    return condition.getAsBoolean();
   }
 
   private List<ServiceSpec> shuffled(List<ServiceSpec> some) {

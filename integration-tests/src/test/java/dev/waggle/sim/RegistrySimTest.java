@@ -4,13 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.commands.payload.SecretCommands;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Payload;
-import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.spec.service.ServiceMode;
@@ -26,7 +23,6 @@ import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -104,17 +100,6 @@ class RegistrySimTest {
   }
 
   private static void logIn(Operator operator, String password) {
-    SecretSpec spec =
-        new SecretSpec(
-            Optional.of("login"),
-            Optional.of(Map.of(Label.REGISTRY.key(), PREFIX, Label.ON_CHANGE.key(), "replace")),
-            Optional.of(Payload.of((PREFIX + ":" + password).getBytes(UTF_8))),
-            Optional.empty(),
-            Optional.empty(),
-            Extra.NONE);
-    operator.achieve(
-        "a new login",
-        state -> state.secretNamed("login").flatMap(one -> one.spec().data()).equals(spec.data()),
-        state -> SecretCommands.create(spec));
+    operator.logIn(PREFIX, Payload.of((PREFIX + ":" + password).getBytes(UTF_8)));
   }
 }

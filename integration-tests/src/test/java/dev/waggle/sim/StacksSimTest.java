@@ -3,10 +3,8 @@ package dev.waggle.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.manager.adapter.host.LocalHost;
-import dev.waggle.manager.adapter.rest.stack.LogCodec;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.commands.payload.StackPayloads;
-import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
@@ -19,7 +17,6 @@ import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.KeptSource;
-import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.sim.check.PolicyCheck;
@@ -87,7 +84,7 @@ class StacksSimTest {
         work.trouble();
       }
       if (world.workDice().chance(0.3)) {
-        work.operator().attempt("rollback", state -> rollback());
+        work.operator().attempt("rollback", state -> Operator.stackRollback("shop"));
       } else {
         String secret = world.workDice().chance(0.2) ? "absent" : "key";
         work.operator()
@@ -180,7 +177,9 @@ class StacksSimTest {
     work.restore(world.state(), manager -> {});
     work.operator()
         .achieve(
-            "rollback", state -> state.serviceNamed("shop_x1").isPresent(), state -> rollback());
+            "rollback",
+            state -> state.serviceNamed("shop_x1").isPresent(),
+            state -> Operator.stackRollback("shop"));
     requireWhole(world, world.state());
   }
 
@@ -194,12 +193,5 @@ class StacksSimTest {
         "a converged stack",
         300_000,
         () -> world.state().revisionsOf("shop").get(0).hasConverged());
-  }
-
-  private static Command<?> rollback() {
-    return StackCommand.rollback(
-        "shop",
-        new RollbackRequest(Optional.empty(), Optional.empty(), Optional.empty(), ""),
-        new LogCodec());
   }
 }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A swarm of three managers and some workers, one service, and random faults. */
-final class Workload {
+public final class Workload {
   static final String SERVICE = "web";
 
   static final String FAILING = "flaky";
@@ -52,13 +52,13 @@ final class Workload {
   /**
    * @param skew how far a wall clock may be off
    */
-  Workload(Simulation world, Duration skew) {
+  public Workload(Simulation world, Duration skew) {
     this.skew = skew;
     this.world = world;
     this.operator = new Operator(world);
   }
 
-  Operator operator() {
+  public Operator operator() {
     return operator;
   }
 
@@ -71,7 +71,7 @@ final class Workload {
   }
 
   /** Starts three managers, the workers and the service, and waits until all tasks run. */
-  void begin(int withWorkers, long withReplicas) {
+  public void begin(int withWorkers, long withReplicas) {
     managers.add(world.swarm().init("m1"));
     managers.add(world.swarm().join("m2", Role.MANAGER));
     managers.add(world.swarm().join("m3", Role.MANAGER));
@@ -128,7 +128,7 @@ final class Workload {
   }
 
   /** Makes the faults rare that end a term, a session or a task. */
-  void calmLeaders() {
+  public void calmLeaders() {
     world.faults().with(Fault.LEADER_CHANGE, 0.0002).with(Fault.TASK_CRASHED, 0.0001);
     List.of(
             Fault.PROPOSAL_LOST,
@@ -140,7 +140,7 @@ final class Workload {
         .forEach(fault -> world.faults().with(fault, 0.001));
   }
 
-  void depose() {
+  public void depose() {
     world
         .log()
         .leader()
@@ -170,7 +170,7 @@ final class Workload {
     trouble(world.workDice().oneOf(world.hosts()));
   }
 
-  void trouble(SimHost victim) {
+  public void trouble(SimHost victim) {
     Dice dice = world.workDice();
     long lasts = dice.between(500, 20_000);
     switch ((int) dice.between(0, 13)) {
@@ -301,7 +301,7 @@ final class Workload {
   }
 
   /** Ends all faults and waits until every machine has a session. */
-  void heal() {
+  public void heal() {
     world.faults().heal();
     world.passPauses();
     world.hosts().forEach(world.trouble()::plugIn);

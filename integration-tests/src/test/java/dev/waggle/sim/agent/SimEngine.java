@@ -18,6 +18,8 @@ import dev.waggle.sim.world.Fault;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,6 +62,7 @@ public final class SimEngine {
   private final SimImages images;
   private final Set<TaskId> cancelled = new TreeSet<>();
   private final Map<TaskId, SimProgram> programs = new HashMap<>();
+  private final Set<TaskId> completed = new HashSet<>();
   private Condition condition = Condition.ANSWERS;
   private Optional<Long> stopTakes = Optional.empty();
   private final Map<String, Long> pluginBusyUntil = new HashMap<>();
@@ -97,6 +100,11 @@ public final class SimEngine {
   /** Returns the containers, even while the engine does not answer. */
   public SimContainers containers() {
     return containers;
+  }
+
+  /** Returns whether the task's program has exited with 0, whoever knows of it. */
+  public boolean hasCompleted(TaskId task) {
+    return completed.contains(task);
   }
 
   /** Reports the local volumes; empty while the engine does not answer. */
@@ -211,7 +219,7 @@ public final class SimEngine {
             return;
           }
           StepOutcome outcome =
-              answers() ? pull(order.image()) : StepOutcome.temporary("no engine");
+              answers() ? pull(order.image(), order.logins()) : StepOutcome.temporary("no engine");
           if (!(outcome instanceof StepOutcome.Failed failed)) {
             ended.accept(new PullReport(order.id(), PullReport.State.PRESENT, ""));
           } else if (failed.temporary()) {
@@ -222,12 +230,16 @@ public final class SimEngine {
         });
   }
 
-  private StepOutcome pull(String image) {
+  private StepOutcome pull(String image, List<String> logins) {
     if (image.startsWith(MISSING)) {
       return StepOutcome.fatal("No such image: " + image);
     }
     if (images.isRemoving(image)) {
       return StepOutcome.temporary("the image is being removed");
+    }
+    Optional<String> refusal = world.registry().refusal(image, logins);
+    if (refusal.isPresent() && !images.present().contains(image)) {
+      return StepOutcome.fatal("No such image: " + image + ": the pull failed: " + refusal.get());
     }
     images.pull(image);
     return StepOutcome.done();
@@ -285,7 +297,7 @@ public final class SimEngine {
           ? StepOutcome.temporary("registry does not answer")
           : StepOutcome.fatal("No such image: alpine");
     }
-    if (pull(imageOf(local)) instanceof StepOutcome.Failed failed) {
+    if (pull(imageOf(local), local.assigned().logins()) instanceof StepOutcome.Failed failed) {
       return failed;
     }
     Optional<String> gone = host.volumes().gone(local.assigned());
@@ -301,7 +313,9 @@ public final class SimEngine {
             "c" + host.name() + made++,
             new SimContainers.Slot(
                 task.serviceId().orElseThrow(), world.invariants().placeOf(task)),
-            task.jobIteration().isPresent() && !imageOf(local).startsWith(LASTING)));
+            task.jobIteration().isPresent()
+                && !imageOf(local).startsWith(LASTING)
+                && Flaw.of(imageOf(local)) == Flaw.NONE));
   }
 
   static String imageOf(LocalTask task) {
@@ -343,6 +357,9 @@ public final class SimEngine {
     program
         .timeOf("exit")
         .ifPresent(time -> world.queue().after(time.toMillis(), () -> end(id, 1, "died")));
+    program
+        .timeOf("done")
+        .ifPresent(time -> world.queue().after(time.toMillis(), () -> end(id, 0, "is done")));
     program.timeOf("ready").ifPresent(any -> checkLater(id, program));
     return StepOutcome.done(running);
   }
@@ -387,6 +404,9 @@ public final class SimEngine {
       return;
     }
     containers.end(id, exitCode);
+    if (exitCode == 0) {
+      completed.add(id);
+    }
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " " + how);
     notifyAgent(id);
   }

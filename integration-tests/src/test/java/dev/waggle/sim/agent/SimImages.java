@@ -7,6 +7,7 @@ import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.ImageQuestion;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.sim.world.Bug;
@@ -87,7 +88,8 @@ public final class SimImages {
     if (image.startsWith(REGISTRY)) {
       released.remove(image);
       sweeper.onPulled(
-          new ImageStore.PullResult(image, image, List.of(image), 1, present.add(image)),
+          new ImageStore.PullResult(
+              image, image, List.of(ImageReference.key(image)), 1, present.add(image)),
           host.millis());
       if (!ticks) {
         tick();

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /**
  * A container's program, and the engine's health checks of it. Words in the image's name give
  * seconds after the start: {@code app-ready2} has a health check that passes from then on, with
- * {@code -sick20} it fails again, and with {@code -exit20} the program crashes.
+ * {@code -sick20} it fails again, and with {@code -exit20} the program crashes. With {@code
+ * -done20} it completes.
  */
 final class SimProgram {
 

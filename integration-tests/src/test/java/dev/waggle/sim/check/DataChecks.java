@@ -1,6 +1,5 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -11,7 +10,6 @@ import dev.waggle.sim.agent.SimLocalVolumes;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
-import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -134,8 +132,4 @@ public final class DataChecks implements PolicyCheck {
       seen.merge(what, 1, Integer::sum);
     }
   }
-
-  /** A restore changes no disk. */
-  @Override
-  public void restored(ClusterState state, Instant now) {}
 }

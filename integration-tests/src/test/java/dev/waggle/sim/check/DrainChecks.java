@@ -48,7 +48,8 @@ final class DrainChecks implements PolicyCheck {
     for (Task next : step.became(DrainChecks::isMove)) {
       invariants.require(
           startsFirst(step, next)
-              && Step.beside(step.after(), next).stream().allMatch(step::isDrained),
+              && Step.beside(step.after(), next).stream()
+                  .allMatch(other -> step.isDrained(other) || Step.isUnplacedUpdate(other)),
           () -> "a drain starts first unasked: " + next);
       if (Step.beside(step.before(), next).stream()
           .filter(DrainChecks::isMove)

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Checks the invariants that must hold after every simulated event, under any fault. */
 public final class Invariants {
@@ -107,6 +108,8 @@ public final class Invariants {
       require(state.clusterMillis() >= newest.clusterMillis(), "cluster time went back");
       ClusterState before = newest;
       newest = state;
+      Step step = new Step(before, state, applied.events());
+      forgetAttempts(step);
       applied.events().forEach(this::checkEvent);
       applied.events().stream()
           .flatMap(event -> event.after().stream())
@@ -124,7 +127,7 @@ public final class Invariants {
       due.forEach(nodes::check);
       due.forEach(node -> ConsentChecks.check(this, node));
       due.forEach(starts::noteDown);
-      policies.forEach(check -> check.applied(new Step(before, state, applied.events())));
+      policies.forEach(check -> check.applied(step));
       if (world.hasNetworks()) {
         List<String> doubles = NetworkInvariants.doubles(state.objects());
         require(doubles.isEmpty(), () -> "held twice: " + doubles);
@@ -211,19 +214,39 @@ public final class Invariants {
     RestartPolicy policy = service.spec().taskTemplateOrEmpty().restartOrDefault();
     long max = policy.maxAttemptsOrZero();
     if (max == 0 || task.bookkeeping().handover().isPresent() || !policy.windowOrZero().isZero()) {
+
       return;
     }
     String slot =
         service.id()
             + " "
-            + service.spec().hashCode()
+            + task.bookkeeping().specVersion()
             + " "
             + task.jobIteration()
             + " "
             + placeOf(task);
     Set<TaskId> made = attempts.computeIfAbsent(slot, key -> new TreeSet<>());
+    if (task.bookkeeping().trial().isPresent()) {
+      made.clear(); // each update tries the slot anew
+    }
     made.add(task.id());
     require(made.size() <= max + 1, made.size() + " attempts, not 1 + " + max + ": " + slot);
+  }
+
+  /**
+   * A written spec has all attempts again. The restart of an outdated task spends that task's own.
+   */
+  private void forgetAttempts(Step step) {
+    Stream.concat(
+            step.put(Service.class).stream().filter(step::changesSpecOf),
+            step.failed().stream()
+                .flatMap(
+                    task ->
+                        step
+                            .serviceOf(task)
+                            .filter(service -> TaskStaleness.isDirty(newest, service, task))
+                            .stream()))
+        .forEach(service -> attempts.keySet().removeIf(slot -> slot.startsWith(service.key())));
   }
 
   private void checkTask(Task before, Task after) {
@@ -261,7 +284,10 @@ public final class Invariants {
             && live.stream().filter(t -> TaskStaleness.isDirty(newest, service.get(), t)).count()
                 == 1;
     require(
-        live.size() <= 1 || oneFollowsTheOther || isMove(live),
+        live.size() <= 1
+            || oneFollowsTheOther
+            || isMove(live)
+            || isMove(live.stream().filter(t -> !Step.isUnplacedUpdate(t)).toList()),
         () -> live.size() + " tasks are wanted in slot " + place);
   }
 

@@ -20,5 +20,5 @@ public interface PolicyCheck {
   default void started(SimHost host, TaskId task) {}
 
   /** Called after a restore, with the wall clock of the restored manager. */
-  void restored(ClusterState state, Instant now);
+  default void restored(ClusterState state, Instant now) {}
 }

@@ -7,6 +7,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Runs the checks of all policies, and records which cases occurred. */
 public final class PolicyChecks {
@@ -36,17 +38,25 @@ public final class PolicyChecks {
   }
 
   public PolicyChecks(Simulation world) {
+    this(world, met -> Stream.of(new OrderChecks(world.invariants(), met)));
+  }
+
+  /** For atomic deploys, which {@link OrderChecks} cannot judge: these checks take its place. */
+  public static PolicyChecks with(Simulation world, PolicyCheck... own) {
+    return new PolicyChecks(world, met -> Stream.of(own));
+  }
+
+  private PolicyChecks(Simulation world, Function<Set<Met>, Stream<PolicyCheck>> own) {
     this.world = world;
     Invariants invariants = world.invariants();
     rebalance = new RebalanceChecks(invariants, met);
     pins = new PinChecks(invariants, met);
     all =
-        List.of(
-            rebalance,
-            new DrainChecks(invariants, met),
-            new OrderChecks(invariants, met),
-            new CronChecks(world, met),
-            pins);
+        Stream.concat(
+                own.apply(met),
+                Stream.of(
+                    rebalance, new DrainChecks(invariants, met), new CronChecks(world, met), pins))
+            .toList();
     all.forEach(invariants::add);
     tick();
   }

@@ -66,13 +66,9 @@ public final class RebalanceChecks implements PolicyCheck {
       }
     }
     step.became(Step::serves).forEach(task -> runsSince.put(task.id(), step.now()));
-    step.became(RebalanceChecks::hasFailed).forEach(task -> doubtful.add(Spot.of(task)));
+    step.failed().forEach(task -> doubtful.add(Spot.of(task)));
     moves(step.before()).forEach(next -> goesOn(step, next));
     step.created().stream().filter(RebalanceChecks::isMove).forEach(next -> begins(step, next));
-  }
-
-  private static boolean hasFailed(Task task) {
-    return task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED;
   }
 
   private static boolean isMove(Task task) {
@@ -144,7 +140,7 @@ public final class RebalanceChecks implements PolicyCheck {
       doubtful.add(Spot.of(was));
     }
     // The entry that learns of a failure may remove the task, too.
-    if (next.map(RebalanceChecks::hasFailed).orElse(!was.state().isBefore(TaskState.ASSIGNED))) {
+    if (next.map(Step::hasFailed).orElse(!was.state().isBefore(TaskState.ASSIGNED))) {
       restsUntil.put(Spot.of(was), step.now() + REST);
       met.add(Met.MOVE_FAILED);
     }

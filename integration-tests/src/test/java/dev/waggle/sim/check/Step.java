@@ -38,6 +38,10 @@ public record Step(ClusterState before, ClusterState after, List<ClusterEvent> e
     return became(any -> true);
   }
 
+  List<Task> failed() {
+    return became(Step::hasFailed);
+  }
+
   List<Task> assigned() {
     return became(task -> !task.state().isBefore(TaskState.ASSIGNED) && Invariants.wanted(task));
   }
@@ -84,6 +88,15 @@ public record Step(ClusterState before, ClusterState after, List<ClusterEvent> e
         .filter(other -> other.slot() == task.slot() && !other.id().equals(task.id()))
         .filter(Invariants::wanted)
         .toList();
+  }
+
+  static boolean hasFailed(Task task) {
+    return task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED;
+  }
+
+  /** Whether an update has created the task, and found no node. A drain's move may pass it. */
+  static boolean isUnplacedUpdate(Task task) {
+    return task.bookkeeping().trial().isPresent() && task.nodeId().isEmpty();
   }
 
   static boolean serves(Task task) {

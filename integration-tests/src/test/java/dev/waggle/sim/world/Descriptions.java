@@ -3,6 +3,7 @@ package dev.waggle.sim.world;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.node.EngineDescription;
 import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.object.node.PluginDescription;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.Resources;
@@ -25,7 +26,9 @@ public final class Descriptions {
         new Platform(Optional.of("x86_64"), Optional.of("linux"), Extra.NONE),
         new Resources(Optional.of(NANO_CPUS), Optional.of(MEMORY), Optional.empty(), Extra.NONE),
         new EngineDescription(
-            Optional.of("20.10.24"), Optional.of(Map.of()), Optional.of(List.of())),
+            Optional.of("20.10.24"),
+            Optional.of(Map.of()),
+            Optional.of(List.of(new PluginDescription("Network", "host")))),
         TlsInfo.EMPTY,
         Optional.empty());
   }

@@ -1,10 +1,14 @@
 package dev.waggle.sim.world;
 
+import dev.waggle.manager.adapter.rest.stack.LogCodec;
 import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.commands.payload.SecretCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.commands.service.ServiceUpdate.AuthFrom;
+import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
@@ -15,17 +19,22 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.ResourceRequirements;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.manager.SimManager;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,6 +167,21 @@ public final class Operator {
                 updateOf(service(state, name), service(state, name).spec())));
   }
 
+  public void attemptRollback(String name) {
+    attempt(
+        "rollback of " + name,
+        state ->
+            ServiceCommands.rollback(
+                name, updateOf(service(state, name), service(state, name).spec())));
+  }
+
+  public static Command<?> stackRollback(String stack) {
+    return StackCommand.rollback(
+        stack,
+        new RollbackRequest(Optional.empty(), Optional.empty(), Optional.empty(), ""),
+        new LogCodec());
+  }
+
   public static Command<?> changed(Service service, UnaryOperator<ServiceSpec> change) {
     return ServiceCommands.update(
         service.id().value(), updateOf(service, change.apply(service.spec())));
@@ -196,6 +220,44 @@ public final class Operator {
 
   public static Service service(ClusterState state, String name) {
     return state.serviceNamed(name).orElseThrow();
+  }
+
+  // --- secrets and settings
+
+  /** Returns a secret that replaces the one of its name. */
+  public static SecretSpec replacing(String name, Map<String, String> labels, Payload data) {
+    Map<String, String> all = new TreeMap<>(labels);
+    all.put(Label.ON_CHANGE.key(), "replace");
+    return new SecretSpec(
+        Optional.of(name),
+        Optional.of(all),
+        Optional.of(data),
+        Optional.empty(),
+        Optional.empty(),
+        Extra.NONE);
+  }
+
+  /** Stores or replaces the registry secret. */
+  public void logIn(String prefix, Payload account) {
+    SecretSpec spec = replacing("login", Map.of(Label.REGISTRY.key(), prefix), account);
+    achieve(
+        "a new login",
+        state -> state.secretNamed("login").flatMap(one -> one.spec().data()).equals(spec.data()),
+        state -> SecretCommands.create(spec));
+  }
+
+  public void cleanUpAfter(Duration idle) {
+    achieve(
+        "clean-up",
+        state -> state.cluster().orElseThrow().bookkeeping().settings().cleanup(),
+        state ->
+            new SettingsChange(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(true),
+                    Optional.of(idle),
+                    Optional.empty())
+                .command());
   }
 
   // --- nodes

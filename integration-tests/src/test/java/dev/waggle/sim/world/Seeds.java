@@ -23,7 +23,7 @@ public final class Seeds {
     return !isReplay() && SeedShare.current() != SeedShare.FEW;
   }
 
-  static boolean isReplay() {
+  public static boolean isReplay() {
     return System.getProperty("waggle.sim.seed") != null;
   }
 

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.Epoch;
 import dev.waggle.sim.agent.SimLoad;
+import dev.waggle.sim.agent.SimRegistry;
 import dev.waggle.sim.agent.SimStorage;
 import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.check.LifecycleChecks;
@@ -44,6 +45,7 @@ public final class Simulation {
   private final SimSwarm swarm = new SimSwarm(this);
   private final SimLoad load = new SimLoad(this);
   private final SimStorage storage = new SimStorage(this);
+  private final SimRegistry registry = new SimRegistry();
   private final Trouble trouble = new Trouble(this);
   private final LifecycleChecks lifecycle = new LifecycleChecks(this);
   private final Map<Epoch, SimLog> logs = new LinkedHashMap<>();
@@ -183,6 +185,10 @@ public final class Simulation {
     return storage;
   }
 
+  public SimRegistry registry() {
+    return registry;
+  }
+
   public SimLoad load() {
     return load;
   }
@@ -272,6 +278,15 @@ public final class Simulation {
     while (queue.runNext(end)) {
       // every event checks its invariants itself
     }
+  }
+
+  /** Polls the condition for at most {@code max}, and returns whether it holds. */
+  public boolean passUntil(long max, BooleanSupplier condition) {
+    long end = now() + max;
+    while (now() < end && !condition.getAsBoolean()) {
+      pass(250);
+    }
+    return condition.getAsBoolean();
   }
 
   /** Advances time until no process is paused. {@link Budgets} do not include pauses. */
