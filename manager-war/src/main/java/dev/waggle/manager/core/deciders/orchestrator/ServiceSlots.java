@@ -68,12 +68,14 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> ended
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns the current tasks of a present slot, without its task history. */
+  /**
+   * Returns the tasks to remove with a present slot. The newest is among them even if it has failed
+   * beside an older one, or it would keep the slot present.
+   */
   List<Task> currentTasks(long slot) {
-    Task newest = ended.get(slot);
-    return newest == null
-        ? tasksIn(slot).stream().filter(DesiredState::isWanted).toList()
-        : List.of(newest);
+    List<Task> all = tasksIn(slot);
+    Task newest = ended.getOrDefault(slot, all.get(all.size() - 1));
+    return all.stream().filter(task -> DesiredState.isWanted(task) || task.equals(newest)).toList();
   }
 
   /** All tasks of the slot, its history included, oldest first. */

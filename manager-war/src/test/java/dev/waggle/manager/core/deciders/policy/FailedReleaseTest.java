@@ -167,6 +167,18 @@ class FailedReleaseTest {
   }
 
   @Test
+  void a_slot_that_is_scaled_away_does_not_return_for_its_failed_release() {
+    deploy(Specs.startingFirst(web("good", "pause").maxAttempts(1)));
+    deploy(Specs.startingFirst(web("bad", "pause").maxAttempts(1)));
+    failBadTasks();
+    failBadTasks();
+    world.rollBack("web");
+    world.pass(40);
+    world.scale("web", 0);
+    assertThat(world.status("web")).isEmpty();
+  }
+
+  @Test
   void a_drain_lets_a_release_that_fits_nowhere_stop_no_further_task() {
     deploy(web("good", "pause").replicas(3));
     deploy(web("next", "pause").replicas(3).constraints("node.labels.new==yes"));
