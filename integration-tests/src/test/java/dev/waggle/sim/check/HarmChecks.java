@@ -10,10 +10,13 @@ import dev.waggle.model.spec.service.FailureAction;
 import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.agent.Flaw;
+import dev.waggle.sim.agent.SimContainers;
 import dev.waggle.sim.check.ReleaseFacts.Seen;
 import dev.waggle.sim.world.Simulation;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks for what a healthy task is stopped, and that a drain costs no slot. */
@@ -22,6 +25,9 @@ public final class HarmChecks implements PolicyCheck {
   private final ReleaseFacts facts;
   private final Map<String, Integer> drains = new HashMap<>();
 
+  /** The slots that came with a bad release, and so cost no healthy task. */
+  private final Set<SimContainers.Slot> added = new HashSet<>();
+
   public HarmChecks(Simulation world, ReleaseFacts facts) {
     this.world = world;
     this.facts = facts;
@@ -29,6 +35,14 @@ public final class HarmChecks implements PolicyCheck {
 
   @Override
   public void applied(Step step) {
+    for (Task task : step.created()) {
+      Service service = step.serviceOf(task).orElseThrow();
+      if (Flaw.of(image(step.after(), task)).works()) {
+        added.remove(slotOf(service, task));
+      } else if (step.changesSpecOf(service) && Step.beside(step.before(), task).isEmpty()) {
+        added.add(slotOf(service, task));
+      }
+    }
     for (Task old : step.stopped()) {
       Service service = step.serviceOf(old).orElseThrow();
       if (service.spec().isJob() || !facts.serves(old)) {
@@ -54,6 +68,10 @@ public final class HarmChecks implements PolicyCheck {
     }
   }
 
+  static SimContainers.Slot slotOf(Service service, Task task) {
+    return new SimContainers.Slot(service.id(), Place.of(service, task));
+  }
+
   private static Stream<Task> inPlaceOf(ClusterState state, Service service, Task task) {
     return Place.of(service, task).tasks(state, service.id()).stream().filter(Invariants::wanted);
   }
@@ -75,6 +93,7 @@ public final class HarmChecks implements PolicyCheck {
       long lost =
           step.after().tasksOf(service.id()).stream()
               .filter(Invariants::wanted)
+              .filter(task -> !added.contains(slotOf(service, task)))
               .filter(
                   task ->
                       inPlaceOf(step.after(), service, task)

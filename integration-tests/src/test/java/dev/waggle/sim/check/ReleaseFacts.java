@@ -1,7 +1,6 @@
 package dev.waggle.sim.check;
 
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
@@ -136,7 +135,7 @@ public final class ReleaseFacts implements PolicyCheck {
                           other.nodeId().isPresent() && other.bookkeeping().trial().isPresent()))) {
         if (Stream.concat(Stream.of(task), Step.beside(step.after(), task).stream())
             .anyMatch(one -> !Flaw.of(image(step.after(), one)).works())) {
-          exposed.add(new SimContainers.Slot(service.id(), Place.of(service, task)));
+          exposed.add(HarmChecks.slotOf(service, task));
         }
       }
     }
