@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * Asks registries through the engine, which has the host's proxies, mirrors and certificates.
@@ -32,11 +31,9 @@ public record EngineRegistries(Optional<Path> engine) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_REASON = 400;
 
-  /** Base64, so it is safe in a header line. Other credentials are ignored, as in Docker. */
-  private static final Pattern CREDENTIALS = Pattern.compile("[\\w+/=-]{1,65536}");
-
   Answer manifest(String image, Optional<String> registryAuth) {
-    String auth = registryAuth.filter(CREDENTIALS.asMatchPredicate()).orElse("");
+    // Malformed credentials are ignored, as in Docker.
+    String auth = registryAuth.filter(RegistryAuth::isWellFormed).orElse("");
     try {
       HttpAnswer answer =
           http().get("/distribution/" + image + "/json", TIMEOUT, "X-Registry-Auth: " + auth);

@@ -12,7 +12,14 @@ public final class RegistryAuth {
   private static final Pattern SERVER =
       Pattern.compile("(?i)\"serveraddress\"\\s*+:\\s*+\"([^\"]++)");
 
+  private static final Pattern BASE64 = Pattern.compile("[\\w+/=-]{1,65536}");
+
   private RegistryAuth() {}
+
+  /** Whether the value has only the characters of Base64, so that it is safe in a header line. */
+  public static boolean isWellFormed(String header) {
+    return BASE64.matcher(header).matches();
+  }
 
   /** Whether the login names a registry, and it is not the image's. */
   public static boolean isForOtherRegistry(String header, String image) {

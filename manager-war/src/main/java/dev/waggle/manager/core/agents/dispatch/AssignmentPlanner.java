@@ -93,11 +93,12 @@ public final class AssignmentPlanner {
   }
 
   /** Returns everything that the node has to run. {@code term} is this leader's Raft term. */
-  static AssignmentSet completeSet(ClusterState state, NodeId node, long term, long sequence) {
+  static AssignmentSet completeSet(
+      ClusterState state, NodeId node, long term, long sequence, SpecProof proof) {
     List<AssignedTask> tasks =
         state.tasksOn(node).stream()
             .filter(AssignmentPlanner::isAssigned)
-            .map(task -> assignment(state, task))
+            .map(task -> assignment(state, task, proof))
             .toList();
     NeededPayloads needed = NeededPayloads.of(state, node);
     return new AssignmentSet(
@@ -110,7 +111,12 @@ public final class AssignmentPlanner {
 
   /** Returns the change of the node's assignments between two states, if any. */
   static Optional<AssignmentChange> diff(
-      ClusterState before, ClusterState after, NodeId node, long term, long sequence) {
+      ClusterState before,
+      ClusterState after,
+      NodeId node,
+      long term,
+      long sequence,
+      SpecProof proof) {
     Map<TaskId, Task> previous = new LinkedHashMap<>();
     before.tasksOn(node).forEach(task -> previous.put(task.id(), task));
     List<AssignedTask> changed =
@@ -121,7 +127,7 @@ public final class AssignmentPlanner {
                     needsSending(Optional.ofNullable(previous.get(task.id())), task)
                         || !login(before, task).equals(login(after, task))
                         || !dataGuard(before, task).equals(dataGuard(after, task)))
-            .map(task -> assignment(after, task))
+            .map(task -> assignment(after, task, proof))
             .toList();
     after.tasksOn(node).forEach(task -> previous.remove(task.id()));
     List<TaskId> removed =
@@ -155,7 +161,7 @@ public final class AssignmentPlanner {
         .isEmpty();
   }
 
-  private static AssignedTask assignment(ClusterState state, Task task) {
+  private static AssignedTask assignment(ClusterState state, Task task, SpecProof proof) {
     RetainedSpec spec =
         state
             .specWithDefaultsOf(task)
@@ -181,7 +187,7 @@ public final class AssignmentPlanner {
         spec.policiesOrNone().run(),
         dataGuard(state, task),
         logins.stream().skip(1).findFirst(),
-        SpecProof.earlyChecks(state, task));
+        proof.earlyChecks(state, task));
   }
 
   /** Returns the node's pre-start check of the task's volumes; empty once the task has started. */

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.agents.dispatch;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.nettable.SwarmThrottle;
 import dev.waggle.manager.core.agents.nettable.TableFeeds;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -52,6 +53,7 @@ public final class SessionFeeds {
 
   private final SwarmThrottle sweeps = new SwarmThrottle();
   private final ImageCleanup cleanup = new ImageCleanup();
+  private final SpecProof proof = new SpecProof();
   private final Dispatcher dispatcher;
   private final TableFeeds tables;
   private final PullFeed pulls;
@@ -133,7 +135,7 @@ public final class SessionFeeds {
   /** Sends the complete set; a second stream of the session takes the place of the first. */
   public void open(NodeId node, SessionId session, Stream stream, ClusterState state) {
     close(node);
-    OpenStream opened = new OpenStream(session, stream, new AssignmentFeed(node, term));
+    OpenStream opened = new OpenStream(session, stream, new AssignmentFeed(node, term, proof));
     streams.put(node, opened);
     pulls.onOpened(node);
     tables.onOpened(node, dispatcher.takeTableDigest(node));

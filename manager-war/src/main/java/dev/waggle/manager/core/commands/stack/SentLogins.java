@@ -2,17 +2,16 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.api.RegistryAuth;
 import dev.waggle.model.policy.RegistryPrefix;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** The registry logins of a deploy or rollback. They are stored only with the services. */
 public final class SentLogins {
-  private static final Pattern BASE64 = Pattern.compile("[\\w+/=-]{1,65536}");
 
   private final Map<String, String> byHost = new TreeMap<>();
 
@@ -30,7 +29,7 @@ public final class SentLogins {
     sent.orElse(Map.of())
         .forEach(
             (server, login) -> {
-              if (!BASE64.matcher(login).matches()) {
+              if (!RegistryAuth.isWellFormed(login)) {
                 throw new RejectedException(
                     Rejection.badParameter(
                         "invalid RegistryAuth: write each login as in X-Registry-Auth, in 64 KB at most"));

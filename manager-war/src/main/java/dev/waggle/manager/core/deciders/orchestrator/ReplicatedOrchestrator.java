@@ -61,11 +61,18 @@ public final class ReplicatedOrchestrator implements Decider {
     long missing = service.spec().replicas() - slots.count();
     Set<Long> refilled =
         missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MAX_PER_ROUND)) : Set.of();
+    // All new slots get the same release, and choosing it reads all tasks.
+    Service release =
+        refilled.isEmpty()
+            ? service
+            : new ServingRelease(draft.state(), service).forEmpty(Place.inSlot(1), List.of());
     refilled.stream()
         .limit(draft.isBacklogged() ? MAX_WHEN_BUSY : refilled.size())
         .forEach(
             slot ->
-                replacement.fill(draft, context, service, Place.inSlot(slot), slots.tasksIn(slot)));
+                draft.put(
+                    replacement.newTask(
+                        draft, context, release, Place.inSlot(slot), slots.tasksIn(slot))));
     // The history of a slot that was scaled away stays, as in Docker, until the next change.
     if (draft.hasChanged(service)) {
       slots

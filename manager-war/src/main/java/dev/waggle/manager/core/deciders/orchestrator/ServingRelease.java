@@ -156,8 +156,7 @@ public record ServingRelease(ClusterState state, Service service) {
   public boolean waitsForNode() {
     return service.bookkeeping().updateRun().isPresent()
         && service.lastGood().isPresent()
-        && state
-            .streamTasksOf(service.id())
+        && state.unassignedTasksOf(service.id()).stream()
             .filter(this::waitsForNode)
             .flatMap(task -> Place.of(service, task).tasks(state, service.id()).stream())
             .anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED));

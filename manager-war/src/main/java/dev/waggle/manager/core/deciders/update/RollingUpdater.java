@@ -76,8 +76,8 @@ public final class RollingUpdater implements Decider {
       draft.markDirty(service.id()); // a run needs all slots, and a node may have missed an update
     }
     updateTrials(draft, context, service);
-    List<SlotUpdate> overlapping = SlotUpdate.withExtraTasks(draft, service);
-    overlapping.forEach(slot -> slot.stopExtraTasks(draft, context));
+    List<OverlappingSlot> overlapping = OverlappingSlot.all(draft, service);
+    overlapping.forEach(slot -> slot.reduce(draft, context));
     Optional<UpdateRun> run = service.bookkeeping().updateRun();
     if (service.hold().isPresent()) {
       pulls
@@ -107,10 +107,10 @@ public final class RollingUpdater implements Decider {
       DecisionContext context,
       Service service,
       UpdateRun run,
-      List<SlotUpdate> overlapping) {
+      List<OverlappingSlot> overlapping) {
     List<Task> adopted = MonitoredTasks.undecided(draft.state(), service);
     Set<Place> places = new HashSet<>();
-    overlapping.forEach(slot -> places.add(slot.place()));
+    overlapping.forEach(overlap -> places.add(overlap.slot().place()));
     SlotUpdate.of(draft, context, service).stream()
         .filter(slot -> slot.isDirty() || (service.isRollingBack() && slot.lastLackedImage()))
         .forEach(slot -> places.add(slot.place()));

@@ -9,7 +9,6 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskStamps;
-import dev.waggle.manager.core.state.slot.DirtyPlaces;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.id.NodeId;
@@ -17,7 +16,6 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
-import dev.waggle.model.policy.Labels;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.util.Comparator;
@@ -41,24 +39,10 @@ record SlotUpdate(
     List<Task> attempts) {
 
   private static final int RANK_UNFIT_NODE = 3;
-  private static final Comparator<Task> RUNNING_THEN_NEW =
+  static final Comparator<Task> RUNNING_THEN_NEW =
       Comparator.<Task, Boolean>comparing(task -> task.state() == TaskState.RUNNING)
           .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
           .thenComparing(Task::id);
-
-  /**
-   * Returns the slots with an active task beside another, or beside a newer completed one. Includes
-   * nodes that the update skips, but not slots with a move in progress.
-   */
-  static List<SlotUpdate> withExtraTasks(Draft draft, Service service) {
-    ClusterState state = draft.state();
-    return DirtyPlaces.withHistory(draft, service).entrySet().stream()
-        .map(
-            slot -> new SlotUpdate(state, service, slot.getKey(), slot.getValue(), slot.getValue()))
-        .filter(slot -> slot.wanted().size() > (slot.isDone() ? 0 : 1))
-        .filter(slot -> slot.wanted().stream().noneMatch(task -> task.openMove().isPresent()))
-        .toList();
-  }
 
   /** Returns the slots that an update of the service visits. */
   static List<SlotUpdate> of(Draft draft, DecisionContext context, Service service) {
@@ -76,21 +60,14 @@ record SlotUpdate(
         .toList();
   }
 
-  private boolean isDirty(Task task) {
+  boolean isDirty(Task task) {
     return TaskStaleness.isDirty(state, service, task);
   }
 
-  private List<Task> wanted() {
+  List<Task> wanted() {
     return currentTasks.stream()
         .filter(task -> !task.desiredState().isAfter(TaskState.RUNNING))
         .toList();
-  }
-
-  /** Whether the newest task is clean and has completed as intended. */
-  private boolean isDone() {
-    return newest()
-        .filter(task -> MonitoredTasks.isDone(state, task) && !isDirty(task))
-        .isPresent();
   }
 
   /** Whether none of the slot's current tasks matches the spec. */
@@ -108,7 +85,7 @@ record SlotUpdate(
         .anyMatch(task -> MonitoredTasks.isIn(run, task) && !Scheduler.lacksImage(task));
   }
 
-  private Optional<Task> newest() {
+  Optional<Task> newest() {
     return attempts.stream()
         .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
   }
@@ -155,51 +132,6 @@ record SlotUpdate(
         : RANK_UNFIT_NODE;
   }
 
-  /**
-   * Reduces the slot to its best clean task. Until that task runs or completes, one outdated task
-   * may keep serving, unless the run must start the slot over.
-   */
-  void stopExtraTasks(Draft draft, DecisionContext context) {
-    Optional<Task> next = wanted().stream().filter(t -> !isDirty(t)).max(RUNNING_THEN_NEW);
-    Optional<Task> before =
-        isDone() || next.filter(task -> task.state() == TaskState.RUNNING).isPresent()
-            ? Optional.empty()
-            : serving();
-    wanted().stream()
-        .filter(task -> !next.equals(Optional.of(task)) && !before.equals(Optional.of(task)))
-        .forEach(task -> stop(draft, context, task));
-    next.filter(task -> before.isPresent() && mustStartOver(task))
-        .ifPresent(task -> stop(draft, context, MonitoredTasks.withoutTrial(task)));
-  }
-
-  /**
-   * Whether a clean task that is not yet running must be stopped, so that the run updates the slot
-   * afresh. With stop-first, it may be waiting for a resource of the old task, such as a port. And
-   * if it is a restart from an earlier run, no run would monitor it.
-   */
-  private boolean mustStartOver(Task clean) {
-    return service
-        .bookkeeping()
-        .updateRun()
-        .filter(
-            run ->
-                overlapping(UpdateRules.of(service)).isEmpty()
-                    || (run.slots().isEmpty()
-                        && !MonitoredTasks.isUndecided(clean)
-                        && !isOnlyScaled()))
-        .isPresent();
-  }
-
-  /** Whether only the replica count changed. An earlier failure must not pause or undo scaling. */
-  private boolean isOnlyScaled() {
-    return service
-        .previousSpec()
-        .filter(before -> before.taskTemplate().equals(service.spec().taskTemplate()))
-        .filter(before -> !before.mode().equals(service.spec().mode()))
-        .filter(before -> Labels.policies(before).run().equals(service.policies().run()))
-        .isPresent();
-  }
-
   /** Returns the old task that keeps running while its replacement starts, if any. */
   Optional<Task> overlapping(UpdateRules rules) {
     return rules.isStartFirst()
@@ -208,7 +140,7 @@ record SlotUpdate(
   }
 
   /** Returns the outdated task that is running or starting, if any. */
-  private Optional<Task> serving() {
+  Optional<Task> serving() {
     return wanted().stream()
         .filter(this::isDirty)
         .filter(
@@ -321,7 +253,7 @@ record SlotUpdate(
     return UpdatableSlots.newTask(draft, context, service, place, attempts);
   }
 
-  private static void stop(Draft draft, DecisionContext context, Task task) {
+  static void stop(Draft draft, DecisionContext context, Task task) {
     draft.put(TaskStamps.desired(task, TaskState.SHUTDOWN, context));
   }
 }

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Trial;
@@ -22,20 +23,31 @@ import java.util.function.Predicate;
 /**
  * Decides which tasks get early health checks. An update's spec is <em>proven</em> once one of its
  * tasks has passed a regular check and has lasted. Until then an early pass must not stop an old
- * task.
+ * task. Not thread-safe.
  */
 public final class SpecProof {
-  private SpecProof() {}
+  /**
+   * The log index that the cached answers are for. Each takes a pass over all tasks of a service.
+   */
+  private long cachedIndex;
+
+  private final Map<ServiceId, Boolean> proven = new HashMap<>();
+  private final Map<ServiceId, Boolean> holdsLive = new HashMap<>();
 
   /** Returns the checks for the container that the task has yet to get; empty for regular ones. */
-  public static Optional<EarlyChecks> earlyChecks(ClusterState state, Task task) {
+  public Optional<EarlyChecks> earlyChecks(ClusterState state, Task task) {
+    if (state.appliedIndex() != cachedIndex) {
+      cachedIndex = state.appliedIndex();
+      proven.clear();
+      holdsLive.clear();
+    }
     return task.serviceId()
         .filter(any -> task.state().isBefore(TaskState.READY))
         .flatMap(state.services()::get)
         .flatMap(service -> earlyChecks(state, service, task));
   }
 
-  private static Optional<EarlyChecks> earlyChecks(ClusterState state, Service service, Task task) {
+  private Optional<EarlyChecks> earlyChecks(ClusterState state, Service service, Task task) {
     boolean monitored = task.bookkeeping().trial().isPresent();
     if (service.spec().isJob() || TaskStaleness.isDirty(state, service, task)) {
       // A superseded release may never have worked, and must not pass for the healthy one.
@@ -56,7 +68,7 @@ public final class SpecProof {
     boolean isNew =
         service.hasUnfinishedUpdate()
             || service.lastGood().isPresent()
-            || holdsLiveService(state, service);
+            || holdsLive.computeIfAbsent(service.id(), id -> holdsLiveService(state, service));
     return Optional.of(
         isNew && !isProven(state, service) ? EarlyChecks.PROVISIONAL : EarlyChecks.TRUSTED);
   }
@@ -79,8 +91,12 @@ public final class SpecProof {
                     && other.policies().dependsOn().contains(service.name()));
   }
 
+  private boolean isProven(ClusterState state, Service service) {
+    return proven.computeIfAbsent(service.id(), id -> hasProof(state, service));
+  }
+
   /** During a run, earlier tasks prove nothing: they started with other data, or elsewhere. */
-  private static boolean isProven(ClusterState state, Service service) {
+  private static boolean hasProof(ClusterState state, Service service) {
     UpdateRun run = service.bookkeeping().updateRun().orElse(null);
     if (run == null) {
       return anyOfSpec(state, service, task -> isHealthy(state, task));

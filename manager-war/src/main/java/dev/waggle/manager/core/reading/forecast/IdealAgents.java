@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.reading.forecast;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -34,6 +35,7 @@ public final class IdealAgents {
   static final long JOB_MILLIS = 2_000;
 
   private final ClusterState real;
+  private final SpecProof proof = new SpecProof();
   private final Map<ServiceId, StartTimes> startTimes = new HashMap<>();
   private final Predicate<NodeId> isReachable;
   private final TreeMap<Long, List<Step>> steps = new TreeMap<>();
@@ -79,7 +81,7 @@ public final class IdealAgents {
             service ->
                 startTimes
                     .computeIfAbsent(service.id(), id -> StartTimes.of(real, service))
-                    .forTask(state, task))
+                    .forTask(state, task, proof))
         .orElse(Task.Bookkeeping.QUICK_START_MILLIS);
   }
 

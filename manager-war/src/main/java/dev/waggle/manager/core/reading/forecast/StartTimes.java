@@ -82,9 +82,8 @@ record StartTimes(long usual, long first) {
         .orElse(0);
   }
 
-  long forTask(ClusterState state, Task task) {
-    return first == usual
-            || SpecProof.earlyChecks(state, task).equals(Optional.of(EarlyChecks.TRUSTED))
+  long forTask(ClusterState state, Task task, SpecProof proof) {
+    return first == usual || proof.earlyChecks(state, task).equals(Optional.of(EarlyChecks.TRUSTED))
         ? usual
         : first;
   }

@@ -8,6 +8,7 @@ import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.payload.ConfigCommands;
 import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ObjectRef;
@@ -38,7 +39,7 @@ class AssignmentFeedTest {
   private static final long TERM = 4;
 
   private final World world = new World().withWorkers("w1", "w2");
-  private final AssignmentFeed feed = new AssignmentFeed(node("w1"), TERM);
+  private final AssignmentFeed feed = new AssignmentFeed(node("w1"), TERM, new SpecProof());
   private final Task mine = task("t1", "w1", TaskState.ASSIGNED);
 
   private AssignmentChange change() {
@@ -200,7 +201,8 @@ class AssignmentFeedTest {
     world.put(
         use(used, config),
         stored.withStatus(TaskStatus.of(stored.createdAt(), TaskState.FAILED, "x")));
-    AssignmentSet later = new AssignmentFeed(node("w1"), TERM).completeSet(world.state).set();
+    AssignmentSet later =
+        new AssignmentFeed(node("w1"), TERM, new SpecProof()).completeSet(world.state).set();
     assertThat(later.tasks()).hasSize(1);
     assertThat(later.secrets()).isEmpty();
     assertThat(later.configs()).isEmpty();
@@ -257,7 +259,11 @@ class AssignmentFeedTest {
     world.remove(world.state.secrets().get(used).orElseThrow());
 
     assertThat(change().removedSecrets()).containsExactly(used);
-    assertThat(new AssignmentFeed(node("w1"), TERM).completeSet(world.state).set().secrets())
+    assertThat(
+            new AssignmentFeed(node("w1"), TERM, new SpecProof())
+                .completeSet(world.state)
+                .set()
+                .secrets())
         .isEmpty();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.TokenRotation;
 import dev.waggle.model.object.Task;
@@ -33,7 +34,10 @@ class DefaultLogDriverTest {
             decoded(ClusterSpec.class, "TaskDefaults.LogDriver.Name", "'syslog'"),
             TokenRotation.NONE));
 
-    assertThat(AssignmentPlanner.completeSet(swarm.state(), Clusters.nodeId("n2"), 1, 1).tasks())
+    assertThat(
+            AssignmentPlanner.completeSet(
+                    swarm.state(), Clusters.nodeId("n2"), 1, 1, new SpecProof())
+                .tasks())
         .map(told -> told.task().spec().orElseThrow().logDriver().flatMap(Driver::name).orElse(""))
         .containsExactly(driver);
     assertThat(swarm.tasks("web")).as("no task is replaced for it").isEqualTo(before);

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.commands.payload.Payloads;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.reading.policy.PolicyReport;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
@@ -72,7 +73,7 @@ class RegistrySecretsTest {
     assertThat(runner.state().services().values())
         .containsExactlyElementsOf(before.services().values());
     List<AssignedTask> sent =
-        AssignmentPlanner.diff(before, runner.state(), nodeId("n1"), 1, 2)
+        AssignmentPlanner.diff(before, runner.state(), nodeId("n1"), 1, 2, new SpecProof())
             .map(AssignmentChange::tasks)
             .orElse(List.of());
     assertThat(sent).allMatch(one -> one.task().slot() == 1);
@@ -97,7 +98,9 @@ class RegistrySecretsTest {
   @Test
   void the_login_of_the_service_follows_that_of_the_secret() {
     runner.done(SecretCommands.create(login("all", "r.test", "me:pw")));
-    assertThat(AssignmentPlanner.completeSet(runner.state(), nodeId("n1"), 1, 1).tasks())
+    assertThat(
+            AssignmentPlanner.completeSet(runner.state(), nodeId("n1"), 1, 1, new SpecProof())
+                .tasks())
         .filteredOn(one -> one.task().slot() == 1)
         .singleElement()
         .satisfies(

@@ -17,6 +17,7 @@ import dev.waggle.manager.core.TaskFixture;
 import dev.waggle.manager.core.agents.dispatch.AssignmentFeed;
 import dev.waggle.manager.core.agents.dispatch.DriverRequest;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Secret;
@@ -94,7 +95,11 @@ class DrivenSecretTest {
               Driven.web("echo"),
               Driven.starting(1),
               task("web", 2).named("new").observed(TaskState.PENDING));
-      assertThat(new AssignmentFeed(nodeId("n1"), 1).completeSet(state).set().secrets())
+      assertThat(
+              new AssignmentFeed(nodeId("n1"), 1, new SpecProof())
+                  .completeSet(state)
+                  .set()
+                  .secrets())
           .hasSize(format == 5 ? 1 : 0);
       assertThat(
               PlacementReport.of(state, find(state, "new"), any -> true)

@@ -162,7 +162,7 @@ class FailedReleaseTest {
     failBadTasks();
     assertThat(world.tasks("web"))
         .filteredOn(DesiredState::isWanted)
-        .map(task -> SpecProof.earlyChecks(world.state(), task))
+        .map(task -> new SpecProof().earlyChecks(world.state(), task))
         .containsExactly(Optional.empty());
   }
 

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.NodeFixture;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.agents.dispatch.AssignmentFeed;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.update.SpecProof;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -110,7 +111,7 @@ class RunOptionsTest {
     world.pass(30);
     Task task = world.running("one").get(0);
     assertThat(
-            new AssignmentFeed(task.nodeId().orElseThrow(), 1)
+            new AssignmentFeed(task.nodeId().orElseThrow(), 1, new SpecProof())
                 .completeSet(world.state())
                 .set()
                 .tasks())
