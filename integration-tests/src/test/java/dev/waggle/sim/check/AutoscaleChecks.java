@@ -1,6 +1,7 @@
 package dev.waggle.sim.check;
 
 import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -110,8 +111,10 @@ public final class AutoscaleChecks implements PolicyCheck {
     long to = service.spec().replicas();
     require(from > 0 && to > 0, service, "is started or stopped by its load");
     require(old.previousSpec().equals(service.previousSpec()), service, "loses its previous spec");
+    // The status stays paused even after restarts have replaced the last outdated task.
+    boolean isOver = old.isUpdatePaused() && !TaskStaleness.hasDirtyTask(step.before(), old);
     require(
-        !isUpdating(service) || new ServingRelease(step.before(), old).isOld(),
+        !isUpdating(service) || isOver || new ServingRelease(step.before(), old).isOld(),
         service,
         "scales during an update");
     seen.add(to > from ? Seen.UP : Seen.DOWN);

@@ -1,5 +1,6 @@
 package dev.waggle.sim.check;
 
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
@@ -164,6 +165,15 @@ final class OrderChecks implements PolicyCheck {
                     .isPresent());
   }
 
+  /** A held spec was written for the release that its dependency has given up. */
+  private static boolean isPausedByRollback(ClusterState state, Service service) {
+    return service.isUpdatePaused()
+        && needs(service).stream()
+            .flatMap(name -> state.serviceNamed(name).stream())
+            .anyMatch(
+                other -> UpdateFailure.wasRolledBack(other) && !tag(other).equals(tag(service)));
+  }
+
   /** Returns whether a dependency is ready. Assumes that such a job has one task. */
   private static boolean isReady(ClusterState state, Service service, Predicate<Task> counts) {
     return state.tasksOf(service.id()).stream()
@@ -180,11 +190,13 @@ final class OrderChecks implements PolicyCheck {
     ClusterState state = leader.state();
     long now = leader.context().clusterMillis();
     for (Service service : state.services()) {
-      if (!areReady(
-          state,
-          service,
-          task ->
-              Step.serves(task) && leader.dispatcher().takesTasks(task.nodeId().orElseThrow()))) {
+      if (isPausedByRollback(state, service)
+          || !areReady(
+              state,
+              service,
+              task ->
+                  Step.serves(task)
+                      && leader.dispatcher().takesTasks(task.nodeId().orElseThrow()))) {
         idle.remove(service.id());
       }
       List<Task> waiting =
