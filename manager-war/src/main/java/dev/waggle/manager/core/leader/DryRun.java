@@ -190,8 +190,16 @@ final class DryRun {
    */
   private boolean canSkipRecheck() {
     return events.size() < FEW_CHANGES
+        && events.stream().noneMatch(DryRun::mayResumeUpdate)
         && events.stream()
             .allMatch(event -> event.after().filter(after -> !needsRound(after)).isPresent());
+  }
+
+  /** An update spares some slots only while one of its tasks has no node. */
+  private static boolean mayResumeUpdate(ClusterEvent event) {
+    return event.before().orElse(null) instanceof Task old
+        && old.state() == TaskState.PENDING
+        && old.bookkeeping().trial().isPresent();
   }
 
   private static boolean needsRound(StoredObject changed) {

@@ -11,6 +11,7 @@ import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
@@ -47,7 +48,11 @@ final class DeterminismCheck {
   /** For each round, whether it filled a node. Costly, so evaluated only if order matters. */
   private final List<BooleanSupplier> fullNodes = new ArrayList<>();
 
+  /** An update's tasks that have not got the node of the task that they replace. */
+  private final Set<TaskId> displaced = new HashSet<>();
+
   private int lostNodes;
+  private boolean waitsForPull;
   private boolean hasNewNode;
   private boolean hasNodeChoice;
   private boolean hasLateDecision;
@@ -98,6 +103,9 @@ final class DeterminismCheck {
     scheduled.put(service.get().id(), service.get());
     reservations.add(service.get().spec().taskTemplateOrEmpty().reservations());
     Task.Bookkeeping internal = task.bookkeeping();
+    if (internal.trial().isPresent()) {
+      recordReplacement(service.get(), task);
+    }
     if (ServiceTrace.isPending(task)) {
       hadPendingTask = true;
       hasOtherPendingTask |= internal.trial().isEmpty() || internal.awaits().isEmpty();
@@ -105,6 +113,20 @@ final class DeterminismCheck {
       hasNodeChoice |= !Place.isGlobal(service.get());
       hasLateDecision |= isLate;
       hasLateOutsideUpdate |= isLate && internal.trial().isEmpty();
+    }
+  }
+
+  private void recordReplacement(Service service, Task task) {
+    for (Task old : Place.of(service, task).tasks(initial, service.id())) {
+      if (ServiceTrace.isRunning(initial, old)) {
+        waitsForPull = true;
+        boolean keepsNode = !ServiceTrace.isPending(task) && task.nodeId().equals(old.nodeId());
+        if (keepsNode) {
+          displaced.remove(task.id());
+        } else if (service.spec().isGlobal() || service.spec().replicas() > 1) {
+          displaced.add(task.id());
+        }
+      }
     }
   }
 
@@ -149,7 +171,7 @@ final class DeterminismCheck {
 
   /** Whether the task counts of each node are deterministic, too. */
   boolean areNodesExact() {
-    return hasNodeChoice ? isOrderFixed() : areCountsExact();
+    return hasNodeChoice || !displaced.isEmpty() ? isOrderFixed() : areCountsExact();
   }
 
   private boolean isRoomScarce() {
@@ -163,10 +185,19 @@ final class DeterminismCheck {
 
   private boolean isOrderFixed() {
     return !dependsOnIds()
+        && !dependsOnPulls()
         && !(othersFreeResources && reservesResources)
         && lostNodes <= 1 // lost nodes are detected in any order
         && scheduled.keySet().stream().noneMatch(hasFailedLately)
         && (!hasLateDecision || isSequential());
+  }
+
+  /**
+   * An update takes its slots as the nodes report the image. That order matters if a task loses its
+   * node, or another service is placed meanwhile.
+   */
+  private boolean dependsOnPulls() {
+    return !displaced.isEmpty() || (waitsForPull && scheduled.size() > 1);
   }
 
   /** Ids break ties: between nodes, between services, and between tasks made for one node. */

@@ -24,8 +24,10 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.leader.ControlLimits;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.AllOrNone;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
@@ -33,6 +35,7 @@ import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the plan for each kind of request. {@code ForecastSimTest} checks plans' accuracy. */
@@ -153,6 +156,41 @@ class PlanTest {
         .contains(
             "Only 4 tasks of web run afterwards, instead of 5.",
             "The update of web would not finish while its new tasks are pending.");
+  }
+
+  @Test
+  void the_nodes_are_not_certain_if_the_first_pull_decides_which_task_stops() {
+    ServiceFixture nowhere = service("web").replicas(5).constraints("node.labels.disk==ssd");
+    Plan plan = plan(web, update("web", nowhere.build().spec()));
+
+    assertThat(plan.exact()).isTrue();
+    assertThat(plan.nodesExact()).isFalse();
+  }
+
+  @Test
+  void the_nodes_are_not_certain_if_another_service_is_placed_during_the_pull() {
+    ClusterState state = swarm(running(service("web"), 2), running(service("db"), 1));
+    Command<?> both = AllOrNone.of(List.of(image("db", "alpine:2"), scale("web", 3)));
+
+    assertThat(plan(state, both).nodesExact()).isFalse();
+  }
+
+  @Test
+  void an_update_stops_a_spared_task_as_soon_as_its_pending_one_has_a_node() {
+    ServiceFixture next = service("web").replicas(2).image("alpine:2").specVersion(1).begun(1, 2);
+    Task pending = task("web", 2).specVersion(1).inRun(1).observed(TaskState.PENDING).build();
+    ClusterState state =
+        swarm(
+            next.updating(config -> config.withParallelism(0L)),
+            service("web").specOnly(),
+            task("web", 1).on("n1"),
+            () -> Stream.of(pending.withStatus(pending.status().withErr("no suitable node"))));
+    for (String node : List.of("n1", "n2", "n3")) {
+      state = after(state, set(node, Availability.PAUSE));
+    }
+
+    assertThat(plan(state, set("n2", Availability.ACTIVE)).services().get(0).fewestRunning())
+        .isZero();
   }
 
   @Test
@@ -285,7 +323,9 @@ class PlanTest {
     ClusterState state = after(web, image("web", "alpine:2"));
 
     assertThat(plan(state, set("n1", Availability.PAUSE)).stop()).isZero();
-    assertThat(plan(state, set("n1", Availability.DRAIN)).stop()).isEqualTo(2);
+    assertThat(plan(state, set("n1", Availability.DRAIN)).stop())
+        .as("two on n1, of which one moves with the old release and is updated later")
+        .isEqualTo(3);
   }
 
   @Test
