@@ -81,7 +81,7 @@ record MonitoredTasks(
         service.spec().isReplicated()
             && undecided(state, service).stream().anyMatch(MonitoredTasks::isUnschedulable);
     return waiting.stream()
-        .filter(slot -> !(isStalled && slot.isRecovering(run)))
+        .filter(slot -> !((isStalled || slot.isMoving()) && slot.isRecovering(run)))
         .filter(slot -> !(lacksRoom && slot.stopsWithoutGain(rules)))
         .toList();
   }

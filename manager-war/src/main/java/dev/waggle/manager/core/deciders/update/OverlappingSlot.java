@@ -27,8 +27,7 @@ record OverlappingSlot(Service service, SlotUpdate slot) {
   }
 
   private boolean hasExtraTask() {
-    return slot.wanted().size() > (isDone() ? 0 : 1)
-        && slot.wanted().stream().noneMatch(task -> task.openMove().isPresent());
+    return slot.wanted().size() > (isDone() ? 0 : 1) && !slot.isMoving();
   }
 
   /**

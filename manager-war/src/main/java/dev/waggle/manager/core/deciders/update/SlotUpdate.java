@@ -90,6 +90,10 @@ record SlotUpdate(
         .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
   }
 
+  boolean isMoving() {
+    return wanted().stream().anyMatch(task -> task.openMove().isPresent());
+  }
+
   boolean lastLackedImage() {
     return newest().filter(Scheduler::lacksImage).isPresent();
   }

@@ -86,4 +86,17 @@ class DrainTest {
     world.pass(1);
     assertThat(world.nodesOf("web")).containsExactly("n3");
   }
+
+  @Test
+  void an_update_that_has_replaced_other_tasks_still_lets_a_move_end() {
+    world.deploy(spec(startingFirst(service("web").replicas(3).image("web:1"))));
+    world.pass(2);
+    world.hang(task -> task.openMove().isPresent());
+    world.set("n1", Availability.DRAIN);
+
+    world.deploy(spec(startingFirst(service("web").replicas(3).image("web:2"))));
+    world.pass(10);
+
+    assertThat(world.nodesOf("web")).hasSize(3).contains("n1");
+  }
 }
