@@ -6,7 +6,9 @@ import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.TaskState;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -23,7 +25,8 @@ final class ContainerChecks implements Engine.ChangeListener {
   private final Runnable onUnexpectedStop;
   private final Set<TaskId> checking = new HashSet<>();
   private final Set<TaskId> checkAgain = new HashSet<>();
-  private final Set<TaskId> exited = new HashSet<>();
+  private final Set<TaskId> signalled = new HashSet<>();
+  private final Map<TaskId, ContainerView> exited = new HashMap<>();
 
   /**
    * @param onUnexpectedStop called when a container that should run gets a signal or exits
@@ -51,17 +54,18 @@ final class ContainerChecks implements Engine.ChangeListener {
     loop.execute(
         () -> {
           if (shouldRun(task)) {
+            signalled.add(task);
             onUnexpectedStop.run();
           }
         });
   }
 
   @Override
-  public void exited(TaskId task) {
+  public void exited(TaskId task, ContainerView container) {
     loop.execute(
         () -> {
           if (shouldRun(task)) {
-            exited.add(task);
+            exited.put(task, container);
             onUnexpectedStop.run();
           }
           check(task);
@@ -70,8 +74,9 @@ final class ContainerChecks implements Engine.ChangeListener {
 
   /** Returns the tasks whose exit event has arrived, but whose inspection is still pending. */
   Set<TaskId> uninspectedExits() {
-    exited.removeIf(task -> running(task).isEmpty());
-    return Set.copyOf(exited);
+    signalled.removeIf(task -> running(task).isEmpty());
+    exited.keySet().removeIf(task -> running(task).isEmpty());
+    return Set.copyOf(exited.keySet());
   }
 
   private boolean shouldRun(TaskId id) {
@@ -107,9 +112,18 @@ final class ContainerChecks implements Engine.ChangeListener {
     }
   }
 
+  /**
+   * Stands in for a container that was removed before its inspection, as by {@code docker rm -f}.
+   * Exit code 0 after a signal does not count: the engine's shutdown may have cut the work short.
+   */
+  private Optional<ContainerView> exitEvent(TaskId task) {
+    return Optional.ofNullable(exited.get(task))
+        .filter(exit -> exit.exitCode() != 0 || !signalled.contains(task));
+  }
+
   private void onInspected(TaskId task, Optional<Optional<ContainerView>> result) {
     checking.remove(task);
-    result.ifPresent(container -> listener.onInspected(task, container));
+    result.ifPresent(container -> listener.onInspected(task, container.or(() -> exitEvent(task))));
     if (checkAgain.remove(task)) {
       check(task);
     } else if (result

@@ -17,6 +17,7 @@ import dev.waggle.protocol.NodeFaults;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when each container is inspected. The test acts as the agent's loop. */
 class EngineLinkTest implements EngineLink.Listener {
@@ -43,7 +46,7 @@ class EngineLinkTest implements EngineLink.Listener {
   private final LocalTask lost = TestTasks.local(2, TaskState.RUNNING, TaskState.RUNNING);
   private final LocalTask starting = TestTasks.local(3, TaskState.RUNNING, TaskState.STARTING);
   private final NodeTasks tasks = new NodeTasks(Optional.empty(), List.of(running, lost, starting));
-  private final List<TaskId> seen = new ArrayList<>();
+  private final Map<TaskId, Optional<ContainerView>> seen = new HashMap<>();
   private NodeTasks kept = tasks;
 
   @AfterEach
@@ -85,7 +88,7 @@ class EngineLinkTest implements EngineLink.Listener {
 
   private boolean checkedTwo() {
     turn();
-    return Set.copyOf(seen).size() >= 2;
+    return seen.size() >= 2;
   }
 
   private void turn() {
@@ -156,7 +159,7 @@ class EngineLinkTest implements EngineLink.Listener {
   void an_exit_counts_before_its_inspection_and_until_the_container_is_seen_to_run() {
     watchAnEngineThatAnswers();
 
-    engine.changes.exited(running.id());
+    engine.changes.exited(running.id(), ContainerView.exited("c1", 1));
     turn();
 
     assertThat(link.uninspectedExits()).containsExactly(running.id());
@@ -179,7 +182,7 @@ class EngineLinkTest implements EngineLink.Listener {
             throw EngineFailure.temporary("busy");
           }
         };
-    engine.changes.exited(running.id());
+    engine.changes.exited(running.id(), ContainerView.exited("c1", 1));
     turn();
 
     AtomicLong now = new AtomicLong(LATER);
@@ -191,6 +194,29 @@ class EngineLinkTest implements EngineLink.Listener {
               turn();
               return link.uninspectedExits().isEmpty();
             });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,137,true", "false,0,true", "true,0,false"})
+  void a_container_that_is_removed_before_its_inspection_keeps_its_exit_code(
+      boolean signalled, int exitCode, boolean counts) {
+    watchAnEngineThatAnswers();
+    ContainerView exit = ContainerView.exited("c1", exitCode);
+    if (signalled) {
+      engine.changes.signalled(running.id());
+    }
+    engine.changes.exited(running.id(), exit);
+    engine.started.clear();
+
+    await()
+        .atMost(BUDGET)
+        .until(
+            () -> {
+              turn();
+              return seen.containsKey(running.id());
+            });
+
+    assertThat(seen.get(running.id())).isEqualTo(Optional.of(exit).filter(any -> counts));
   }
 
   private boolean isGoneWhenItRefuses() {
@@ -235,7 +261,7 @@ class EngineLinkTest implements EngineLink.Listener {
 
   @Override
   public void onInspected(TaskId task, Optional<ContainerView> container) {
-    seen.add(task);
+    seen.put(task, container);
   }
 
   @Override

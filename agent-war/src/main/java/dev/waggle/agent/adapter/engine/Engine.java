@@ -107,8 +107,10 @@ public interface Engine {
     /** The engine has sent the container a signal. */
     default void signalled(TaskId task) {}
 
-    /** The container has exited. Only an inspection tells why. */
-    default void exited(TaskId task) {
+    /**
+     * The container has exited. The event has only its id and exit code; an inspection says why.
+     */
+    default void exited(TaskId task, ContainerView container) {
       accept(task);
     }
   }

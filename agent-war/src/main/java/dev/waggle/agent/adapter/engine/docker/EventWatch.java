@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.Event;
 import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
+import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.TaskId;
 import java.io.Closeable;
@@ -74,14 +75,28 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
               task -> {
                 if (KILL.equals(event.getAction())) {
                   changes.signalled(task);
-                } else if (DIE.equals(event.getAction())
-                    && Optional.ofNullable(event.getActor().getId()).filter(isKnown).isPresent()) {
-                  changes.exited(task);
                 } else {
-                  changes.accept(task);
+                  exitOf(event)
+                      .filter(exit -> isKnown.test(exit.id()))
+                      .ifPresentOrElse(
+                          exit -> changes.exited(task, exit), () -> changes.accept(task));
                 }
               });
     }
+  }
+
+  private static Optional<ContainerView> exitOf(Event event) {
+    return Optional.ofNullable(event.getActor())
+        .filter(actor -> DIE.equals(event.getAction()))
+        .flatMap(
+            actor ->
+                Optional.ofNullable(actor.getAttributes())
+                    .map(attributes -> attributes.get("exitCode"))
+                    .filter(code -> code.matches("-?\\d{1,10}"))
+                    .map(
+                        code ->
+                            ContainerView.exited(
+                                String.valueOf(actor.getId()), Long.parseLong(code))));
   }
 
   @Override

@@ -2,6 +2,16 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.dockerjava.api.model.Event;
+import com.github.dockerjava.api.model.EventActor;
+import dev.waggle.agent.adapter.engine.Engine;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
+import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.model.id.TaskId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -27,5 +37,30 @@ class EventWatchTest {
     watch.onError(new IllegalStateException("gone"));
     watch.onComplete();
     assertThat(broken).hasValue(1);
+  }
+
+  @Test
+  void a_die_event_brings_the_exit_code() {
+    List<ContainerView> exits = new ArrayList<>();
+    Engine.ChangeListener listener =
+        new Engine.ChangeListener() {
+          @Override
+          public void accept(TaskId task) {}
+
+          @Override
+          public void exited(TaskId task, ContainerView container) {
+            exits.add(container);
+          }
+        };
+    Map<String, String> attributes =
+        Map.of(ContainerName.TASK_LABEL, "1".repeat(25), "exitCode", "137");
+    EventWatch own = new EventWatch(new HashSet<>(), "c1"::equals, listener, () -> {});
+    for (String container : List.of("c1", "copy")) {
+      own.onNext(
+          new Event()
+              .withAction("die")
+              .withEventActor(new EventActor().withId(container).withAttributes(attributes)));
+    }
+    assertThat(exits).containsExactly(ContainerView.exited("c1", 137));
   }
 }
