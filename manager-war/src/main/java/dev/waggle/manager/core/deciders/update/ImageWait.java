@@ -5,7 +5,6 @@ import dev.waggle.manager.core.deciders.text.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.protocol.PullReport;
@@ -22,7 +21,7 @@ public final class ImageWait {
     String redacted =
         TaskErrors.redactAll(TaskErrors.redact(report.text(), TaskFactory.retainedSpec(service)));
     return WAITING
-        + state.nodes().get(node).map(Node::displayName).orElse(node.value())
+        + UpdateFailure.nameOf(state, node)
         + (report.hasEnded() ? RETRYING : ": ")
         + Printable.cut(redacted, MAX_LENGTH);
   }

@@ -85,7 +85,7 @@ public final class RollingUpdater implements Decider {
           .ifPresent(all -> all.track(draft.state(), service, context));
     } else if (run.isEmpty()) {
       CatchUp.apply(draft, context, service, pulls);
-      ReleaseRules.forgetIfWorked(draft, context, service);
+      ReleaseRules.forgetIfWorked(draft, context, service.id());
     } else if (run.get().slots().isEmpty()) {
       begin(draft, context, service, run.get(), overlapping);
     } else {
@@ -221,9 +221,8 @@ public final class RollingUpdater implements Decider {
                 .isPresent();
     Service ended =
         succeeded || keptAllTasks ? ReleaseRules.afterSuccess(draft.state(), service) : service;
-    Service idle = withRun(ended, Optional.empty(), context);
-    draft.put(idle);
-    ReleaseRules.forgetIfWorked(draft, context, idle);
+    draft.put(withRun(ended, Optional.empty(), context));
+    ReleaseRules.forgetIfWorked(draft, context, service.id());
   }
 
   private static Service withRun(

@@ -65,7 +65,7 @@ public final class UpdateFailure {
         + ofTask(state, task);
   }
 
-  private static String nameOf(ClusterState state, NodeId node) {
+  static String nameOf(ClusterState state, NodeId node) {
     return state.nodes().get(node).map(Node::displayName).orElse(node.value());
   }
 

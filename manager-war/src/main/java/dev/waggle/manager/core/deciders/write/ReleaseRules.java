@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Release;
@@ -27,7 +28,7 @@ public final class ReleaseRules {
   static Service lastGood(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case CREATE, AUTO_ROLLBACK, AUTOSCALE -> next;
-      // The user rejects the spec that they leave, however well its tasks run.
+        // The user rejects the spec that they leave, however well its tasks run.
       case ROLLBACK, STACK_ROLLBACK ->
           isLastGood(TaskFactory.lastReleased(write.origin())) && !isLastGood(next)
               ? next.withLastGood(Optional.empty())
@@ -93,7 +94,8 @@ public final class ReleaseRules {
   }
 
   /** Forgets the older release once a spec whose update failed or was cut short has lasted. */
-  public static void forgetIfWorked(Draft draft, DecisionContext context, Service service) {
+  public static void forgetIfWorked(Draft draft, DecisionContext context, ServiceId id) {
+    Service service = draft.state().services().get(id).orElseThrow();
     if (isUnproven(service) && hasWorked(draft.state(), service, context)) {
       draft.put(service.withLastGood(Optional.empty()));
     }
