@@ -107,6 +107,9 @@ class ReleasedSchemaTest {
               "is stored only in format 3, which waits for all managers (Feature.CONSOLE_SESSIONS)"),
           Map.entry(
               "StoredObject.StackRevision", "is stored only in format 5 (Feature.STACK_REVISIONS)"),
+          Map.entry(
+              "StoredObject.StoredImage", "is stored only in format 6 (Feature.STORED_IMAGES)"),
+          Map.entry("ObjectKind.IMAGE", "names only objects of that kind"),
           Map.entry("ObjectKind.STACK_REVISION", "names only objects of that kind"),
           Map.entry("ObjectKind.CONSOLE_SESSION", "names only objects of that kind"));
 

@@ -28,6 +28,11 @@ public final class Paths {
   /** Opens an idle connection on which a manager can later call the agent, for logs or exec. */
   public static final String CALL = AGENT + "/call";
 
+  /** Serves stored images: {@code HASH/manifest} and {@code HASH/sha256:HEX}. */
+  public static final String AGENT_IMAGES = AGENT + "/images";
+
+  public static final String MANIFEST = "manifest";
+
   // Requests between managers.
   public static final String RAFT = V1 + "/raft";
   public static final String EPOCH = RAFT + "/epoch";
@@ -48,6 +53,7 @@ public final class Paths {
   public static final String HISTORY = V1 + "/history";
   public static final String PAST = V1 + "/past";
   public static final String VOLUMES = V1 + "/volumes";
+  public static final String IMAGES = V1 + "/images";
   public static final String SETTINGS = V1 + "/settings";
   public static final String ENLARGE_INGRESS = V1 + "/ingress/enlarge";
   public static final String CLIENTS = V1 + "/clients";

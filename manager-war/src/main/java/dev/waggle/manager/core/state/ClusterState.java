@@ -17,6 +17,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
@@ -126,6 +127,11 @@ public final class ClusterState {
 
   public Table<VolumeId, Volume> volumes() {
     return tables.of(ObjectKind.VOLUME);
+  }
+
+  /** The stored images, by name. */
+  public Table<String, StoredImage> images() {
+    return tables.of(ObjectKind.IMAGE);
   }
 
   public Table<ServiceId, Service> services() {

@@ -20,6 +20,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
@@ -40,6 +41,7 @@ public enum ObjectKind {
   SECRET(Secret.class, Secret::id, SecretId::new, Secret::withVersion),
   CONFIG(Config.class, Config::id, ConfigId::new, Config::withVersion),
   VOLUME(Volume.class, Volume::id, VolumeId::new, Volume::withVersion),
+  IMAGE(StoredImage.class, StoredObject::key, Function.identity(), StoredImage::withVersion),
   SERVICE(Service.class, Service::id, ServiceId::new, Service::withVersion),
   RETAINED_SPEC(
       RetainedSpec.class, StoredObject::key, Function.identity(), RetainedSpec::withVersion),

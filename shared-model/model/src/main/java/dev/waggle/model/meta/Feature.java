@@ -30,7 +30,8 @@ public enum Feature {
   // 0.4
   PULL_AHEAD(6, "pulling ahead"),
   LOCAL_DATA(6, "this label or setting for volumes"),
-  JOB_TIMEOUT(6, "a timeout for a job");
+  JOB_TIMEOUT(6, "a timeout for a job"),
+  STORED_IMAGES(6, "storing an image");
 
   private static final long NO_FORMAT = 0;
 

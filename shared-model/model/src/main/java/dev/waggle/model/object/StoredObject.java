@@ -14,7 +14,8 @@ public sealed interface StoredObject
         Cluster,
         RetainedSpec,
         ConsoleSession,
-        StackRevision {
+        StackRevision,
+        StoredImage {
   /** The object's key in its table: its id, or a composite key if it has none. */
   String key();
 

@@ -99,6 +99,7 @@ public final class HistoryRows {
       case SECRET -> "secret";
       case CONFIG -> "config";
       case VOLUME -> "volume";
+      case IMAGE -> "image";
       case SERVICE, RETAINED_SPEC -> "service";
       case TASK -> "task";
       case CONSOLE_SESSION -> "session";
