@@ -19,6 +19,7 @@ import dev.waggle.manager.adapter.gate.engine.ImagePlatforms;
 import dev.waggle.manager.adapter.gate.engine.NewerField;
 import dev.waggle.manager.adapter.gate.engine.NewerParameter;
 import dev.waggle.manager.adapter.gate.engine.OlderNetworkCreation;
+import dev.waggle.manager.adapter.gate.engine.StoredImageLookup;
 import dev.waggle.manager.adapter.gate.engine.VolumePrune;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.events.HistoryEvents;
@@ -43,6 +44,7 @@ import dev.waggle.manager.adapter.gate.network.NetworkRemoval;
 import dev.waggle.manager.adapter.gate.network.StandaloneContainers;
 import dev.waggle.manager.adapter.gate.network.TaskFilter;
 import dev.waggle.manager.adapter.gate.network.TopNetworks;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.node.SharedSocket;
 import dev.waggle.protocol.Paths;
 import java.util.List;
@@ -111,6 +113,10 @@ final class Handlers {
             engine("POST /volumes/create", ClusterVolumes::create),
             engine("PUT /volumes/*", ClusterVolumes::update),
             engine("DELETE /volumes/*", ClusterVolumes::remove),
+
+            // Images that no registry has
+            engine(
+                "GET /distribution/" + StoredImageName.PREFIX + "*/json", new StoredImageLookup()),
 
             // Containers that are tasks
             engine("GET /containers/json", new TaskFilter()),

@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -38,6 +39,7 @@ public record PinnedSpec(ServiceSpec spec, @Nullable List<String> warnings) {
     if (image.equals(stored)
         || image.contains("@")
         || image.startsWith("sha256:")
+        || StoredImageName.isReserved(image)
         || SpecValidator.service(original).isPresent()) {
       return new PinnedSpec(original, null);
     }

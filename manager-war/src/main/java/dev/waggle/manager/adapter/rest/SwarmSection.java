@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.core.agents.dispatch.ImageCleanup;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.commands.payload.OutdatedUsers;
+import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.backup.RefusedCalls;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.membership.cluster.Autolock;
@@ -98,6 +99,7 @@ public class SwarmSection {
     view.leaderNode().ifPresent(others::remove); // the leader has a separate warning
     RefusedCalls.firstWarning(others).ifPresent(warning -> warn(section, warning));
     ImageCleanup.warnings(state, views.liveStatuses()).forEach(warning -> warn(section, warning));
+    ImageCopies.warning(state).ifPresent(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));
     RootRotator.warning(state, Instant.now()).ifPresent(warning -> warn(section, warning));
     PolicyWarnings.of(state, Instant.now()).forEach(warning -> warn(section, warning));

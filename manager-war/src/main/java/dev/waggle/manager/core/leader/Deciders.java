@@ -4,6 +4,7 @@ import dev.waggle.manager.core.agents.dispatch.Dispatcher;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
 import dev.waggle.manager.core.deciders.csi.VolumeKeeper;
 import dev.waggle.manager.core.deciders.data.DataHints;
+import dev.waggle.manager.core.deciders.image.ImageKeeper;
 import dev.waggle.manager.core.deciders.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.OutdatedJobTasks;
@@ -62,6 +63,7 @@ public final class Deciders {
             dispatcher::takesTasks,
             isSettled));
     pausable.add(new HistoryTrimmer(limits.maxObjects()));
+    pausable.add(new ImageKeeper());
     all.add(new RestoreHold(pausable, dispatcher::takesTasks));
     all.add(new StackKeeper());
     all.add(new PayloadReaper());

@@ -224,6 +224,13 @@ public final class ClusterState {
     return taskIndexes.byService().get(service).map(id -> tasks().get(id).orElseThrow());
   }
 
+  /** Whether a task of this spec has not ended. */
+  public boolean hasLiveTask(RetainedSpec spec) {
+    return streamTasksOf(spec.serviceId())
+        .filter(task -> task.bookkeeping().specVersion() == spec.specVersion())
+        .anyMatch(task -> !task.state().isTerminal());
+  }
+
   public ServiceTasks slotsOf(ServiceId service) {
     return taskIndexes.bySlot().get(service).orElse(ServiceTasks.NONE);
   }

@@ -15,8 +15,8 @@ public record StoredImageName(String repository, String hash) {
 
   private static final int HASH_LENGTH = 32;
 
-  /** Engines allow 255 characters, including the address that they pull from. */
-  private static final int MAX_REPOSITORY = 230;
+  /** The whole name must fit the 200 characters of an id in the history. */
+  private static final int MAX_REPOSITORY = 128;
 
   private static final Pattern NAME =
       Pattern.compile(Pattern.quote(PREFIX) + "([^:@]{1," + MAX_REPOSITORY + "}):([0-9a-f]{32})");

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.rest.warn;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.schedule.SpreadRanker;
 import dev.waggle.manager.core.reading.policy.AutoscaleReport;
 import dev.waggle.manager.core.reading.policy.PolicyWarnings;
@@ -66,7 +67,7 @@ public final class ServiceWarnings {
     return checker.ignored.warnings();
   }
 
-  /** Returns the warnings about a stored service's labels, replica count and volumes. */
+  /** Returns the warnings about a stored service's labels, image, replica count and volumes. */
   public static List<String> ofStored(ClusterState state, Service updated, ServiceSpec sent) {
     IgnoredFields ignored = new IgnoredFields();
     updated
@@ -74,6 +75,7 @@ public final class ServiceWarnings {
         .ifPresent(previous -> ofVolumes(previous, updated.spec()).forEach(ignored::add));
     AutoscaleReport.ignoredCountWarning(updated, sent).ifPresent(ignored::add);
     PolicyWarnings.ofLabels(updated).forEach(ignored::add);
+    ImageAdmission.warnings(state, updated.spec()).forEach(ignored::add);
     if (updated.policies().volumes().isPresent()
         || Stream.concat(Stream.of(updated.spec()), updated.previousSpec().stream())
             .anyMatch(spec -> !DataClaims.mounted(spec, 1).isEmpty())) {

@@ -5,6 +5,7 @@ import static dev.waggle.manager.core.commands.stack.Specs.image;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.update.RegistryLogin;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
@@ -45,6 +46,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
             || (mode == ResolveImage.CHANGED && deployedWithImage(spec).isEmpty());
     return Optional.of(image(spec))
         .filter(image -> needsLookup && ImageReference.repository(image).isPresent())
+        .filter(image -> !StoredImageName.isReserved(image))
         .map(image -> new Lookup(image, logins(spec)));
   }
 

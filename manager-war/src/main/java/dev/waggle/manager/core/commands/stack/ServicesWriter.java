@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.service.StackService;
+import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.Migrations;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -224,6 +225,10 @@ record ServicesWriter(
     if (wanted.target().isEmpty()) {
       step.running().flatMap(this::runningJobTask).ifPresent(task -> warnOfWait(name, task));
     }
+    ImageAdmission.warnings(draft.state(), step.spec()).stream()
+        .map(Note::warning)
+        .filter(note -> !notes.contains(note))
+        .forEach(notes::add);
     changes.add(new Change("service", name, action, step.fields()));
   }
 

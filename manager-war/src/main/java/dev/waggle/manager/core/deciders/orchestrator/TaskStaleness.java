@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.schedule.FreeResources;
 import dev.waggle.manager.core.deciders.schedule.PlatformFilter;
 import dev.waggle.manager.core.deciders.schedule.RunFilter;
+import dev.waggle.manager.core.deciders.schedule.StoredImageFilter;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.constraint.ConstraintMatcher;
@@ -58,7 +59,8 @@ public final class TaskStaleness {
             .filter(node -> node.status().state() == NodeState.READY)
             .filter(node -> node.spec().availabilityOrDefault() == Availability.ACTIVE)
             .filter(node -> RunFilter.refusal(node, service.policies()).isEmpty())
-            .filter(node -> PlatformFilter.suits(node, wanted.placementOrDefault()))
+            .filter(node -> PlatformFilter.suits(node, PlatformFilter.placementOf(state, wanted)))
+            .filter(node -> StoredImageFilter.refusal(state, node, wanted).isEmpty())
             .filter(
                 node -> FreeResources.of(node.description().resources()).has(wanted.reservations()))
             .isPresent();

@@ -79,15 +79,8 @@ public final class PayloadReaper implements Decider {
 
   private static void retainUsed(ClusterState state, RetainedSpec spec, Set<String> unused) {
     Set<String> usedIds = PayloadIds.of(spec.taskTemplate());
-    if (!Collections.disjoint(unused, usedIds) && hasLiveTask(state, spec)) {
+    if (!Collections.disjoint(unused, usedIds) && state.hasLiveTask(spec)) {
       unused.removeAll(usedIds);
     }
-  }
-
-  private static boolean hasLiveTask(ClusterState state, RetainedSpec spec) {
-    return state
-        .streamTasksOf(spec.serviceId())
-        .filter(task -> task.bookkeeping().specVersion() == spec.specVersion())
-        .anyMatch(task -> !task.state().isTerminal());
   }
 }

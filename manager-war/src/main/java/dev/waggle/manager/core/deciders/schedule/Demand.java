@@ -35,10 +35,11 @@ record Demand(
     Placement placement,
     Optional<RunOptions> run,
     boolean secretDrivers,
-    boolean keepsAnonymous) {
+    boolean keepsAnonymous,
+    boolean storedImage) {
 
   static Demand of(ClusterState state, RetainedSpec spec) {
-    Placement placement = spec.taskTemplate().placementOrDefault();
+    Placement placement = PlatformFilter.placementOf(state, spec.taskTemplate());
     return new Demand(
         spec.serviceId(),
         spec.specVersion(),
@@ -54,7 +55,8 @@ record Demand(
         placement,
         spec.policiesOrNone().run(),
         usesSecretDriver(state, spec),
-        spec.policiesOrNone().volumeRules().keepsAnonymous().orElse(false));
+        spec.policiesOrNone().volumeRules().keepsAnonymous().orElse(false),
+        state.images().contains(spec.taskTemplate().imageOrEmpty()));
   }
 
   private static boolean usesSecretDriver(ClusterState state, RetainedSpec spec) {

@@ -16,6 +16,7 @@ final class Pipeline {
           RunFilter.CONSENT,
           FeatureFilter.SECRET_DRIVERS,
           FeatureFilter.KEPT_VOLUMES,
+          new StoredImageFilter(),
           new HostPortFilter(),
           new MaxReplicasFilter(),
           new VolumesFilter(),

@@ -1,9 +1,14 @@
 package dev.waggle.manager.core.deciders.schedule;
 
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The image supports the node's architecture and operating system. */
@@ -11,6 +16,20 @@ public final class PlatformFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView view, Demand demand) {
     return suits(view.node(), demand.placement());
+  }
+
+  /** The task's placement. A stored image's platform replaces those left from an earlier image. */
+  public static Placement placementOf(ClusterState state, TaskSpec task) {
+    return state
+        .images()
+        .get(task.imageOrEmpty())
+        .map(StoredImage::content)
+        .map(
+            image ->
+                new Platform(
+                    Optional.of(image.architecture()), Optional.of(image.os()), Extra.NONE))
+        .map(platform -> task.placementOrDefault().withPlatforms(List.of(platform)))
+        .orElseGet(task::placementOrDefault);
   }
 
   /** Whether one of the platforms of the image is the node's. */
@@ -39,6 +58,7 @@ public final class PlatformFilter implements PlacementFilter {
     return switch (architecture) {
       case "x86_64" -> "amd64";
       case "aarch64" -> "arm64";
+      case "armv7l" -> "arm";
       default -> architecture;
     };
   }

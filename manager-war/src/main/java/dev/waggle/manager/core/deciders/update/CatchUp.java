@@ -52,7 +52,10 @@ final class CatchUp {
     NodeId node = slot.healthyOn().orElse(null);
     if (node == null
         || !pulls.needsPull(slot.state(), node)
-        || pulls.await(node, context.clusterMillis()).filter(PullReport::hasImage).isPresent()) {
+        || pulls
+            .await(slot.state(), node, context.clusterMillis())
+            .filter(PullReport::hasImage)
+            .isPresent()) {
       return Optional.empty();
     }
     pulls.setWaiting(true, context.clusterMillis());

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.data.DataHints;
+import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -180,7 +181,10 @@ final class ImageGate {
     if (!pulls.needsPull(draft.state(), node)) {
       return true;
     }
-    Optional<PullReport> result = pulls.await(node, context.clusterMillis());
+    Optional<PullReport> result = pulls.await(draft.state(), node, context.clusterMillis());
+    if (pulls.isPulling(draft.state(), node)) {
+      ImageAccess.allowPullAhead(draft, node, trials.service().spec().imageOrEmpty());
+    }
     result
         .filter(report -> isMissing(report) && isNewFailure(slot, node))
         .ifPresent(

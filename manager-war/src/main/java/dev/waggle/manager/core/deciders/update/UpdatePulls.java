@@ -1,10 +1,12 @@
 package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.schedule.StoredImageFilter;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -117,8 +119,18 @@ final class UpdatePulls {
         && state.tasksOn(node).stream().noneMatch(task -> runsImage(state, task));
   }
 
-  private static boolean canPull(ClusterState state, NodeId node) {
-    return state.nodes().get(node).filter(found -> found.supports(Feature.PULL_AHEAD)).isPresent();
+  /** Whether {@link #await} will have a result for the node. */
+  private boolean canPull(ClusterState state, NodeId node) {
+    return state.nodes().get(node).filter(found -> found.supports(Feature.PULL_AHEAD)).isPresent()
+        || whyUnfit(state, node).isPresent();
+  }
+
+  private Optional<String> whyUnfit(ClusterState state, NodeId node) {
+    return state
+        .nodes()
+        .get(node)
+        .flatMap(
+            found -> StoredImageFilter.refusal(state, found, service.spec().taskTemplateOrEmpty()));
   }
 
   /**
@@ -141,7 +153,9 @@ final class UpdatePulls {
         && task.serviceId().equals(Optional.of(service.id()))
         && state.templateOf(task).containerOrEmpty().imageOrEmpty().equals(image)
         // A tag may have moved since an outdated task pulled it.
-        && (ImageReference.hasDigest(image) || !TaskStaleness.isDirty(state, service, task));
+        && (ImageReference.hasDigest(image)
+            || StoredImageName.isReserved(image)
+            || !TaskStaleness.isDirty(state, service, task));
   }
 
   boolean takesTasks(NodeId node) {
@@ -173,12 +187,21 @@ final class UpdatePulls {
   }
 
   /** Returns the node's recent result. Without one, orders a pull past the queue. */
-  Optional<PullReport> await(NodeId node, long nowMillis) {
+  Optional<PullReport> await(ClusterState state, NodeId node, long nowMillis) {
     NodePull pull = nodes.computeIfAbsent(node, any -> new NodePull());
     pull.awaited = true;
     if (!pull.open && nowMillis >= pull.expiryMillis()) {
       pull.open = true;
       pull.attempt++;
+    }
+    // A node that cannot run a stored image gets no order. It fails as at a registry without its
+    // platform, so its old task stays.
+    Optional<String> unfit = whyUnfit(state, node);
+    if (pull.open && unfit.isPresent()) {
+      pull.report =
+          Optional.of(new PullReport(orderId(pull), PullReport.State.MISSING, unfit.get()));
+      pull.reportMillis = nowMillis;
+      pull.open = false;
     }
     return pull.report.filter(any -> !pull.open && takesTasks(node));
   }

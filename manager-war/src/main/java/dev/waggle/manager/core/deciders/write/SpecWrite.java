@@ -34,6 +34,7 @@ public record SpecWrite(
 
   private static final List<Rule> RULES =
       List.of(
+          SpecRules::storedImage,
           PolicyRules::admission,
           change(SpecRules::previousSpec),
           change(SpecRules::rollingUpdate),

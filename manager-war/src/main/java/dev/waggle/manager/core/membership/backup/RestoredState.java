@@ -91,6 +91,8 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
     backup.snapshot().objects().stream()
         .filter(ConsoleSession.class::isInstance)
         .forEach(draft::remove);
+    // A backup has no image files. The manager records those that it finds.
+    backup.images().forEach(image -> draft.put(image.withHolders(List.of())));
     CronRuns.afterRestore(draft, context);
     Cluster cluster = draft.state().cluster().orElseThrow();
     Cluster.Restoration restoration =

@@ -1,10 +1,14 @@
 package dev.waggle.manager.core.membership.cluster;
 
+import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.StoredImage;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Decides whether a manager may be demoted. Refusals use Docker's messages. */
 public final class DemotionRule {
@@ -36,6 +40,28 @@ public final class DemotionRule {
             .toList();
     return log.isVoter(ownId.get()) && !log.hasQuorumWithout(leaving)
         ? Optional.of(LOSES_QUORUM)
-        : Optional.empty();
+        : lastCopy(state, manager, log);
+  }
+
+  /** Counts only reachable holders, so that a lost manager can always be demoted. */
+  private static Optional<Rejection> lastCopy(ClusterState state, Node manager, LogMembers log) {
+    Predicate<Node> answers =
+        node -> node.bookkeeping().raftId().filter(log::isReachable).isPresent();
+    List<String> images =
+        state.images().stream()
+            .filter(
+                image ->
+                    ImageCopies.holders(state, image).stream()
+                        .filter(answers)
+                        .toList()
+                        .equals(List.of(manager)))
+            .map(StoredImage::key)
+            .toList();
+    return images.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Rejection.failedPrecondition(
+                "%s has the last reachable copy of %s: wait until \"waggle image ls\" shows another, or use \"waggle image rm\""
+                    .formatted(manager.displayName(), Words.names(images))));
   }
 }

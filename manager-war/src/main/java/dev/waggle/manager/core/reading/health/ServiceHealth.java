@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.health;
 
+import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.deciders.restart.Failing;
@@ -80,7 +81,10 @@ public final class ServiceHealth {
                 .map(Optional::get)
                 .toList());
     Health ofTasks = computeHealth();
-    this.health = lostRun().isPresent() && !ofTasks.isProblem() ? Health.WARN : ofTasks;
+    this.health =
+        (lostRun().isPresent() || lostImage().isPresent()) && !ofTasks.isProblem()
+            ? Health.WARN
+            : ofTasks;
   }
 
   /** Whether a slot without a wanted task still counts, by the orchestrators' own rule. */
@@ -219,6 +223,11 @@ public final class ServiceHealth {
                     .map(status -> status.message().replaceFirst("^the run failed: ", "")));
   }
 
+  Optional<String> lostImage() {
+    return Optional.of(service.spec().imageOrEmpty())
+        .filter(image -> ImageCopies.isLost(survey.state(), image));
+  }
+
   Optional<CronState.Past> lostRun() {
     return service.cron().flatMap(CronState::lostRun);
   }
@@ -331,6 +340,7 @@ public final class ServiceHealth {
           "Run it again: docker service update --force " + name());
     }
     return Stream.of(
+            lostImage().map(any -> ImageCopies.REMEDY).stream(),
             failing.flatMap(any -> logHint()).stream(),
             lostRun()
                 .map(any -> "Begin a new run now: docker service update --force " + name())

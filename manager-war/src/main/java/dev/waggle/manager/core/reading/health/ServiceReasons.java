@@ -39,6 +39,7 @@ final class ServiceReasons {
     }
     return Optional.of(
         Stream.of(
+                service.lostImage().map(any -> "No manager has a copy of its image"),
                 reasons.pauseText(),
                 reasons.crashLoopText(),
                 reasons.dependencyText(),

@@ -19,6 +19,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.Volume;
@@ -150,6 +151,13 @@ public final class HistoryRows {
                   !before(event, Volume.class)
                       .map(HistoryRows::volume)
                       .equals(Optional.of(current)));
+    } else if (object instanceof StoredImage image) {
+      return Optional.of(storedImage(image))
+          .filter(
+              any ->
+                  before(event, StoredImage.class)
+                      .filter(old -> old.holders().isEmpty() == image.holders().isEmpty())
+                      .isEmpty());
     } else if (object instanceof StackRevision revision) {
       RevisionSummary summary = revision.summary();
       return Optional.of(
@@ -174,6 +182,15 @@ public final class HistoryRows {
                           .truncatedTo(ChronoUnit.SECONDS)));
     }
     return Optional.empty(); // a retained spec: the service's row covers it
+  }
+
+  private static HistoryFacts storedImage(StoredImage image) {
+    return HistoryFacts.named(image.key())
+        .withState(image.holders().isEmpty() ? "lost" : "stored")
+        .withMessage(
+            image.holders().isEmpty()
+                ? "no manager has a copy"
+                : Words.bytes(image.content().size()) + " for " + image.content().platform());
   }
 
   private static HistoryFacts volume(Volume volume) {

@@ -12,6 +12,7 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
+import dev.waggle.manager.core.deciders.image.ImageKeeper;
 import dev.waggle.manager.core.deciders.reap.PayloadReaper;
 import dev.waggle.manager.core.deciders.stack.StackKeeper;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
@@ -136,7 +137,7 @@ public final class PolicyWorld {
                 this::answers,
                 any -> true)
                 .stream(),
-            Stream.of(new StackKeeper(), new PayloadReaper()))
+            Stream.of(new StackKeeper(), new PayloadReaper(), new ImageKeeper()))
         .<Decider>flatMap(some -> some)
         .toList();
   }

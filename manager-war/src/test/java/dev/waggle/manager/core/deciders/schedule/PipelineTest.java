@@ -227,6 +227,7 @@ class PipelineTest {
             "no label dev.waggle.privileged=allow on 4 nodes",
             "secret drivers need a newer Waggle on 4 nodes",
             "keeping anonymous volumes needs a newer Waggle on 4 nodes",
+            "stored images not supported on 4 nodes",
             "host-mode port already in use on 4 nodes",
             "max replicas per node limit exceed",
             "cannot fulfill requested CSI volume mounts on 4 nodes",

@@ -123,6 +123,7 @@ class RefusalMemoryTest {
             demand().placement(),
             Optional.empty(),
             false,
+            false,
             false);
     assertThat(memory.of(SPEC, less).isRefusedBy(nodeId("n1"))).isFalse();
   }

@@ -117,4 +117,8 @@ public record ServiceSpec(
   public List<NetworkAttachmentConfig> taskNetworks() {
     return taskTemplateOrEmpty().networksOrEmpty();
   }
+
+  public String imageOrEmpty() {
+    return taskTemplateOrEmpty().imageOrEmpty();
+  }
 }

@@ -84,4 +84,8 @@ public record TaskSpec(
   public TaskSpec withoutRuntime() {
     return withRuntime(Optional.empty());
   }
+
+  public String imageOrEmpty() {
+    return containerOrEmpty().imageOrEmpty();
+  }
 }

@@ -1,0 +1,85 @@
+package dev.waggle.manager.core.deciders.image;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.StoredImage;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The decider that removes a stored image a day after the last spec has ceased to name it. It also
+ * drops former managers from the holders, and ends the right to pull ahead.
+ */
+public final class ImageKeeper implements Decider {
+  public static final long UNUSED_MILLIS = Duration.ofDays(1).toMillis();
+
+  /** The tables that the last decision left. Most rounds change only tasks, and are skipped. */
+  private List<Table<?, ?>> checked = List.of();
+
+  private long dueMillis = Long.MAX_VALUE;
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    long now = context.clusterMillis();
+    if (state.images().isEmpty()) {
+      checked = List.of();
+      dueMillis = Long.MAX_VALUE;
+    } else if (now >= dueMillis || !checked.equals(inputs(state))) {
+      reconcile(draft, now);
+      checked = inputs(draft.state());
+      dueMillis =
+          draft.state().images().stream()
+              .flatMapToLong(image -> image.expiresMillis().stream())
+              .min()
+              .orElse(Long.MAX_VALUE);
+    }
+  }
+
+  private static List<Table<?, ?>> inputs(ClusterState state) {
+    return List.of(
+        state.images(),
+        state.nodes(),
+        state.services(),
+        state.retainedSpecs(),
+        state.stackRevisions());
+  }
+
+  private static void reconcile(Draft draft, long now) {
+    ClusterState state = draft.state();
+    Set<String> named = ImageUsers.named(state);
+    Set<String> updating =
+        state.updatingServices().stream()
+            .flatMap(id -> state.services().get(id).stream())
+            .map(service -> service.spec().imageOrEmpty())
+            .collect(Collectors.toSet());
+    for (StoredImage image : state.images()) {
+      OptionalLong expires =
+          named.contains(image.key())
+              ? OptionalLong.empty()
+              : OptionalLong.of(image.expiresMillis().orElse(now + UNUSED_MILLIS));
+      if (expires.orElse(Long.MAX_VALUE) <= now) {
+        draft.remove(image);
+      } else {
+        draft.put(
+            image
+                .withExpiresMillis(expires)
+                .withHolders(ImageCopies.holders(state, image).stream().map(Node::id).toList())
+                .withPullingAhead(
+                    updating.contains(image.key()) ? image.pullingAhead() : List.of()));
+      }
+    }
+  }
+
+  @Override
+  public long nextMillis() {
+    return dueMillis;
+  }
+}
