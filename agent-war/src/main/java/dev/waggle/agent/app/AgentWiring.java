@@ -12,6 +12,7 @@ import dev.waggle.agent.adapter.gate.GateSocket;
 import dev.waggle.agent.adapter.localnet.LocalPlane;
 import dev.waggle.agent.adapter.managerlink.HttpManagers;
 import dev.waggle.agent.adapter.managerlink.IdleConnections;
+import dev.waggle.agent.adapter.managerlink.ImageDownloads;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.NodeTls;
 import dev.waggle.agent.adapter.mesh.HostSurvey;
@@ -169,6 +170,7 @@ public class AgentWiring {
                 DataFrame.CALL_TYPE,
                 data));
     managers.setCallHandler(standby);
+    dockerEngine.ifPresent(docker -> docker.pullStoredImagesFrom(new ImageDownloads(standby)));
     ManagerClient managerClient = guarded(ManagerClient.class, managers);
     UsageMeter meter = new UsageMeter(gaugesOf(runtime), UsageReport.PERIOD);
     usage = Optional.of(meter);

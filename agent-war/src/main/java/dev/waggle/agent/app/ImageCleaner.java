@@ -7,6 +7,7 @@ import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.DiskSpace;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -16,6 +17,9 @@ import java.util.function.LongSupplier;
 final class ImageCleaner {
   private static final long MEASURE_MILLIS = 5_000;
 
+  /** How often to look for stored images that a build, a crash or another agent has left. */
+  private static final long LIST_MILLIS = 3_600_000;
+
   private final ImageFile file;
   private final ImageStore store;
   private final Executor worker;
@@ -23,6 +27,7 @@ final class ImageCleaner {
   private final LongSupplier clock;
   private final ImageSweeper sweeper;
   private long measureAtMillis = Long.MIN_VALUE;
+  private long listAtMillis;
 
   ImageCleaner(Path data, ImageStore store, Executor worker, Executor loop, LongSupplier clock) {
     this.file = new ImageFile(data);
@@ -31,6 +36,7 @@ final class ImageCleaner {
     this.loop = loop;
     this.clock = clock;
     this.sweeper = new ImageSweeper(file.read(), clock.getAsLong());
+    this.listAtMillis = clock.getAsLong() + ImageSweeper.QUERY_MILLIS;
   }
 
   ImageSweeper sweeper() {
@@ -43,9 +49,18 @@ final class ImageCleaner {
       measureAtMillis = now + MEASURE_MILLIS;
       sweeper.setDiskUsage(imageDirectory.map(DiskSpace::percentUsed).orElse(0));
     }
+    if (now >= listAtMillis) {
+      listAtMillis = now + LIST_MILLIS;
+      worker.execute(this::list);
+    }
     store.takePulls().forEach(pull -> sweeper.onPulled(pull, now));
     sweeper.next(tasks, now).ifPresent(removal -> worker.execute(() -> remove(removal)));
     sweeper.takeUnsaved(now).ifPresent(file::write);
+  }
+
+  private void list() {
+    List<ImageStore.PullResult> found = store.listStored();
+    loop.execute(() -> found.forEach(image -> sweeper.onListed(image, clock.getAsLong())));
   }
 
   private void remove(ImageStore.Removal removal) {

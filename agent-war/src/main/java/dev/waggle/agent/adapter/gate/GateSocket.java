@@ -3,10 +3,10 @@ package dev.waggle.agent.adapter.gate;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.node.ConnectionThreads;
+import dev.waggle.node.HttpHead;
 import dev.waggle.node.SocketReserve;
-import dev.waggle.node.Threads;
 import java.io.BufferedInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,10 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,16 +32,15 @@ public final class GateSocket implements AutoCloseable {
   private static final Logger LOG = System.getLogger(GateSocket.class.getName());
   private static final Pattern HEAD =
       Pattern.compile("(?is)POST (\\S+) .*\r\ncontent-length: *(\\d{1,5})\r\n.*");
-  private static final int MAX_HEAD = 4_096;
+
   private static final int MAX_CONCURRENT = 48;
   private static final int BACKLOG = 1_024;
 
   private final ServerSocketChannel server;
   private final Path path;
   private final Map<String, Endpoint> endpoints;
-  private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(work -> Threads.daemon("waggle-gate-request", work));
+  private final ConnectionThreads threads =
+      new ConnectionThreads("waggle-gate-request", MAX_CONCURRENT);
 
   /** Handles the requests for one path. */
   @FunctionalInterface
@@ -78,12 +73,12 @@ public final class GateSocket implements AutoCloseable {
       server.close();
       throw e;
     }
-    threads.execute(this::accept);
+    threads.serve(server, this::serve);
   }
 
   @Override
   public void close() {
-    threads.shutdownNow();
+    threads.close();
     try {
       server.close();
       Files.deleteIfExists(path);
@@ -92,40 +87,17 @@ public final class GateSocket implements AutoCloseable {
     }
   }
 
-  private void accept() {
-    try {
-      while (server.isOpen()) {
-        permits.acquire();
-        try {
-          SocketChannel client = server.accept();
-          threads.execute(() -> serve(client));
-        } catch (IOException e) {
-          permits.release();
-          Thread.sleep(100); // out of file descriptors, or closed
-        }
-      }
-    } catch (InterruptedException | RejectedExecutionException e) {
-      LOG.log(Level.DEBUG, "the agent closes its socket");
-    }
-  }
-
-  private void serve(SocketChannel client) {
-    try (client) {
-      Answer answer = answer(new BufferedInputStream(Channels.newInputStream(client)));
-      byte[] json = EngineJson.log().toJsonBytes(answer.body());
-      String head = "HTTP/1.1 " + answer.status() + " -\r\nContent-Length: " + json.length;
-      OutputStream out = Channels.newOutputStream(client);
-      out.write((head + "\r\n\r\n").getBytes(US_ASCII));
-      out.write(json);
-    } catch (IOException | InterruptedException e) {
-      LOG.log(Level.DEBUG, "a request of the gate got no answer: {0}", e.toString());
-    } finally {
-      permits.release();
-    }
+  private void serve(SocketChannel client) throws IOException, InterruptedException {
+    Answer answer = answer(new BufferedInputStream(Channels.newInputStream(client)));
+    byte[] json = EngineJson.log().toJsonBytes(answer.body());
+    String head = "HTTP/1.1 " + answer.status() + " -\r\nContent-Length: " + json.length;
+    OutputStream out = Channels.newOutputStream(client);
+    out.write((head + "\r\n\r\n").getBytes(US_ASCII));
+    out.write(json);
   }
 
   private Answer answer(InputStream in) throws IOException, InterruptedException {
-    Matcher head = HEAD.matcher(head(in));
+    Matcher head = HEAD.matcher(HttpHead.read(in));
     Endpoint endpoint = head.matches() ? endpoints.get(head.group(1)) : null;
     if (endpoint == null) {
       return Answer.error(404, "page not found");
@@ -136,17 +108,5 @@ public final class GateSocket implements AutoCloseable {
       LOG.log(Level.ERROR, "internal error in a request of the gate", e);
       return Answer.error(500, "internal error on this node: " + e);
     }
-  }
-
-  private static String head(InputStream in) throws IOException {
-    StringBuilder head = new StringBuilder();
-    while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
-      int next = in.read();
-      if (next < 0 || head.length() > MAX_HEAD) {
-        throw new EOFException("the request has no head");
-      }
-      head.append((char) next);
-    }
-    return head.toString();
   }
 }

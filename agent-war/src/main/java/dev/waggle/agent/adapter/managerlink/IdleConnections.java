@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.HttpHead;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.Paths;
@@ -13,6 +14,9 @@ import java.net.Socket;
 import java.net.SocketOption;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +37,6 @@ public final class IdleConnections {
 
   /** Long, because a manager of an older version always refuses, after a costly handshake. */
   private static final long REFUSED_PAUSE_MILLIS = 10_000;
-
-  private static final int MAX_HEAD_BYTES = 4 << 10;
 
   /** The limit per manager. A manager's own limit is well below it. */
   private static final int MAX_CONNECTIONS = 256;
@@ -91,6 +93,21 @@ public final class IdleConnections {
     for (ManagerAddress manager : managers) {
       dialers.computeIfAbsent(manager, added -> new ManagerDialer(added).start());
     }
+  }
+
+  /** Returns this node's own manager first, and the others in random order. */
+  synchronized List<ManagerAddress> managers() {
+    List<ManagerAddress> managers = new ArrayList<>(dialers.keySet());
+    Optional<NodeId> own = self.map(Self::id);
+    Collections.shuffle(managers);
+    managers.sort(Comparator.comparing(manager -> !own.equals(Optional.of(manager.nodeId()))));
+    return managers;
+  }
+
+  /** Connects the socket for another purpose, with the current certificate. */
+  Socket dial(Socket plain, ManagerAddress manager) throws IOException {
+    connect(plain, manager);
+    return self.orElseThrow().handshake().wrap(plain);
   }
 
   private final class ManagerDialer {
@@ -218,15 +235,8 @@ public final class IdleConnections {
     String request =
         "GET " + path + " HTTP/1.1\r\nHost: manager\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";
     call.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-    StringBuilder head = new StringBuilder();
-    while (head.indexOf("\r\n\r\n") < 0) {
-      int next = call.getInputStream().read();
-      if (next < 0 || head.length() == MAX_HEAD_BYTES) {
-        throw new IOException("no answer");
-      }
-      head.append((char) next);
-    }
-    if (head.indexOf("HTTP/1.1 101 ") != 0) {
+    String head = HttpHead.read(call.getInputStream());
+    if (!head.startsWith("HTTP/1.1 101 ")) {
       throw new ProtocolException(head.substring(0, head.indexOf("\r")));
     }
   }

@@ -57,6 +57,11 @@ public interface ImageStore {
   /** The pulls since the last call. Does not block. */
   List<PullResult> takePulls();
 
+  /** The engine's stored images, as if each had just been pulled. Blocks; empty on failure. */
+  default List<PullResult> listStored() {
+    return List.of();
+  }
+
   /** Removes the image without force. Blocks, and makes pulls of its names wait meanwhile. */
   Result remove(Removal removal);
 }

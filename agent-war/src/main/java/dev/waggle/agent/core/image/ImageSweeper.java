@@ -59,6 +59,13 @@ public final class ImageSweeper {
     images.onPulled(pull, nowMillis);
   }
 
+  /** Notes a stored image that was found in the engine. A known one keeps its idle time. */
+  public void onListed(ImageStore.PullResult found, long nowMillis) {
+    if (images.get(found.id()).filter(known -> known.keys.containsAll(found.added())).isEmpty()) {
+      images.onPulled(found, nowMillis);
+    }
+  }
+
   /** Sets how full the engine's disk is. Call it after each removal, too. */
   public void setDiskUsage(int percent) {
     diskPressure =

@@ -83,6 +83,15 @@ class ImageSweeperTest {
   }
 
   @Test
+  void a_listed_image_is_noted_and_listing_it_again_is_no_use() {
+    var found = new ImageStore.PullResult("a", "stored", List.of("stored"), 100, true);
+    sweeper.onListed(found, now);
+    pass(59);
+    sweeper.onListed(found, now);
+    assertThat(pass(1)).containsExactly("a");
+  }
+
+  @Test
   void nothing_goes_by_a_former_leader_or_question_or_once_cleanup_is_off() {
     pull("a");
     pass(60);

@@ -76,9 +76,8 @@ public record EngineRegistries(Optional<Path> engine) {
     Map<?, ?> body = EngineJson.api().fromJson(answer.body(), Map.class);
     String message =
         body.get("message") instanceof String text ? text.strip() : "status " + answer.status();
-    // The query of a URL may hold a signature.
-    String reason =
-        Printable.cut(Printable.line(message.replaceAll("\\?[^\\s\"]++", "?…")), MAX_REASON);
+
+    String reason = Printable.cut(Printable.line(RegistryError.redact(message)), MAX_REASON);
     return new Failed(
         answer.status() == 401 ? RegistryError.DENIED : RegistryError.of(image, reason), reason);
   }

@@ -14,6 +14,8 @@ public enum RegistryError {
   /** Matches URLs, whose words mean nothing here. */
   private static final Pattern ADDRESS = Pattern.compile("https?://\\S+");
 
+  private static final Pattern QUERY = Pattern.compile("\\?[^\\s\"]++");
+
   /** Matches what separates the parts of an image's name, even if URL-encoded. */
   private static final Pattern SEPARATOR = Pattern.compile("(?:%\\p{XDigit}{2}|[^\\w.-])+");
 
@@ -46,5 +48,10 @@ public enum RegistryError {
       return DENIED;
     }
     return ABSENCE.matcher(words).find() ? NOT_FOUND : UNAVAILABLE;
+  }
+
+  /** Hides the queries of URLs in an engine's message: they may hold a signature. */
+  public static String redact(String message) {
+    return QUERY.matcher(message).replaceAll("?…");
   }
 }

@@ -20,6 +20,7 @@ import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.adapter.engine.host.FirstProcess;
 import dev.waggle.agent.adapter.engine.host.HostGauges;
 import dev.waggle.agent.core.content.ContainerFile;
+import dev.waggle.agent.core.image.ImageRelay;
 import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.lease.StandaloneAddresses;
 import dev.waggle.agent.core.localnet.TaskAliases;
@@ -137,6 +138,10 @@ public final class DockerEngine
   public DockerEngine shareSocket(SharedSocket socket) {
     sockets = Optional.of(new SocketMounts(socket, queries));
     return this;
+  }
+
+  public void pullStoredImagesFrom(ImageRelay.Opener relays) {
+    images.pullStoredImagesFrom(relays);
   }
 
   /** Lets tasks join swarm networks, which this node implements in the given form. */

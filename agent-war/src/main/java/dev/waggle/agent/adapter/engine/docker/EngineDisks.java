@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
 import dev.waggle.model.policy.AnonymousVolumes;
@@ -10,7 +11,6 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.stack.StackName;
-import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.DataUser;
@@ -88,17 +88,14 @@ final class EngineDisks {
                             .anyMatch(overlaps.or(volumeNames::contains)))
             .toList();
     Map<String, List<String>> images = new TreeMap<>();
-    Set.copyOf(query.images())
-        .forEach(image -> volumesOf(image).ifPresent(all -> images.put(image, all)));
     Map<String, Boolean> fromRegistry = new TreeMap<>();
-    images
-        .keySet()
-        .forEach(
-            image ->
-                queries
-                    .image(image)
-                    .flatMap(found -> isFromRegistry(image, found))
-                    .ifPresent(is -> fromRegistry.put(image, is)));
+    for (String image : Set.copyOf(query.images())) {
+      Optional<JsonNode> found = inspect(image);
+      found.ifPresent(inspection -> images.put(image, volumesIn(inspection)));
+      found
+          .flatMap(inspection -> isFromRegistry(image, inspection))
+          .ifPresent(is -> fromRegistry.put(image, is));
+    }
     return new DataReport(
         paths.storage(),
         volumes,
@@ -111,15 +108,7 @@ final class EngineDisks {
 
   /** Empty with containerd's image store, which lists every image's own id as a digest. */
   private static Optional<Boolean> isFromRegistry(String image, JsonNode inspection) {
-    List<String> digests =
-        inspection
-            .path("RepoDigests")
-            .valueStream()
-            .map(JsonNode::asText)
-            .filter(
-                digest ->
-                    ImageReference.repository(digest).equals(ImageReference.repository(image)))
-            .toList();
+    List<String> digests = ImageNames.digests(inspection, image);
     return digests.stream().anyMatch(digest -> digest.endsWith("@" + EngineAnswers.id(inspection)))
         ? Optional.empty()
         : Optional.of(!digests.isEmpty());
@@ -156,18 +145,21 @@ final class EngineDisks {
 
   /** The image's {@code VOLUME}s that a mount can cover; empty if the engine lacks the image. */
   Optional<List<String>> volumesOf(String image) {
+    return inspect(image).map(EngineDisks::volumesIn);
+  }
+
+  private static List<String> volumesIn(JsonNode image) {
+    return image.at("/Config/Volumes").properties().stream()
+        .map(entry -> LocalData.normalized(entry.getKey()))
+        .filter(target -> target.startsWith("/"))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private Optional<JsonNode> inspect(String image) {
     try {
-      return Optional.of(image)
-          .filter(IMAGE.asMatchPredicate())
-          .flatMap(queries::image)
-          .map(
-              inspection ->
-                  inspection.at("/Config/Volumes").properties().stream()
-                      .map(entry -> LocalData.normalized(entry.getKey()))
-                      .filter(target -> target.startsWith("/"))
-                      .distinct()
-                      .sorted()
-                      .toList());
+      return Optional.of(image).filter(IMAGE.asMatchPredicate()).flatMap(queries::image);
     } catch (EngineFailure.Unclear e) {
       if (e.getCause() instanceof DockerException refused
           && refused.getHttpStatus() == BAD_REQUEST) {

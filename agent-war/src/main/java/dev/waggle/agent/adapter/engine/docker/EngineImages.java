@@ -6,8 +6,10 @@ import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.PullOrder;
 import java.lang.System.Logger;
@@ -72,6 +74,11 @@ final class EngineImages implements ImageStore {
 
   /** Runs and records a pull, and returns its error. A failure to record it is ignored. */
   Optional<String> recordPull(String name, Supplier<Optional<String>> pull) {
+    if (StoredImageName.isReserved(name)) {
+      Optional<String> error = pull.get();
+      ignoreFailure(() -> queries.image(name)).flatMap(EngineImages::stored).ifPresent(pulls::add);
+      return error;
+    }
     CompletableFuture<Optional<BeforePull>> ownState = new CompletableFuture<>();
     CompletableFuture<Optional<BeforePull>> sharedState = beforePulls.putIfAbsent(name, ownState);
     try {
@@ -99,11 +106,7 @@ final class EngineImages implements ImageStore {
 
   private static PullResult pulled(String name, BeforePull before, JsonNode image) {
     String id = EngineAnswers.id(image);
-    Stream<String> digests =
-        texts(image, "RepoDigests")
-            .filter(
-                digest ->
-                    ImageReference.repository(digest).equals(ImageReference.repository(name)));
+    Stream<String> digests = ImageNames.digests(image, name).stream();
     List<String> added =
         Stream.concat(
                 before.oldId().equals(Optional.of(id)) ? Stream.empty() : Stream.of(name), digests)
@@ -115,6 +118,28 @@ final class EngineImages implements ImageStore {
         added,
         image.path("Size").asLong(),
         !before.ids().contains(id));
+  }
+
+  /** The names of a stored image may always be removed, even if the engine had the image before. */
+  private static Optional<PullResult> stored(JsonNode image) {
+    List<String> keys =
+        ImageNames.all(image).stream()
+            .filter(ImageNames::isStored)
+            .map(ImageReference::key)
+            .toList();
+    return keys.stream()
+        .findFirst()
+        .map(
+            key ->
+                new PullResult(
+                    EngineAnswers.id(image), key, keys, image.path("Size").asLong(), true));
+  }
+
+  @Override
+  public List<PullResult> listStored() {
+    return ignoreFailure(() -> Optional.of(queries.images())).orElse(List.of()).stream()
+        .flatMap(image -> stored(image).stream())
+        .toList();
   }
 
   private static <T> Optional<T> ignoreFailure(Supplier<Optional<T>> query) {
@@ -162,12 +187,11 @@ final class EngineImages implements ImageStore {
     if (image.isEmpty()) {
       return Result.ABSENT;
     }
-    List<String> names =
-        Stream.concat(texts(image.get(), "RepoTags"), texts(image.get(), "RepoDigests"))
-            .distinct()
-            .toList();
+    List<String> names = ImageNames.all(image.get());
+    boolean isStored = names.stream().anyMatch(ImageNames::isStored);
     // A pull leaves a digest. Without one the image was removed, and then loaded by hand.
-    boolean loadedByHand = !names.isEmpty() && names.stream().noneMatch(ImageReference::hasDigest);
+    boolean loadedByHand =
+        !isStored && !names.isEmpty() && names.stream().noneMatch(ImageReference::hasDigest);
     if (loadedByHand
         || !names.stream().map(ImageReference::key).allMatch(removal.keys()::contains)) {
       return Result.IN_USE;
@@ -185,7 +209,8 @@ final class EngineImages implements ImageStore {
     for (String name : names.isEmpty() ? List.of(removal.id()) : names) {
       // A build may have taken the tag meanwhile.
       if (queries.image(name).map(EngineAnswers::id).equals(Optional.of(removal.id()))) {
-        delete(client.removeImageCmd(name).withNoPrune(true));
+        // On the node that built it, unnamed parents hold the layers of a stored image.
+        delete(client.removeImageCmd(name).withNoPrune(!isStored));
       }
     }
     if (queries.hasImage(removal.id())) {
@@ -209,11 +234,5 @@ final class EngineImages implements ImageStore {
     } catch (NotFoundException e) {
       return; // already removed
     }
-  }
-
-  private static Stream<String> texts(JsonNode image, String field) {
-    Stream.Builder<String> texts = Stream.builder();
-    image.path(field).forEach(text -> texts.add(text.asText("")));
-    return texts.build();
   }
 }

@@ -183,10 +183,12 @@ final class EngineQueries {
         .toList();
   }
 
+  List<JsonNode> images() {
+    return list("images", "/images/json", "all=true");
+  }
+
   Set<String> imageIds() {
-    return list("images", "/images/json", "all=true").stream()
-        .map(EngineAnswers::id)
-        .collect(Collectors.toSet());
+    return images().stream().map(EngineAnswers::id).collect(Collectors.toSet());
   }
 
   boolean hasImage(String name) {

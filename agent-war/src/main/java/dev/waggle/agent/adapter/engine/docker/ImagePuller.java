@@ -5,9 +5,11 @@ import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.adapter.engine.docker.translate.ImageRef;
+import dev.waggle.agent.core.image.ImageRelay;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.protocol.PullOrder;
 import java.lang.System.Logger;
@@ -28,9 +30,7 @@ final class ImagePuller implements AutoCloseable {
   private static final int MAX_ENTRIES = 1_000;
   private static final String NO_SUCH_IMAGE = "No such image: ";
   private static final String PULL_FAILED = ": the pull failed: ";
-
-  /** Matches URL queries, to hide them: engine errors may quote a registry's signed URL. */
-  private static final Pattern QUERY = Pattern.compile("(https?://[^\\s\"?]*+\\?)[^\\s\"]*+");
+  private static final String PRUNED = "the image was removed after its pull: pulling it again";
 
   /** How a pull ends when the engine or its containerd shuts down. */
   private static final Pattern ABORTED = Pattern.compile("context canceled$|connection is closing");
@@ -71,6 +71,10 @@ final class ImagePuller implements AutoCloseable {
     store = Optional.of(images);
   }
 
+  void pullStoredImagesFrom(ImageRelay.Opener relays) {
+    pulls.pullStoredImagesFrom(relays);
+  }
+
   /** Pulls the newest image. A registry error is only recorded: the node may have the image. */
   void pull(AssignedTask task, Consumer<Progress> progress) {
     ImageRef image = new ContainerSpecTranslator(task).image();
@@ -86,19 +90,22 @@ final class ImagePuller implements AutoCloseable {
                         .map(pulledAhead::get)
                         .equals(Optional.of(new PulledAhead(trial.run(), image))))
             .isPresent();
-    if (!isPulled || !queries.hasImage(image.name())) {
+    if (!isPulled || StoredImageName.isReserved(image.name()) || !queries.hasImage(image.name())) {
       pull(image, task.logins(), progress);
     }
   }
 
   /** Pulls with the first login that the registry accepts, or else with none. Returns the error. */
   private Optional<String> pull(ImageRef image, List<String> logins, Consumer<Progress> progress) {
-    if (preferOffline || image.isBareId()) {
+    boolean isStored = StoredImageName.parse(image.name()).isPresent();
+    if (!isStored
+        && (preferOffline || image.isBareId() || StoredImageName.isReserved(image.name()))) {
       return Optional.empty();
     }
     WantedImage wanted = new WantedImage(image.name(), logins.stream().findFirst());
     store.ifPresent(own -> own.awaitRemoval(image.name()));
-    Supplier<Optional<String>> pull = () -> tryLogins(image.name(), logins, progress);
+    Supplier<Optional<String>> pull =
+        () -> tryLogins(image.name(), isStored ? List.of() : logins, progress);
     Optional<String> error =
         image.hasDigest() && queries.hasImage(image.name())
             ? Optional.empty()
@@ -119,6 +126,9 @@ final class ImagePuller implements AutoCloseable {
     ImageRef image = ImageRef.of(order.image());
     Optional<String> error = pull(image, order.logins(), progress);
     if (!queries.hasImage(image.name())) {
+      if (error.isEmpty() && StoredImageName.parse(image.name()).isPresent()) {
+        throw EngineFailure.unclear(PRUNED);
+      }
       throw EngineFailure.fatal(
           NO_SUCH_IMAGE + image.name() + error.map(PULL_FAILED::concat).orElse(""));
     }
@@ -131,13 +141,15 @@ final class ImagePuller implements AutoCloseable {
   EngineFailure explain(AssignedTask task, EngineFailure notFound) {
     WantedImage wanted = imageOf(task);
     Optional<String> error = errors.get(wanted);
-    if (error == null || queries.hasImage(wanted.name())) {
+    // Another task may have pulled a stored image again since the create.
+    boolean wasMissing =
+        StoredImageName.isReserved(wanted.name()) && notFound.text().contains(NO_SUCH_IMAGE);
+    if (error == null || (!wasMissing && queries.hasImage(wanted.name()))) {
       return notFound;
     }
     return error
         .map(why -> EngineFailure.fatal(notFound.text() + PULL_FAILED + why, notFound))
-        .orElseGet(
-            () -> EngineFailure.unclear("the image was removed after its pull: pulling it again"));
+        .orElseGet(() -> EngineFailure.unclear(PRUNED));
   }
 
   /** Like {@link #explain}, for an image that is found missing before the create. */
@@ -170,7 +182,7 @@ final class ImagePuller implements AutoCloseable {
     try {
       return pulls
           .await(wanted, () -> queries.hasImage(wanted.name()), progress)
-          .map(why -> QUERY.matcher(why).replaceAll("$1…"));
+          .map(RegistryError::redact);
     } catch (InterruptedException e) {
       throw EngineFailure.interrupted(e);
     } catch (RuntimeException e) {

@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.process;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.DnsConfig;
 import dev.waggle.model.spec.container.Healthcheck;
@@ -39,6 +40,10 @@ final class ProcessRules {
   static void validate(AssignedTask task) {
     if (task.spec().containerSpec().isEmpty()) {
       throw EngineFailure.fatal("process runtime supports only tasks with a container spec");
+    }
+    if (StoredImageName.isReserved(container(task).imageOrEmpty())) {
+      throw EngineFailure.fatal(
+          "process runtime runs no stored image: start the node beside a Docker Engine (--runtime docker)");
     }
     if (command(task).isEmpty()) {
       throw EngineFailure.fatal(

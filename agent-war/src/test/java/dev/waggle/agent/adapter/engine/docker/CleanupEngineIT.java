@@ -1,6 +1,5 @@
 package dev.waggle.agent.adapter.engine.docker;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -19,14 +18,12 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.protocol.AssignedTask;
 import dev.waggle.testing.PrivateRegistry;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +45,6 @@ class CleanupEngineIT {
 
   private record Build(String id, String digest) {}
 
-  /** An engine without the containerd image store ignores the option. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Timeout(600)
@@ -57,11 +53,7 @@ class CleanupEngineIT {
     Optional<String> missing = LocalDockerd.missing();
     assumeTrue(missing.isEmpty(), () -> "no Docker Engine can be started here: " + missing.get());
     assumeTrue(PrivateRegistry.isInstalled(), "docker-registry is not installed");
-    Path config =
-        Files.writeString(
-            directory.resolve("daemon.json"),
-            "{\"features\":{\"containerd-snapshotter\":" + containerd + "}}");
-    dockerd = LocalDockerd.start("--config-file", config.toString());
+    dockerd = LocalDockerd.startWithStore(containerd, directory);
     try (PrivateRegistry registry =
             PrivateRegistry.start(directory.resolve("registry"), PORT, dockerd.intoItsNetwork());
         DockerEngine connected = new DockerEngine(dockerd.address(), dockerd.directory())) {
@@ -189,25 +181,6 @@ class CleanupEngineIT {
   }
 
   private String sh(String script) throws Exception {
-    ProcessBuilder shell =
-        new ProcessBuilder(
-                Stream.concat(dockerd.intoItsNetwork().stream(), Stream.of("sh", "-ec", script))
-                    .toList())
-            .directory(dockerd.directory().toFile())
-            .redirectErrorStream(true);
-    shell
-        .environment()
-        .putAll(
-            Map.of(
-                "APP",
-                APP,
-                "DOCKER_HOST",
-                dockerd.address().toString(),
-                "DOCKER_CONFIG",
-                dockerd.directory().resolve("client").toString()));
-    Process process = shell.start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-    assertThat(process.waitFor()).as("%s: %s", script, output).isZero();
-    return output;
+    return dockerd.sh("APP=" + APP + "; " + script);
   }
 }

@@ -231,6 +231,23 @@ class DockerEngineTest {
   }
 
   @Test
+  void no_registry_is_asked_for_a_reserved_name() {
+    engine.pull(TestTasks.assigned(1, TaskState.RUNNING, ContainerSpec.of("waggle.invalid/web:1")));
+    assertThat(answering.asked).doesNotContain("POST /images/create");
+  }
+
+  @Test
+  void a_pruned_stored_image_that_another_task_has_brought_back_fails_no_task() {
+    String image = "waggle.invalid/web:" + "0".repeat(32);
+    AssignedTask stored = TestTasks.assigned(1, TaskState.RUNNING, ContainerSpec.of(image));
+    answering
+        .answers("GET /images/" + image + "/json", 200, "{}")
+        .answers("POST /containers/create", 404, "{\"message\":\"No such image: web\"}");
+    engine.pull(stored);
+    assertThatThrownBy(() -> engine.create(stored)).isInstanceOf(EngineFailure.Unclear.class);
+  }
+
+  @Test
   void a_container_whose_start_got_no_answer_is_not_created_again() {
     answering
         .answers("POST /containers/create", 201, "{\"Id\":\"c1\"}")

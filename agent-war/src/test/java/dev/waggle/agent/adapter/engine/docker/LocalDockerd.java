@@ -1,5 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
@@ -7,12 +9,14 @@ import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -55,6 +59,14 @@ final class LocalDockerd {
   static LocalDockerd start(String... options) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("waggle-dockerd");
     return started(new LocalDockerd(directory, List.of(), List.of(options)));
+  }
+
+  /** Chooses the image store. An engine without containerd's ignores the choice. */
+  static LocalDockerd startWithStore(boolean containerd, Path scratch)
+      throws IOException, InterruptedException {
+    String json = "{\"features\":{\"containerd-snapshotter\":" + containerd + "}}";
+    return start(
+        "--config-file", Files.writeString(scratch.resolve("daemon.json"), json).toString());
   }
 
   /** Starts an engine with {@code userns-remap} and private subuid and subgid files. */
@@ -105,6 +117,28 @@ final class LocalDockerd {
   /** Returns the command prefix that runs a program in the engine's network namespace. */
   List<String> intoItsNetwork() {
     return List.of("nsenter", "--net", "--target", Long.toString(process.pid()));
+  }
+
+  /** Runs a script whose {@code docker} uses this engine, and returns its output. */
+  String sh(String script) throws Exception {
+    ProcessBuilder shell =
+        new ProcessBuilder(
+                Stream.concat(intoItsNetwork().stream(), Stream.of("sh", "-ec", script)).toList())
+            .directory(directory().toFile())
+            .redirectErrorStream(true);
+    shell
+        .environment()
+        .putAll(
+            Map.of(
+                "DOCKER_HOST",
+                address().toString(),
+                "DOCKER_CONFIG",
+                directory().resolve("client").toString()));
+    Process started = shell.start();
+    String output =
+        new String(started.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    assertThat(started.waitFor()).as("%s: %s", script, output).isZero();
+    return output;
   }
 
   DockerClient client() {

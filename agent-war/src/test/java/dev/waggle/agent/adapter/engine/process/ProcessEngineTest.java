@@ -116,6 +116,14 @@ class ProcessEngineTest extends EngineContractTest {
   }
 
   @Test
+  void a_stored_image_is_refused() {
+    ContainerSpec spec =
+        ContainerSpec.of("waggle.invalid/web:" + "0".repeat(32)).withCommand(List.of("true"));
+    assertThatThrownBy(() -> engine().accept(task(spec)))
+        .hasMessageStartingWith("process runtime runs no stored image");
+  }
+
+  @Test
   void arguments_alone_are_a_command() {
     ContainerSpec spec =
         ContainerSpec.of("alpine").withArgs(Optional.of(List.of("sh", "-c", "exit 4")));

@@ -14,6 +14,7 @@ final class Layers {
   private static final Set<String> DONE = Set.of("Pull complete", ALREADY_EXISTS);
 
   private final Map<String, Layer> layers = new HashMap<>();
+  private final String source;
 
   /**
    * @param current the bytes or seconds of the layer's current step
@@ -22,6 +23,10 @@ final class Layers {
     boolean isDone() {
       return DONE.contains(status);
     }
+  }
+
+  Layers(String source) {
+    this.source = source;
   }
 
   /** Returns whether the line shows progress. The containerd store repeats its lines in a stall. */
@@ -55,7 +60,7 @@ final class Layers {
   /** Returns the task's status message. It has no total, because layer sizes arrive late. */
   synchronized String summary() {
     if (layers.isEmpty()) {
-      return "pulling the image: waiting for the registry";
+      return "pulling the image: waiting for " + source;
     }
     return "pulling the image: %s of %s layers complete, %s MB downloaded"
         .formatted(

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
+import dev.waggle.agent.core.image.ImageRelay;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,16 +26,21 @@ import java.util.function.LongSupplier;
 final class Pull {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Layers layers = new Layers();
+  private final DockerHttpClient http;
+  private final Optional<StoredPull> stored;
+  private final Layers layers;
   private final CompletableFuture<Optional<String>> error = new CompletableFuture<>();
   private final Thread thread;
   private final LongSupplier nanos;
   private volatile long progressNanos;
 
-  Pull(DockerHttpClient http, WantedImage image, LongSupplier nanos) {
+  Pull(DockerHttpClient http, WantedImage image, ImageRelay.Opener relays, LongSupplier nanos) {
+    this.http = http;
+    stored = StoredImageName.parse(image.name()).map(name -> new StoredPull(http, name, relays));
+    layers = new Layers(image.source());
     this.nanos = nanos;
     progressNanos = nanos.getAsLong();
-    thread = Threads.daemon("waggle-pull", () -> run(http, image));
+    thread = Threads.daemon("waggle-pull", () -> run(image));
   }
 
   Pull start() {
@@ -50,6 +57,10 @@ final class Pull {
     return error;
   }
 
+  Optional<String> trouble() {
+    return stored.flatMap(StoredPull::trouble);
+  }
+
   Duration idleTime() {
     return Duration.ofNanos(nanos.getAsLong() - progressNanos);
   }
@@ -61,7 +72,18 @@ final class Pull {
     }
   }
 
-  private void run(DockerHttpClient http, WantedImage image) {
+  private void run(WantedImage image) {
+    try {
+      error.complete(stored.isPresent() ? stored.get().run(this) : request(image));
+    } catch (IOException e) {
+      error.completeExceptionally(new UncheckedIOException(e));
+    } catch (InterruptedException | RuntimeException | Error e) {
+      error.completeExceptionally(e);
+    }
+  }
+
+  /** Lets the engine pull, and returns its error. */
+  Optional<String> request(WantedImage image) throws IOException {
     Request.Builder request =
         Request.builder()
             .method(Request.Method.POST)
@@ -71,12 +93,7 @@ final class Pull {
     image.header().ifPresent(header -> request.putHeader("X-Registry-Auth", header));
     try (Response response = http.execute(request.build())) {
       InputStream body = response.getBody();
-      error.complete(
-          response.getStatusCode() < 300 ? readProgress(body) : Optional.of(readError(body)));
-    } catch (IOException e) {
-      error.completeExceptionally(new UncheckedIOException(e));
-    } catch (RuntimeException | Error e) {
-      error.completeExceptionally(e);
+      return response.getStatusCode() < 300 ? readProgress(body) : Optional.of(readError(body));
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.waggle.agent.adapter.engine.docker.pull;
 
 import com.github.dockerjava.transport.DockerHttpClient;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.image.ImageRelay;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,14 +34,15 @@ public final class SharedPulls implements AutoCloseable {
   /** The stall timeout. It doubles with each stall, so that a pull on a slow disk can finish. */
   private static final int TICKS_TO_STALL = 12;
 
-  private static final String STALLED =
-      "the pull has stalled and was started again: check the registry and the network to it";
-
   private final DockerHttpClient http;
   private final Duration tick;
   private final LongSupplier nanos;
   private final Map<WantedImage, Pull> pulls = new HashMap<>();
   private final Map<WantedImage, Demand> demands = new HashMap<>();
+  private ImageRelay.Opener relays =
+      image -> {
+        throw EngineFailure.unclear("this node is not connected to the managers");
+      };
 
   /**
    * @param http a client without a read timeout
@@ -74,6 +77,10 @@ public final class SharedPulls implements AutoCloseable {
     } finally {
       leave(image, demand);
     }
+  }
+
+  public synchronized void pullStoredImagesFrom(ImageRelay.Opener source) {
+    relays = source;
   }
 
   @Override
@@ -119,7 +126,9 @@ public final class SharedPulls implements AutoCloseable {
     return pulls.compute(
         image,
         (key, pull) ->
-            pull == null || pull.error().isDone() ? new Pull(http, image, nanos).start() : pull);
+            pull == null || pull.error().isDone()
+                ? new Pull(http, image, relays, nanos).start()
+                : pull);
   }
 
   /** Also cancels idle pulls that share a layer: they would keep its stalled download alive. */
@@ -184,7 +193,7 @@ public final class SharedPulls implements AutoCloseable {
           if (pull.idleTime().compareTo(limit) < 0) {
             reportIfDue(pull);
           } else if (!demand.outdated && hasImage.getAsBoolean()) {
-            return Optional.of("the registry does not answer");
+            return Optional.of(image.source() + " does not answer");
           } else {
             cancelStalled(pull, demand);
           }
@@ -203,7 +212,14 @@ public final class SharedPulls implements AutoCloseable {
     }
 
     private void report(Pull pull) {
-      Progress now = new Progress(pull.layers().summary(), demand.stalledAt.map(any -> STALLED));
+      String stalled =
+          "the pull has stalled and was started again: check "
+              + image.source()
+              + " and the network to it";
+      Progress now =
+          new Progress(
+              pull.layers().summary(),
+              pull.trouble().or(() -> demand.stalledAt.map(any -> stalled)));
       if (!reported.equals(Optional.of(now))) {
         reported = Optional.of(now);
         progress.accept(now);

@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker.pull;
 
 import dev.waggle.model.api.RegistryAuth;
+import dev.waggle.model.image.StoredImageName;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Base64;
@@ -26,6 +27,11 @@ public record WantedImage(String name, Optional<String> credentials) {
       LOG.log(Level.WARNING, "the credentials for {0} are not Base64: pulling without them", name);
       return Optional.empty();
     }
+  }
+
+  /** Where the image comes from, for messages. */
+  String source() {
+    return StoredImageName.isReserved(name) ? "the manager" : "the registry";
   }
 
   /** Omits the credentials. */

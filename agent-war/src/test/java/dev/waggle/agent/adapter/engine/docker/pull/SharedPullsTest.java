@@ -239,7 +239,7 @@ class SharedPullsTest {
   @Test
   void a_repeated_line_is_no_progress() throws IOException {
     var line = new ObjectMapper().readTree(HALF.lines().toList().get(2));
-    Layers layers = new Layers();
+    Layers layers = new Layers("the registry");
     assertThat(layers.update(line)).isTrue();
     assertThat(layers.update(line)).isFalse();
   }
