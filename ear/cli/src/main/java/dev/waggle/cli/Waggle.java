@@ -11,6 +11,7 @@ import dev.waggle.cli.command.Subcommand;
 import dev.waggle.cli.console.ConsoleCommand;
 import dev.waggle.cli.console.SessionCommands;
 import dev.waggle.cli.doctor.DoctorCommand;
+import dev.waggle.cli.image.ImageCommands;
 import dev.waggle.cli.migrate.ImportCommand;
 import dev.waggle.cli.policy.ExplainCommand;
 import dev.waggle.cli.policy.SettingsCommand;
@@ -50,6 +51,9 @@ public final class Waggle {
           ExportCommand.class,
           TopCommand.class,
           VolumeCommand.class,
+          ImageCommands.Add.class,
+          ImageCommands.Ls.class,
+          ImageCommands.Rm.class,
           ExplainCommand.class,
           SettingsCommand.class,
           ConsoleCommand.class,
@@ -67,7 +71,8 @@ public final class Waggle {
           ScriptCommand.Version.class);
 
   private static final String DOCKER_COMMANDS =
-      "(service|secret|config|network|swarm|context|system|container|image|plugin)( [a-z-]+)?"
+      "(service|secret|config|network|swarm|context|system|container|plugin)( [a-z-]+)?"
+          + "|image (build|history|import|inspect|load|prune|pull|push|save|tag)"
           + "|ps|logs|exec|run|inspect|info|events|stats|login|volume (create|inspect|rm|prune|update)"
           + "|node (ls|list|ps|inspect|update|promote|demote|rm|remove)"
           + "|stack (ls|list|ps|services|rm|remove|down)";
@@ -88,7 +93,7 @@ public final class Waggle {
     String twoWords =
         rest.size() < 2
             ? oneWord
-            : (oneWord + " " + rest.get(1)).replace("volume list", "volume ls");
+            : (oneWord + " " + rest.get(1)).replaceFirst("^(volume|image) list$", "$1 ls");
     String name = commands.containsKey(twoWords) ? twoWords : oneWord;
     boolean known = commands.containsKey(name) || !commandsIn(name).isEmpty();
     Failure failure;

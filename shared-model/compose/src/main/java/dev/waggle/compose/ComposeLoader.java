@@ -1,5 +1,6 @@
 package dev.waggle.compose;
 
+import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.compose.convert.Converter;
 import dev.waggle.compose.convert.Converter.Converted;
 import dev.waggle.compose.project.Project;
@@ -28,10 +29,12 @@ public final class ComposeLoader {
   private final Notes notes = new Notes();
   private final InputRecorder recording;
   private final ProjectLoader loader;
+  private final BuiltImages images;
   private Optional<Project> project = Optional.empty();
 
   private ComposeLoader(Dialect dialect, StackSource request, Sources sources) {
     recording = new InputRecorder(sources, notes);
+    images = sources.images();
     loader = new ProjectLoader(request, dialect, recording, notes);
   }
 
@@ -71,10 +74,12 @@ public final class ComposeLoader {
             List.of(),
             Map.of(),
             List.of(),
+            List.of(),
+            Map.of(),
             List.of());
     try {
       project = loader.load(name);
-      result = project.map(merged -> Converter.convert(merged, priorBinds)).orElse(result);
+      result = project.map(merged -> Converter.convert(merged, priorBinds, images)).orElse(result);
       recording.refuseSentLinks();
     } catch (LoadException e) {
       e.addTo(notes);
@@ -88,6 +93,8 @@ public final class ComposeLoader {
         result.places(),
         result.mountedConfigs(),
         result.binds(),
-        loader.inactiveServices());
+        loader.inactiveServices(),
+        result.builds(),
+        result.unbuilt());
   }
 }

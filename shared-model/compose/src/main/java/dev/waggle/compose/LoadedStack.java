@@ -1,5 +1,6 @@
 package dev.waggle.compose;
 
+import dev.waggle.compose.convert.Build;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
@@ -15,6 +16,8 @@ import java.util.Map;
  * @param places where each service is defined, by its name in the swarm, as a note without text
  * @param mountedConfigs the names of the configs that replace binds
  * @param inactive the services that have no active profile, by their names in the swarm
+ * @param builds by the services' names in the swarm, in the order in which they must run
+ * @param unbuilt the images that {@code --build} would build
  */
 public record LoadedStack(
     String name,
@@ -25,7 +28,9 @@ public record LoadedStack(
     Map<String, Note> places,
     List<String> mountedConfigs,
     List<WrittenBind> binds,
-    List<String> inactive) {
+    List<String> inactive,
+    Map<String, Build> builds,
+    List<String> unbuilt) {
   public boolean isRefused() {
     return notes.stream().anyMatch(Note::isError);
   }

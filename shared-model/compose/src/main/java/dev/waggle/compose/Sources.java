@@ -1,5 +1,6 @@
 package dev.waggle.compose;
 
+import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.StackSource;
@@ -35,13 +36,23 @@ public interface Sources {
     return false;
   }
 
-  /** Returns sources that hold only the files and variables of a request. */
-  static Sources of(StackSource request) {
-    return of(request, Map.of());
+  /** By default the client builds the services that name no image. */
+  default BuiltImages images() {
+    return BuiltImages.onClient(service -> false);
   }
 
-  static Sources of(StackSource request, Map<Input, Payload> secrets) {
+  /** Returns sources that hold only the files and variables of a request. */
+  static Sources of(StackSource request) {
+    return of(request, Map.of(), BuiltImages.onManager(Optional.empty(), Map.of()));
+  }
+
+  static Sources of(StackSource request, Map<Input, Payload> secrets, BuiltImages images) {
     return new Sources() {
+      @Override
+      public BuiltImages images() {
+        return images;
+      }
+
       @Override
       public Optional<Payload> secret(Input input) {
         return Optional.ofNullable(secrets.get(input));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
+import dev.waggle.node.LocalHttpExchange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,18 @@ public interface Connection extends AutoCloseable {
   /** Returns the address or Docker context, for error messages. */
   String name();
 
-  HttpAnswer send(String method, String path, String json, Duration limit) throws IOException;
+  /** Reads an answer to its end. */
+  interface AnswerReader<T> {
+    T read(LocalHttpExchange exchange) throws IOException;
+  }
+
+  <T> T send(String method, String path, String json, Duration limit, AnswerReader<T> reader)
+      throws IOException;
+
+  default HttpAnswer send(String method, String path, String json, Duration limit)
+      throws IOException {
+    return send(method, path, json, limit, LocalHttpExchange::answer);
+  }
 
   @Override
   default void close() {}
@@ -104,9 +116,12 @@ public interface Connection extends AutoCloseable {
     }
 
     @Override
-    public HttpAnswer send(String method, String path, String json, Duration limit)
+    public <T> T send(
+        String method, String path, String json, Duration limit, AnswerReader<T> reader)
         throws IOException {
-      return new LocalHttp(socket).exchange(method, path, json, limit);
+      try (LocalHttpExchange exchange = new LocalHttp(socket).send(method, path, json, limit)) {
+        return reader.read(exchange);
+      }
     }
   }
 }

@@ -2,7 +2,6 @@ package dev.waggle.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
 import java.io.IOException;
@@ -35,7 +34,7 @@ final class DialStdio implements Connection {
   }
 
   @Override
-  public HttpAnswer send(String method, String path, String json, Duration limit)
+  public <T> T send(String method, String path, String json, Duration limit, AnswerReader<T> reader)
       throws IOException {
     Process docker = idle.isPresent() && idle.get().isAlive() ? idle.get() : start();
     idle = Optional.empty();
@@ -50,7 +49,7 @@ final class DialStdio implements Connection {
             })) {
       docker.getOutputStream().write(LocalHttp.request(method, path, json, Stream.of()));
       docker.getOutputStream().flush();
-      HttpAnswer answer = exchange.answer();
+      T answer = reader.read(exchange);
       idle = Optional.of(docker);
       return answer;
     } catch (IOException e) {

@@ -53,6 +53,11 @@ public record Terminal(
     }
   }
 
+  /** Prints to standard error, so that a script can read the result alone. */
+  public void printProgress(String line) {
+    err.println(Printable.line(line));
+  }
+
   public void printErr(String line) {
     err.println("waggle: " + Printable.line(line));
   }

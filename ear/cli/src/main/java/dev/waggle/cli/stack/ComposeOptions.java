@@ -34,6 +34,9 @@ class ComposeOptions {
   @Option(names = "--strict")
   boolean strict;
 
+  @Option(names = "--build")
+  boolean build;
+
   Dialect dialectOr(Dialect otherwise) {
     return dialect.flatMap(Dialect::fromApi).orElse(otherwise);
   }

@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.image.ImageBuilder;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,8 +22,10 @@ public final class DeployCommand extends StackCommand.WithTimeout {
         !(rollout.detach && rollbackOnFailure),
         "--rollback-on-failure must follow the rollout: leave out --detach");
     Optional<DockerLogins> logins = logins(call);
-    PlanOptions.Request request = options.load(call, api, logins);
-    return new Deployment(request.stack(), rollout, api, call.terminal(), logins)
-        .deploy(request.body().withMessage(rollout.message), rollbackOnFailure);
+    try (ImageBuilder builder = new ImageBuilder(call, api.connection(), rollout.quiet)) {
+      PlanOptions.Request request = options.load(call, api, logins, builder);
+      return new Deployment(request.stack(), rollout, api, call.terminal(), logins)
+          .deploy(request.body().withMessage(rollout.message), rollbackOnFailure);
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.image.ImageBuilder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,7 +20,10 @@ public final class PlanCommand extends StackCommand.WithTimeout {
   @Override
   int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
-    PlanOptions.Request request = options.load(call, api, logins(call));
+    PlanOptions.Request request;
+    try (ImageBuilder builder = new ImageBuilder(call, api.connection(), false)) {
+      request = options.load(call, api, logins(call), builder);
+    }
     String json = api.plan(request.stack(), "plan", request.body());
     PlanAnswer plan = PlanAnswer.of(json);
     terminal.printErr(plan.stack().notes());

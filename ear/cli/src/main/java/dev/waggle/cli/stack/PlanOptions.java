@@ -3,12 +3,16 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.image.ImageBuilder;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSpecs;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of both plan and deploy, and the request that follows from them. */
@@ -22,15 +26,22 @@ final class PlanOptions extends ComposeOptions {
   @Option(names = "--rules", paramLabel = "1|2")
   Optional<String> rules = Optional.empty();
 
+  @Mixin final BuildOptions builds = new BuildOptions();
+
   record Request(String stack, DeployRequest body) {}
 
-  Request load(Invocation call, StackApi api, Optional<DockerLogins> logins) {
+  Request load(Invocation call, StackApi api, Optional<DockerLogins> logins, ImageBuilder builder) {
+    Failure.require(
+        Stream.of(build, builds.noBuild, builds.fromRegistry).filter(set -> set).count() < 2,
+        "use only one of --build, --no-build and --from-registry");
     Terminal terminal = call.terminal();
     Project project = new Project(this, call.caller(), terminal.in());
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
+    project.alsoBuild(service -> builds.staysBuilt(service, stack, api.connection()));
     LoadedStack loaded = project.load(Optional.of(stack), chosen);
-    if (loaded.isRefused()) {
+    boolean willBuild = !builds.noBuild && !loaded.builds().isEmpty();
+    if (loaded.isRefused() || (willBuild && notes(loaded).stream().anyMatch(Note::isError))) {
       report(loaded, terminal); // if not refused, the plan prints the notes
     }
     project
@@ -46,7 +57,11 @@ final class PlanOptions extends ComposeOptions {
             .withRegistryAuth(
                 logins.map(all -> all.of(StackSpecs.registriesOf(loaded.specs().services()))))
             .withStrict(strict)
-            .withResolveImage(resolve.map(DeployRequest.ResolveImage::valueOf)));
+            .withResolveImage(resolve.map(DeployRequest.ResolveImage::valueOf))
+            .withImages(
+                willBuild || builds.fromRegistry
+                    ? Optional.of(builder.build(loaded.builds(), project.directory()))
+                    : Optional.empty()));
   }
 
   private String nameOf(Project project, Terminal terminal) {

@@ -6,6 +6,7 @@ import dev.waggle.cli.command.Target;
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
+import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackSource;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A Compose project's files and variables. Only those that the loader reads go to the swarm. */
@@ -42,9 +44,11 @@ final class Project implements Sources {
 
   private final Map<String, Payload> files = new TreeMap<>();
   private final Map<String, String> variables = new TreeMap<>();
+  private Predicate<String> toBuild;
 
   Project(ComposeOptions options, Caller caller, InputStream in) {
     this.caller = caller;
+    toBuild = service -> options.build;
     // Docker takes a list with commas, too.
     List<String> compose =
         options.files.stream()
@@ -102,6 +106,19 @@ final class Project implements Sources {
     } catch (IOException e) {
       throw new Failure("cannot read " + word + " (" + e.getMessage() + "): name a file");
     }
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  void alsoBuild(Predicate<String> services) {
+    toBuild = toBuild.or(services);
+  }
+
+  @Override
+  public BuiltImages images() {
+    return BuiltImages.onClient(toBuild);
   }
 
   LoadedStack load(Optional<String> name, Dialect dialect) {

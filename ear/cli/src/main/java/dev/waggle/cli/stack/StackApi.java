@@ -57,6 +57,10 @@ final class StackApi {
     this.deadline = polling.start(timeout);
   }
 
+  Connection connection() {
+    return connection;
+  }
+
   String swarm() {
     return connection.name();
   }

@@ -1,7 +1,6 @@
 package dev.waggle.compose.convert;
 
 import dev.waggle.model.stack.Dialect;
-import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +12,9 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a service's container spec, except mounts and files. Lists have Docker's order. */
+/**
+ * Converts a service's container spec, except image, mounts and files. Lists have Docker's order.
+ */
 record Containers(Conversion stack) {
   Body of(Value service) {
     List<String> added = capabilities(service.get("cap_add"));
@@ -36,7 +37,6 @@ record Containers(Conversion stack) {
     boolean hasDns = service.get("dns").or(service.get("dns_search")).isPresent();
     return service
         .body()
-        .put("Image", image(service))
         .put("Labels", stack.labels(service))
         .put("Command", entrypoint)
         .put("Args", words(service.get("command")))
@@ -49,19 +49,6 @@ record Containers(Conversion stack) {
         .put("CapabilityDrop", List.copyOf(dropped))
         .put("Privileges.NoNewPrivileges", false)
         .put("Privileges.CredentialSpec", credentials.isEmpty() ? null : credentialSpec);
-  }
-
-  private String image(Value service) {
-    Value build = service.get("build");
-    if (service.entries().containsKey("image")) {
-      stack.warnNoEffect(
-          build, "in a swarm, which pulls the image: run docker compose build --push");
-    } else if (build.isPresent()) {
-      stack.error(build, "a swarm does not build: add image, then run docker compose build --push");
-    } else if (!service.node().has("provider")) {
-      stack.error(service, "needs an image");
-    }
-    return ImageReference.familiar(service.text("image"));
   }
 
   private List<String> words(Value command) {
@@ -101,7 +88,8 @@ record Containers(Conversion stack) {
     return names.contains("CAP_ALL") ? List.of("ALL") : List.copyOf(names);
   }
 
-  private List<String> hosts(Value hosts) {
+  /** Returns the lines for {@code /etc/hosts}. */
+  List<String> hosts(Value hosts) {
     List<String> lines = new ArrayList<>();
     for (var host : hosts.entries().entrySet()) {
       for (Value address : host.getValue().items()) {

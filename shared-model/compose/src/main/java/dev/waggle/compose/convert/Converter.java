@@ -7,6 +7,7 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.WrittenBind;
+import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,25 +27,29 @@ public final class Converter {
       List<PayloadOrigin> supplies,
       Map<String, Note> places,
       List<String> mountedConfigs,
-      List<WrittenBind> binds) {}
+      List<WrittenBind> binds,
+      Map<String, Build> builds,
+      List<String> unbuilt) {}
 
   private final Conversion stack;
+  private final Builds builds;
   private final Networks networks;
   private final Payloads payloads;
   private final Dependencies dependencies;
   private final Binds binds;
 
-  private Converter(Project project, Set<String> priorBinds) {
+  private Converter(Project project, Set<String> priorBinds, BuiltImages images) {
     stack = new Conversion(project);
     networks = new Networks(stack);
-    payloads = new Payloads(stack);
+    builds = new Builds(stack, images);
+    payloads = new Payloads(stack, builds.secrets());
     dependencies = new Dependencies(stack);
     binds = new Binds(stack, priorBinds);
   }
 
   /** Converts without changing the tree. Errors become notes; only an exceeded limit throws. */
-  public static Converted convert(Project project, Set<String> priorBinds) {
-    return new Converter(project, priorBinds).convertAll();
+  public static Converted convert(Project project, Set<String> priorBinds, BuiltImages images) {
+    return new Converter(project, priorBinds, images).convertAll();
   }
 
   private Converted convertAll() {
@@ -67,18 +72,22 @@ public final class Converter {
         payloads.supplies(),
         places,
         payloads.mountedConfigs(),
-        binds.all());
+        binds.all(),
+        builds.all(),
+        builds.unbuilt());
   }
 
   private Body service(String key, Value service) {
     Map<String, String> labels = stack.labels(service.get("deploy"));
-    labels.put(Labels.STACK_IMAGE, service.text("image"));
+    String image = builds.imageOf(key, service);
+    labels.put(Labels.STACK_IMAGE, image);
     dependencies.addLabel(key, labels);
     new RunLabel(stack).addLabel(service, labels);
     List<Body> files = new ArrayList<>();
     Body container =
         new Containers(stack)
             .of(service)
+            .put("Image", ImageReference.familiar(image))
             .put("Mounts", new Mounts(stack, payloads, binds, stack.scoped(key), files).of(service))
             .put("Secrets", payloads.references("Secret", service, List.of()))
             .put("Configs", payloads.references("Config", service, files));

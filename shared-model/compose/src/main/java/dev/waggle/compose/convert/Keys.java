@@ -38,12 +38,16 @@ final class Keys {
         volumes mount*; ~tmpfs text+; secrets,configs reference*; depends_on dependency#
         ~privileged flag; ~devices text/device*; device_cgroup_rules,~security_opt text*
         gpus text/gpu+; ~shm_size,runtime,~pid,~ipc,~userns_mode,cgroup,~cgroupns_mode text
-        build any; extends,profiles,env_file,label_file any
+        build,platform,pull_policy any; extends,profiles,env_file,label_file any
         annotations,attach,blkio_config,cgroup_parent,cpu_count,cpu_percent,cpu_period idle
         cpu_quota,cpu_rt_period,cpu_rt_runtime,cpu_shares,cpuset,develop,domainname idle
         external_links,links,mac_address,mem_swappiness,memswap_limit,oom_kill_disable idle
-        platform,pull_policy,pull_refresh_after,storage_opt,uts idle
+        pull_refresh_after,storage_opt,uts idle
         volumes_from,pre_start,post_start,pre_stop,provider,models,use_api_socket refused
+      build: context,dockerfile,dockerfile_inline,target,network,isolation text; shm_size bytes
+        args,labels,ssh,additional_contexts pairs; secrets reference*; pull,no_cache,privileged flag
+        cache_from,cache_to,no_cache_filter,entitlements,platforms text+; extra_hosts hosts
+        ulimits integer/ulimit#; tags,provenance,sbom idle
       credentials: file,registry text =; config refused
       logging: driver text Name; options pairs =
       ulimit: soft,hard integer =
@@ -109,6 +113,7 @@ final class Keys {
       platform: use the constraint node.platform.arch
       pull_policy,pull_refresh_after: each deploy looks the tag up, see --resolve-image
       cpu_count,cpu_percent,cpu_period,cpu_quota,cpu_shares,cpuset: use cpus
+      tags,provenance,sbom: they need a registry, so remove the key, or push the image yourself
       selinux: label the path on the nodes
       """;
 

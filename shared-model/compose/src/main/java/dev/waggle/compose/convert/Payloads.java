@@ -41,9 +41,11 @@ final class Payloads {
   private final Set<PayloadOrigin> supplies = new LinkedHashSet<>();
   private final Map<String, Long> modes = new HashMap<>();
 
-  Payloads(Conversion stack) {
+  Payloads(Conversion stack, Set<String> buildSecrets) {
     this.stack = stack;
-    stack.root.get("secrets").entries().forEach((key, one) -> define(key, one, true));
+    stack.root.get("secrets").entries().entrySet().stream()
+        .filter(one -> !buildSecrets.contains(one.getKey()))
+        .forEach(one -> define(one.getKey(), one.getValue(), true));
     stack.root.get("configs").entries().forEach((key, one) -> define(key, one, false));
   }
 

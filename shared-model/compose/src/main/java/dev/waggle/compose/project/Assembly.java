@@ -48,7 +48,9 @@ final class Assembly {
       }
       new Merger(context, rules).mergeInto(root, merged, "");
     }
-    return Forms.applyResets(root);
+    Forms.entries(Forms.applyResets(root), "services")
+        .forEach(new BuildPaths(scope)::addDefaultContext);
+    return root;
   }
 
   /** Docker reads env files before it merges, so they override an earlier file's environment. */

@@ -45,6 +45,9 @@ public record Project(
     /** Reads the variable that the node names. If unset, reports an error and returns empty. */
     Optional<String> variable(Node name, boolean secret);
 
+    /** Reads a variable from the env files of the project that defines a service or secret. */
+    Optional<String> fileVariable(Node owner, String name);
+
     /**
      * Reads the source of a bind mount, if it is a file. Reports no error, because a manager cannot
      * distinguish a directory from a file that was not sent.

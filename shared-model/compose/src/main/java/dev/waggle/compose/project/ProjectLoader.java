@@ -142,6 +142,11 @@ public final class ProjectLoader implements Project.Reader {
     return context.inputs.bindSource(bind, path, maxBytes);
   }
 
+  @Override
+  public Optional<String> fileVariable(Node owner, String name) {
+    return assembly.variablesOf(owner).fromFiles(name);
+  }
+
   private String normalize(String path) {
     return context.path(NO_POSITION, ".", path);
   }

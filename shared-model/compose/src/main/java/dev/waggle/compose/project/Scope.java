@@ -28,6 +28,7 @@ record Scope(LoadContext context, String directory, Variables variables) {
       Forms.items(service, "volumes").forEach(this::rebaseBind);
       Forms.items(service, "env_file").forEach(file -> rebase(file.get("path").orElse(file)));
       Forms.items(service, "label_file").forEach(this::rebase);
+      new BuildPaths(this).rebase(service);
       service
           .get("extends")
           .flatMap(base -> base.get("file"))

@@ -19,6 +19,7 @@ final class Variables {
   private final Function<String, Optional<String>> outer;
   private final Map<String, String> fileValues = new HashMap<>();
   private Optional<String> stack = Optional.empty();
+  private Optional<Variables> parent = Optional.empty();
   private @Nullable Variables withDotEnv;
 
   Variables(LoadContext context, Function<String, Optional<String>> outer) {
@@ -28,7 +29,16 @@ final class Variables {
 
   /** Returns a new scope for an included project. */
   Variables child() {
-    return new Variables(context, this::peek);
+    Variables child = new Variables(context, this::peek);
+    child.parent = Optional.of(this);
+    return child;
+  }
+
+  /** Looks a variable up in the env files alone, and does not record its use. */
+  Optional<String> fromFiles(String name) {
+    return parent
+        .flatMap(including -> including.fromFiles(name))
+        .or(() -> Optional.ofNullable(fileValues.get(name)));
   }
 
   void setStackName(String name) {

@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param rules the version of the deploy rules, see {@link StackMemory}; by default the stack's
  * @param registryAuth logins by registry host, each as in {@code X-Registry-Auth}. If it is
  *     present, 0.3 refuses the request
+ * @param images the stored images that the client has built, by the service's name in the swarm. If
+ *     it is absent, a service with {@code build} keeps the stored image that it runs
  */
 @RecordBuilder
 public record DeployRequest(
@@ -33,7 +35,8 @@ public record DeployRequest(
     Optional<String> check,
     String message,
     Optional<Integer> rules,
-    Optional<Map<String, String>> registryAuth)
+    Optional<Map<String, String>> registryAuth,
+    Optional<Map<String, String>> images)
     implements DeployRequestBuilder.With {
   /** When the registry is asked for a digest; by default always. */
   public enum ResolveImage {
@@ -62,6 +65,7 @@ public record DeployRequest(
         Optional.empty(),
         Optional.empty(),
         "",
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

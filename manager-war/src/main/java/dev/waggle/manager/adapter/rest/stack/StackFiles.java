@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest.stack;
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
+import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.compose.export.ComposeExport;
 import dev.waggle.manager.adapter.rest.network.NetworkForms;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
@@ -23,6 +24,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
@@ -56,8 +58,19 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             stack.name(),
             dialect,
             inputs.source(),
-            Sources.of(inputs.source(), inputs.secrets()),
+            Sources.of(inputs.source(), inputs.secrets(), builtImages(stack, request)),
             stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of()));
+  }
+
+  private static BuiltImages builtImages(Stack stack, DeployRequest request) {
+    if (request.images().orElse(Map.of()).values().stream()
+        .anyMatch(image -> StoredImageName.parse(image).isEmpty())) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "Images must name stored images, as \"waggle image ls\" prints them"));
+    }
+    return BuiltImages.onManager(
+        request.images(), BuiltImages.runningIn(stack.services().stream().map(Service::spec)));
   }
 
   /** The body of the 400, if the files are refused. */
@@ -94,7 +107,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
         new Registries(engine, REGISTRY_TIMEOUT).fetch(pins.lookups());
     List<Note> notes = new ArrayList<>(loaded.notes());
     if (engine.isConfigured()) {
-      notes.addAll(new FailedLookups(pins, found).check(disks));
+      notes.addAll(new FailedLookups(pins, found, loaded.unbuilt()).check(disks));
     }
     specs.services().forEach(spec -> notes.addAll(warnings(spec)));
     specs

@@ -33,7 +33,7 @@ public final class FailedLookups {
   /**
    * @param deployed the service's image, if it has the same name. It may have a digest
    */
-  private record Miss(String image, Failed answer, Optional<String> deployed) {
+  private record Miss(String image, Failed answer, Optional<String> deployed, boolean hasBuild) {
     boolean isRefusal() {
       return answer.error() != RegistryError.UNAVAILABLE;
     }
@@ -60,7 +60,9 @@ public final class FailedLookups {
                 : "");
       }
       return (isRefusal() ? "Each node needs its own copy" : "Nodes may run different versions")
-          + ". For local images use --resolve-image never";
+          + (hasBuild
+              ? ". To build it, deploy with --build"
+              : ". For local images use --resolve-image never");
     }
 
     String remedy() {
@@ -70,12 +72,17 @@ public final class FailedLookups {
     }
   }
 
-  public FailedLookups(ImagePins pins, Map<ImagePins.Lookup, HostEngine.Answer> answers) {
+  public FailedLookups(
+      ImagePins pins, Map<ImagePins.Lookup, HostEngine.Answer> answers, List<String> unbuilt) {
     this.pins = pins;
     for (ServiceSpec spec : pins.specs().services()) {
       if (pins.lookup(spec).map(answers::get).orElse(null) instanceof Failed failed) {
         misses.add(
-            new Miss(Specs.image(spec), failed, pins.deployedWithImage(spec).map(Specs::image)));
+            new Miss(
+                Specs.image(spec),
+                failed,
+                pins.deployedWithImage(spec).map(Specs::image),
+                unbuilt.contains(Specs.image(spec))));
       }
     }
   }
@@ -153,7 +160,10 @@ public final class FailedLookups {
                 .formatted(
                     Words.names(images(alike)),
                     first.answer().reason(),
-                    first.remedy(),
+                    first.remedy()
+                        + (alike.stream().anyMatch(Miss::hasBuild)
+                            ? ". To build it instead, deploy with --build"
+                            : ""),
                     fatal.stream().anyMatch(Miss::keepsDigest)
                         ? "--resolve-image never keeps a digest that runs, so it deploys no new image under the same tag"
                         : "To run what the nodes have, use --resolve-image never")));

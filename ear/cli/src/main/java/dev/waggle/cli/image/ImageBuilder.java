@@ -1,0 +1,116 @@
+package dev.waggle.cli.image;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.DockerCli;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.compose.convert.Build;
+import dev.waggle.compose.convert.BuiltImages;
+import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.meta.Words;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Builds images on the manager's engine and stores them. Closing it removes older builds. */
+public final class ImageBuilder implements AutoCloseable {
+  private final Invocation call;
+  private final DockerCli docker;
+  private final ImageApi api;
+  private final BuildTags tags;
+  private final boolean quiet;
+
+  public ImageBuilder(Invocation call, Connection connection, boolean quiet) {
+    this.call = call;
+    this.quiet = quiet;
+    docker = new DockerCli(call.caller(), connection);
+    api = new ImageApi(connection, quiet ? line -> {} : call.terminal()::printProgress);
+    tags = new BuildTags(connection);
+  }
+
+  private record Step(Build build, BuildArguments arguments, List<String> services) {}
+
+  /** Returns each service's stored image. Identical builds run once. */
+  public Map<String, String> build(Map<String, Build> builds, Path project) {
+    Map<Build, Step> steps = new LinkedHashMap<>();
+    builds.forEach(
+        (service, build) ->
+            steps
+                .computeIfAbsent(
+                    build,
+                    any ->
+                        new Step(
+                            build,
+                            new BuildArguments(service, build, call.caller(), project),
+                            new ArrayList<>()))
+                .services()
+                .add(service));
+    Map<String, String> built = new HashMap<>();
+    Map<String, String> stored = new TreeMap<>();
+    for (Step step : steps.values()) {
+      String repository = BuiltImages.repository(step.services().get(0));
+      String tag = tags.next(repository);
+      if (built.isEmpty()) {
+        api.checkBeforeBuild(tag);
+      }
+      api.progress().accept("Building " + Words.names(step.services()));
+      if (run(command(step.arguments(), tag, built), step.build().inline()) != 0) {
+        throw new Failure(
+            "the build of "
+                + Words.names(step.services())
+                + " has failed, and no service was changed: see its output above");
+      }
+      String name = api.add(tag, Optional.of(repository));
+      tags.keep(tag, StoredImageName.parse(name).orElseThrow());
+      for (String service : step.services()) {
+        built.put(service, tag);
+        stored.put(service, name);
+      }
+    }
+    return stored;
+  }
+
+  private ProcessBuilder command(BuildArguments arguments, String tag, Map<String, String> built) {
+    List<String> words =
+        new ArrayList<>(List.of("build", "--force-rm", "--quiet=" + quiet, "--tag=" + tag));
+    words.addAll(arguments.words(built));
+    // BuildKit draws its progress only if standard error is the terminal itself.
+    ProcessBuilder command = docker.command(words).redirectError(ProcessBuilder.Redirect.INHERIT);
+    command.environment().putAll(arguments.environment);
+    // Another builder would not leave the image in the manager's engine.
+    command.environment().remove("BUILDX_BUILDER");
+    // Attestations are not stored, and give each unchanged build a new id.
+    command.environment().put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1");
+    return command;
+  }
+
+  private int run(ProcessBuilder command, String dockerfile) {
+    try {
+      Process process = DockerCli.start(command);
+      try (PrintStream in = new PrintStream(process.getOutputStream(), false, UTF_8)) {
+        in.print(dockerfile);
+      }
+      process
+          .getInputStream()
+          .transferTo(quiet ? OutputStream.nullOutputStream() : call.terminal().err());
+      return process.onExit().join().exitValue();
+    } catch (IOException e) {
+      throw Failure.of("cannot build", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    tags.clean();
+  }
+}

@@ -1,0 +1,180 @@
+package dev.waggle.cli.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Builds with a script in place of docker, which logs its arguments and variables. */
+class StackBuildTest {
+  private static final String STORED = "waggle.invalid/shop_web:" + "a".repeat(32);
+  private static final String BOTH = "services: {web: {build: ., image: app}}";
+
+  @TempDir Path home;
+  private Session user;
+
+  @BeforeEach
+  void project() throws IOException {
+    user = new Session(home);
+    user.file("compose.yaml", "services: {web: {build: .}}");
+    Files.writeString(home.resolve("calls"), "");
+    Path docker =
+        Files.writeString(
+            home.resolve("docker"),
+            "#!/bin/sh\necho \"$*\" >>$HOME/calls; export -p >$HOME/env; echo Step 1; exit ${FAIL:-0}");
+    assertThat(docker.toFile().setExecutable(true)).isTrue();
+    user.answer("/services", Session.json(200, "[]"));
+    storeAnswers("{'aux':{'Name':'" + STORED + "','Size':1}}");
+  }
+
+  private void storeAnswers(String last) {
+    user.answer(
+        Paths.IMAGES,
+        Session.error(404, "No such image"),
+        Session.json(200, "{'status':'Reading','progressDetail':{}}\n" + last + "\n"));
+  }
+
+  private List<String> builds() throws IOException {
+    return Files.readAllLines(home.resolve("calls"));
+  }
+
+  @Test
+  void identical_builds_run_once_and_the_request_names_their_image() throws IOException {
+    user.file(
+        "compose.yaml",
+        "services: {web: {build: .}, jobs: {build: {context: ./, dockerfile: Dockerfile}}}");
+    assertThat(user.type("deploy")).as(user.err).isZero();
+    assertThat(builds()).singleElement().asString().endsWith(" " + user.project);
+    assertThat(user.deploys().get(0).images())
+        .contains(Map.of("shop_web", STORED, "shop_jobs", STORED));
+  }
+
+  @Test
+  void each_build_has_its_own_tag_and_prints_to_standard_error() throws IOException {
+    user.type("plan");
+    user.type("plan --format json");
+    assertThat(builds()).hasSize(2).doesNotHaveDuplicates();
+    assertThat(user.out).startsWith("{").doesNotContain("Step");
+    assertThat(user.err).contains("Building shop_web", "Step 1", "Stored " + STORED);
+  }
+
+  @Test
+  void secrets_and_arguments_reach_neither_command_line_nor_request() throws IOException {
+    user.file(
+        "compose.yaml",
+        """
+        services: {web: {build: {args: [TOKEN, DOTENV, UNSET, DOCKER_HOST=x], secrets: [a, b]}}}
+        secrets: {a: {file: key}, b: {environment: B}}
+        """);
+    user.file("key", "hunter0");
+    user.file(".env", "DOTENV=hunter1\nTOKEN=overridden");
+    user.environment.putAll(Map.of("TOKEN", "hunter2", "B", "hunter3"));
+    assertThat(user.type("deploy")).as(user.err).isZero();
+    assertThat(builds().get(0))
+        .contains("=TOKEN ", "=DOTENV ", "=DOCKER_HOST=x ", "/key")
+        .doesNotContain("hunter", "UNSET");
+    assertThat(home.resolve("env"))
+        .content()
+        .contains("hunter1", "hunter2", "waggle.sock")
+        .containsPattern("WAGGLE_SECRET.*hunter3");
+    assertThat(user.deploys().get(0).variables()).isEmpty();
+    assertThat(user.deploys().get(0).files()).doesNotContainKey("key");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "app,deploy,0,false",
+    "app,deploy --build,1,true",
+    "stored,deploy,1,true",
+    "stored,deploy --no-build,0,false",
+    "stored,deploy --from-registry,0,true"
+  })
+  void beside_an_image_it_builds_once_asked_to(String runs, String line, int count, boolean sent)
+      throws IOException {
+    user.file("compose.yaml", BOTH);
+    user.answer(
+        "/services",
+        Session.json(
+            200,
+            "[{'Spec':{'Name':'shop_web','TaskTemplate':{'ContainerSpec':{'Image':'%s'}}}}]"
+                .formatted(runs.replace("stored", STORED))));
+    assertThat(user.type(line)).as(user.err).isZero();
+    assertThat(builds()).hasSize(count);
+    assertThat(user.sent("deploy").get(0).contains("\"Images\"")).isEqualTo(sent);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{build: gone}|its context",
+        "{build: {dockerfile: gone}}|its Dockerfile",
+        "{imago: a}|unknown key",
+        "{image: a, uts: host}|no effect"
+      })
+  void all_services_are_checked_before_the_first_build(String other, String cause)
+      throws IOException {
+    user.file("compose.yaml", "services: {web: {build: .}, other: " + other + "}");
+    assertRefused(cause);
+    assertThat(builds()).isEmpty();
+  }
+
+  @Test
+  void an_older_manager_is_named_before_the_build() throws IOException {
+    user.answer(Paths.IMAGES, Session.error(404, "page not found"));
+    assertRefused("too old to store images");
+    assertThat(builds()).isEmpty();
+  }
+
+  @Test
+  void a_failed_build_or_transfer_deploys_nothing() {
+    storeAnswers("{'error':'the disk is full'}");
+    assertRefused("the disk is full");
+    storeAnswers("");
+    assertRefused("stopped before it stored");
+    user.environment.put("FAIL", "7");
+    assertRefused("the build of shop_web has failed");
+  }
+
+  @Test
+  void old_tags_go_but_not_those_of_other_deploys() {
+    String temporary = "waggle-build.invalid/shop_web:";
+    String older = "waggle.invalid/shop_web:" + "c".repeat(32);
+    List<String> tags =
+        List.of(
+            temporary + "1-a",
+            STORED,
+            STORED.replace("web", "db"),
+            older,
+            older.replace('c', 'd'),
+            temporary + Instant.now().getEpochSecond() + "-a");
+    user.answer(
+        "/images/json",
+        Session.json(
+            200,
+            tags.stream()
+                .map(tag -> "{'Created':%s,'RepoTags':['%s']}".formatted(tags.indexOf(tag), tag))
+                .toList()
+                .toString()));
+    user.type("deploy");
+    assertThat(tags)
+        .filteredOn(tag -> !user.sent("/images/" + tag).isEmpty())
+        .containsExactly(temporary + "1-a", older);
+  }
+
+  private void assertRefused(String cause) {
+    assertThat(user.type("deploy --strict")).isEqualTo(1);
+    assertThat(user.err).contains(cause);
+    assertThat(user.sent("plan")).isEmpty();
+  }
+}
