@@ -22,6 +22,7 @@ import dev.waggle.manager.app.console.ConsolePort;
 import dev.waggle.manager.app.console.KnownSessions;
 import dev.waggle.manager.app.console.LeaderStore;
 import dev.waggle.manager.app.console.LoginService;
+import dev.waggle.manager.app.images.ImageStore;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.DataSearcher;
 import dev.waggle.manager.app.manager.RegistryWatch;
@@ -70,6 +71,7 @@ final class ManagerNode implements AutoCloseable {
   private final Gate gate;
   private final List<DataSearcher> searchers;
   private final RegistryWatch registries;
+  private final ImageStore images;
 
   /**
    * Creates the parts, without opening ports or starting threads.
@@ -134,6 +136,10 @@ final class ManagerNode implements AutoCloseable {
     this.registries = new RegistryWatch(current::localState, host.registries()::checkLogin);
     this.views = membership.newViews();
     gate.setViewSource(views, ViewStreams.PERIOD);
+    this.images =
+        new ImageStore(
+            home, config.engineSocket(), current, membership.peers(), this::qualifyActor);
+    gate.setImageSource(images);
   }
 
   /**
@@ -175,6 +181,7 @@ final class ManagerNode implements AutoCloseable {
   /** Resumes the stored membership, and opens the local socket once the application answers. */
   void open() {
     config.metrics().map(Addressing::socketAddress).ifPresent(gate::openMetrics);
+    images.start();
     membership.start();
     searchers.forEach(DataSearcher::start);
     registries.start();
@@ -298,6 +305,7 @@ final class ManagerNode implements AutoCloseable {
     try {
       searchers.forEach(DataSearcher::close);
       registries.close();
+      images.close();
       console.port().close();
       gate.close();
     } finally {

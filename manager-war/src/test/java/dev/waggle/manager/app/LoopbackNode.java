@@ -70,20 +70,29 @@ final class LoopbackNode implements AutoCloseable {
 
   /** Creates a node that issues and checks certificates by this clock, also after a restart. */
   LoopbackNode(Path dir, String name, String advertise, InstantSource clock) {
-    this.clock = clock;
-    this.config =
-        ManagerConfigTest.read(
-            Map.of(
-                "waggle.data.dir",
-                dir.resolve(name).toString(),
-                "waggle.listen",
-                "127.0.0.1:" + FreePorts.inARow(2),
-                "waggle.advertise",
-                advertise,
-                "waggle.runtime",
-                "process",
-                "waggle.hostname",
-                name));
+    this(config(dir, name, advertise, Map.entry("waggle.runtime", "process")), clock);
+  }
+
+  LoopbackNode(Path dir, String name, Path engine) {
+    this(
+        config(dir, name, "127.0.0.1", Map.entry("waggle.engine", "unix://" + engine)),
+        InstantSource.system());
+  }
+
+  private static ManagerConfig config(
+      Path dir, String name, String advertise, Map.Entry<String, String> runtime) {
+    return ManagerConfigTest.read(
+        Map.of(
+            "waggle.data.dir",
+            dir.resolve(name).toString(),
+            "waggle.listen",
+            "127.0.0.1:" + FreePorts.inARow(2),
+            "waggle.advertise",
+            advertise,
+            runtime.getKey(),
+            runtime.getValue(),
+            "waggle.hostname",
+            name));
   }
 
   private LoopbackNode(ManagerConfig config, InstantSource clock) {
@@ -100,7 +109,7 @@ final class LoopbackNode implements AutoCloseable {
       home = Optional.of(opened);
       ManagerNode made =
           new ManagerNode(config, history(), opened, serving::port, this::stepDone, clock);
-      serving.serve(made.admission(), made.backups());
+      serving.serve(made.admission(), made.backups(), made.current());
       node = Optional.of(made);
       made.open();
       return this;

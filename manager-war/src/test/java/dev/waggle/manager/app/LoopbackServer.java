@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.manager.core.membership.backup.BackupService;
 import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
+import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.protocol.AddressChange;
@@ -34,6 +36,7 @@ final class LoopbackServer implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private volatile Admission admission;
   private volatile BackupService backups;
+  private volatile Proposals proposals;
 
   private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
 
@@ -48,7 +51,8 @@ final class LoopbackServer implements AutoCloseable {
     server.start();
   }
 
-  void serve(Admission by, BackupService backupService) {
+  void serve(Admission by, BackupService backupService, Proposals manager) {
+    proposals = manager;
     backups = backupService;
     admission = by;
   }
@@ -95,6 +99,13 @@ final class LoopbackServer implements AutoCloseable {
     switch (exchange.getRequestURI().getPath()) {
       case "/_ping":
         return "OK".getBytes(UTF_8);
+      case "/waggle/v1/images/changes":
+        return EngineJson.api()
+            .toJsonBytes(
+                EngineJson.api()
+                    .fromJson(body, ImageChange.RequestBody.class)
+                    .change()
+                    .commit(proposals));
       case "/waggle/v1/ca":
         return JSON.toJsonBytes(admission.root());
       case "/waggle/v1/join":

@@ -54,6 +54,8 @@ public final class Paths {
   public static final String PAST = V1 + "/past";
   public static final String VOLUMES = V1 + "/volumes";
   public static final String IMAGES = V1 + "/images";
+  public static final String IMAGE_CHANGES = IMAGES + "/changes";
+  public static final String IMAGE_COPY = IMAGES + "/copy";
   public static final String SETTINGS = V1 + "/settings";
   public static final String ENLARGE_INGRESS = V1 + "/ingress/enlarge";
   public static final String CLIENTS = V1 + "/clients";

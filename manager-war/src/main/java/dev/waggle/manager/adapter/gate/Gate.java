@@ -6,6 +6,8 @@ import dev.waggle.manager.adapter.gate.agents.AssignmentStreams;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.images.ImageHandlers;
+import dev.waggle.manager.adapter.gate.images.Images;
 import dev.waggle.manager.adapter.gate.listener.ClusterListener;
 import dev.waggle.manager.adapter.gate.listener.ConsoleListener;
 import dev.waggle.manager.adapter.gate.listener.GateException;
@@ -67,6 +69,7 @@ public final class Gate implements AutoCloseable {
   private final NodeCalls calls;
   private final KnownNetworks networks = new KnownNetworks();
   private final ViewStreams views = new ViewStreams();
+  private final ImageHandlers images = new ImageHandlers();
   private final AssignmentStreams assignments;
   private volatile Optional<SharedSocket> socketForContainers = Optional.empty();
   private Optional<SocketListener> localListener = Optional.empty();
@@ -129,6 +132,7 @@ public final class Gate implements AutoCloseable {
                 limits,
                 calls,
                 networks,
+                images,
                 () -> socketForContainers));
     serverProbe = new ServerProbe(config.server(), secret);
   }
@@ -213,6 +217,10 @@ public final class Gate implements AutoCloseable {
   /** Sets the source of the console's live views, and how often they are recomputed. */
   public void setViewSource(ViewSource source, Duration period) {
     views.setSource(source, period);
+  }
+
+  public void setImageSource(Images source) {
+    images.setSource(source);
   }
 
   private synchronized void clearLocalListener() {
@@ -331,6 +339,7 @@ public final class Gate implements AutoCloseable {
     closeConsole();
     closeCluster();
     views.close();
+    images.close();
     assignments.close();
     enginePing.close();
     context.backends().leaderChanges().close();

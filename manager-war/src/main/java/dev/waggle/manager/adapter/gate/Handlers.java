@@ -28,6 +28,7 @@ import dev.waggle.manager.adapter.gate.events.ViewStreams;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.HandlerTable;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.images.ImageHandlers;
 import dev.waggle.manager.adapter.gate.network.BuildNetwork;
 import dev.waggle.manager.adapter.gate.network.ContainerList;
 import dev.waggle.manager.adapter.gate.network.ContainerRewriter;
@@ -74,6 +75,7 @@ final class Handlers {
       GateLimits limits,
       NodeCalls calls,
       KnownNetworks networks,
+      ImageHandlers images,
       Supplier<Optional<SharedSocket>> socket) {
     Handler containerSearch = new ContainerSearch(calls, limits.headTimeout());
     Handler creation = new ContainerCreation(socket);
@@ -89,6 +91,12 @@ final class Handlers {
             swarm("GET " + Paths.CALL, new CallOffer(calls)),
             swarm("GET /services/*/logs", new LogRequest(calls)),
             swarm("GET /tasks/*/logs", new LogRequest(calls)),
+
+            // Stored images
+            swarm("POST " + Paths.IMAGES, images::add),
+            swarm("GET " + Paths.AGENT_IMAGES + "/*", images::read),
+            swarm("HEAD " + Paths.AGENT_IMAGES + "/*", images::read),
+            swarm("GET " + Paths.IMAGE_COPY, images::copyStatus),
 
             // Events
             swarm("GET /events", MergedEvents.handler(events, networks)),

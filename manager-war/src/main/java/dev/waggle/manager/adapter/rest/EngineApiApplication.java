@@ -82,6 +82,7 @@ public class EngineApiApplication extends Application {
         SecretsResource.class,
         ConfigsResource.class,
         HistoryResource.class,
+        ImagesResource.class,
         PastResource.class,
         SettingsResource.class,
         RebalanceResource.class,

@@ -44,6 +44,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +68,7 @@ public final class CurrentManager
   private final Supplier<LocalStatus> status;
   private final NodeFacts facts;
   private volatile Runnable sessionsListener = () -> {};
-  private volatile Runnable stateListener = () -> {};
+  private final List<Runnable> stateListeners = new CopyOnWriteArrayList<>();
   private volatile Optional<ManagerRuntime> runtime = Optional.empty();
 
   private volatile CompletableFuture<Void> nextChange = new CompletableFuture<>();
@@ -100,6 +101,11 @@ public final class CurrentManager
     return runtime.map(ManagerRuntime::state);
   }
 
+  /** Like {@link #localState}, but also empty until this manager has caught up with a leader. */
+  public Optional<ClusterState> caughtUpState() {
+    return runtime.filter(ManagerRuntime::hasCaughtUp).map(ManagerRuntime::state);
+  }
+
   /** Returns the Raft group; empty on a worker. */
   public Optional<RaftGroup> group() {
     return runtime.map(ManagerRuntime::group);
@@ -130,14 +136,14 @@ public final class CurrentManager
     sessionsListener.run();
   }
 
-  /** Sets the one listener, which must not block. */
-  void onStateChanged(Runnable listener) {
-    stateListener = listener;
+  /** Adds a listener, which must not block. */
+  public void onStateChanged(Runnable listener) {
+    stateListeners.add(listener);
   }
 
   /** Called when an entry was applied, or the leader may have changed. */
   public void stateChanged() {
-    stateListener.run();
+    stateListeners.forEach(Runnable::run);
   }
 
   /** Called when the leader may have changed. */

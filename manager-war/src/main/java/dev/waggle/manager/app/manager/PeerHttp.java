@@ -1,10 +1,14 @@
 package dev.waggle.manager.app.manager;
 
+import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,11 +48,32 @@ public final class PeerHttp {
   }
 
   /** Sends a GET without blocking; fails if this node has no certificate. */
-  CompletableFuture<HttpAnswer> get(String address, String path, Duration timeout) {
+  public CompletableFuture<HttpAnswer> get(String address, String path, Duration timeout) {
     HttpRequest request = HttpRequest.newBuilder(URI.create("https://" + address + path)).build();
     return client()
         .map(current -> current.sendAsync(request, timeout).thenApply(HttpCalls.Response::answer))
         .orElseGet(() -> CompletableFuture.failedFuture(new IOException("no certificate")));
+  }
+
+  /**
+   * Opens a connection for a long transfer. An interrupt closes it, and a read waits at most {@code
+   * silence}.
+   */
+  public Socket connect(String address, Duration silence) throws IOException {
+    SSLContext context = tls.get().orElseThrow(() -> new IOException("no certificate"));
+    InetSocketAddress peer = Addressing.socketAddress(address);
+    Socket plain = SocketChannel.open().socket();
+    try {
+      plain.connect(peer, (int) CONNECT_TIMEOUT.toMillis());
+      plain.setSoTimeout((int) silence.toMillis());
+      plain.setTcpNoDelay(true);
+      return context
+          .getSocketFactory()
+          .createSocket(plain, peer.getHostString(), peer.getPort(), true);
+    } catch (IOException | RuntimeException e) {
+      plain.close();
+      throw e;
+    }
   }
 
   private synchronized Optional<HttpCalls> client() {

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The packages of the gate import only downwards. */
 class GateArchitectureTest {
   private static final String GATE = "dev.waggle..adapter.gate";
-  private static final String[] HANDLERS = packages("agents", "engine", "events", "network");
+  private static final String[] HANDLERS =
+      packages("agents", "engine", "events", "images", "network");
   private static final String[] TRANSPORT = packages("listener", "proxy");
   private static final JavaClasses CLASSES = Verdict.production("dev.waggle.manager.adapter.gate");
 
@@ -48,7 +49,7 @@ class GateArchitectureTest {
   void the_packages_that_the_rules_name_exist() {
     assertThat(CLASSES)
         .extracting(type -> type.getPackageName().replaceFirst(".*\\.", ""))
-        .contains("agents", "engine", "events", "network", "listener", "proxy");
+        .contains("agents", "engine", "events", "images", "network", "listener", "proxy");
   }
 
   @Test

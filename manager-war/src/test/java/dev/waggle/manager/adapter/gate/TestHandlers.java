@@ -15,6 +15,7 @@ import dev.waggle.manager.adapter.gate.handler.HandlerTable;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.EngineDialect;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.manager.adapter.gate.images.ImageHandlers;
 import dev.waggle.manager.adapter.gate.network.KnownNetworks;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -40,6 +41,7 @@ public final class TestHandlers {
             GateLimits.DEFAULTS,
             new NodeCalls(1),
             new KnownNetworks(),
+            new ImageHandlers(),
             Optional::empty);
     return route(table, upstreams, method, target, body);
   }

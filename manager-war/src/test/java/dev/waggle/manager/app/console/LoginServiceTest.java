@@ -10,6 +10,7 @@ import dev.waggle.manager.adapter.gate.Eventually;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.manager.app.manager.LeaderCalls;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.commands.session.ConsoleLogins;
 import dev.waggle.manager.core.commands.session.Requester;
@@ -23,6 +24,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
@@ -250,7 +252,7 @@ class LoginServiceTest {
               : refusal.equals(SessionCommands.limitReached()) ? 409 : 400;
       byte[] body =
           DockerAnswer.error(status, refusal.message()).body().getBytes(StandardCharsets.UTF_8);
-      assertThat(LeaderStore.refusal(status, body)).isEqualTo(refusal);
+      assertThat(LeaderCalls.refusal(status, body, Feature.CONSOLE_SESSIONS)).isEqualTo(refusal);
     }
   }
 }

@@ -165,6 +165,10 @@ public final class Routes {
           new Row("GET", Paths.ROOT, Allow.ANYONE, Served.HERE),
           new Row("POST", Paths.JOIN, Allow.ANYONE, Served.AT_LEADER_ONCE),
           new Row("*", Paths.RENEW, Allow.RENEWABLE_NODES, Served.AT_LEADER_ONCE),
+          new Row("POST", Paths.IMAGES, Allow.OPERATORS, Served.HERE),
+          new Row("*", Paths.IMAGE_CHANGES, Allow.PEERS, Served.AT_LEADER_ONCE),
+          new Row("*", Paths.IMAGE_COPY, Allow.PEERS, Served.HERE),
+          new Row("*", Paths.AGENT_IMAGES + "/**", Allow.NODES, Served.HERE),
           new Row("*", Paths.AGENT + "/**", Allow.NODES, Served.HERE_OR_RELAYED),
           // A manager that was down for long must learn that the swarm was recreated without it.
           new Row("GET", Paths.EPOCH, Allow.FORMER_NODES, Served.HERE),

@@ -22,6 +22,7 @@ import dev.waggle.model.api.ClientSummary;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
+import dev.waggle.model.image.ImageSummary;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.protocol.AddressChange;
 import dev.waggle.protocol.EpochStatus;
@@ -47,10 +48,12 @@ final class WaggleOperations {
     operating(api);
     clients(api);
     backups(api);
+    images(api);
     api.section(
         "Internal", "Requests from nodes to managers, with a node certificate. Not for clients.");
     membership(api);
     sessions(api);
+    imageCopies(api);
   }
 
   private static void history(OpenApi api) {
@@ -178,6 +181,50 @@ final class WaggleOperations {
             "Makes this node follow a restored manager, or return to its original swarm. It needs the API socket.")
         .takes(RejoinRequest.class)
         .answersNothing(204);
+  }
+
+  private static void images(OpenApi api) {
+    api.get(Paths.IMAGES, "listStoredImages", "Lists the images that the managers store.")
+        .lists(ImageSummary.class);
+    api.post(
+            Paths.IMAGES,
+            "addStoredImage",
+            "Stores an image of this manager's engine. It ends when a majority of the managers has a copy.")
+        .text("source", "The image's name or id in the engine.")
+        .text("repository", "The repository in the stored name; by default that of the source.")
+        .sends(
+            JSON,
+            OBJECT,
+            "Lines of progress, as in a push. The last has `aux` with Name and Size, or else the add has failed.");
+    api.delete(Paths.IMAGES, "removeStoredImage", "Removes a stored image.")
+        .text("name", "The full stored name.")
+        .mayAnswer(409, "A service, a task or a rollback needs it.")
+        .answersNothing(204);
+  }
+
+  private static void imageCopies(OpenApi api) {
+    api.get(
+            Paths.AGENT_IMAGES + "/{hash}/" + Paths.MANIFEST,
+            "readImageManifest",
+            "Sends a stored image's OCI manifest. A worker needs a task of that image.")
+        .sends("application/octet-stream", Shapes.BYTES, "The file.");
+    api.get(
+            Paths.AGENT_IMAGES + "/{hash}/{digest}",
+            "readImageBlob",
+            "Sends a stored image's config or layer. A worker needs a task of that image.")
+        .header("Range", "`bytes=FIRST-` or `bytes=FIRST-LAST`.")
+        .mayAnswer(206, "The range.")
+        .mayAnswer(503, "This manager has no copy.")
+        .sends("application/octet-stream", Shapes.BYTES, "The file.");
+    api.get(
+            Paths.IMAGE_COPY,
+            "showImageCopy",
+            "Shows how much of a stored image this manager has fetched.")
+        .text("name", "The full stored name.")
+        .answers(200, OBJECT);
+    api.post(Paths.IMAGE_CHANGES, "changeStoredImage", "Records a new image, or a manager's copy.")
+        .takes(JSON, OBJECT)
+        .answers(200, OBJECT);
   }
 
   private static void membership(OpenApi api) {

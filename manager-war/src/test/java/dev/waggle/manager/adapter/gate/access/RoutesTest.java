@@ -97,6 +97,10 @@ class RoutesTest {
       GET    /waggle/v1/ca                        none          -
       POST   /waggle/v1/join                      none          -
       POST   /waggle/v1/renew                     none          -
+      POST   /waggle/v1/images                    none          -
+      POST   /waggle/v1/images/changes            none          -
+      GET    /waggle/v1/images/copy               none          -
+      GET    /waggle/v1/agent/images/x/y          none          -
       POST   /waggle/v1/agent/session             none          -
       GET    /waggle/v1/raft/epoch                none          -
       GET    /waggle/v1/raft/probe                none          -
@@ -162,6 +166,12 @@ class RoutesTest {
     "POST,   /waggle/v1/join/x,         L, L, -, -",
     "POST,   /waggle/v1/renew,          L, L, L, -",
     "GET,    /waggle/v1/agent/session,  H, H, H, -",
+    "POST,   /waggle/v1/images,         H, -, -, -",
+    "GET,    /waggle/v1/images,         L, L, -, -",
+    "DELETE, /waggle/v1/images,         L, L, -, -",
+    "POST,   /waggle/v1/images/changes, L, L, -, -",
+    "GET,    /waggle/v1/images/copy,    H, H, -, -",
+    "GET,    /waggle/v1/agent/images/x/y, H, H, H, -",
     "GET,    /waggle/v1/agentx,         L, L, -, -",
     "GET,    /waggle/v1/raft/epoch,     H, H, H, -",
     "GET,    /waggle/v1/raft/probe,     H, H, -, -",

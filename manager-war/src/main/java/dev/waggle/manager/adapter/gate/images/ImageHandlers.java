@@ -1,0 +1,78 @@
+package dev.waggle.manager.adapter.gate.images;
+
+import dev.waggle.manager.adapter.gate.access.Caller;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.image.Blob;
+import dev.waggle.node.Threads;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** The handlers of stored images. Their threads keep disk and engine I/O off the event loops. */
+public final class ImageHandlers implements AutoCloseable {
+  private final ExecutorService adders = pool("gate-image-add", 8);
+  private final ExecutorService readers = pool("gate-image-read", 4);
+  private volatile Optional<Images> source = Optional.empty();
+
+  private static ExecutorService pool(String name, int threads) {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            10,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            work -> Threads.daemon(name, work),
+            new ThreadPoolExecutor.DiscardPolicy());
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  public void setSource(Images images) {
+    source = Optional.of(images);
+  }
+
+  private Images images() {
+    return source.orElseThrow(() -> new Refusal(503, LocalSwarm.MANAGER_NOT_READY));
+  }
+
+  public CompletableFuture<NextHop> add(ApiRequest request) {
+    return NextHop.takenOver(client -> new AddAnswer(client, request, images(), adders));
+  }
+
+  public CompletableFuture<NextHop> read(ApiRequest request) {
+    String[] path = request.name().split("/", -1);
+    Optional<Blob> readable =
+        path.length == 2 && request.origin() instanceof Caller.Node node
+            ? images().readable(new NodeId(node.id()), path[0], path[1])
+            : Optional.empty();
+    Blob blob =
+        readable.orElseThrow(
+            () -> new Refusal(404, "no such image, or this node has no task that uses it"));
+    return NextHop.takenOver(client -> new BlobAnswer(client, request, blob, images(), readers));
+  }
+
+  public CompletableFuture<NextHop> copyStatus(ApiRequest request) {
+    return CompletableFuture.completedFuture(
+        NextHop.json(images().copyStatus(request.value("name"))));
+  }
+
+  /** Waits briefly for adds to delete their spools. */
+  @Override
+  public void close() {
+    readers.shutdown();
+    adders.shutdownNow();
+    try {
+      adders.awaitTermination(2, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

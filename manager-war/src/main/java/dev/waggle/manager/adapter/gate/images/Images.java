@@ -1,0 +1,45 @@
+package dev.waggle.manager.adapter.gate.images;
+
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.image.Blob;
+import dev.waggle.model.image.ImageAdded;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/** This manager's stored images, as the gate needs them. Thread-safe. */
+public interface Images {
+  /** Receives the progress of an add. {@code total} is 0 if unknown. */
+  interface Progress {
+    void report(String id, String status, long current, long total);
+  }
+
+  /**
+   * How far a manager is with its copy of an image.
+   *
+   * @param received the bytes of all images, which also grow while this one waits its turn
+   * @param error why the last attempt failed, or ""
+   */
+  record CopyStatus(long bytes, long received, String error) {}
+
+  /**
+   * Stores an image of this node's engine, and blocks until a majority of the managers has it.
+   *
+   * @param repository "" for that of the source
+   * @throws Refusal with the reason
+   */
+  ImageAdded add(String source, String repository, String actor, Progress progress)
+      throws InterruptedException;
+
+  /** The blob, if it exists and the node may read it. Does not block. */
+  Optional<Blob> readable(NodeId node, String hash, String part);
+
+  /** Opens this manager's copy. Reading a damaged one from its start fails before its end. */
+  InputStream open(Blob blob, long offset) throws IOException;
+
+  /** Asks for a check of the files, because one could not be read. Does not block. */
+  void check();
+
+  /** Does not block. */
+  CopyStatus copyStatus(String name);
+}

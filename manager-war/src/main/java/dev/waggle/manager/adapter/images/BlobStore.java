@@ -1,0 +1,263 @@
+package dev.waggle.manager.adapter.images;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
+import dev.waggle.model.image.Blob;
+import dev.waggle.model.image.ImageContent;
+import dev.waggle.model.meta.Sha256;
+import dev.waggle.node.DiskSpace;
+import dev.waggle.node.WholeFile;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** A directory of layers, configs and manifests, each named by its SHA-256. Thread-safe. */
+public final class BlobStore {
+  private static final Logger LOG = System.getLogger(BlobStore.class.getName());
+  static final String SHA256 = "sha256:";
+  static final int BUFFER_BYTES = 64 << 10;
+
+  /** Above 2 GB by more than all concurrent writers can add between two checks. */
+  static final long RESERVE_BYTES = 2_010_000_000;
+
+  /** An fsync of the Raft log may have to wait for all dirty pages of its disk. */
+  private static final long MAX_DIRTY_BYTES = 8 << 20;
+
+  private static final String SPOOL = "spool-";
+  private static final String PARTIAL = ".part";
+  private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
+
+  private final Path directory;
+  private final LongSupplier freeBytes;
+  private final ReadWriteLock sweeping = new ReentrantReadWriteLock();
+
+  /** The modification time of each file when this process last hashed and fsynced it. */
+  private final Map<Path, FileTime> verified = new ConcurrentHashMap<>();
+
+  /** The first write creates the directory. */
+  public BlobStore(Path directory) {
+    this(directory, () -> DiskSpace.free(directory).orElse(Long.MAX_VALUE));
+  }
+
+  BlobStore(Path directory, LongSupplier freeBytes) {
+    this.directory = directory;
+    this.freeBytes = freeBytes;
+  }
+
+  static boolean isDigest(String text) {
+    return DIGEST.matcher(text).matches();
+  }
+
+  static String digest(MessageDigest hash) {
+    return SHA256 + HexFormat.of().formatHex(hash.digest());
+  }
+
+  Path file(Blob blob) {
+    if (!isDigest(blob.digest())) {
+      throw new IllegalArgumentException("not a digest: " + blob.digest());
+    }
+    return directory.resolve(blob.digest().substring(SHA256.length()));
+  }
+
+  /** Whether a file of the right size exists. Does not read it. */
+  public boolean has(Blob blob) {
+    File file = file(blob).toFile();
+    return file.isFile() && file.length() == blob.size();
+  }
+
+  /**
+   * Whether the file is intact and fsynced. Reads it only if it is new to this process or was
+   * modified. Deletes a damaged file, but not a short one: an operator may be copying it in.
+   */
+  boolean verify(Blob blob) throws IOException {
+    if (!has(blob)) {
+      return false;
+    }
+    Path file = file(blob);
+    FileTime modified = Files.getLastModifiedTime(file);
+    if (!modified.equals(verified.get(file))) {
+      try (InputStream in = open(blob, 0)) {
+        in.transferTo(OutputStream.nullOutputStream());
+      } catch (BlobInput.Damaged e) {
+        return false;
+      }
+      fsync(file);
+      verified.put(file, modified);
+    }
+    return true;
+  }
+
+  /** The image's blobs that fail {@link #verify}. */
+  public List<Blob> missing(ImageContent content) throws IOException {
+    List<Blob> missing = new ArrayList<>();
+    for (Blob blob : content.blobs()) {
+      if (!verify(blob)) {
+        missing.add(blob);
+      }
+    }
+    return missing;
+  }
+
+  /**
+   * A read from offset 0 checks the digest: it deletes a damaged file, and fails before its last
+   * bytes.
+   */
+  public InputStream open(Blob blob, long offset) throws IOException {
+    return new BlobInput(this, blob, offset);
+  }
+
+  void discard(Blob blob) throws IOException {
+    LOG.log(Level.WARNING, "deleting the damaged image file " + file(blob));
+    delete(file(blob));
+  }
+
+  /** Reads a blob from an offset to its end. */
+  public interface Source {
+    InputStream open(long offset) throws IOException;
+  }
+
+  /** Stores a blob, and resumes where an earlier call failed. One call at a time for each blob. */
+  public void fetch(Blob blob, Source source) throws IOException {
+    create();
+    verified.remove(file(blob));
+    Path partial = Path.of(file(blob) + PARTIAL);
+    MessageDigest hash = Sha256.newDigest();
+    long offset = partial.toFile().length();
+    requireSpace(blob.size() - offset);
+    try (InputStream rest =
+        offset < blob.size() ? source.open(offset) : InputStream.nullInputStream()) {
+      if (offset > 0) {
+        try (InputStream start = new DigestInputStream(Files.newInputStream(partial), hash)) {
+          start.transferTo(OutputStream.nullOutputStream());
+        }
+      }
+      append(partial, rest, hash);
+    }
+    if (!digest(hash).equals(blob.digest())) {
+      delete(partial);
+      throw new IOException(blob.digest() + " arrived damaged");
+    }
+    keep(partial, blob);
+  }
+
+  Path newSpoolFile() throws IOException {
+    create();
+    return Files.createTempFile(directory, SPOOL, "");
+  }
+
+  void append(Path file, InputStream in, MessageDigest hash) throws IOException {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    long dirty = 0;
+    try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
+      for (int count; (count = in.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+        requireSpace(count);
+        out.write(buffer, 0, count);
+        hash.update(buffer, 0, count);
+        dirty += count;
+        if (dirty >= MAX_DIRTY_BYTES) {
+          out.getChannel().force(false);
+          dirty = 0;
+        }
+      }
+    }
+  }
+
+  private void requireSpace(long bytes) throws IOException {
+    if (freeBytes.getAsLong() - bytes < RESERVE_BYTES) {
+      throw new IOException(
+          "less than 2 GB would stay free in "
+              + directory
+              + ": free some space, or remove unused images with \"waggle image rm\"");
+    }
+  }
+
+  /** Gives a complete file its final name, which is durable after {@link #sync}. */
+  void keep(Path temporary, Blob blob) throws IOException {
+    Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(WholeFile.PRIVATE));
+    fsync(temporary);
+    verified.put(file(blob), Files.getLastModifiedTime(temporary));
+    Files.move(temporary, file(blob), ATOMIC_MOVE);
+  }
+
+  /** Makes the names of all files durable. Call it before claiming a copy. */
+  public void sync() throws IOException {
+    WholeFile.syncDirectory(directory);
+    WholeFile.syncDirectory(directory.resolve(".."));
+  }
+
+  private static void fsync(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
+      channel.force(true);
+    }
+  }
+
+  private void create() throws IOException {
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(
+          directory,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+  }
+
+  /** The shared lock that an add holds until the state lists its files. */
+  public Lock addLock() {
+    return sweeping.readLock();
+  }
+
+  /**
+   * Deletes unlisted blobs, and the spool that a crash left. Files with other names stay. Does
+   * nothing during an add.
+   *
+   * @param listed the digests to keep, or empty for all. It is read while no add runs
+   */
+  public void sweep(Supplier<Optional<Set<String>>> listed) throws IOException {
+    if (!sweeping.writeLock().tryLock()) {
+      return;
+    }
+    try {
+      Optional<Set<String>> keep = listed.get();
+      for (String name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
+        String hex = name.replace(PARTIAL, "");
+        boolean isUnlisted =
+            isDigest(SHA256 + hex) && keep.isPresent() && !keep.get().contains(SHA256 + hex);
+        boolean isSuperseded =
+            name.endsWith(PARTIAL) && verified.containsKey(directory.resolve(hex));
+        if (isUnlisted || isSuperseded || name.startsWith(SPOOL)) {
+          delete(directory.resolve(name));
+        }
+      }
+    } finally {
+      sweeping.writeLock().unlock();
+    }
+  }
+
+  private void delete(Path file) throws IOException {
+    verified.remove(file);
+    Files.deleteIfExists(file);
+  }
+}

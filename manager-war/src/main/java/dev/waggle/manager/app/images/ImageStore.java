@@ -1,0 +1,191 @@
+package dev.waggle.manager.app.images;
+
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.images.Images;
+import dev.waggle.manager.adapter.images.BlobStore;
+import dev.waggle.manager.adapter.node.NodeHome;
+import dev.waggle.manager.adapter.rest.RejectionMapper;
+import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.app.manager.PeerHttp;
+import dev.waggle.manager.core.commands.image.ImageChange;
+import dev.waggle.manager.core.commands.image.ImageCommands;
+import dev.waggle.manager.core.deciders.image.ImageAccess;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.LeaderErrors;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.image.Blob;
+import dev.waggle.model.image.ImageAdded;
+import dev.waggle.model.image.ImageContent;
+import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.object.StoredImage;
+import dev.waggle.model.validation.ImageReference;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.function.UnaryOperator;
+
+/** This node's stored images: adds them, and opens their files for the gate. Thread-safe. */
+public final class ImageStore implements Images, AutoCloseable {
+  private static final long CHECK_MILLIS = 10;
+
+  private final NodeHome home;
+  private final CurrentManager manager;
+  private final UnaryOperator<String> qualifyActor;
+  private final BlobStore store;
+  private final Optional<EngineSource> engine;
+  private final ImagePeers peers;
+  private final CopyKeeper keeper;
+
+  public ImageStore(
+      NodeHome home,
+      Optional<Path> engine,
+      CurrentManager manager,
+      PeerHttp http,
+      UnaryOperator<String> qualifyActor) {
+    this.home = home;
+    this.manager = manager;
+    this.qualifyActor = qualifyActor;
+    this.store = new BlobStore(home.directory().resolve("images"));
+    this.engine = engine.map(socket -> new EngineSource(socket, store));
+    this.peers = new ImagePeers(manager, http);
+    this.keeper = new CopyKeeper(store, manager, peers, home::identity);
+  }
+
+  public void start() {
+    keeper.start();
+  }
+
+  @Override
+  public ImageAdded add(String source, String repository, String actor, Progress progress)
+      throws InterruptedException {
+    Lock lock = store.addLock();
+    lock.lockInterruptibly();
+    try {
+      ClusterState state = manager.stale();
+      NodeId self =
+          home.identity().orElseThrow(() -> new Refusal(503, LocalSwarm.IN_NO_SWARM)).nodeId();
+      String name = repository(source, repository);
+      Optional<Rejection> refusal = ImageCommands.refusal(state, name, self);
+      if (refusal.isPresent()) {
+        throw new RejectedException(refusal.get());
+      }
+      ImageContent content =
+          engine
+              .orElseThrow(
+                  () ->
+                      new Refusal(
+                          501,
+                          "this manager has no Docker Engine to read "
+                              + source
+                              + " from: use a manager that has one"))
+              .read(source, state, progress);
+      store.sync();
+      return publish(new ImageChange.Add(name, content, self, qualifyActor.apply(actor)), progress);
+    } catch (RejectedException e) {
+      throw new Refusal(RejectionMapper.status(e.rejection()), e.rejection().reason());
+    } catch (IOException e) {
+      throw new Refusal(500, "cannot store " + source + ": " + e.getMessage());
+    } finally {
+      lock.unlock();
+      keeper.wake();
+    }
+  }
+
+  /** Checks the source. The default is its repository without the registry. */
+  private static String repository(String source, String given) {
+    boolean isId = source.matches("(sha256:)?[0-9a-f]{64}");
+    if (!isId && !ImageReference.isWellFormed(source)) {
+      throw new Refusal(
+          400, "invalid reference format: the source must be an image's name, such as app:1");
+    }
+    if (!given.isEmpty()) {
+      return given;
+    }
+    return ImageReference.repository(source)
+        .filter(any -> !isId)
+        .map(name -> name.replaceFirst("^docker\\.io/library/|^[^/]*/", ""))
+        .orElseThrow(() -> new Refusal(400, "an image id has no name: tag the image first"));
+  }
+
+  private ImageAdded publish(ImageChange.Add add, Progress progress) throws InterruptedException {
+    String name = StoredImageName.of(add.repository(), add.content().config().digest()).toString();
+    MajorityWait wait = new MajorityWait(peers::copyStatus, progress, nowMillis());
+    long index = commit(add, wait, progress);
+    while (true) {
+      ClusterState state = manager.stale();
+      if (state.appliedIndex() >= index) {
+        StoredImage image =
+            state
+                .images()
+                .get(name)
+                .orElseThrow(() -> new Refusal(409, name + " was removed meanwhile: add it again"));
+        if (wait.isOver(state, image, nowMillis())) {
+          return new ImageAdded(name, image.content().size());
+        }
+      } else if (wait.isStalled(nowMillis())) {
+        throw new Refusal(503, "this manager is a minute behind the leader: use another manager");
+      }
+      Thread.sleep(CHECK_MILLIS);
+    }
+  }
+
+  /** Outlasts a slow election, because reading the image may have taken minutes. */
+  private long commit(ImageChange.Add add, MajorityWait wait, Progress progress)
+      throws InterruptedException {
+    while (true) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      try {
+        return peers.submit(add);
+      } catch (RejectedException e) {
+        if (!LeaderErrors.contains(e.rejection())) {
+          throw e;
+        }
+        if (wait.isStalled(nowMillis())) {
+          throw new Refusal(503, (e.rejection().reason() + " " + manager.whyNoLeader()).strip());
+        }
+        progress.report("swarm", "Waiting for a leader", 0, 0);
+      }
+    }
+  }
+
+  private static long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  @Override
+  public Optional<Blob> readable(NodeId node, String hash, String part) {
+    return manager.localState().flatMap(state -> ImageAccess.readable(state, node, hash, part));
+  }
+
+  @Override
+  public InputStream open(Blob blob, long offset) throws IOException {
+    if (!store.has(blob)) {
+      throw new NoSuchFileException(blob.digest());
+    }
+    return store.open(blob, offset);
+  }
+
+  @Override
+  public void check() {
+    keeper.wake();
+  }
+
+  @Override
+  public CopyStatus copyStatus(String name) {
+    return keeper.status(name);
+  }
+
+  @Override
+  public void close() {
+    keeper.close();
+  }
+}

@@ -1,0 +1,201 @@
+package dev.waggle.manager.app;
+
+import static dev.waggle.manager.adapter.images.SavedImage.layer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.manager.adapter.gate.Answer;
+import dev.waggle.manager.adapter.gate.FakeEngine;
+import dev.waggle.manager.adapter.gate.Wire;
+import dev.waggle.manager.adapter.images.SavedImage;
+import dev.waggle.manager.adapter.images.SavedImage.Layout;
+import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.core.commands.image.ImageCommands;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Sha256;
+import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stored images on three managers with real sockets and disks, and a scripted engine. */
+class ImageCopiesIT {
+  private static final byte[] LAYER = layer(300_000);
+  private static final String ADD = Paths.IMAGES + "?source=example.invalid:5000/app:1";
+
+  private final List<LoopbackNode> nodes = new ArrayList<>();
+  private final Swarm swarm = new Swarm(nodes);
+  @TempDir Path dir;
+  private FakeEngine engine;
+  private SavedImage image;
+  private StoredImageName name;
+  private volatile boolean engineStalls;
+
+  @BeforeEach
+  void threeManagers() throws IOException {
+    image = new SavedImage(Layout.CLASSIC, LAYER);
+    name = StoredImageName.of("app", image.id());
+    engine = new FakeEngine(dir.resolve("engine"));
+    engine.script(this::serve);
+    for (int i = 0; i < 3; i++) {
+      LoopbackNode node = new LoopbackNode(dir, "m" + i, engine.socket()).start();
+      nodes.add(node);
+      if (i == 0) {
+        node.init(false);
+        node.current()
+            .submit(
+                (draft, context) ->
+                    Verdict.of("", Features.require(draft, context, Feature.STORED_IMAGES)));
+      } else {
+        node.join(nodes.get(0), Role.MANAGER);
+        swarm.awaitManager(node);
+      }
+    }
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    nodes.forEach(LoopbackNode::close);
+    engine.close();
+  }
+
+  private boolean serve(String head, Wire wire) throws IOException {
+    boolean isSave = head.contains("/get ");
+    byte[] body =
+        isSave ? image.tar() : ("{\"Id\":\"" + image.id() + "\"}").getBytes(StandardCharsets.UTF_8);
+    wire.send(
+        "HTTP/1.1 %d X\r\nContent-Length: %d\r\n\r\n"
+            .formatted(head.contains("unknown") ? 404 : 200, body.length));
+    wire.out.write(body, 0, isSave && engineStalls ? body.length / 2 : body.length);
+    return true;
+  }
+
+  /** One swarm for all scenes, because starting it takes most of the time. */
+  @Test
+  void an_image_from_its_add_to_its_removal() throws IOException {
+    aFailedAddLeavesNothing();
+    aMajorityIsEnoughAndTheThirdCatchesUp();
+    aDamagedFileIsFetchedAgain();
+    aLostImageComesBack();
+    aDemotedManagerKeepsAndReadsNothing();
+
+    nodes.get(1).lifecycle().leave(true);
+    awaitEmpty(1);
+    swarm.leader().current().submit(ImageCommands.remove(name.toString()));
+    awaitEmpty(0);
+  }
+
+  private void aFailedAddLeavesNothing() throws IOException {
+    engineStalls = true;
+    try (Wire client = Wire.unix(nodes.get(1).home().socket())) {
+      assertThat(client.post(Paths.IMAGES + "?source=a%20b", "").status()).isEqualTo(400);
+      assertThat(client.post(Paths.IMAGES + "?source=unknown", "").text())
+          .contains("No such image: unknown");
+      client.request("POST", ADD);
+      await().untilAsserted(() -> assertThat(file(1).getParent()).isNotEmptyDirectory());
+    }
+    awaitEmpty(1);
+    engineStalls = false;
+  }
+
+  private void aMajorityIsEnoughAndTheThirdCatchesUp() throws IOException {
+    nodes.get(2).close();
+    add();
+    assertThat(file(0)).hasBinaryContent(LAYER);
+    nodes.set(2, nodes.get(2).restarted());
+    awaitHolders(3);
+
+    engine.seen.clear();
+    add();
+    assertThat(engine.seen).noneMatch(request -> request.contains("/get"));
+    Answer range = read(1, 2, "Range: bytes=5-");
+    assertThat(range.header("Content-Range")).isEqualTo("bytes 5-299999/300000");
+    assertThat(range.body()).isEqualTo(Arrays.copyOfRange(LAYER, 5, LAYER.length));
+    assertThat(read(1, 2, "Range: bytes=300000-").status()).isEqualTo(416);
+  }
+
+  private void aDamagedFileIsFetchedAgain() throws IOException {
+    Files.write(file(0), new byte[LAYER.length]);
+    assertThatThrownBy(() -> read(1, 0)).isInstanceOf(IOException.class);
+    await().untilAsserted(() -> assertThat(file(0)).hasBinaryContent(LAYER));
+    awaitHolders(3);
+  }
+
+  private void aLostImageComesBack() throws IOException {
+    loseAllCopies();
+    Files.write(file(2), LAYER);
+    awaitHolders(3);
+    loseAllCopies();
+    add();
+    awaitHolders(3);
+  }
+
+  private void loseAllCopies() throws IOException {
+    for (int i = 0; i < 3; i++) {
+      Files.delete(file(i));
+    }
+    for (int i = 0; i < 3; i++) {
+      assertThat(read(1, i).status()).isEqualTo(503);
+    }
+    awaitHolders(0);
+  }
+
+  private void aDemotedManagerKeepsAndReadsNothing() throws IOException {
+    swarm.order(Role.WORKER, nodes.get(2));
+    swarm.awaitWorker(nodes.get(2));
+    awaitEmpty(2);
+    assertThat(read(2, 0).status()).isEqualTo(404);
+  }
+
+  private void add() throws IOException {
+    try (Wire client = Wire.unix(nodes.get(1).home().socket())) {
+      assertThat(client.post(ADD, "").text()).contains("{\"aux\":{\"Name\":\"" + name);
+    }
+  }
+
+  private Answer read(int caller, int holder, String... headers) throws IOException {
+    try (Wire wire =
+        Wire.tls(
+            Addressing.socketAddress(nodes.get(holder).clusterAddress()),
+            nodes.get(caller).clientTls())) {
+      return wire.get(
+          Paths.AGENT_IMAGES + "/" + name.hash() + "/sha256:" + Sha256.hex(LAYER), headers);
+    }
+  }
+
+  private Path file(int node) {
+    return nodes.get(node).directory().resolve("images").resolve(Sha256.hex(LAYER));
+  }
+
+  private void awaitEmpty(int node) {
+    await().untilAsserted(() -> assertThat(file(node).getParent()).isEmptyDirectory());
+  }
+
+  private void awaitHolders(int count) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        swarm
+                            .leader()
+                            .state()
+                            .images()
+                            .get(name.toString())
+                            .orElseThrow()
+                            .holders())
+                    .hasSize(count));
+  }
+}
