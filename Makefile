@@ -98,7 +98,7 @@ real-host: dist ## boot the package in an emulated Debian, and take it through f
 	$(ITS) '-Dit.test=RealHostIT$(SCENE:%=#%)' '-Dwaggle.vm.dir=$(abspath $(VM_DIR))' \
 	  "-Dwaggle.deb=$$(ls -t '$(CURDIR)'/target/dist/*_amd64.deb | head -n 1)"
 
-bench: dist ## measure the documented figures on Waggle and on a real Docker swarm, and on the newest archive with its own Java if target/dist has one (needs dockerd and root)
+bench: dist ## measure the documented figures on Waggle and on a real Docker swarm, and on the newest archive with its own Java if target/dist has one (needs dockerd, docker-registry and root)
 	bench/run $$(ls -t target/dist/*+jre*.tar.gz 2>/dev/null | sed -n '1s/^/--beside package=/p')
 
 jmh: ## benchmark the scheduler and the reducer at 100,000 tasks. JMH='Scheduler -p tasks=1000' passes arguments

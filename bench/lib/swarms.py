@@ -58,6 +58,9 @@ class Swarm:
     def socket(self, host: int) -> str:
         raise NotImplementedError
 
+    def manager_pid(self, host: int) -> int:
+        raise NotImplementedError
+
     def api(self, host, timeout=30.0):
         return Api(self.socket(host), timeout)
 
