@@ -1,11 +1,19 @@
 package dev.waggle.agent.core.content;
 
 import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.DirectoryArchive;
+import java.util.Optional;
 
 /**
  * A file that a container is to see, with the bytes of a secret or config.
  *
  * @param place the file's index in the task's {@link FilePlaces}
  * @param mode its permission bits
+ * @param directory if present, the container sees this instead of the bytes
  */
-public record ContainerFile(int place, int uid, int gid, int mode, Payload bytes) {}
+public record ContainerFile(
+    int place, int uid, int gid, int mode, Payload bytes, Optional<DirectoryArchive> directory) {
+  public ContainerFile(int place, int uid, int gid, int mode, Payload bytes) {
+    this(place, uid, gid, mode, bytes, Optional.empty());
+  }
+}

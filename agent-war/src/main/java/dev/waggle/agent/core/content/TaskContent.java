@@ -11,6 +11,8 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.FileTarget;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.stack.DirectoryArchive;
+import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.task.PayloadErrors;
 import dev.waggle.model.template.SpecTemplates;
 import dev.waggle.model.template.Template;
@@ -23,11 +25,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** Expands a task's templates and builds its files, from only the secrets that its spec names. */
 public final class TaskContent {
   private static final String GOLANG = "golang";
+
+  /** A spec does not tell whether a bind is a file, so its extension does. */
+  private static final String BOUND_FILE = "/.*[^/]\\.[a-z]{2,5}";
 
   private final AssignedTask assigned;
   private final ContainerSpec container;
@@ -83,7 +89,55 @@ public final class TaskContent {
         parseId(file.uid()),
         parseId(file.gid()),
         (int) (file.mode().orElse(0L) & 07777),
-        bytes);
+        bytes,
+        Optional.of(reference)
+            .filter(any -> file.isDirectory() && !reference.secret())
+            .map(any -> directory(reference.path(), bytes)));
+  }
+
+  /**
+   * Unpacks a config, and adds mount points: the engine cannot create them in a read-only mount.
+   */
+  private DirectoryArchive directory(String target, Payload bytes) {
+    DirectoryArchive archive =
+        DirectoryArchive.unpack(bytes)
+            .orElseThrow(
+                () ->
+                    ContentFault.fatal(
+                        "the config at "
+                            + target
+                            + " is no directory: give it a mode such as 0444"));
+    BiConsumer<String, Boolean> add =
+        (point, isDirectory) ->
+            addMissing(
+                archive,
+                ProjectPaths.relative(target, ProjectPaths.resolve("/", point)),
+                isDirectory);
+    FilePlaces.references(container)
+        .forEach(other -> add.accept(other.path(), other.file().isDirectory()));
+    expanded()
+        .spec()
+        .containerOrEmpty()
+        .mountsOrEmpty()
+        .forEach(
+            mount ->
+                add.accept(
+                    mount.target().orElse(""), !mount.source().orElse("").matches(BOUND_FILE)));
+    return archive;
+  }
+
+  private static void addMissing(DirectoryArchive archive, String name, boolean isDirectory) {
+    if (name.contains("/")) {
+      addMissing(archive, name.substring(0, name.lastIndexOf('/')), true);
+    }
+    if (archive.canAdd(name)) {
+      archive
+          .entries()
+          .put(
+              name,
+              DirectoryArchive.Entry.empty(
+                  isDirectory ? DirectoryArchive.Kind.DIRECTORY : DirectoryArchive.Kind.FILE));
+    }
   }
 
   private static int parseId(Optional<String> text) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.meta.Extra;
@@ -19,6 +20,7 @@ import dev.waggle.model.spec.container.ConfigReference;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.FileTarget;
 import dev.waggle.model.spec.container.SecretReference;
+import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.AssignedTask;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -55,6 +58,10 @@ class TaskContentTest {
   }
 
   private static NodeSupply supply(Secret... secrets) {
+    return supply(bytes("listen=80"), secrets);
+  }
+
+  private static NodeSupply supply(Payload data, Secret... secrets) {
     Config config =
         new Config(
             CONF,
@@ -64,7 +71,7 @@ class TaskContentTest {
             new ConfigSpec(
                 Optional.of("c"),
                 Optional.empty(),
-                Optional.of(bytes("listen=80")),
+                Optional.of(data),
                 Optional.empty(),
                 Extra.NONE));
     Map<SecretId, Secret> held = new java.util.TreeMap<>();
@@ -262,5 +269,31 @@ class TaskContentTest {
     Payload loop = bytes("{{range 999999}}{{env `NO`}}{{end}}");
     assertThat(failure(task, supply(secret(TEMPLATED, loop, Optional.of("golang")))))
         .contains("too much work");
+  }
+
+  @Test
+  void a_directory_gets_the_mount_points_of_what_is_mounted_in_it() {
+    AssignedTask task =
+        task(
+            EngineJson.api()
+                .fromJson(
+                    """
+                    {"Mounts": [{"Target": "/c/var/cache"}, {"Target": "/other"}], "Configs": [
+                      {"ConfigID": "%1$s", "File": {"Name": "/c", "UID": "0", "GID": "0", "Mode": 16749}},
+                      {"ConfigID": "%1$s", "File": {"Name": "/c/key", "UID": "0", "GID": "0"}}]}
+                    """
+                        .formatted(CONF.value()),
+                    ContainerSpec.class));
+    Payload empty = new DirectoryArchive("conf", new TreeMap<>()).pack();
+    assertThat(
+            TaskContent.files(task, supply(empty))
+                .get(0)
+                .directory()
+                .orElseThrow()
+                .entries()
+                .entrySet())
+        .extracting(entry -> entry.getKey() + " " + entry.getValue().kind())
+        .containsExactly("key FILE", "var DIRECTORY", "var/cache DIRECTORY");
+    assertThat(failure(task, supply())).contains("/c is no directory");
   }
 }

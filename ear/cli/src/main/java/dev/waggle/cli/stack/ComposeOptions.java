@@ -5,6 +5,7 @@ import dev.waggle.cli.command.Terminal;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.WrittenBind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,16 @@ class ComposeOptions {
   }
 
   List<Note> notes(LoadedStack loaded) {
-    return loaded.notes().stream().map(note -> strict ? note.strict() : note).toList();
+    return loaded.notes().stream()
+        .map(
+            note ->
+                note.text().equals(WrittenBind.NOT_COPIED)
+                    ? note.withMessage(
+                        Note.Level.INFO,
+                        "whether it is sent depends on the nodes: \"waggle stack plan\" tells")
+                    : note)
+        .map(note -> strict ? note.strict() : note)
+        .toList();
   }
 
   /** Prints the loader's notes, and fails if one is an error. */

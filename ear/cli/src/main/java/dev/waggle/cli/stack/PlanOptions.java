@@ -8,6 +8,7 @@ import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,6 +53,13 @@ final class PlanOptions extends ComposeOptions {
         stack,
         DeployRequest.of(project.usedSources())
             .withDialect(Optional.of(chosen))
+            .withDirectories(
+                Optional.of(DirectoryReader.readAll(project, loaded.binds()))
+                    .filter(
+                        found ->
+                            !found.isEmpty()
+                                && rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack))
+                                    >= StackMemory.DATA_STAYS))
             .withRules(rules.map(Integer::valueOf))
             .withPrune(prune)
             .withRegistryAuth(

@@ -157,7 +157,7 @@ final class Project implements Sources {
     }
   }
 
-  private Path onDisk(String path) {
+  Path onDisk(String path) {
     return directory.resolve(path).normalize();
   }
 

@@ -13,6 +13,7 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.protocol.Paths;
@@ -93,10 +94,18 @@ final class StackApi {
     if (status.isPresent()) {
       return status.get().dialect();
     }
+    return defaults(stack).dialect();
+  }
+
+  int rules(String stack) {
+    return defaults(stack).rules();
+  }
+
+  private StackDefaults defaults(String stack) {
     HttpAnswer answer = read("GET", stack, "defaults", "");
     return answer.status() == 404
-        ? Dialect.COMPOSE
-        : EngineJson.api().fromJson(body(answer), StackDefaults.class).dialect();
+        ? new StackDefaults(Dialect.COMPOSE, StackMemory.AS_WRITTEN)
+        : EngineJson.api().fromJson(body(answer), StackDefaults.class);
   }
 
   String get(String stack, String route) {

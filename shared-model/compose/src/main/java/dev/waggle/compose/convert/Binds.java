@@ -12,12 +12,16 @@ import java.util.stream.Collectors;
 /** Collects the bind mounts of all services, as written in the Compose files. */
 final class Binds {
   private final Set<String> writablePaths;
-  private final List<WrittenBind> all = new ArrayList<>();
+  private final Conversion stack;
+  private final List<Bind> all = new ArrayList<>();
+
+  private record Bind(String service, Value mount, Optional<String> relative) {}
 
   /**
    * @param priorBinds the relative paths that earlier deploys bind-mounted
    */
   Binds(Conversion stack, Set<String> priorBinds) {
+    this.stack = stack;
     writablePaths =
         stack.root.get("services").entries().values().stream()
             .flatMap(service -> service.get("volumes").items().stream())
@@ -33,16 +37,21 @@ final class Binds {
   }
 
   void add(String service, Value mount, Optional<String> relative) {
-    all.add(
-        new WrittenBind(
-            service,
-            mount.text("target"),
-            relative,
-            mount.node().isScalar(),
-            mount.node().note(Note.Level.INFO, "")));
+    all.add(new Bind(service, mount, relative));
   }
 
-  List<WrittenBind> all() {
-    return List.copyOf(all);
+  List<WrittenBind> all(Payloads payloads) {
+    DirectoryUses uses = new DirectoryUses(stack, payloads);
+    return all.stream()
+        .map(
+            bind ->
+                new WrittenBind(
+                    bind.service(),
+                    bind.mount().text("target"),
+                    bind.relative(),
+                    bind.mount().node().isScalar(),
+                    bind.mount().node().note(Note.Level.INFO, ""),
+                    bind.relative().flatMap(path -> uses.of(path, bind.mount()))))
+        .toList();
   }
 }

@@ -72,7 +72,7 @@ public final class Converter {
         payloads.supplies(),
         places,
         payloads.mountedConfigs(),
-        binds.all(),
+        binds.all(payloads),
         builds.all(),
         builds.unbuilt());
   }

@@ -61,6 +61,10 @@ final class Payloads {
     return modes.keySet().stream().map(this::configName).sorted().toList();
   }
 
+  boolean isMountedFile(String path) {
+    return modes.containsKey(path);
+  }
+
   List<PayloadOrigin> supplies() {
     return List.copyOf(supplies);
   }
@@ -110,7 +114,7 @@ final class Payloads {
   }
 
   /** Names a mounted file's config, unique by its path's hash. Changing this restarts tasks. */
-  private String configName(String path) {
+  String configName(String path) {
     String file =
         Normalizer.normalize(path.substring(path.lastIndexOf('/') + 1), Normalizer.Form.NFD);
     String stem = stack.scoped(file).replaceAll("\\p{M}", "").replaceAll("[^\\w.-]+", "-");

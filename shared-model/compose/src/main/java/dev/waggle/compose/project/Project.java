@@ -5,6 +5,7 @@ import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.ProjectPaths;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,7 @@ import java.util.Optional;
  * </ul>
  *
  * @param directory the absolute path of the project; absent for pasted text
+ * @param inactive the services of inactive profiles
  */
 public record Project(
     String name,
@@ -36,7 +38,8 @@ public record Project(
     Optional<String> directory,
     Node root,
     Notes notes,
-    Reader reader) {
+    Reader reader,
+    List<Node> inactive) {
   /** Reads secrets, configs and mounted files. A stack revision does not store their bytes. */
   public interface Reader {
     /** Reads the file that the node names. On failure, reports an error and returns empty. */

@@ -40,7 +40,7 @@ public final class ProjectLoader implements Project.Reader {
   private final LoadContext context;
   private final Assembly assembly;
   private final Variables variables;
-  private final List<String> inactive = new ArrayList<>();
+  private final List<Node> inactive = new ArrayList<>();
   private List<String> files = List.of();
   private String name = "";
 
@@ -88,7 +88,8 @@ public final class ProjectLoader implements Project.Reader {
       unused.forEach(Node::detach);
     }
     return Optional.of(
-        new Project(name, context.dialect, request.directory(), root, context.notes, this));
+        new Project(
+            name, context.dialect, request.directory(), root, context.notes, this, inactive));
   }
 
   /** The stack's name; empty if the load ended before it was known. */
@@ -98,7 +99,7 @@ public final class ProjectLoader implements Project.Reader {
 
   /** The services that have no active profile, by their names in the swarm. */
   public List<String> inactiveServices() {
-    return List.copyOf(inactive);
+    return inactive.stream().map(service -> name + "_" + service.name()).toList();
   }
 
   /** Returns the inputs that a stack revision stores. */
@@ -246,7 +247,7 @@ public final class ProjectLoader implements Project.Reader {
               .map(Node::text)
               .noneMatch(name -> name.isEmpty() || active.contains(name))) {
         context.notes.info(service, "is left out, because none of its profiles is active");
-        inactive.add(name + "_" + service.name());
+        inactive.add(service);
         services.remove(service.name());
       }
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
  * Body of {@code plan} and {@code deploy}. The first six components are a {@link StackSource}.
  *
  * @param keep files and variables to take from the newest revision, unless they are sent
+ * @param directories the sources of relative binds that are directories. Only for the rules 2
  * @param dialect by default that of the stack
  * @param check the checksum of the plan that the caller has seen
  * @param rules the version of the deploy rules, see {@link StackMemory}; by default the stack's
@@ -28,6 +29,7 @@ public record DeployRequest(
     Map<String, Payload> files,
     Map<String, String> variables,
     List<Input> keep,
+    Optional<Map<String, ClientDirectory>> directories,
     Optional<Dialect> dialect,
     boolean prune,
     boolean strict,
@@ -59,6 +61,7 @@ public record DeployRequest(
         source.files(),
         source.variables(),
         List.of(),
+        Optional.empty(),
         Optional.empty(),
         false,
         false,

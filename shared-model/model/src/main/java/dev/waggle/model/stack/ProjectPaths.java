@@ -36,6 +36,11 @@ public final class ProjectPaths {
     return joined.isEmpty() ? "." : joined;
   }
 
+  /** Whether the path is the directory or lies in it. Both must be absolute and normalized. */
+  public static boolean contains(String directory, String path) {
+    return directory.equals("/") || (path + "/").startsWith(directory + "/");
+  }
+
   public static String parent(String file) {
     return resolve(file, "..");
   }

@@ -10,9 +10,14 @@ import java.util.Map;
  * @param rules {@link #AS_WRITTEN} or {@link #DATA_STAYS}
  * @param directories for the source of each relative bind, the project's directory that it is in
  * @param volumes the anonymous volumes that were taken over from Compose, by {@code SERVICE:TARGET}
+ * @param replaced the relative binds that became something else, by their sources
  */
 @RecordBuilder
-public record StackMemory(int rules, Map<String, String> directories, Map<String, String> volumes)
+public record StackMemory(
+    int rules,
+    Map<String, String> directories,
+    Map<String, String> volumes,
+    Map<String, Replacement> replaced)
     implements StackMemoryBuilder.With {
   /** Rules version 1: only labels in the Compose file keep a service on its data's node. */
   public static final int AS_WRITTEN = 1;
@@ -20,11 +25,18 @@ public record StackMemory(int rules, Map<String, String> directories, Map<String
   /** Rules version 2: a deploy adds those labels automatically. */
   public static final int DATA_STAYS = 2;
 
-  public static final StackMemory NONE = new StackMemory(AS_WRITTEN, Map.of(), Map.of());
+  public static final StackMemory NONE = new StackMemory(AS_WRITTEN, Map.of(), Map.of(), Map.of());
+
+  /** Where tasks get a directory's files from, instead of a bind. */
+  public enum Replacement {
+    CONFIG,
+    IMAGE
+  }
 
   public StackMemory {
     directories = Copies.of(directories);
     volumes = Copies.of(volumes);
+    replaced = Copies.of(replaced);
   }
 
   public boolean keepsData() {

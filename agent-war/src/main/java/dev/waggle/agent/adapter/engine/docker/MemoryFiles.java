@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.host.FileTrees;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.os.Programs;
@@ -103,11 +104,19 @@ final class MemoryFiles {
     for (ContainerFile file : files) {
       Path path = paths.get(file.place());
       try {
-        Files.deleteIfExists(path);
-        Files.write(Files.createFile(path, PRIVATE_FILE), file.bytes().bytes());
-        setOwner(path, file, security);
-        Files.setAttribute(path, "unix:mode", file.mode());
-        boolean isNoexec = (file.mode() & ANY_EXECUTES) != 0 && !Files.isExecutable(path);
+        FileTrees.delete(path);
+        boolean isNoexec = false;
+        if (file.directory().isPresent()) {
+          for (Path written : FileTrees.write(path, file.directory().get())) {
+            setOwner(written, file, security);
+            isNoexec |= isNoexec(written);
+          }
+        } else {
+          Files.write(Files.createFile(path, PRIVATE_FILE), file.bytes().bytes());
+          setOwner(path, file, security);
+          Files.setAttribute(path, "unix:mode", file.mode());
+          isNoexec = isNoexec(path);
+        }
         if (isNoexec && mayChown && !security.equals(ContainerSecurity.NONE)) {
           allowExecution();
         }
@@ -129,6 +138,11 @@ final class MemoryFiles {
       // Bind again: an engine in its own mount namespace sees new mounts, but not remounts.
       Programs.run(List.of("mount", "--bind", base, base), "");
     }
+  }
+
+  private static boolean isNoexec(Path path) throws IOException {
+    return ((int) Files.getAttribute(path, "unix:mode") & ANY_EXECUTES) != 0
+        && !Files.isExecutable(path);
   }
 
   private void setOwner(Path path, ContainerFile file, ContainerSecurity security)
@@ -247,11 +261,8 @@ final class MemoryFiles {
   }
 
   private static void delete(Path directory) {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-      for (Path file : files) {
-        Files.deleteIfExists(file);
-      }
-      Files.deleteIfExists(directory);
+    try {
+      FileTrees.delete(directory);
     } catch (NoSuchFileException e) {
       return; // already deleted
     } catch (IOException e) {

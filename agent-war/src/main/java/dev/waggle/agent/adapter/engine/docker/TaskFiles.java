@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.host.FileTrees;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -134,11 +135,13 @@ final class TaskFiles {
       Optional<String> firstRun = runOf(directory);
       for (Path source : sources) {
         Path payload = Path.of(source + PAYLOAD_SUFFIX);
-        if (firstRun.isEmpty()) {
+        // A directory stays while the container runs: docker cp needs the mount points in it.
+        if (firstRun.isEmpty() && !Files.isDirectory(source)) {
           replaceWithEmpty(source, payload);
         }
         if (ended) {
           Files.deleteIfExists(payload);
+          FileTrees.clear(source);
         }
       }
       if (firstRun.isEmpty()) {

@@ -9,12 +9,16 @@ import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.DirectoryArchive;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -189,5 +193,37 @@ class MemoryFilesTest {
 
     ofTasks.write(TASK, "c1", List.of(file(0, 0444, "one")), ContainerSecurity.NONE);
     assertThat(source).hasContent("one");
+  }
+
+  @Test
+  void a_directory_is_readable_by_all_and_its_removal_follows_no_link() throws IOException {
+    Path kept = Files.createFile(disk.resolve("kept"));
+    var archive =
+        new DirectoryArchive(
+            "conf",
+            new TreeMap<>(
+                Map.of(
+                    "d",
+                    DirectoryArchive.Entry.empty(DirectoryArchive.Kind.DIRECTORY),
+                    "d/run %41",
+                    DirectoryArchive.Entry.empty(DirectoryArchive.Kind.EXECUTABLE),
+                    "ä",
+                    DirectoryArchive.Entry.empty(DirectoryArchive.Kind.FILE),
+                    "out",
+                    new DirectoryArchive.Entry(
+                        DirectoryArchive.Kind.LINK,
+                        Payload.of(disk.toString().getBytes(StandardCharsets.UTF_8))))));
+    var directory = List.of(new ContainerFile(0, 0, 0, 0555, archive.pack(), Optional.of(archive)));
+    files.write(TASK, directory, ContainerSecurity.NONE);
+    files.write(TASK, directory, ContainerSecurity.NONE);
+    Path root = files.reserve(TASK, 1).get(0);
+    assertThat(permissions(root.resolve("d/run %41")))
+        .isEqualTo(permissions(root))
+        .isEqualTo("rwxr-xr-x");
+    assertThat(root.resolve("out/kept")).exists();
+
+    files.remove(TASK);
+    assertThat(root).doesNotExist();
+    assertThat(kept).exists();
   }
 }

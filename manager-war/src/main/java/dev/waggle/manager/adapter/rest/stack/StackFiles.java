@@ -34,6 +34,7 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.stack.WrittenBind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,14 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   /** The body of the 400, if the files are refused. */
   public Optional<Map<String, Object>> refusal() {
     List<Note> notes =
-        loaded.notes().stream().map(note -> request.strict() ? note.strict() : note).toList();
+        loaded.notes().stream()
+            // The answers of the nodes may settle that warning. If not, the command refuses.
+            .map(
+                note ->
+                    request.strict() && !note.text().equals(WrittenBind.NOT_COPIED)
+                        ? note.strict()
+                        : note)
+            .toList();
     return notes.stream()
         .filter(Note::isError)
         .findFirst()
@@ -162,7 +170,8 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             pins.checkedLogins(found));
     return StackCommand.deploy(
         stack.name(),
-        new StackData(stack, loaded.binds(), disks).applyTo(wanted),
+        new StackData(stack, loaded.binds(), request.directories().orElse(Map.of()), disks)
+            .applyTo(wanted),
         new StackCommand.Options(request.check(), request.message(), request.strict()),
         new LogCodec());
   }

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -34,13 +35,16 @@ record BindChecks(Stack stack, DataSurvey survey, boolean pinsData, List<Note> n
     if (bind.relative().isPresent()) {
       if (pinsData
           && (pinned || copies.shared())
-          && notes.remove(bind.place().withMessage(Note.Level.WARNING, WrittenBind.NOT_COPIED))
+          && notes.remove(bind.notCopied())
           && copies.isNowhere()) {
         notes.add(
             bind.place()
                 .withMessage(
                     Note.Level.WARNING,
-                    "no node has it, and nothing is copied, so it starts empty: if it needs files, copy them to one node first"));
+                    Printable.line(
+                        "no node has "
+                            + data.source()
+                            + ", so it starts empty: if it needs files, copy them to one node first")));
       }
       return spec;
     }

@@ -24,7 +24,7 @@ final class BindSources {
 
   private final Stack stack;
   private final String directory;
-  private final List<WrittenBind> binds;
+  private List<WrittenBind> binds;
 
   /** For each relative path, the base directory that it has been resolved against. */
   private final Map<String, String> baseDirs = new TreeMap<>();
@@ -104,9 +104,7 @@ final class BindSources {
     for (WrittenBind bind : binds) {
       if (bind.service().equals(spec.nameOrEmpty()) && bind.relative().isPresent()) {
         Mount mount = Specs.mountAt(spec, bind.target()).orElseThrow();
-        String source =
-            ProjectPaths.resolve(
-                baseDirs.getOrDefault(bind.relative().get(), directory), bind.relative().get());
+        String source = sourceOf(bind.relative().get());
         if (!mount.source().equals(Optional.of(source))) {
           result = Specs.withMount(result, mount.withSource(Optional.of(source)));
           notes.add(
@@ -122,21 +120,38 @@ final class BindSources {
     return result;
   }
 
+  String sourceOf(String path) {
+    return ProjectPaths.resolve(baseDirs.getOrDefault(path, directory), path);
+  }
+
+  /** Forgets all other binds. */
+  void retain(List<WrittenBind> remaining) {
+    binds = remaining;
+    baseDirs
+        .keySet()
+        .retainAll(
+            remaining.stream()
+                .flatMap(bind -> bind.relative().stream())
+                .collect(Collectors.toSet()));
+  }
+
   Map<String, String> directories() {
     return baseDirs;
   }
 
   /** Merges the stored directories and volumes of two deploys. {@code later} takes precedence. */
   static StackMemory merge(StackMemory earlier, StackMemory later) {
+    Map<String, StackMemory.Replacement> replaced = new TreeMap<>(earlier.replaced());
+    replaced.keySet().removeAll(later.directories().keySet());
     return new StackMemory(
         later.rules(),
         merged(earlier.directories(), later.directories()),
-        merged(earlier.volumes(), later.volumes()));
+        merged(earlier.volumes(), later.volumes()),
+        merged(replaced, later.replaced()));
   }
 
-  private static Map<String, String> merged(
-      Map<String, String> earlier, Map<String, String> later) {
-    Map<String, String> all = new TreeMap<>(later);
+  private static <T> Map<String, T> merged(Map<String, T> earlier, Map<String, T> later) {
+    Map<String, T> all = new TreeMap<>(later);
     earlier.entrySet().stream()
         .filter(old -> !later.containsKey(old.getKey()))
         .limit(MAX_REMEMBERED)

@@ -118,7 +118,9 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
   }
 
   private static boolean isUnnamed(ServiceSpec spec, String target) {
-    return Specs.mountAt(spec, target).map(AnonymousVolumes::isAnonymous).orElse(true);
+    return Specs.mountAt(spec, target)
+        .map(AnonymousVolumes::isAnonymous)
+        .orElse(!Specs.hasDirectoryAt(spec, target));
   }
 
   private List<UsedMount> anonymousMounts(ServiceSpec spec) {

@@ -232,7 +232,8 @@ final class DataLines {
                     .filter(AnonymousVolumes::isAnonymous)
                     .flatMap(mount -> mount.target().stream()),
                 imageTargets.orElse(List.of()).stream()
-                    .filter(target -> !spec.isJob() && Specs.mountAt(spec, target).isEmpty()))
+                    .filter(target -> !spec.isJob() && Specs.mountAt(spec, target).isEmpty())
+                    .filter(target -> !Specs.hasDirectoryAt(spec, target)))
             .limit(MAX_LINES)
             .toList();
     String text =

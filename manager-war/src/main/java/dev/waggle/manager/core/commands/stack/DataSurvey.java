@@ -47,7 +47,7 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
             specs.stream().flatMap(spec -> DataClaims.mounted(spec).stream()).toList());
     List<ServiceSpec> newServices =
         specs.stream().filter(spec -> stack.service(spec.nameOrEmpty()).isEmpty()).toList();
-    if (newServices.isEmpty() && mounted.equals(NONE.query)) {
+    if (newServices.isEmpty() && extraPaths.isEmpty() && mounted.equals(NONE.query)) {
       return NONE;
     }
     String project =

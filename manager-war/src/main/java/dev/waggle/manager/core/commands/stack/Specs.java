@@ -27,6 +27,14 @@ final class Specs {
     return mounts(spec).stream().filter(mount -> isAt(mount, target)).findFirst();
   }
 
+  /** Whether a sent directory is mounted there. It covers a {@code VOLUME} of the image. */
+  static boolean hasDirectoryAt(ServiceSpec spec, String target) {
+    return spec.taskTemplateOrEmpty()
+        .containerOrEmpty()
+        .directoryTargets()
+        .contains(LocalData.normalized(target));
+  }
+
   /** Replaces the mount with the same target, or else appends the mount. */
   static ServiceSpec withMount(ServiceSpec spec, Mount mount) {
     String target = mount.target().orElse("");

@@ -4,7 +4,9 @@ import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.WrittenBind;
@@ -14,7 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Adapts the loaded specs so that services find their data. Runs on the request thread. */
-public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
+public record StackData(
+    Stack stack, List<WrittenBind> written, Map<String, ClientDirectory> found, NodeDisks disks) {
   /**
    * Returns the adapted stack. Queries the nodes for their data, which may take seconds.
    *
@@ -22,14 +25,20 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
    */
   public DesiredStack applyTo(DesiredStack loaded) {
     String directory = loaded.source().flatMap(kept -> kept.source().directory()).orElse("");
-    BindSources sources = new BindSources(stack, directory, binds);
-    DataSurvey firstSurvey =
-        DataSurvey.of(stack, loaded.services(), sources.paths(), directory, disks);
-    sources.rebase(firstSurvey, Specs.writableSources(loaded.services()));
+    BindSources sources = new BindSources(stack, directory, written);
     List<Note> notes = new ArrayList<>(loaded.notes());
+    SentDirectories sent = new SentDirectories(stack, sources, found, notes);
+    DataSurvey firstSurvey =
+        DataSurvey.of(stack, loaded.services(), sent.paths(), directory, disks);
+    sources.rebase(firstSurvey, Specs.writableSources(loaded.services()));
+
     List<ServiceSpec> specs = new ArrayList<>(loaded.services());
-    specs.replaceAll(spec -> sources.applyTo(spec, notes));
     boolean pinsData = loaded.memory().keepsData();
+    List<WrittenBind> binds = new ArrayList<>(written);
+    binds.removeIf(bind -> pinsData && sent.replace(bind, specs, firstSurvey));
+    sources.retain(binds);
+    specs.replaceAll(spec -> sources.applyTo(spec, notes));
+
     Map<String, String> adopted = new TreeMap<>(stack.memory().volumes());
     ComposeContainers compose = new ComposeContainers(stack, firstSurvey);
     if (pinsData) {
@@ -61,8 +70,22 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
                 spec ->
                     spec.nameOrEmpty().equals(bind.service()) ? checks.check(spec, bind) : spec));
     StackMemory memory =
-        BindSources.merge(stack.memory(), loaded.memory().withDirectories(sources.directories()))
+        BindSources.merge(
+                stack.memory(),
+                loaded
+                    .memory()
+                    .withDirectories(sources.directories())
+                    .withReplaced(sent.replaced()))
             .withVolumes(adopted);
-    return loaded.with().services(specs).notes(notes).memory(memory).survey(survey).build();
+    List<PayloadSpec> payloads = new ArrayList<>(loaded.payloads());
+    payloads.addAll(sent.configs());
+    return loaded
+        .with()
+        .services(specs)
+        .payloads(payloads)
+        .notes(notes)
+        .memory(memory)
+        .survey(survey)
+        .build();
   }
 }

@@ -21,6 +21,7 @@ import dev.waggle.model.stack.StackPlan.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -107,16 +108,20 @@ record StackWriter(
     wanted.attempt(type, name, () -> StackPayloads.put(draft, spec, context));
     PayloadSpec newSpec = StackPayloads.current(draft.state(), secret, name).orElseThrow();
     if (oldSpec == null) {
-      changes.add(new Change(type, name, Action.CREATE, List.of()));
+      changes.add(
+          new Change(type, name, Action.CREATE, StackFields.ofFiles(Optional.empty(), newSpec)));
     } else if (!oldSpec.equals(newSpec)) {
+      List<StackPlan.Field> files = StackFields.ofFiles(Optional.of(oldSpec), newSpec);
       changes.add(
           new Change(
               type,
               name,
               Action.UPDATE,
-              List.of(
-                  StackFields.hidden(
-                      oldSpec.hasContentOf(newSpec) ? "Labels" : "Data", Action.UPDATE))));
+              !files.isEmpty()
+                  ? files
+                  : List.of(
+                      StackFields.hidden(
+                          oldSpec.hasContentOf(newSpec) ? "Labels" : "Data", Action.UPDATE))));
       List<String> outsideUsers =
           users(secret, name).stream()
               .filter(user -> !before.owns(user.spec().labelsOrEmpty()))

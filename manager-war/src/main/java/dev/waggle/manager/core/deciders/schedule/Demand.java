@@ -34,6 +34,7 @@ record Demand(
     List<Overlay> overlays,
     Placement placement,
     Optional<RunOptions> run,
+    boolean directories,
     boolean secretDrivers,
     boolean keepsAnonymous,
     boolean storedImage) {
@@ -54,6 +55,7 @@ record Demand(
             .toList(),
         placement,
         spec.policiesOrNone().run(),
+        !spec.taskTemplate().containerOrEmpty().directoryTargets().isEmpty(),
         usesSecretDriver(state, spec),
         spec.policiesOrNone().volumeRules().keepsAnonymous().orElse(false),
         state.images().contains(spec.taskTemplate().imageOrEmpty()));

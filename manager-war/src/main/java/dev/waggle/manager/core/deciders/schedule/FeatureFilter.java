@@ -15,6 +15,14 @@ record FeatureFilter(String name, Feature feature, Predicate<Demand> isNeeded, S
           Demand::secretDrivers,
           "secret drivers need a newer Waggle");
 
+  /** Older agents mount the archive as a file. */
+  static final FeatureFilter DIRECTORIES =
+      new FeatureFilter(
+          "directories",
+          Feature.LOCAL_DATA,
+          Demand::directories,
+          "a sent directory needs a newer Waggle");
+
   /** Older agents delete anonymous volumes with the task. */
   static final FeatureFilter KEPT_VOLUMES =
       new FeatureFilter(

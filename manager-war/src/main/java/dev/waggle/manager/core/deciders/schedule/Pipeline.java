@@ -15,6 +15,7 @@ final class Pipeline {
           RunFilter.SUPPORTED,
           RunFilter.CONSENT,
           FeatureFilter.SECRET_DRIVERS,
+          FeatureFilter.DIRECTORIES,
           FeatureFilter.KEPT_VOLUMES,
           new StoredImageFilter(),
           new HostPortFilter(),

@@ -6,14 +6,18 @@ import dev.waggle.manager.core.deciders.text.Texts;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.ConfigSpec;
+import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Field;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StackFields {
   private static final int MAX = 50;
+  private static final int MAX_FILES = 20;
 
   /** Extracts the entries of each list or map field, by the field's name. */
   private static final Map<String, Function<ServiceSpec, Map<String, ?>>> ENTRIES =
@@ -74,11 +79,50 @@ public final class StackFields {
     ServiceSpec next = normalize(after);
     List<Field> all =
         differing(old, next).stream().flatMap(field -> entries(field, old, next)).toList();
-    return all.size() <= MAX
+    return firstOf(all, MAX, Action.UPDATE);
+  }
+
+  /** The paths that differ, if the spec is that of a sent directory. */
+  public static List<Field> ofFiles(Optional<PayloadSpec> before, PayloadSpec after) {
+    Map<String, ?> old = before.map(StackFields::files).orElse(Map.of());
+    Map<String, ?> next = files(after);
+    return firstOf(
+        changedKeys(old, next)
+            .map(
+                path ->
+                    hidden(
+                        Printable.cut(Printable.line(path), 200),
+                        action(old.containsKey(path), next.containsKey(path))))
+            .toList(),
+        MAX_FILES,
+        action(before.isPresent(), true));
+  }
+
+  private static Map<String, DirectoryArchive.Entry> files(PayloadSpec spec) {
+    Map<String, DirectoryArchive.Entry> files = new HashMap<>();
+    spec.data()
+        .filter(any -> spec instanceof ConfigSpec)
+        .flatMap(DirectoryArchive::unpack)
+        .ifPresent(
+            archive ->
+                archive
+                    .entries()
+                    .forEach(
+                        (name, entry) ->
+                            files.put(
+                                archive.path()
+                                    + "/"
+                                    + name
+                                    + (entry.kind() == DirectoryArchive.Kind.DIRECTORY ? "/" : ""),
+                                entry)));
+    return files;
+  }
+
+  private static List<Field> firstOf(List<Field> all, int max, Action ofRest) {
+    return all.size() <= max
         ? all
         : Stream.concat(
-                all.stream().limit(MAX),
-                Stream.of(hidden((all.size() - MAX) + " more", Action.UPDATE)))
+                all.stream().limit(max), Stream.of(hidden((all.size() - max) + " more", ofRest)))
             .toList();
   }
 
@@ -149,10 +193,7 @@ public final class StackFields {
     Map<String, ?> old = entries.apply(before);
     Map<String, ?> next = entries.apply(after);
     List<Field> changed =
-        Stream.concat(old.keySet().stream(), next.keySet().stream())
-            .distinct()
-            .sorted()
-            .filter(key -> !Objects.equals(old.get(key), next.get(key)))
+        changedKeys(old, next)
             .map(
                 key ->
                     new Field(
@@ -162,6 +203,13 @@ public final class StackFields {
                         source(next.get(key), old.get(key))))
             .toList();
     return changed.isEmpty() ? Stream.of(parent) : changed.stream();
+  }
+
+  private static Stream<String> changedKeys(Map<String, ?> old, Map<String, ?> next) {
+    return Stream.concat(old.keySet().stream(), next.keySet().stream())
+        .distinct()
+        .sorted()
+        .filter(key -> !Objects.equals(old.get(key), next.get(key)));
   }
 
   /** A mount with another source has other data, so the plan shows both. */

@@ -4,9 +4,12 @@ import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.protocol.data.DataReport;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Base for tests that deploy a Compose project on nodes that may already hold its data. */
@@ -16,6 +19,8 @@ abstract class MovedProject {
   final PolicyWorld world = shop.world;
   final Disks disks = shop.disks;
   String directory = "/srv/shop";
+  final Map<String, ClientDirectory> directories = new HashMap<>();
+  boolean strict;
 
   MovedProject() {
     Disks.upgrade(world);
@@ -27,7 +32,13 @@ abstract class MovedProject {
             + String.join("\n  ", services)
             + "\nvolumes: {data: {}, media: {}, old: {external: true}}";
     StackPlan plan =
-        shop.deploy(shop.request(file).withDirectory(Optional.of(directory))).plan().orElseThrow();
+        shop.deploy(
+                shop.request(file)
+                    .withDirectory(Optional.of(directory))
+                    .withDirectories(Optional.of(directories))
+                    .withStrict(strict))
+            .plan()
+            .orElseThrow();
     disks.settle(world);
     return plan;
   }

@@ -226,6 +226,7 @@ class PipelineTest {
             "dev.waggle.run not supported on 4 nodes",
             "no label dev.waggle.privileged=allow on 4 nodes",
             "secret drivers need a newer Waggle on 4 nodes",
+            "a sent directory needs a newer Waggle on 4 nodes",
             "keeping anonymous volumes needs a newer Waggle on 4 nodes",
             "stored images not supported on 4 nodes",
             "host-mode port already in use on 4 nodes",

@@ -124,6 +124,7 @@ class RefusalMemoryTest {
             Optional.empty(),
             false,
             false,
+            false,
             false);
     assertThat(memory.of(SPEC, less).isRefusedBy(nodeId("n1"))).isFalse();
   }

@@ -80,6 +80,15 @@ public record ContainerSpec(
     return configs.orElse(List.of());
   }
 
+  /** The paths at which a config is unpacked to a directory. */
+  public List<String> directoryTargets() {
+    return configsOrEmpty().stream()
+        .flatMap(config -> config.file().stream())
+        .filter(FileTarget::isDirectory)
+        .flatMap(file -> file.name().stream())
+        .toList();
+  }
+
   public List<Mount> mountsOrEmpty() {
     return mounts.orElse(List.of());
   }

@@ -9,4 +9,11 @@ public record FileTarget(
     Optional<String> uid,
     Optional<String> gid,
     Optional<Long> mode,
-    Extra extra) {}
+    Extra extra) {
+  /** The mode of a config that the node unpacks to a read-only directory, as in {@code stat}. */
+  public static final long DIRECTORY_MODE = 040555;
+
+  public boolean isDirectory() {
+    return mode.orElse(0L) == DIRECTORY_MODE;
+  }
+}

@@ -1,0 +1,81 @@
+package dev.waggle.cli.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.DirectoryArchive;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectoryReaderTest {
+  private final Session session;
+
+  DirectoryReaderTest(@TempDir Path home) throws IOException {
+    session = new Session(home);
+    session.answer("defaults", Session.json(200, "{'Dialect':'compose','Rules':2}"));
+    Files.createDirectories(session.project.resolve("conf/sub"));
+    session.file("conf/a", "text");
+  }
+
+  private Map<String, ClientDirectory> deploy(String mounts) throws IOException {
+    session.file("compose.yaml", "services: {web: {image: w, volumes: [" + mounts + "]}}");
+    assertThat(session.type("deploy")).as(session.err).isZero();
+    return session.deploys().get(0).directories().orElse(Map.of());
+  }
+
+  private List<String> sent(String mounts) throws IOException {
+    return deploy(mounts).values().stream()
+        .flatMap(found -> found.archive().flatMap(DirectoryArchive::unpack).stream())
+        .flatMap(archive -> archive.entries().entrySet().stream())
+        .map(entry -> entry.getKey() + " " + entry.getValue().kind())
+        .toList();
+  }
+
+  @Test
+  void links_stay_links_and_scripts_executable() throws IOException {
+    session.file("conf/.run", "");
+    Files.setAttribute(session.project.resolve("conf/.run"), "unix:mode", 0700);
+    Files.createSymbolicLink(session.project.resolve("conf/up"), Path.of("../.."));
+    assertThat(sent("./conf:/c:ro"))
+        .containsExactly(".run EXECUTABLE", "a FILE", "sub DIRECTORY", "up LINK");
+    assertThat(deploy("./conf/up:/c:ro").toString()).contains("is outside the project");
+  }
+
+  @Test
+  void what_may_be_data_does_not_leave_the_client() throws IOException {
+    assertThat(sent("./conf:/uploads")).isEmpty();
+    assertThat(sent("./conf:/c")).isNotEmpty();
+    session.file("conf/sub/app", "SQLite format 3\0");
+    assertThat(sent("./conf:/c")).isEmpty();
+    assertThat(sent("./conf:/c:ro, ./conf/sub:/c/sub")).containsExactly("a FILE");
+  }
+
+  @Test
+  void the_project_goes_without_its_variables_and_history() throws IOException {
+    session.file(".env", "A=b");
+    session.file(".git", "");
+    assertThat(sent(".:/site:ro")).isNotEmpty().noneMatch(name -> name.startsWith("."));
+  }
+
+  @Test
+  void a_large_directory_is_named_with_its_size() throws IOException {
+    byte[] noise = new byte[700 << 10];
+    new SplittableRandom(1).nextBytes(noise);
+    Files.write(session.project.resolve("conf/a"), noise);
+    assertThat(deploy("./conf:/c:ro").toString())
+        .contains("takes 700 KB", "archive=Optional.empty");
+  }
+
+  @Test
+  void an_older_manager_gets_none() throws IOException {
+    session.answer("defaults", Session.error(404, "page not found"));
+    deploy("./conf:/c:ro");
+    assertThat(session.sent("deploy").get(0)).doesNotContain("Directories");
+  }
+}

@@ -1,0 +1,193 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.deciders.data.DataCopies;
+import dev.waggle.manager.core.deciders.data.Locator;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.DirectoryUse;
+import dev.waggle.model.stack.DirectoryUse.Code;
+import dev.waggle.model.stack.DirectoryUse.Role;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.stack.StackMemory.Replacement;
+import dev.waggle.protocol.data.DataReport;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether a relative bind stays one, or its files come from a config or the image.
+ *
+ * @param source the absolute path that the bind would have
+ * @param found absent if the client has no such directory, or reads none, as the console
+ */
+record DirectoryChoice(
+    Stack stack,
+    DataSurvey survey,
+    String path,
+    String source,
+    DirectoryUse use,
+    Optional<ClientDirectory> found) {
+  /**
+   * @param text for a note that starts with the path; may be empty. An error refuses the deploy
+   */
+  record Outcome(Optional<Replacement> replacement, Note.Level level, String text) {}
+
+  Outcome decide() {
+    Replacement earlier =
+        stack.state().hasStack(stack.name()) ? stack.memory().replaced().get(path) : null;
+    boolean hasArchive = found.flatMap(ClientDirectory::archive).isPresent();
+    if (earlier == Replacement.CONFIG && use.role() != Role.DATA) {
+      if (found.isEmpty()) {
+        return new Outcome(
+            Optional.of(earlier),
+            Note.Level.INFO,
+            "did not come with this deploy, so it keeps the files that were sent last");
+      }
+      return hasArchive
+          ? sent()
+          : bind(
+              Note.Level.ERROR,
+              "was sent so far, but now it "
+                  + obstacle()
+                  + ". For a bind on the nodes, write an absolute path");
+    }
+    if (earlier == Replacement.IMAGE && use.code() != Code.NONE) {
+      return hasArchive && use.role() == Role.READ_ONLY ? sent() : leftOut();
+    }
+    if (found.isEmpty() || found.get().empty()) {
+      return bind(Note.Level.INFO, "");
+    }
+    boolean isCode = use.code() != Code.NONE && found.get().codeFile().isPresent();
+    boolean wasBound = wasBound();
+    if (hasArchive
+        && use.role() == Role.READ_ONLY
+        && !hasOtherWriter()
+        && (!wasBound || isClientsOwnCopy())) {
+      return sent();
+    }
+    // A node also has the project's directory if the engine has only created ./pgdata in it.
+    DataCopies copies =
+        copies(
+            isCode && !hasArchive && !wasBound
+                ? source + "/" + found.get().codeFile().orElseThrow()
+                : source);
+    if (copies.copies() > 0) {
+      return onNode(copies, hasArchive);
+    }
+    boolean maySend = hasArchive && !hasOtherWriter() && !(wasBound && use.role() == Role.SETTINGS);
+    if (!copies.silent().isEmpty() && (maySend || isCode)) {
+      return bind(
+          wasBound ? Note.Level.INFO : Note.Level.ERROR,
+          "may be data on a node that cannot tell (%s). Deploy when it can%s"
+              .formatted(
+                  Words.names(List.copyOf(copies.silent().values())),
+                  wasBound
+                      ? ""
+                      : maySend ? ", or write :ro" + writer() : ", or remove this mount"));
+    }
+    if (maySend) {
+      return sent();
+    }
+    if (isCode) {
+      return leftOut();
+    }
+    return copies.silent().isEmpty()
+        ? bind(
+            Note.Level.WARNING,
+            "is not sent and starts empty: it %s. Or copy it to %s on each node that runs the service"
+                .formatted(obstacle(), source))
+        : bind(Note.Level.INFO, "");
+  }
+
+  private Outcome sent() {
+    return use.role() == Role.SETTINGS
+        ? new Outcome(
+            Optional.of(Replacement.CONFIG),
+            Note.Level.WARNING,
+            "looks like settings, so it is sent, and is read-only. Write :ro%s to confirm that, or :rw if it is data"
+                .formatted(writer()))
+        : new Outcome(
+            Optional.of(Replacement.CONFIG),
+            Note.Level.INFO,
+            "is sent as a config, so that it reaches every node");
+  }
+
+  private static Outcome leftOut() {
+    return new Outcome(
+        Optional.of(Replacement.IMAGE),
+        Note.Level.WARNING,
+        "is not mounted, because an empty directory would hide the image's code. COPY the code in the Dockerfile, and remove this mount. What tasks write there ends with them: give that a volume");
+  }
+
+  private Outcome onNode(DataCopies copies, boolean hasArchive) {
+    String stays =
+        "is not sent: it stays a bind of %s on %s"
+            .formatted(source, Locator.names(stack.state(), copies.filled().keySet()));
+    if (!hasArchive || hasOtherWriter()) {
+      return bind(Note.Level.INFO, use.role() == Role.DATA && isClientsOwnCopy() ? "" : stays);
+    }
+    return isClientsOwnCopy()
+        ? bind(
+            Note.Level.INFO,
+            stays + ", and a changed file restarts nothing. To send it, write :ro" + writer())
+        : bind(
+            Note.Level.WARNING,
+            stays
+                + ", which may be data. To keep that, write the absolute path. To send yours, empty that directory"
+                + (use.role() == Role.SETTINGS ? " and write :ro" + writer() : ""));
+  }
+
+  /** Why the directory cannot be sent, and the remedy. */
+  private String obstacle() {
+    String problem = found.orElseThrow().problem();
+    if (!problem.isEmpty()) {
+      return problem + ". Change that, or COPY it into an image with build: and remove this mount";
+    }
+    return use.writer().isEmpty()
+        ? "may be data"
+        : "is writable, so it may be data. If tasks only read it, write :ro" + writer();
+  }
+
+  private String writer() {
+    return use.writer().map(at -> " at " + at.file() + ":" + at.line()).orElse("");
+  }
+
+  private static Outcome bind(Note.Level level, String text) {
+    return new Outcome(Optional.empty(), level, text);
+  }
+
+  private DataCopies copies(String absolute) {
+    return survey.of(stack.state(), LocalData.path(absolute));
+  }
+
+  /** Whether tasks of this stack may have written to it on a node. */
+  private boolean wasBound() {
+    return stack.memory().directories().keySet().stream()
+            .anyMatch(bound -> ProjectPaths.contains("/" + bound, "/" + path))
+        || stack.services().stream()
+            .flatMap(service -> Specs.mounts(service.spec()).stream())
+            .anyMatch(mount -> mount.source().equals(Optional.of(source)));
+  }
+
+  /** Whether the client has read the only copy that the nodes have. Sending it hides nothing. */
+  private boolean isClientsOwnCopy() {
+    DataCopies copies = copies(source);
+    return copies.copies() == 1
+        && survey.inventory().reports().values().stream()
+            .map(report -> DataCopies.lookUp(report, copies.data()))
+            .anyMatch(
+                copy ->
+                    copy.content() == DataReport.Content.FILLED
+                        && copy.identity().equals(found.orElseThrow().identity()));
+  }
+
+  private boolean hasOtherWriter() {
+    return survey.inventory().reports().values().stream()
+        .flatMap(report -> report.containers().stream())
+        .filter(container -> !container.project().equals(stack.name()))
+        .flatMap(container -> container.mounts().stream())
+        .anyMatch(mount -> mount.writable() && mount.source().equals(source));
+  }
+}

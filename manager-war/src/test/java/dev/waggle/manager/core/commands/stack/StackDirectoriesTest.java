@@ -1,0 +1,193 @@
+package dev.waggle.manager.core.commands.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.DirectoryArchive;
+import dev.waggle.model.stack.StackPlan;
+import dev.waggle.protocol.data.DataReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class StackDirectoriesTest extends MovedProject {
+  private static final String READER = web("./conf:/conf:ro");
+  private static final String WRITER = web("./conf:/conf");
+  private static final String BUILT = "web: {image: w, build: ., volumes: ['.:/app']}";
+
+  private static String web(String bind) {
+    return "web: {image: w, volumes: ['" + bind + "']}";
+  }
+
+  /** Gives the client on that machine a directory {@code conf}, with files as NAME=TEXT. */
+  private void conf(String machine, String... files) {
+    var archive = new DirectoryArchive("conf", new TreeMap<>());
+    Stream.of(files)
+        .forEach(
+            file ->
+                archive
+                    .entries()
+                    .put(
+                        file.split("=", 2)[0],
+                        new DirectoryArchive.Entry(DirectoryArchive.Kind.FILE, Shop.bytes(file))));
+    directories.put(
+        "conf",
+        new ClientDirectory(
+            Optional.of(archive.pack()), "", files.length == 0, machine, Optional.empty()));
+  }
+
+  private void unread(String path, String problem) {
+    directories.put(
+        path,
+        new ClientDirectory(Optional.empty(), problem, false, "laptop", Optional.of("app.py")));
+  }
+
+  private boolean isSent() {
+    return Specs.hasDirectoryAt(world.stored("shop_web").spec(), "/conf")
+        && mounts("web").isEmpty();
+  }
+
+  private static List<String> files(StackPlan plan) {
+    return plan.changes().stream()
+        .filter(change -> change.type().equals("config"))
+        .flatMap(change -> change.fields().stream())
+        .map(field -> field.action().apiName() + " " + field.name())
+        .toList();
+  }
+
+  @Test
+  void changed_files_are_listed_restart_their_users_and_roll_back() {
+    strict = true;
+    conf("laptop", "a=1", "b=1", "c=1");
+    assertThat(files(deploy(READER, DB))).hasSize(3);
+    shop.converge();
+    assertThat(isSent()).isTrue();
+    assertThat(deploy(READER, DB).changes()).isEmpty();
+    conf("laptop", "a=2", "c=1", "d=1");
+    StackPlan plan = deploy(READER, DB);
+    assertThat(files(plan)).containsExactly("update conf/a", "remove conf/b", "create conf/d");
+    assertThat(plan.changes())
+        .extracting(StackPlan.Change::name)
+        .contains("shop_web")
+        .doesNotContain("shop_db");
+    assertThat(files(shop.rollBack()))
+        .containsExactly("update conf/a", "create conf/b", "remove conf/d");
+  }
+
+  @Test
+  void the_console_and_an_export_keep_the_files() {
+    conf("laptop", "a=1");
+    deploy(READER);
+    directories.clear();
+    assertThat(deploy(READER).changes()).isEmpty();
+    assertThat(shop.plan(StackFiles.export(shop.stack())).changes()).isEmpty();
+  }
+
+  @Test
+  void the_rules_1_send_nothing() {
+    shop.rules = Optional.of(1);
+    conf("laptop", "a=1");
+    deploy(READER);
+    assertThat(isSent()).isFalse();
+  }
+
+  @Test
+  void the_first_choice_holds_until_the_file_says_rw() {
+    conf("laptop", "a=1");
+    assertThat(deploy(WRITER).notes().toString()).contains("Write :ro at compose.yaml:2");
+    disks.fill("/srv/shop/conf", "n2");
+    conf("n2", "a=1");
+    assertThat(deploy(WRITER).changes()).isEmpty();
+    deploy(web("./conf:/conf:rw"));
+    assertThat(isSent()).isFalse();
+    assertThat(deploy(WRITER).changes()).noneMatch(change -> change.type().equals("config"));
+    assertThat(isSent()).isFalse();
+  }
+
+  @Test
+  void only_the_nodes_own_files_replace_its_bind() {
+    disks.fill("/srv/shop/conf", "n2");
+    conf("n2", "a=1");
+    deploy(WRITER);
+    assertThat(nodesOf("web")).containsExactly("n2");
+    conf("laptop", "a=old");
+    assertThat(deploy(READER).notes().toString()).contains("stays a bind of /srv/shop/conf on n2");
+    assertThat(isSent()).isFalse();
+    conf("n2", "a=1");
+    deploy(READER);
+    assertThat(isSent()).isTrue();
+  }
+
+  @Test
+  void the_remedy_for_a_directory_that_may_be_data_works() {
+    unread("conf", "");
+    assertThat(deploy(WRITER).notes().toString())
+        .contains("./conf is not sent", "write :ro at compose.yaml:2");
+    disks.of(nodesOf("web").get(0)).put("/srv/shop/conf", DataReport.Content.EMPTY);
+    conf("laptop", "a=1");
+    assertThat(deploy(WRITER).changes()).isEmpty();
+    deploy(READER);
+    assertThat(isSent()).isTrue();
+  }
+
+  @Test
+  void what_another_project_writes_stays_a_bind() {
+    disks.fill("/srv/shop/conf", "n2");
+    disks.containers.put(
+        "n2",
+        List.of(
+            new DataReport.DataUser(
+                "certbot",
+                false,
+                "",
+                "",
+                "",
+                List.of(new DataReport.UsedMount("/srv/shop/conf", "/c", true, false)))));
+    conf("n2", "a=1");
+    deploy(READER);
+    assertThat(isSent()).isFalse();
+  }
+
+  @Test
+  void a_sent_directory_never_turns_into_an_empty_bind() {
+    conf("laptop", "a=1");
+    deploy(READER);
+    unread("conf", "has more than 5 MB");
+    assertThatThrownBy(() -> deploy(READER)).hasMessageContainingAll("./conf", "5 MB", "build:");
+    conf("laptop");
+    assertThat(files(deploy(READER))).containsExactly("remove conf/a");
+  }
+
+  @Test
+  void a_silent_node_may_have_what_is_writable() {
+    disks.silent.add("n3");
+    conf("laptop", "a=1");
+    assertThatThrownBy(() -> deploy(WRITER)).hasMessageContainingAll("n3", ":ro");
+    deploy(READER);
+    assertThat(isSent()).isTrue();
+  }
+
+  @Test
+  void a_directory_without_the_code_does_not_hide_that_of_the_image() {
+    disks.fill("/srv/shop", "n2");
+    unread(".", "");
+    assertThat(deploy(BUILT).notes().toString()).contains("is not mounted");
+    assertThat(mounts("web")).isEmpty();
+    directories.clear();
+    assertThat(deploy(BUILT).changes()).isEmpty();
+  }
+
+  @Test
+  void code_on_a_node_stays_mounted_with_the_data_in_it() {
+    disks.fill("/srv/shop", "n2");
+    disks.fill("/srv/shop/app.py", "n2");
+    unread(".", "");
+    deploy(BUILT);
+    assertThat(mounts("web")).hasSize(1);
+    assertThat(nodesOf("web")).containsExactly("n2");
+  }
+}

@@ -1,0 +1,188 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.stack.DirectoryUse;
+import dev.waggle.model.stack.DirectoryUse.Code;
+import dev.waggle.model.stack.DirectoryUse.Role;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.ProjectPaths;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells settings from data and code, by how the whole project mounts a directory. */
+final class DirectoryUses {
+  /** Each bind is compared with all others. */
+  private static final int MAX_BINDS = 500;
+
+  /** Images only read their init scripts, so few people write {@code :ro} there. */
+  private static final Pattern INIT_SCRIPTS =
+      Pattern.compile("/(docker|container)-entrypoint[\\w-]*\\.d(/.*)?");
+
+  private static final Pattern ETC = Pattern.compile("(/usr/local)?/etc/.*");
+  private static final Pattern SETTINGS =
+      lastName(
+          "cfg|conf|config|configuration|setting|etc|d|provisioning|dashboard|template|script|init|initdb|migration|sql|src|html|dag");
+  private static final Pattern DATA =
+      lastName(
+          "[a-z]{0,20}data|db|database|upload|media|log|backup|dump|storage|cache|state|letsencrypt|acme|pihole|gitlab|wireguard");
+
+  /** A bind mount, with its absolute source. */
+  private record Use(String source, String target, Value mount, Value service, Code code) {
+    boolean writes() {
+      Value readOnly = mount.get("read_only");
+      return readOnly.isPresent() ? readOnly.is(false) : !INIT_SCRIPTS.matcher(target).matches();
+    }
+  }
+
+  private final Payloads payloads;
+  private final String project;
+  private final Map<String, String> contextsByImage = new HashMap<>();
+  private final Map<String, DirectoryUse> byPath = new HashMap<>();
+  private final List<Use> uses = new ArrayList<>();
+
+  DirectoryUses(Conversion stack, Payloads payloads) {
+    this.payloads = payloads;
+    project = ProjectPaths.resolve("/", stack.project.directory().orElse(""));
+    if (stack.isDocker()) {
+      return;
+    }
+    List<Value> services = new ArrayList<>(stack.root.get("services").entries().values());
+    // A service of an inactive profile, such as certbot, writes when it is run.
+    ValueReader quiet = new ValueReader(new Notes(), stack.project.dialect());
+    stack.project.inactive().forEach(service -> services.add(quiet.read(service, "service")));
+    services.forEach(
+        service ->
+            contextOf(service)
+                .ifPresent(context -> contextsByImage.put(service.text("image"), context)));
+    contextsByImage.remove("");
+    Map<String, Value> volumes = stack.root.get("volumes").entries();
+    for (Value service : services) {
+      for (Value mount : service.get("volumes").items()) {
+        String source = mount.text("source");
+        add(
+            service,
+            mount,
+            mount.text("type").equals("bind")
+                ? source
+                : volumes.getOrDefault(source, mount).text("driver_opts.device"));
+      }
+    }
+  }
+
+  private void add(Value service, Value mount, String written) {
+    String source = ProjectPaths.resolve(project, written);
+    boolean isOfHost = ProjectPaths.isAbsolute(written) && !ProjectPaths.contains(project, source);
+    if (written.isEmpty()
+        || isOfHost
+        || uses.size() > MAX_BINDS
+        || payloads.isMountedFile(ProjectPaths.resolve("", written))) {
+      return;
+    }
+    String target = ProjectPaths.resolve("/", mount.text("target"));
+    Code code =
+        contextOf(service)
+            .or(() -> Optional.ofNullable(contextsByImage.get(service.text("image"))))
+            .filter(any -> !isNamed(DATA, source, target) && !target.startsWith("/var/lib/"))
+            .filter(
+                any -> !ETC.matcher(target).matches() && !INIT_SCRIPTS.matcher(target).matches())
+            .map(
+                context ->
+                    ProjectPaths.contains(source, context)
+                        ? Code.CONTEXT
+                        : ProjectPaths.contains(context, source) ? Code.IN_CONTEXT : Code.NONE)
+            .orElse(Code.NONE);
+    uses.add(new Use(source, target, mount, service, code));
+  }
+
+  Optional<DirectoryUse> of(String path, Value mount) {
+    return uses.stream()
+        .filter(use -> uses.size() <= MAX_BINDS && use.mount().equals(mount))
+        .findFirst()
+        .map(
+            use ->
+                byPath
+                    .computeIfAbsent(path, any -> judge(path, use.source()))
+                    .withCode(use.code()));
+  }
+
+  private DirectoryUse judge(String path, String source) {
+    List<Use> own = uses.stream().filter(use -> use.source().equals(source)).toList();
+    Role role =
+        own.stream().allMatch(use -> use.code() == Code.CONTEXT) ? Role.DATA : Role.READ_ONLY;
+    Optional<Note> writer = Optional.empty();
+    List<String> covered = new ArrayList<>();
+    for (Use other : uses) {
+      boolean isAbove = ProjectPaths.contains(other.source(), source);
+      if (!other.writes() || !(isAbove || ProjectPaths.contains(source, other.source()))) {
+        continue;
+      }
+      String below = ProjectPaths.relative(source, other.source());
+      if (!isAbove && own.stream().allMatch(use -> isCovered(use, below))) {
+        covered.add(below);
+      } else if (roleBeside(other, own).compareTo(role) > 0) {
+        role = roleBeside(other, own);
+        writer = Optional.of(other.mount().node().note(Note.Level.INFO, ""));
+      }
+    }
+    return new DirectoryUse(role, writer, Code.NONE, covered, payloads.configName(path + ".dir"));
+  }
+
+  private boolean isCovered(Use use, String below) {
+    String target = use.target() + "/" + below;
+    return uses.stream()
+        .anyMatch(
+            other ->
+                other.target().equals(target)
+                    && other.service().node().equals(use.service().node()));
+  }
+
+  /** The role of a directory that the writer reaches. */
+  private Role roleBeside(Use writer, List<Use> own) {
+    boolean isOwn = writer.source().equals(own.get(0).source());
+    if (!isOwn && (writer.code() == Code.CONTEXT || writer.source().equals(project))) {
+      if (own.stream().allMatch(this::isSettings)) {
+        return Role.READ_ONLY;
+      }
+      return own.stream().anyMatch(use -> isNamed(DATA, use.source(), use.target()))
+          ? Role.DATA
+          : Role.IN_CODE;
+    }
+    // Who writes rw, or ro on only some mounts, means the others to write.
+    boolean isMeant =
+        writer.mount().get("read_only").isPresent()
+            || (isOwn && own.stream().anyMatch(use -> use.mount().get("read_only").is(true)));
+    return isSettings(writer) && !isMeant ? Role.SETTINGS : Role.DATA;
+  }
+
+  private boolean isSettings(Use use) {
+    return INIT_SCRIPTS.matcher(use.target()).matches()
+        || (!use.source().equals(project)
+            && !isNamed(DATA, use.source(), use.target())
+            && (ETC.matcher(use.target()).matches()
+                || isNamed(SETTINGS, use.source(), use.target())));
+  }
+
+  /** The project's own name does not count: it differs between checkouts. */
+  private boolean isNamed(Pattern names, String source, String target) {
+    return Stream.of(ProjectPaths.relative(project, source), target)
+        .anyMatch(path -> names.matcher(path.substring(path.lastIndexOf('/') + 1)).find());
+  }
+
+  /** Finds one of the words, or its plural, at the end of a name such as {@code nginx-conf}. */
+  private static Pattern lastName(String words) {
+    return Pattern.compile("(?i)(^|[-_.])(" + words + ")s?$");
+  }
+
+  private Optional<String> contextOf(Value service) {
+    return service
+        .node()
+        .get("build")
+        .filter(build -> !build.isNull())
+        .map(build -> ProjectPaths.resolve(project, build.get("context").orElse(build).text()));
+  }
+}
