@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.model.stack.DirectoryUse;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,6 +51,17 @@ class DirectoryUsesTest {
   void code_is_what_the_image_is_built_from(
       String mount, String build, DirectoryUse.Code expected) {
     assertThat(use(mount, "build: " + build).code()).isEqualTo(expected);
+  }
+
+  @Test
+  void what_a_built_service_writes_for_another_is_no_code() {
+    assertThat(
+            Folder.of(
+                    "services: {a: {build: ., volumes: [./static:/s]}, b: {image: b, volumes: [./static:/s:ro]}}")
+                .load()
+                .binds())
+        .extracting(bind -> bind.use().orElseThrow().code())
+        .containsOnly(DirectoryUse.Code.NONE);
   }
 
   private static DirectoryUse use(String mounts, String other) {

@@ -7,6 +7,7 @@ import dev.waggle.model.stack.DirectoryUse.Role;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.ProjectPaths;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +28,10 @@ final class DirectoryUses {
   private static final Pattern SETTINGS =
       lastName(
           "cfg|conf|config|configuration|setting|etc|d|provisioning|dashboard|template|script|init|initdb|migration|sql|src|html|dag");
+  private static final Pattern CODE = lastName("app|src|code|html");
   private static final Pattern DATA =
       lastName(
-          "[a-z]{0,20}data|db|database|upload|media|log|backup|dump|storage|cache|state|letsencrypt|acme|pihole|gitlab|wireguard");
+          "[a-z]{0,20}data|db|database|upload|notebook|output|media|log|backup|dump|storage|cache|state|letsencrypt|acme|pihole|gitlab|wireguard");
 
   /** A bind mount, with its absolute source. */
   private record Use(String source, String target, Value mount, Value service, Code code) {
@@ -107,14 +109,23 @@ final class DirectoryUses {
             use ->
                 byPath
                     .computeIfAbsent(path, any -> judge(path, use.source()))
-                    .withCode(use.code()));
+                    .withCode(isOutput(use) ? Code.NONE : use.code()));
+  }
+
+  /** A part of the context that another image mounts too, such as collected scripts, is shared. */
+  private boolean isOutput(Use use) {
+    return use.code() == Code.IN_CONTEXT
+        && use.writes()
+        && uses.stream()
+            .anyMatch(other -> other.source().equals(use.source()) && other.code() == Code.NONE)
+        && !isNamed(CODE, use.source(), use.target());
   }
 
   private DirectoryUse judge(String path, String source) {
     List<Use> own = uses.stream().filter(use -> use.source().equals(source)).toList();
     Role role =
         own.stream().allMatch(use -> use.code() == Code.CONTEXT) ? Role.DATA : Role.READ_ONLY;
-    Optional<Note> writer = Optional.empty();
+    List<Note> writers = new ArrayList<>();
     List<String> covered = new ArrayList<>();
     for (Use other : uses) {
       boolean isAbove = ProjectPaths.contains(other.source(), source);
@@ -124,12 +135,15 @@ final class DirectoryUses {
       String below = ProjectPaths.relative(source, other.source());
       if (!isAbove && own.stream().allMatch(use -> isCovered(use, below))) {
         covered.add(below);
-      } else if (roleBeside(other, own).compareTo(role) > 0) {
-        role = roleBeside(other, own);
-        writer = Optional.of(other.mount().node().note(Note.Level.INFO, ""));
+        continue;
+      }
+      Role beside = roleBeside(other, own);
+      if (beside != Role.READ_ONLY) {
+        role = Collections.max(List.of(role, beside));
+        writers.add(other.mount().node().note(Note.Level.INFO, ""));
       }
     }
-    return new DirectoryUse(role, writer, Code.NONE, covered, payloads.configName(path + ".dir"));
+    return new DirectoryUse(role, writers, Code.NONE, covered, payloads.configName(path + ".dir"));
   }
 
   private boolean isCovered(Use use, String below) {

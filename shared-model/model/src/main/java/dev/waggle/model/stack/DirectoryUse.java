@@ -2,19 +2,18 @@ package dev.waggle.model.stack;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What the Compose files tell about a relative bind, in case its source is a directory.
  *
  * @param role the same for all mounts of the directory
- * @param writer the position of the writable mount that decides the role
+ * @param writers the positions of the writable mounts that decide the role
  * @param covered the paths in the directory that other mounts hide. They are never read
  * @param config the name of the config that would hold it
  */
 @RecordBuilder
 public record DirectoryUse(
-    Role role, Optional<Note> writer, Code code, List<String> covered, String config)
+    Role role, List<Note> writers, Code code, List<String> covered, String config)
     implements DirectoryUseBuilder.With {
   /** From the surest to the least sure that no task writes the directory. */
   public enum Role {

@@ -15,6 +15,7 @@ import dev.waggle.model.stack.StackMemory.Replacement;
 import dev.waggle.protocol.data.DataReport;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a relative bind stays one, or its files come from a config or the image.
@@ -96,8 +97,11 @@ record DirectoryChoice(
     return copies.silent().isEmpty()
         ? bind(
             Note.Level.WARNING,
-            "is not sent and starts empty: it %s. Or copy it to %s on each node that runs the service"
-                .formatted(obstacle(), source))
+            "is not sent and starts empty: it %s. Or copy it to %s on %s"
+                .formatted(
+                    obstacle(),
+                    source,
+                    use.role() == Role.READ_ONLY ? "each node" : "the service's node"))
         : bind(Note.Level.INFO, "");
   }
 
@@ -145,13 +149,16 @@ record DirectoryChoice(
     if (!problem.isEmpty()) {
       return problem + ". Change that, or COPY it into an image with build: and remove this mount";
     }
-    return use.writer().isEmpty()
+    return use.writers().isEmpty()
         ? "may be data"
         : "is writable, so it may be data. If tasks only read it, write :ro" + writer();
   }
 
   private String writer() {
-    return use.writer().map(at -> " at " + at.file() + ":" + at.line()).orElse("");
+    return use.writers().stream()
+        .map(at -> " at " + at.file() + ":" + at.line())
+        .distinct()
+        .collect(Collectors.joining(" and"));
   }
 
   private static Outcome bind(Note.Level level, String text) {

@@ -20,7 +20,9 @@ import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.stack.DirectoryUse;
+import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackMemory.Replacement;
 import dev.waggle.model.stack.WrittenBind;
@@ -37,15 +39,21 @@ final class SentDirectories {
   private final Stack stack;
   private final BindSources sources;
   private final Map<String, ClientDirectory> found;
+  private final List<PayloadOrigin> supplies;
   private final List<Note> notes;
   private final Map<String, ConfigSpec> configs = new TreeMap<>();
   private final Map<String, Replacement> replaced = new TreeMap<>();
 
   SentDirectories(
-      Stack stack, BindSources sources, Map<String, ClientDirectory> found, List<Note> notes) {
+      Stack stack,
+      BindSources sources,
+      Map<String, ClientDirectory> found,
+      List<PayloadOrigin> supplies,
+      List<Note> notes) {
     this.stack = stack;
     this.sources = sources;
     this.found = found;
+    this.supplies = supplies;
     this.notes = notes;
   }
 
@@ -143,6 +151,23 @@ final class SentDirectories {
               "has links that lead out of it: %s. As in a bind, they point into the container. To send such a file, copy it in"
                   .formatted(Words.names(links))));
     }
+    supplies.stream()
+        .filter(supply -> supply.secret() && supply.input().kind() == Input.Kind.FILE)
+        .map(supply -> supply.input().name())
+        .filter(
+            file ->
+                archive
+                    .entries()
+                    .containsKey(ProjectPaths.relative("/" + archive.path(), "/" + file)))
+        .forEach(
+            file ->
+                notes.add(
+                    note(
+                        bind,
+                        Note.Level.WARNING,
+                        "holds the secret "
+                            + file
+                            + ", and a config can be read back: move that file out")));
     // Another client may compress the same files to other bytes.
     boolean isUnchanged = stored.flatMap(DirectoryArchive::unpack).equals(Optional.of(archive));
     return new ConfigSpec(

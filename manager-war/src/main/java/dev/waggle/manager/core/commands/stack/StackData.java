@@ -7,6 +7,7 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.WrittenBind;
@@ -27,7 +28,9 @@ public record StackData(
     String directory = loaded.source().flatMap(kept -> kept.source().directory()).orElse("");
     BindSources sources = new BindSources(stack, directory, written);
     List<Note> notes = new ArrayList<>(loaded.notes());
-    SentDirectories sent = new SentDirectories(stack, sources, found, notes);
+    SentDirectories sent =
+        new SentDirectories(
+            stack, sources, found, loaded.source().orElse(KeptSource.NONE).supplies(), notes);
     DataSurvey firstSurvey =
         DataSurvey.of(stack, loaded.services(), sent.paths(), directory, disks);
     sources.rebase(firstSurvey, Specs.writableSources(loaded.services()));

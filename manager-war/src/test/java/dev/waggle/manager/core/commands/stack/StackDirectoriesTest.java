@@ -190,4 +190,19 @@ class StackDirectoriesTest extends MovedProject {
     assertThat(mounts("web")).hasSize(1);
     assertThat(nodesOf("web")).containsExactly("n2");
   }
+
+  @Test
+  void the_warning_names_each_line_that_needs_ro() {
+    conf("laptop", "a=1");
+    assertThat(deploy(WRITER, WRITER.replace("web", "api")).notes().toString())
+        .contains("Write :ro at compose.yaml:3 and at compose.yaml:2");
+  }
+
+  @Test
+  void a_secret_among_the_files_is_named() {
+    conf("laptop", "key=1");
+    shop.files.put("conf/key", "1");
+    assertThat(deploy(READER + "\nsecrets: {key: {file: conf/key}}").notes().toString())
+        .contains("holds the secret conf/key");
+  }
 }
