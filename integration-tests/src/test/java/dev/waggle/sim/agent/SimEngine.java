@@ -5,7 +5,9 @@ import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
+import dev.waggle.manager.core.deciders.image.ImageAccess;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Task;
 import dev.waggle.protocol.PullOrder;
 import dev.waggle.protocol.PullReport;
@@ -237,12 +239,33 @@ public final class SimEngine {
     if (images.isRemoving(image)) {
       return StepOutcome.temporary("the image is being removed");
     }
+    if (StoredImageName.parse(image).filter(name -> !isServed(name)).isPresent()) {
+      return StepOutcome.temporary("no manager serves the image");
+    }
     Optional<String> refusal = world.registry().refusal(image, logins);
     if (refusal.isPresent() && !images.present().contains(image)) {
       return StepOutcome.fatal("No such image: " + image + ": the pull failed: " + refusal.get());
     }
     images.pull(image);
     return StepOutcome.done();
+  }
+
+  /** Whether a running holder lets this node read the image, by its own state, which may lag. */
+  private boolean isServed(StoredImageName name) {
+    return world.hosts().stream()
+        .flatMap(other -> other.manager().stream())
+        .filter(
+            manager ->
+                manager
+                    .state()
+                    .images()
+                    .get(name.toString())
+                    .filter(image -> image.holders().contains(manager.host().id()))
+                    .isPresent())
+        .anyMatch(
+            manager ->
+                ImageAccess.readable(manager.state(), host.id(), name.hash(), "manifest")
+                    .isPresent());
   }
 
   /** Returns how long the action takes. Removing a running container includes its stop. */

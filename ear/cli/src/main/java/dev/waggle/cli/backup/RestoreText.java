@@ -1,11 +1,13 @@
 package dev.waggle.cli.backup;
 
 import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.image.ImageSummary;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** What {@code waggle restore} prints: the result, and what to do about each node. */
 final class RestoreText {
@@ -36,7 +38,7 @@ final class RestoreText {
       lines.add(
           "Autolock is on, with the key of the backup's time. Save it now: docker swarm unlock-key");
     }
-    return String.join("\n", lines) + "\n";
+    return String.join("\n", lines) + "\n" + images(report);
   }
 
   static String ofRehearsal(RestoreReport report, Instant takenAt) {
@@ -46,7 +48,32 @@ final class RestoreText {
         Look at it with: docker service ls, secret ls, config ls, or waggle console
         End it with: docker swarm leave --force
         """
-        .formatted(takenAt, content(report), Words.count(report.nodes().size(), "node"));
+            .formatted(takenAt, content(report), Words.count(report.nodes().size(), "node"))
+        + images(report);
+  }
+
+  private static String images(RestoreReport report) {
+    if (report.images().isEmpty()) {
+      return "";
+    }
+    return """
+
+        The backup lacks the files of these stored images:
+        %s
+        Until they are back, their tasks start only on nodes that have pulled them.
+        Copy the directory "images" from an old manager's data directory into the restored one's,
+        or build again with waggle stack deploy. waggle image ls shows the copies.
+        """
+        .formatted(
+            report.images().stream().map(RestoreText::imageLine).collect(Collectors.joining("\n")));
+  }
+
+  private static String imageLine(ImageSummary image) {
+    String users =
+        image.services().isEmpty()
+            ? "earlier revisions of " + Words.names(image.stacks())
+            : Words.names(image.services());
+    return "  " + Printable.line(image.name() + ": " + users);
   }
 
   private static String content(RestoreReport report) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Payload;
@@ -119,9 +120,33 @@ class BackupCommandTest {
         new RestoreReport.Found(
             new NodeId("n".repeat(25)), "web\u001b[2J\nforged", false, Optional.of("no\rroute"));
     String text =
-        RestoreText.of(new RestoreReport("m:2377", 0, 0, 0, false, List.of(node)), Instant.EPOCH);
+        RestoreText.of(
+            new RestoreReport("m:2377", 0, 0, 0, false, List.of(node), List.of()), Instant.EPOCH);
 
     assertThat(text).contains("web").doesNotContain("\u001b", "\r", "\nforged");
+  }
+
+  @Test
+  void a_restore_and_its_rehearsal_name_the_images_that_a_backup_lacks() {
+    RestoreReport report =
+        EngineJson.api()
+            .fromJson(
+                """
+   {"Images":[{"Name":"new","Services":["shop_web"]},{"Name":"old","Stacks":["shop"]}]}
+   """,
+                RestoreReport.class);
+    RestoreReport ofOlderNode = EngineJson.api().fromJson("{}", RestoreReport.class);
+
+    assertThat(
+            List.of(
+                RestoreText.of(report, Instant.EPOCH),
+                RestoreText.ofRehearsal(report, Instant.EPOCH)))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains(
+                        "  new: shop_web\n  old: earlier revisions of shop\n", "build again"));
+    assertThat(RestoreText.of(ofOlderNode, Instant.EPOCH)).doesNotContain("image");
   }
 
   private void takes(BackupSeries series, int day, String status, byte[] body) throws Exception {

@@ -17,6 +17,7 @@ import dev.waggle.manager.core.membership.cluster.NewNode;
 import dev.waggle.manager.core.membership.lifecycle.ManagerRoster;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
+import dev.waggle.manager.core.reading.lists.ImageList;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -162,7 +163,10 @@ final class RestoreRequests {
         state.secrets().size(),
         state.configs().size(),
         state.cluster().orElseThrow().spec().autoLockManagers(),
-        nodes);
+        nodes,
+        ImageList.of(state).stream()
+            .filter(image -> !image.services().isEmpty() || !image.stacks().isEmpty())
+            .toList());
   }
 
   private Listeners listeners(

@@ -1,6 +1,7 @@
 package dev.waggle.model.api;
 
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.image.ImageSummary;
 import dev.waggle.model.meta.Copies;
 import java.util.List;
 import java.util.Optional;
@@ -10,11 +11,19 @@ import java.util.Optional;
  *
  * @param addr host and port of the restored manager
  * @param nodes all other nodes of the backup
+ * @param images the stored images that something names. A backup lacks their files
  */
 public record RestoreReport(
-    String addr, long services, long secrets, long configs, boolean autolock, List<Found> nodes) {
+    String addr,
+    long services,
+    long secrets,
+    long configs,
+    boolean autolock,
+    List<Found> nodes,
+    List<ImageSummary> images) {
   public RestoreReport {
     nodes = Copies.of(nodes);
+    images = Copies.of(images);
   }
 
   /**

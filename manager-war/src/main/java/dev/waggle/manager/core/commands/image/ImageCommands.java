@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** The commands for stored images. Each returns the image's name, and is safe to retry. */
 public final class ImageCommands {
-  static final int MAX_IMAGES = 1_000;
+  private static final int MAX_IMAGES = 1_000;
 
   /** No engine runs more. */
   private static final int MAX_LAYERS = 128;

@@ -150,6 +150,6 @@ public record ServiceAdjustment(
   }
 
   static String imageOf(ServiceSpec spec) {
-    return spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+    return spec.imageOrEmpty();
   }
 }

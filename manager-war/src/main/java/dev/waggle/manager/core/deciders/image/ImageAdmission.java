@@ -56,7 +56,7 @@ public final class ImageAdmission {
     return warnings;
   }
 
-  static boolean meetsConstraints(Node node, ServiceSpec spec) {
+  public static boolean meetsConstraints(Node node, ServiceSpec spec) {
     return ConstraintMatcher.matches(
         node,
         ConstraintParser.parseAll(

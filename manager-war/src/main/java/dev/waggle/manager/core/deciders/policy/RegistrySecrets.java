@@ -48,7 +48,7 @@ public final class RegistrySecrets {
   /** Returns the registry secret with the longest prefix that matches the task's image. */
   public static Optional<Secret> of(ClusterState state, TaskSpec task) {
     return areInUse(state)
-        ? RegistryPrefix.covering(task.containerOrEmpty().imageOrEmpty()).stream()
+        ? RegistryPrefix.covering(task.imageOrEmpty()).stream()
             .flatMap(prefix -> state.registrySecret(prefix).stream())
             .findFirst()
         : Optional.empty();
@@ -59,7 +59,7 @@ public final class RegistrySecrets {
    * the service's own. If the registry refuses all, nodes try without one.
    */
   public static List<String> logins(ClusterState state, TaskSpec task, Optional<String> own) {
-    String image = task.containerOrEmpty().imageOrEmpty();
+    String image = task.imageOrEmpty();
     Optional<String> fromSecret =
         of(state, task)
             .flatMap(secret -> secret.spec().data())

@@ -77,6 +77,6 @@ record ReplacedTasks(ClusterState state, ServiceId service) {
     return before != null
         && after != null
         && before.forceUpdateOrZero() != after.forceUpdateOrZero()
-        && before.containerOrEmpty().imageOrEmpty().equals(after.containerOrEmpty().imageOrEmpty());
+        && before.imageOrEmpty().equals(after.imageOrEmpty());
   }
 }

@@ -56,7 +56,7 @@ public final class Texts {
 
   /** Returns the image without its digest, unless the digest is its only name. */
   public static String image(TaskSpec task) {
-    String image = task.containerOrEmpty().imageOrEmpty();
+    String image = task.imageOrEmpty();
     int digest = image.indexOf('@');
     return cut(digest > 0 ? image.substring(0, digest) : image);
   }

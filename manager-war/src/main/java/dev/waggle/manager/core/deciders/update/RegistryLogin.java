@@ -118,7 +118,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   }
 
   private static String repository(ServiceSpec spec) {
-    String image = spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+    String image = spec.imageOrEmpty();
     return ImageReference.repository(image).orElse(image);
   }
 

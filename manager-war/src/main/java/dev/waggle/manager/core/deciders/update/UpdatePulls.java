@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.deciders.update;
 
+import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.schedule.StoredImageFilter;
 import dev.waggle.manager.core.state.ClusterState;
@@ -110,13 +111,24 @@ final class UpdatePulls {
   }
 
   private static String imageOf(Service service) {
-    return service.spec().taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+    return service.spec().imageOrEmpty();
   }
 
-  /** False if the node's version cannot pull ahead, or if the service runs the image there. */
+  /** False if the node cannot or must not pull ahead, or if the service runs the image there. */
   boolean needsPull(ClusterState state, NodeId node) {
     return canPull(state, node)
+        && !isForbidden(state, node)
         && state.tasksOn(node).stream().noneMatch(task -> runsImage(state, task));
+  }
+
+  /** A stored image never reaches a node that the service's constraints exclude. */
+  private boolean isForbidden(ClusterState state, NodeId node) {
+    return state.images().contains(imageOf(service))
+        && state
+            .nodes()
+            .get(node)
+            .filter(found -> ImageAdmission.meetsConstraints(found, service.spec()))
+            .isEmpty();
   }
 
   /** Whether {@link #await} will have a result for the node. */
@@ -151,7 +163,7 @@ final class UpdatePulls {
     String image = imageOf(service);
     return task.state() == TaskState.RUNNING
         && task.serviceId().equals(Optional.of(service.id()))
-        && state.templateOf(task).containerOrEmpty().imageOrEmpty().equals(image)
+        && state.templateOf(task).imageOrEmpty().equals(image)
         // A tag may have moved since an outdated task pulled it.
         && (ImageReference.hasDigest(image)
             || StoredImageName.isReserved(image)

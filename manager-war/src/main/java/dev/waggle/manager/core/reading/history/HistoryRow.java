@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param at the leader's wall clock at the decision, with microsecond precision
  * @param by the client or policy that requested it; empty for the swarm's own changes
  * @param type {@code service}, {@code task}, {@code node}, {@code network}, {@code secret}, {@code
- *     config}, {@code volume}, {@code swarm}, {@code session}, {@code stack}; {@code history} for a
- *     gap
+ *     config}, {@code volume}, {@code image}, {@code swarm}, {@code session}, {@code stack}; {@code
+ *     history} for a gap
  * @param action {@code create}, {@code update}, {@code remove} or {@code gap}
  * @param id the object's id; for a gap, the swarm's id
  */

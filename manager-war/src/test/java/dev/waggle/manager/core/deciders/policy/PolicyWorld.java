@@ -244,6 +244,12 @@ public final class PolicyWorld {
     }
   }
 
+  /** Lets a long time pass in one step, in which no agent reports. */
+  public void skip(long millis) {
+    context.advanceTo(context.clusterMillis() + millis - 1_000);
+    pass(1);
+  }
+
   /** Sets the usage that nodes report for each running task. */
   public void use(Function<Task, Use> use) {
     load = Optional.of(use);
@@ -438,7 +444,7 @@ public final class PolicyWorld {
   }
 
   /** The history, with a second for each entry. */
-  Iterator<HistoryRow> newestFirst() {
+  public Iterator<HistoryRow> newestFirst() {
     ArrayDeque<HistoryRow> rows = new ArrayDeque<>();
     entries.forEach(
         entry ->

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.RoleCommands;
 import dev.waggle.manager.core.reading.history.HistoryLine;
@@ -19,10 +20,13 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Role;
@@ -30,6 +34,7 @@ import dev.waggle.protocol.Epoch;
 import dev.waggle.protocol.RaftSeat;
 import dev.waggle.protocol.RefusedRestores;
 import dev.waggle.testing.NetworkFixtures;
+import dev.waggle.testing.TestImages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -62,6 +67,32 @@ class RestoredSwarmTest {
 
   private void scaleTo(int replicas) {
     swarm.done(swarm.updateTo(on("web", replicas, "app")));
+  }
+
+  @Test
+  void stored_images_lose_their_holders_and_none_goes_while_the_restore_waits() {
+    swarm.done(
+        (draft, context) -> {
+          draft.put(
+              new StoredImage(
+                  TestImages.name(1),
+                  Version.NONE,
+                  Instant.EPOCH,
+                  TestImages.content(1),
+                  List.of(Clusters.nodeId("n1")),
+                  List.of(),
+                  OptionalLong.of(context.clusterMillis() + 20_000)));
+          return Verdict.accepted("");
+        });
+    n3.runs = false;
+    swarm.restore(swarm.state());
+    swarm.pass(60);
+    assertThat(swarm.state().images()).singleElement().matches(image -> image.holders().isEmpty());
+    assertThat(ImageCopies.digestsToKeep(swarm.state())).isEmpty();
+
+    n3.runs = true;
+    swarm.pass(20);
+    assertThat(ImageCopies.digestsToKeep(swarm.state())).contains(Set.of());
   }
 
   @Test

@@ -59,7 +59,7 @@ final class PastServices {
         .forEach(
             spec ->
                 versions.merge(
-                    key(spec.serviceId(), spec.taskTemplate().containerOrEmpty().imageOrEmpty()),
+                    key(spec.serviceId(), spec.taskTemplate().imageOrEmpty()),
                     spec.specVersion(),
                     Math::max));
     for (Trace trace : traces.of(ObjectKind.SERVICE)) {
