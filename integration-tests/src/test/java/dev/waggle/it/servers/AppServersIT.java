@@ -9,6 +9,8 @@ import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.container.UnixHttp;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -60,6 +62,7 @@ class AppServersIT {
     assertThat(api().get("/metrics").body()).contains("waggle_manager_leader");
     assertDockersErrors();
     assertConsoleOpens();
+    assertStoresAnImage();
     String container = Web.container(machine);
 
     server.redeploy();
@@ -98,6 +101,18 @@ class AppServersIT {
     assertThat(missing.json().path("message").asText()).isEqualTo("service nobody not found");
     assertThat(api().post("/services/create", "{").status()).isEqualTo(400);
     assertThat(api().get("/waggle/v1/nothing").body()).contains("page not found");
+  }
+
+  private void assertStoresAnImage() throws IOException {
+
+    Matcher stored =
+        Pattern.compile("waggle.invalid/[\\w:]+")
+            .matcher(api().post("/waggle/v1/images?source=busybox", "").body());
+    assertThat(stored.find()).isTrue();
+    machine.docker(
+        "service create --quiet --name stored --mode replicated-job --entrypoint true "
+            + stored.group());
+    machine.docker("service rm stored");
   }
 
   private void assertConsoleOpens() {

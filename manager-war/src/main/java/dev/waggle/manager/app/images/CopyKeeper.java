@@ -122,7 +122,7 @@ final class CopyKeeper implements AutoCloseable {
     try {
       work.run();
       errors.remove(subject);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
       if (errors.put(subject, why) == null && !thread.isInterrupted()) {
         LOG.log(Level.WARNING, subject + ": " + why + "; retrying");
