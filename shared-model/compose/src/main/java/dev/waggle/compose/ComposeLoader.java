@@ -9,6 +9,7 @@ import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.compose.tree.YamlText;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
 import java.util.List;
@@ -44,21 +45,27 @@ public final class ComposeLoader {
    */
   public static LoadedStack load(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
-    return new ComposeLoader(dialect, request, sources).run(name, Set.of());
+    return new ComposeLoader(dialect, request, sources)
+        .run(name, Set.of(), StackMemory.rulesOfNewStack(dialect));
   }
 
   /**
    * @param priorBinds relative bind sources of earlier deploys; writable ones stay bind mounts
    */
   public static LoadedStack load(
-      String name, Dialect dialect, StackSource request, Sources sources, Set<String> priorBinds) {
-    return new ComposeLoader(dialect, request, sources).run(Optional.of(name), priorBinds);
+      String name,
+      Dialect dialect,
+      StackSource request,
+      Sources sources,
+      Set<String> priorBinds,
+      int rules) {
+    return new ComposeLoader(dialect, request, sources).run(Optional.of(name), priorBinds, rules);
   }
 
   public static Rendered config(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
     ComposeLoader composeLoader = new ComposeLoader(dialect, request, sources);
-    LoadedStack loaded = composeLoader.run(name, Set.of());
+    LoadedStack loaded = composeLoader.run(name, Set.of(), StackMemory.rulesOfNewStack(dialect));
     return new Rendered(
         loaded,
         loaded.isRefused()
@@ -67,7 +74,7 @@ public final class ComposeLoader {
                 + YamlText.of(composeLoader.project.orElseThrow().root()));
   }
 
-  private LoadedStack run(Optional<String> name, Set<String> priorBinds) {
+  private LoadedStack run(Optional<String> name, Set<String> priorBinds, int rules) {
     var result =
         new Converted(
             new StackSpecs(List.of(), List.of(), List.of(), List.of()),
@@ -79,7 +86,10 @@ public final class ComposeLoader {
             List.of());
     try {
       project = loader.load(name);
-      result = project.map(merged -> Converter.convert(merged, priorBinds, images)).orElse(result);
+      result =
+          project
+              .map(merged -> Converter.convert(merged, priorBinds, images, rules))
+              .orElse(result);
       recording.refuseSentLinks();
     } catch (LoadException e) {
       e.addTo(notes);

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that YAML is parsed as Docker's tools parse it, including editors' quirks. */
 class YamlTest {
@@ -133,5 +134,40 @@ class YamlTest {
           .returns(text, Node::text)
           .returns(Node.Kind.TEXT, Node::kind);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "    user:_a",
+        "    user_: a",
+        "____user: a",
+        "  __user: a",
+        "    dns:_\n      - a",
+        "    dns: _\n      - a",
+        "    labels: _\n      a: b",
+        "      -_a",
+        "      a:_b",
+        "_"
+      })
+  void a_no_break_space_in_the_syntax_is_named_with_its_line(String text) {
+    for (String after : List.of("", "\n    tty: true")) {
+      assertThat(
+              Folder.of(Folder.WEB + "    command:\n" + text.replace('_', '\u00a0') + after)
+                  .notes())
+          .startsWith("compose.yaml:5: has a no-break space");
+    }
+  }
+
+  @Test
+  void a_markdown_fence_is_named_with_its_line() {
+    assertThat(Folder.of("Try this:\n```yaml\n" + Folder.WEB + "```\n").notes())
+        .startsWith("compose.yaml:2: is a Markdown fence");
+  }
+
+  @Test
+  void values_may_hold_fences_and_no_break_spaces() {
+    assertThat(Folder.web("labels:\n  a: b:\u00a0c\n  d: |\n    ```\n    e:\u00a0f").notes())
+        .isEmpty();
   }
 }

@@ -140,7 +140,10 @@ final class HeldPorts {
     try {
       // On for the bind, to ignore connections in TIME_WAIT. Then off, so that later binds fail.
       socket.setOption(StandardSocketOptions.SO_REUSEADDR, tcp);
-      socket.bind(new InetSocketAddress(port.number()));
+      socket.bind(
+          port.loopback()
+              .map(ip -> new InetSocketAddress(ip, port.number()))
+              .orElseGet(() -> new InetSocketAddress(port.number())));
       return socket.setOption(StandardSocketOptions.SO_REUSEADDR, false);
     } catch (IOException e) {
       close(socket);

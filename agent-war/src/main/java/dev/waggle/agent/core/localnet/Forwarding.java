@@ -48,20 +48,25 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
     List<MemberRow> tasks = Machine.tasks(site);
     Map<ListenPort, Forwarding> all = new HashMap<>();
     for (ServiceRow service : site.table().services()) {
-      for (MeshPort port : service.ports()) {
-        if (port.protocol() != PortProtocol.SCTP) {
-          List<MemberRow> own =
-              tasks.stream().filter(t -> t.service().equals(Optional.of(service.id()))).toList();
-          List<Target> targets =
-              own.stream()
-                  .filter(t -> t.duty() == MemberRow.Duty.SERVING && readyTasks.contains(t.id()))
-                  .flatMap(task -> targets(task, ingress, port))
-                  .toList();
-          all.put(
-              new ListenPort(site.swarm(), port.protocol(), address, port.published()),
-              new Forwarding(service.name(), targets, !own.isEmpty()));
-        }
-      }
+      service.forEachPort(
+          (port, loopback) -> {
+            if (port.protocol() != PortProtocol.SCTP) {
+              List<MemberRow> own =
+                  tasks.stream()
+                      .filter(t -> t.service().equals(Optional.of(service.id())))
+                      .toList();
+              List<Target> targets =
+                  own.stream()
+                      .filter(
+                          t -> t.duty() == MemberRow.Duty.SERVING && readyTasks.contains(t.id()))
+                      .flatMap(task -> targets(task, ingress, port))
+                      .toList();
+              all.put(
+                  new ListenPort(
+                      site.swarm(), port.protocol(), loopback.orElse(address), port.published()),
+                  new Forwarding(service.name(), targets, !own.isEmpty()));
+            }
+          });
     }
     return all;
   }

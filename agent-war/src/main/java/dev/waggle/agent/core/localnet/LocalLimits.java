@@ -35,7 +35,8 @@ public final class LocalLimits {
         .filter(NetworkRow::encrypted)
         .map(row -> "network " + row.name() + " is not encrypted: it never leaves this machine")
         .forEach(lines::add);
-    List<MeshPort> ports = table.services().stream().flatMap(row -> row.ports().stream()).toList();
+    List<MeshPort> ports =
+        table.services().stream().flatMap(row -> row.allPorts().stream()).toList();
     ports.stream()
         .filter(port -> port.protocol() == PortProtocol.SCTP)
         .map(port -> "port " + port.published() + "/sctp is closed: publish it with mode=host")

@@ -48,8 +48,12 @@ public record MeshPlan(
     }
   }
 
-  /** A port of the host. */
-  public record HostPort(PortProtocol protocol, int number) {
+  /** A port of the host, at one loopback address or else at all addresses. */
+  public record HostPort(PortProtocol protocol, int number, Optional<String> loopback) {
+    public HostPort(PortProtocol protocol, int number) {
+      this(protocol, number, Optional.empty());
+    }
+
     /** Returns the port as a key of an nftables set or map. */
     String key() {
       return protocol.apiName() + " . " + number;
@@ -61,7 +65,7 @@ public record MeshPlan(
 
     @Override
     public String toString() {
-      return number + "/" + protocol.apiName();
+      return loopback.map(ip -> ip + ":").orElse("") + number + "/" + protocol.apiName();
     }
   }
 
@@ -101,7 +105,7 @@ public record MeshPlan(
   /** The published ports that are to answer on IPv6. */
   public List<HostPort> ipv6Ports() {
     return ingress().filter(NetworkRow::ipv6Ports).isPresent()
-        ? published.stream().map(Published::port).toList()
+        ? published.stream().map(Published::port).filter(port -> port.loopback().isEmpty()).toList()
         : List.of();
   }
 

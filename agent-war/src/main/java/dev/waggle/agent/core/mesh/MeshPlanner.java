@@ -35,7 +35,9 @@ final class MeshPlanner {
     table.services().forEach(service -> addVirtuals(service, virtuals));
     Map<HostPort, Published> published = new LinkedHashMap<>();
     if (!layout.ingress().isEmpty() && layout.machines().here().ingressAddress().isPresent()) {
-      table.services().forEach(service -> addPorts(service, published));
+      for (ServiceRow service : table.services()) {
+        service.forEachPort((port, loopback) -> addPort(service, port, loopback, published));
+      }
     }
     return new MeshPlan(
         layout.machines(),
@@ -69,24 +71,28 @@ final class MeshPlanner {
     }
   }
 
-  private void addPorts(ServiceRow service, Map<HostPort, Published> published) {
+  private void addPort(
+      ServiceRow service,
+      MeshPort port,
+      Optional<String> loopback,
+      Map<HostPort, Published> published) {
     int dataPath = layout.ingress().get(0).port();
-    for (MeshPort port : service.ports()) {
-      if (port.protocol() == PortProtocol.UDP
-          && List.of(dataPath, dataPath + 1, PeerChecks.TUNNEL_PORT).contains(port.published())) {
-        troubles.add(
-            "port "
-                + hostPort(port)
-                + " is used by overlay networks: publish another port for "
-                + service.name());
-      } else if (isPort(port.published())) {
-        published.putIfAbsent(
-            hostPort(port),
-            new Published(
-                hostPort(port),
-                service.keepsClientAddress(),
-                endpoints.backends(service.id(), hostPort(port))));
-      }
+
+    if (port.protocol() == PortProtocol.UDP
+        && List.of(dataPath, dataPath + 1, PeerChecks.TUNNEL_PORT).contains(port.published())) {
+      troubles.add(
+          "port "
+              + hostPort(port)
+              + " is used by overlay networks: publish another port for "
+              + service.name());
+    } else if (isPort(port.published())) {
+      published.putIfAbsent(
+          hostPort(port),
+          new Published(
+              new HostPort(port.protocol(), port.published(), loopback),
+              // As under Compose, a proxy on the host comes from a private address.
+              service.keepsClientAddress() && loopback.isEmpty(),
+              endpoints.backends(service.id(), hostPort(port))));
     }
   }
 

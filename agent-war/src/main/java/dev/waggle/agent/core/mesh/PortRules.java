@@ -51,6 +51,7 @@ final class PortRules {
 
   void write(MeshRules.Host host) {
     addPortRules(host.proxied());
+    addLoopbackPorts();
     addMachineMaps();
     fixUdpReplySource();
     Consumer<String> nets = ip.set("nets", "type ipv4_addr; flags interval");
@@ -77,13 +78,18 @@ final class PortRules {
     Balancer balancer = new Balancer(ip, Balancer.PUBLISHED, timeoutRule);
     for (Published one : plan.published()) {
       String key = one.port().key();
-      published.accept(key);
-      if (one.backends().isEmpty() || !proxied.contains(one.port())) {
-        refusedByIpv6.accept(key);
+      boolean isPublic = one.port().loopback().isEmpty();
+      if (isPublic) {
+        published.accept(key);
+        if (one.backends().isEmpty() || !proxied.contains(one.port())) {
+          refusedByIpv6.accept(key);
+        }
       }
       if (!one.backends().isEmpty()) {
         String chain = one.port().chain();
-        ports.accept(key, "goto " + chain);
+        if (isPublic) {
+          ports.accept(key, "goto " + chain);
+        }
         if (!one.keepsClientAddress()) {
           ip.rules(chain, Marks.set(Marks.MASQUERADED));
         }
@@ -95,11 +101,36 @@ final class PortRules {
     ip.rules("pre", balance);
     ip.rules("out", balance);
     // Without a task, or an IPv6 proxy, a client is refused at once and can try the next address.
-    String unserved = "ct state new meta l4proto . th dport @published ";
-    for (RuleTable table : List.of(ip, ip6)) {
-      table.rules(
-          "nobody", unserved + "meta l4proto tcp reject with tcp reset", unserved + "reject");
+    List.of(ip, ip6).forEach(table -> refuse(table, "meta l4proto . th dport @published"));
+  }
+
+  /** Only the output hook translates these ports, and no other machine or container passes it. */
+  private void addLoopbackPorts() {
+    List<Published> all =
+        plan.published().stream().filter(one -> one.port().loopback().isPresent()).toList();
+    if (all.isEmpty()) {
+      return;
     }
+    String type = "type ipv4_addr . inet_proto . inet_service";
+    Consumer<String> published = ip.set("lopublished", type);
+    BiConsumer<String, String> ports = ip.map("loports", type + " : verdict");
+    for (Published one : all) {
+      String key = one.port().loopback().orElseThrow() + " . " + one.port().key();
+      published.accept(key);
+      if (!one.backends().isEmpty()) {
+        ports.accept(key, "goto " + one.port().chain());
+      }
+    }
+    String port = "ip daddr . meta l4proto . th dport ";
+    ip.rules("firstout", "ip saddr 127.0.0.1 " + port + "@lopublished ip saddr set " + Wiring.HOST);
+    ip.rules("out", port + "vmap @loports");
+    refuse(ip, port + "@lopublished");
+  }
+
+  private static void refuse(RuleTable table, String ports) {
+    String unserved = "ct state new " + ports;
+    table.rules(
+        "nobody", unserved + " meta l4proto tcp reject with tcp reset", unserved + " reject");
   }
 
   /** Declares the maps that identify the entry machine by a frame's source MAC address. */

@@ -22,7 +22,7 @@ public final class TableCorrections {
     boolean idle =
         table.members().isEmpty()
             && table.networks().stream().allMatch(NetworkRow::ingress)
-            && table.services().stream().allMatch(service -> service.ports().isEmpty());
+            && table.services().stream().allMatch(service -> service.allPorts().isEmpty());
     return idle ? table.withNetworks(List.of()) : table;
   }
 

@@ -187,4 +187,28 @@ interface KernelBorders {
         sh(host, "nft list table ip count; nft delete table ip count")
             .replaceFirst("(?s).*counter packets (\\d+).*", "$1"));
   }
+
+  @Test
+  default void a_loopback_port_answers_at_its_address_on_each_machine_and_nowhere_else() {
+    NetworkTable table = Shop.onLoopback(Shop.TABLE, "127.0.0.1");
+    applyEverywhere(table);
+    for (String open : List.of("open lo tcp ", "open lo udp ")) {
+      for (int machine : ShopMachines.ALL) {
+        assertThat(peer("host" + machine, open + "127.0.0.1 8080"))
+            .matches("web[12] sees 10.200.0.25" + machine);
+      }
+      for (String address : List.of("10.71.0.1", "127.0.0.2", "::1", "169.254.187.2")) {
+        assertThat(peer("host1", open + address + " 8080")).as(open + address).isEqualTo("refused");
+      }
+      for (String other : List.of("host9", "host2", "project", "shopdb")) {
+        assertThat(peer(other, open + "10.71.0.1 8080")).as(open + other).isEqualTo("refused");
+      }
+    }
+    assertThat(peer("shopdb", "ask 10.200.1.1 8080")).as("by the gateway").isEqualTo("refused");
+    assertThat(peer("host1", "ask 127.0.0.1 8082")).as("no task").isEqualTo("refused");
+
+    applyEverywhere(Shop.onLoopback(Shop.TABLE, "127.0.0.2"));
+    assertThat(peer("host3", "ask 127.0.0.2 8080")).startsWith("web");
+    assertThat(peer("host3", "ask 127.0.0.1 8080")).isEqualTo("refused");
+  }
 }

@@ -62,6 +62,13 @@ class KernelIpv6IT {
   }
 
   @Test
+  void a_loopback_port_gets_no_proxy() {
+    serve(1, Shop.onLoopback(OPEN, "127.0.0.1"), 0);
+
+    assertThat(client("ask fd71::1 8080")).isEqualTo("refused");
+  }
+
+  @Test
   void a_machine_without_an_ipv6_address_runs_no_proxy() {
     serve(2, OPEN, 0);
   }

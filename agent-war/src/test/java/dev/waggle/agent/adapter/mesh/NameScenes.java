@@ -100,6 +100,7 @@ final class NameScenes {
                   List.of(
                       new ServiceRow.Presence(
                           Shop.FRONT.id(), Optional.of("10.200.1.100"), List.of("web"))),
+                  List.of(),
                   List.of());
           NetworkTable one = withWeb2At(large, "10.200.1.112");
           NetworkTable other =

@@ -180,7 +180,8 @@ public final class TableBenchmark {
                     new ServiceRow.Presence(
                         on.id(), Optional.of(address(on, 2_000 + number)), List.of()))
             .toList(),
-        List.of(new MeshPort(PortProtocol.TCP, 10_000 + number, 80)));
+        List.of(new MeshPort(PortProtocol.TCP, 10_000 + number, 80)),
+        List.of());
   }
 
   /** Builds a row that shares no object with another row, like a decoded one. */

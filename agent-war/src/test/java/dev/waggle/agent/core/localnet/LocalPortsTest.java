@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.Forwarding.ListenPort;
 import dev.waggle.agent.core.localnet.Forwarding.Target;
+import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.network.PortProtocol;
@@ -75,5 +76,13 @@ class LocalPortsTest {
     assertThat(String.join("\n", LocalLimits.of(site, false)))
         .contains("at-10.8.0.2 is on another", "app is not encrypted", "9/sctp is closed");
     assertThat(Forwarding.of(site, List.of(INGRESS.id()), Set.of())).isEmpty();
+  }
+
+  @Test
+  void a_loopback_port_is_bound_at_its_address_only() {
+    Site site = LocalSites.site(Shop.onLoopback(LocalSites.web(List.of(WEB)).table(), "127.0.0.2"));
+    assertThat(Forwarding.of(site, List.of(INGRESS.id()), Set.of()).keySet())
+        .extracting(ListenPort::address)
+        .containsExactly("127.0.0.2");
   }
 }

@@ -76,7 +76,7 @@ public final class LocalSites {
         List.of(
             new ServiceRow.Presence(INGRESS.id(), Optional.empty(), List.of()),
             new ServiceRow.Presence(APP.id(), Optional.empty(), List.of("www")));
-    ServiceRow web = new ServiceRow(WEB, "web", Optional.empty(), true, networks, ports);
+    ServiceRow web = new ServiceRow(WEB, "web", Optional.empty(), true, networks, ports, List.of());
     return site(
         site(INGRESS, APP).table().withServices(List.of(web)).withMembers(List.of(members)));
   }

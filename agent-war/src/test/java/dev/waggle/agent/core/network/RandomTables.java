@@ -116,7 +116,8 @@ public final class RandomTables {
                         Optional.of(address(on, 230 + number)).filter(any -> !rarely()),
                         List.of(name())))
             .toList(),
-        ports(number));
+        ports(number),
+        List.of());
   }
 
   private MemberRow member(int number) {

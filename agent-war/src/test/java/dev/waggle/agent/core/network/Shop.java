@@ -148,6 +148,20 @@ public final class Shop {
             List.of());
   }
 
+  /** The table with all its ports moved to that address. */
+  public static NetworkTable onLoopback(NetworkTable table, String address) {
+    return table.withServices(
+        table.services().stream()
+            .map(
+                row ->
+                    row.withPorts(List.of())
+                        .withLoopbackPorts(
+                            row.ports().stream()
+                                .map(port -> new ServiceRow.LoopbackPort(address, port))
+                                .toList()))
+            .toList());
+  }
+
   public static NodeRow machine(int number) {
     return NodeRowBuilder.builder()
         .id(node(number))
@@ -189,7 +203,8 @@ public final class Shop {
                     new ServiceRow.Presence(
                         network.id(), Optional.of(address(network.id(), last)), List.of(parts[1])))
             .toList(),
-        ports);
+        ports,
+        List.of());
   }
 
   private static MemberRow task(String name, ServiceRow service, int machine, int last) {

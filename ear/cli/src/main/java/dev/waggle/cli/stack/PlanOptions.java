@@ -40,7 +40,8 @@ final class PlanOptions extends ComposeOptions {
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
     project.alsoBuild(service -> builds.staysBuilt(service, stack, api.connection()));
-    LoadedStack loaded = project.load(Optional.of(stack), chosen);
+    int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
+    LoadedStack loaded = project.load(stack, chosen, stackRules);
     boolean willBuild = !builds.noBuild && !loaded.builds().isEmpty();
     if (loaded.isRefused() || (willBuild && notes(loaded).stream().anyMatch(Note::isError))) {
       report(loaded, terminal); // if not refused, the plan prints the notes
@@ -55,11 +56,7 @@ final class PlanOptions extends ComposeOptions {
             .withDialect(Optional.of(chosen))
             .withDirectories(
                 Optional.of(DirectoryReader.readAll(project, loaded.binds()))
-                    .filter(
-                        found ->
-                            !found.isEmpty()
-                                && rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack))
-                                    >= StackMemory.DATA_STAYS))
+                    .filter(found -> !found.isEmpty() && stackRules >= StackMemory.DATA_STAYS))
             .withRules(rules.map(Integer::valueOf))
             .withPrune(prune)
             .withRegistryAuth(

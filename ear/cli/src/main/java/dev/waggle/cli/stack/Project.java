@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -125,6 +126,12 @@ final class Project implements Sources {
     files.clear();
     variables.clear();
     return ComposeLoader.load(name, dialect, request, this);
+  }
+
+  LoadedStack load(String name, Dialect dialect, int rules) {
+    files.clear();
+    variables.clear();
+    return ComposeLoader.load(name, dialect, request, this, Set.of(), rules);
   }
 
   ComposeLoader.Rendered render(Optional<String> name, Dialect dialect) {

@@ -4,15 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.task.CheckOutput;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Follows a rollout to its end, with a line for each change of a service's state. */
 record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progress) {
@@ -21,9 +28,18 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
   private static final int MAX_LOGS = 3;
   private static final int FRAME_HEADER = 8;
 
+  /** Most waits end by themselves, so advice comes only after this time. */
+  private static final Duration PATIENCE = Duration.ofSeconds(45);
+
+  private record TaskAnswer(Status status) {
+    record Status(Optional<String> err) {}
+  }
+
   int follow(String stack, long revision) {
     Map<String, String> lastLines = new HashMap<>();
     List<StackStatus.Part> pending = List.of();
+    Set<String> advised = new HashSet<>();
+    long began = System.nanoTime();
     do {
       StackStatus current =
           api.status(stack)
@@ -44,12 +60,16 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         return current.state() == Rollout.FAILED ? reportFailure(current) : reportSuccess(current);
       }
       pending = parts(current, Rollout.PROGRESSING);
+      if (System.nanoTime() - began > PATIENCE.toNanos()) {
+        advice(stack, pending).filter(advised::add).forEach(progress);
+      }
       if (!pending.isEmpty()
           && pending.stream().allMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN))) {
         return reportSuccess(current);
       }
     } while (api.awaitNextPoll());
     pending.forEach(part -> terminal.printErr(line(part)));
+    advice(stack, pending).forEach(terminal::printErr);
     throw new Failure(
         Exit.UNKNOWN,
         "timed out, and revision " + revision + " still rolls out: see docker stack ps " + stack);
@@ -82,7 +102,23 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         .limit(MAX_LOGS)
         .forEach(this::printLog);
     failed.forEach(part -> terminal.printErr(part.name() + " has failed: " + part.text()));
+    advice(current.stack(), current.services()).forEach(terminal::printErr);
     return Exit.FAILED;
+  }
+
+  private static Stream<String> advice(String stack, List<StackStatus.Part> parts) {
+    return parts.stream()
+        .filter(part -> part.state() != Rollout.CONVERGED)
+        .flatMap(part -> RolloutAdvice.of(stack, part).stream());
+  }
+
+  /** The stack's status lacks the output, because viewers read it. */
+  private void printCheckOutput(StackStatus.Part part) {
+    api.tryGet("/tasks/" + part.failedTask().orElseThrow())
+        .flatMap(json -> EngineJson.api().fromJson(json, TaskAnswer.class).status().err())
+        .map(CheckOutput::of)
+        .filter(output -> !output.isEmpty())
+        .ifPresent(output -> terminal.print("  " + part.name() + " health check | " + output));
   }
 
   private void printLog(StackStatus.Part part) {
@@ -100,6 +136,9 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         .skip(Math.max(0, lines.size() - LOG_LINES))
         .forEach(
             text -> terminal.print("  " + part.name() + " | " + Printable.cut(text, LONGEST_LINE)));
+    if (part.text().contains("health check")) {
+      printCheckOutput(part);
+    }
   }
 
   /** Strips Docker's stream headers. The log of a task with a TTY has none. */

@@ -195,4 +195,22 @@ class DeploymentTest {
     assertThat(user.type("deploy --rollback-on-failure")).isEqualTo(3);
     assertThat(user.sent("rollback")).hasSize(rollbacks);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      1 of 1 task keeps failing (3 times): it exited with 0 | restart: on-failure
+      waits for shop_db: 0 of 1 tasks run | depends_on: {db: {condition: service_started, required: false}}
+      the health check failed: it exited with 1 | start_period: 5m
+      the health check failed: it exited with 1 | no such table
+      """)
+  void a_failure_shows_the_line_that_helps(String text, String line) {
+    user.answer("status", status(2, "failed", text));
+    user.answer("/tasks/t1", json(200, "{'Status':{'Err':'failed; last output: no such table'}}"));
+
+    assertThat(user.type("deploy -q")).isEqualTo(3);
+    assertThat(user.out + user.err).contains(line);
+  }
 }

@@ -1,6 +1,8 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.stack.Dialect;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  * Converts a service's container spec, except image, mounts and files. Lists have Docker's order.
  */
 record Containers(Conversion stack) {
+  private static final long START_PERIOD = Duration.ofSeconds(60).toNanos();
+  private static final long ENGINE_START_INTERVAL = Duration.ofSeconds(5).toNanos();
+
   Body of(Value service) {
+    noteTraefikLabels(service);
     List<String> added = capabilities(service.get("cap_add"));
     Set<String> dropped = new TreeSet<>(capabilities(service.get("cap_drop")));
     added.forEach(dropped::remove);
@@ -43,7 +49,7 @@ record Containers(Conversion stack) {
         .put("Env", mapEntries(service.get("environment"), Containers::variable).sorted().toList())
         .put("DNSConfig", hasDns ? new Body() : null)
         .put("Hosts", hosts(service.get("extra_hosts")))
-        .put("Healthcheck", health(service.get("healthcheck")))
+        .put("Healthcheck", health(service))
         .put("Ulimits", mapEntries(service.get("ulimits"), Containers::ulimit).toList())
         .put("CapabilityAdd", added)
         .put("CapabilityDrop", List.copyOf(dropped))
@@ -112,16 +118,57 @@ record Containers(Conversion stack) {
         .toList();
   }
 
-  private @Nullable Body health(Value check) {
+  private @Nullable Body health(Value service) {
+    Value check = service.get("healthcheck");
     if (check.get("disable").is(true)) {
       return Body.of("Test", List.of("NONE"));
     }
     Value test = check.get("test");
     List<String> words = test.scalar() == null ? test.texts() : List.of("CMD-SHELL", test.text());
     if (!words.isEmpty() && !List.of("CMD", "CMD-SHELL", "NONE").contains(words.get(0))) {
-      stack.warnNoEffect(test, "unless the list starts with CMD, CMD-SHELL or NONE");
+      stack.warnNoEffect(test, "unless the list starts with CMD, CMD-SHELL or NONE: put CMD first");
     }
-    return check.isPresent() ? check.body().put("Test", words) : null;
+    Body body = check.body().put("Test", words);
+    // With update_config the file was written for a swarm, and a bad release must fail in its time.
+    if (stack.followsCompose()
+        && words.size() > 1
+        && !service.get("deploy.update_config").isPresent()) {
+      body.merge(defaultStartPeriod(check));
+    }
+    return check.isPresent() ? body : null;
+  }
+
+  /**
+   * Compose never kills an unhealthy container, but a swarm does, even in a database's first start.
+   * A check that allows a minute anyway stays as it is, and keeps its early checks.
+   */
+  private static Body defaultStartPeriod(Value check) {
+    long interval = positive(check.get("interval"), Healthcheck.DEFAULT_INTERVAL.toNanos());
+    if (check.get("start_period").isPresent()
+        || (double) interval * positive(check.get("retries"), 3) >= START_PERIOD) {
+      return new Body();
+    }
+    boolean wouldSlowDown =
+        interval < ENGINE_START_INTERVAL && !check.get("start_interval").isPresent();
+    return Body.of("StartPeriod", START_PERIOD)
+        .put("StartInterval", wouldSlowDown ? interval : null);
+  }
+
+  private static long positive(Value value, long otherwise) {
+    return value.scalar() instanceof Long number && number > 0 ? number : otherwise;
+  }
+
+  private void noteTraefikLabels(Value service) {
+    if (hasTraefikLabels(service) && !hasTraefikLabels(service.get("deploy"))) {
+      stack.info(
+          service.get("labels"),
+          "Traefik's docker provider sees only its own node: move traefik.* to deploy.labels, with traefik.http.services.NAME.loadbalancer.server.port, and run Traefik on a manager with --providers.swarm");
+    }
+  }
+
+  private static boolean hasTraefikLabels(Value owner) {
+    return owner.get("labels").entries().keySet().stream()
+        .anyMatch(key -> key.startsWith("traefik."));
   }
 
   private static <T> Stream<T> mapEntries(Value mapping, BiFunction<String, Value, T> convert) {

@@ -5,6 +5,7 @@ import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackMemory;
 import java.util.Map;
 
 /** The shared state of one conversion: the validated tree, names, notes and size budget. */
@@ -22,11 +23,13 @@ final class Conversion {
   final Project project;
   final ValueReader reader;
   final Value root;
+  private final int rules;
   private long spentBytes;
   private int objects;
   private long steps;
 
-  Conversion(Project project) {
+  Conversion(Project project, int rules) {
+    this.rules = rules;
     this.project = project;
     countSize(project.root());
     reader = new ValueReader(project.notes(), project.dialect());
@@ -35,6 +38,15 @@ final class Conversion {
 
   boolean isDocker() {
     return project.dialect() == Dialect.DOCKER;
+  }
+
+  /** Whether specs may differ from those of 0.3. */
+  boolean hasNewRules() {
+    return rules >= StackMemory.DATA_STAYS;
+  }
+
+  boolean followsCompose() {
+    return hasNewRules() && !isDocker();
   }
 
   String scoped(String key) {

@@ -34,22 +34,26 @@ public final class Converter {
   private final Conversion stack;
   private final Builds builds;
   private final Networks networks;
+  private final Ports ports;
   private final Payloads payloads;
   private final Dependencies dependencies;
   private final Binds binds;
 
-  private Converter(Project project, Set<String> priorBinds, BuiltImages images) {
-    stack = new Conversion(project);
-    networks = new Networks(stack);
+  private Converter(Project project, Set<String> priorBinds, BuiltImages images, int rules) {
+    stack = new Conversion(project, rules);
+    Links links = new Links(stack);
+    networks = new Networks(stack, links);
+    ports = new Ports(stack);
     builds = new Builds(stack, images);
     payloads = new Payloads(stack, builds.secrets());
-    dependencies = new Dependencies(stack);
+    dependencies = new Dependencies(stack, links);
     binds = new Binds(stack, priorBinds);
   }
 
   /** Converts without changing the tree. Errors become notes; only an exceeded limit throws. */
-  public static Converted convert(Project project, Set<String> priorBinds, BuiltImages images) {
-    return new Converter(project, priorBinds, images).convertAll();
+  public static Converted convert(
+      Project project, Set<String> priorBinds, BuiltImages images, int rules) {
+    return new Converter(project, priorBinds, images, rules).convertAll();
   }
 
   private Converted convertAll() {
@@ -66,7 +70,10 @@ public final class Converter {
         .filter(Conversion::isExternal)
         .flatMap(definition -> definition.entries().values().stream())
         .filter(value -> !List.of("name", "external").contains(value.node().name()))
-        .forEach(value -> stack.warnNoEffect(value, "on what is external"));
+        .forEach(
+            value ->
+                stack.warnNoEffect(
+                    value, "on what is external: remove it, and set it where that is created"));
     return new Converted(
         new StackSpecs(services, networks.used(), payloads.secrets(), payloads.configs()),
         payloads.supplies(),
@@ -82,6 +89,7 @@ public final class Converter {
     String image = builds.imageOf(key, service);
     labels.put(Labels.STACK_IMAGE, image);
     dependencies.addLabel(key, labels);
+    networks.addOwnNames(key, service, labels);
     new RunLabel(stack).addLabel(service, labels);
     List<Body> files = new ArrayList<>();
     Body container =
@@ -97,6 +105,6 @@ public final class Converter {
         .put("Labels", labels)
         .put("TaskTemplate.ContainerSpec", container)
         .put("TaskTemplate.Networks", networks.attachments(key, service))
-        .put("EndpointSpec.Ports", new Ports(stack).of(service));
+        .put("EndpointSpec.Ports", ports.of(key));
   }
 }

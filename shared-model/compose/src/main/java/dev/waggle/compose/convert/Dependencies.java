@@ -5,22 +5,24 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Converts {@code depends_on} to the label that sets the start order. */
+/** Converts {@code depends_on} and {@code links} to the label that sets the start order. */
 final class Dependencies {
   private final Conversion stack;
   private final Map<String, Value> services;
   private final Map<String, Set<String>> dependsOn = new TreeMap<>();
   private final Set<String> jobs = new HashSet<>();
 
-  Dependencies(Conversion stack) {
+  Dependencies(Conversion stack, Links links) {
     this.stack = stack;
     services = stack.root.get("services").entries();
     services.forEach((key, service) -> dependsOn.put(key, read(service.get("depends_on"))));
     refuseCycle();
+    links.all().forEach(this::addLink);
   }
 
   boolean mustComplete(String key) {
@@ -48,8 +50,13 @@ final class Dependencies {
     for (var entry : all.entries().entrySet()) {
       Value use = entry.getValue();
       Value target = services.get(entry.getKey());
-      if (target != null && target.get("deploy.replicas").or(target.get("scale")).is(0L)) {
-        stack.warnNoEffect(use, "while that service has 0 replicas");
+      if (target != null && isStopped(target)) {
+        stack.warnNoEffect(
+            use, "while that service has 0 replicas: remove it, or give that service one");
+      } else if (stack.hasNewRules()
+          && use.get("condition").is("service_started")
+          && use.get("required").is(false)) {
+        stack.info(use, "is not waited for, because it is neither required nor has to be healthy");
       } else if (target != null) {
         names.add(entry.getKey());
       } else if (use.get("required").is(false)) {
@@ -65,10 +72,33 @@ final class Dependencies {
       }
       if (use.get("required").is(false) && names.contains(entry.getKey())) {
         stack.warnNoEffect(
-            use.get("required"), "while the stack has that service: it is waited for");
+            use.get("required"),
+            "while the stack has that service: it is waited for. To start without it, "
+                + (stack.hasNewRules() ? "" : "deploy with --rules 2 and ")
+                + "set condition: service_started");
       }
     }
     return names;
+  }
+
+  private static boolean isStopped(Value service) {
+    return service.get("deploy.replicas").or(service.get("scale")).is(0L);
+  }
+
+  /** An entry of {@code depends_on} wins over a link. */
+  private void addLink(Links.Link link) {
+    Value from = Objects.requireNonNull(services.get(link.from()));
+    if (from.get("depends_on").entries().containsKey(link.target())
+        || isStopped(Objects.requireNonNull(services.get(link.target())))) {
+      return;
+    }
+    Set<String> awaited = new HashSet<>();
+    visit(link.target(), new ArrayList<>(), awaited);
+    if (awaited.contains(link.from())) {
+      stack.info(link.at(), "gives no start order, because the services would wait for each other");
+    } else {
+      dependsOn.computeIfAbsent(link.from(), any -> new TreeSet<>()).add(link.target());
+    }
   }
 
   private void refuseCycle() {

@@ -22,7 +22,7 @@ record Deployment(Conversion stack, Value service) {
     boolean becomesJob = mustComplete && !isJob;
     if (becomesJob) {
       stack.info(service, "becomes a job, because another service waits for it to complete");
-      stack.warnNoEffect(deploy.get("update_config"), "on a job");
+      stack.warnNoEffect(deploy.get("update_config"), "on a job: remove it");
     }
     return Body.of("Mode", mode(isJob || becomesJob))
         .put("UpdateConfig", becomesJob ? null : update(deploy.get("update_config")))

@@ -34,14 +34,15 @@ final class Keys {
         command,entrypoint command; environment,labels pairs; cap_add,cap_drop text*
         extra_hosts hosts; ulimits integer/ulimit#; healthcheck health; deploy deploy
         restart text; scale count; cpus cpus; mem_limit,mem_reservation memory; pids_limit integer
-        ports port*; expose text*; networks attachment#; ~network_mode,~container_name name
+        ports port*; expose text*; links any
+        networks attachment#; ~network_mode,~container_name name
         volumes mount*; ~tmpfs text+; secrets,configs reference*; depends_on dependency#
         ~privileged flag; ~devices text/device*; device_cgroup_rules,~security_opt text*
         gpus text/gpu+; ~shm_size,runtime,~pid,~ipc,~userns_mode,cgroup,~cgroupns_mode text
         build,platform,pull_policy any; extends,profiles,env_file,label_file any
         annotations,attach,blkio_config,cgroup_parent,cpu_count,cpu_percent,cpu_period idle
         cpu_quota,cpu_rt_period,cpu_rt_runtime,cpu_shares,cpuset,develop,domainname idle
-        external_links,links,mac_address,mem_swappiness,memswap_limit,oom_kill_disable idle
+        external_links,mac_address,mem_swappiness,memswap_limit,oom_kill_disable idle
         pull_refresh_after,storage_opt,uts idle
         volumes_from,pre_start,post_start,pre_stop,provider,models,use_api_socket refused
       build: context,dockerfile,dockerfile_inline,target,network,isolation text; shm_size bytes
@@ -108,7 +109,11 @@ final class Keys {
       use_api_socket: mount /var/run/docker.sock
       config: it is for Windows, so remove credential_spec
       content: the Compose file is stored as it is written, so use file or environment
-      links,external_links: services on one network find each other by name, or by their aliases
+      external_links: put both on one external network, where they find each other by name
+      annotations: use labels
+      domainname: write the whole name in hostname
+      mem_swappiness,memswap_limit,oom_kill_disable: remove it, and limit memory with mem_limit
+      develop,attach: remove it, or move it to a file that only docker compose reads
       ipv4_address,ipv6_address: reach the service by its name
       platform: use the constraint node.platform.arch
       pull_policy,pull_refresh_after: each deploy looks the tag up, see --resolve-image
@@ -128,14 +133,14 @@ final class Keys {
     return SECTIONS.getOrDefault(section, Map.of());
   }
 
-  /** Returns the advice for a key with a leading colon, or an empty string. */
+  /** Returns the advice for a key with a leading colon. */
   static String advice(String key) {
     return ADVICE
         .lines()
         .filter(row -> List.of(row.split(":")[0].split(",")).contains(key))
         .map(row -> row.substring(row.indexOf(':')))
         .findFirst()
-        .orElse("");
+        .orElse(": remove it");
   }
 
   private static Map<String, Map<String, Key>> parse() {

@@ -27,7 +27,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     for (Value mount : service.get("volumes").items()) {
       Value earlier = byTarget.put(mount.text("target"), mount);
       if (earlier != null) {
-        stack.warnNoEffect(earlier, "because a later mount has the same target");
+        stack.warnNoEffect(earlier, "because a later mount has the same target: remove one");
       }
     }
     return Stream.concat(
@@ -40,7 +40,8 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     String type = mount.text("type");
     Stream.of("bind", "volume", "tmpfs")
         .filter(other -> !other.equals(type))
-        .forEach(other -> stack.warnNoEffect(mount.get(other), "on a mount of another type"));
+        .forEach(
+            other -> stack.warnNoEffect(mount.get(other), "on a mount of another type: remove it"));
     checkTarget(mount, mount.text("target"));
     boolean hasSource = mount.get("source").isPresent();
     if (type.equals("volume")) {
@@ -74,7 +75,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     Value volume = stack.definition("volumes", key, mount);
     Body options = mount.get("volume").body();
     if (Conversion.isExternal(volume)) {
-      stack.warnNoEffect(mount.get("volume.labels"), "on what is external");
+      stack.warnNoEffect(mount.get("volume.labels"), "on what is external: remove it");
     } else {
       stack.countSize(volume.node());
       Map<String, String> labels = mount.get("volume.labels").pairs();
@@ -149,7 +150,10 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
         case "exec" -> body.put("TmpfsOptions.Options", List.of(List.of(name)));
         case "size" -> body.put("TmpfsOptions.SizeBytes", stack.reader.read(value, "bytes").json());
         case "mode" -> body.put("TmpfsOptions.Mode", stack.reader.read(value, "mode").json());
-        default -> stack.warning(item, "only the options size, mode, ro and exec have an effect");
+        default ->
+            stack.warning(
+                item,
+                "only the options size, mode, ro and exec have an effect: remove the others, and use mode=1777 in place of uid and gid");
       }
     }
     return body;

@@ -1,22 +1,66 @@
 package dev.waggle.compose.convert;
 
 import dev.waggle.model.api.NetworkCreateRequest;
+import dev.waggle.model.policy.Label;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts the network attachments of services. Only networks in use are created. */
 final class Networks {
+  static final Pattern NAME = Pattern.compile("\\w[\\w.-]*");
   private static final Set<String> PREDEFINED = Set.of("host", "bridge", "none");
 
   private final Conversion stack;
+  private final Links links;
   private final Map<String, Value> used = new TreeMap<>();
 
-  Networks(Conversion stack) {
+  Networks(Conversion stack, Links links) {
     this.stack = stack;
+    this.links = links;
+  }
+
+  /** Returns the names that the file gives a service on its networks. */
+  static Stream<String> names(String key, Value service) {
+    return Stream.concat(
+            Stream.of(key, service.text("container_name")),
+            service.get("networks").entries().values().stream()
+                .flatMap(use -> use.get("aliases").texts().stream()))
+        .filter(NAME.asMatchPredicate())
+        .distinct();
+  }
+
+  /**
+   * Lets a task find itself by its service's names, as under Compose: the virtual IP cannot be
+   * bound, and leads to no task before one is healthy. Replicas may look for each other by these
+   * names, so they get only those that their health check calls.
+   */
+  void addOwnNames(String key, Value service, Map<String, String> labels) {
+    Value replicas = service.get("deploy.replicas").or(service.get("scale"));
+    boolean isAlone =
+        (!replicas.isPresent() || replicas.is(1L))
+            && !service.text("deploy.mode").startsWith("global")
+            && !labels.containsKey(Label.AUTOSCALE.key());
+    Value test = service.get("healthcheck.test");
+    Set<String> called =
+        NAME.matcher(test.text() + test.texts())
+            .results()
+            .map(MatchResult::group)
+            .collect(Collectors.toSet());
+    List<String> own =
+        names(key, service)
+            .filter(name -> called.contains(name) || (isAlone && !links.isShared(name)))
+            .toList();
+    if (stack.followsCompose() && !own.isEmpty() && !service.get("network_mode").isPresent()) {
+      labels.putIfAbsent(Label.OWN_NAMES.key(), String.join(",", own));
+    }
   }
 
   List<Body> attachments(String key, Value service) {
@@ -25,11 +69,13 @@ final class Networks {
     Value alias = service.get("container_name");
     if (mode.isPresent()) {
       if (!PREDEFINED.contains(mode.text())) {
-        stack.error(mode, "must be host, bridge or none: join other services through networks");
+        stack.error(
+            mode,
+            "must be host, bridge or none: join other services through networks. If that service is a VPN, this one's traffic then bypasses it");
       } else if (!networks.isEmpty()) {
         stack.error(mode, "cannot be combined with networks: remove one of them");
       }
-      stack.warnNoEffect(alias, "with network_mode");
+      stack.warnNoEffect(alias, "with network_mode: remove one of them");
       return List.of(Body.of("Target", mode.text()));
     }
     if (alias.isPresent()) {
@@ -54,6 +100,12 @@ final class Networks {
     List<String> aliases = new ArrayList<>(use.get("aliases").texts());
     stack.countSize(use.node(), service + alias.text());
     if (!PREDEFINED.contains(name) && !name.equals("default")) {
+      for (String linked : links.aliases(service, key)) {
+        stack.countSize(use.node(), linked);
+        if (!aliases.contains(linked) && !alias.is(linked)) {
+          aliases.add(linked);
+        }
+      }
       aliases.add(service);
       if (alias.isPresent() && !aliases.contains(alias.text())) {
         aliases.add(alias.text());
@@ -80,7 +132,7 @@ final class Networks {
     List<Value> pools = network.get("ipam.config").items();
     body.put("EnableIPv6", network.get("enable_ipv6").json());
     if (network.get("enable_ipv4").is(false)) {
-      stack.warnNoEffect(network.get("enable_ipv4"), "in a swarm, which needs IPv4");
+      stack.warnNoEffect(network.get("enable_ipv4"), "in a swarm, which needs IPv4: remove it");
     }
     new Refusals(stack).checkNetwork(name, network, pools);
     return body.put("IPAM.Driver", network.text("ipam.driver"))

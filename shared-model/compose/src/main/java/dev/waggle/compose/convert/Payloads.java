@@ -141,7 +141,7 @@ final class Payloads {
     } else if (definition.get("driver").isPresent()) {
       add(definition, body.put("Driver.Options", definition.get("driver_opts").json()), secret);
     } else {
-      stack.warnNoEffect(definition.get("driver_opts"), "without driver");
+      stack.warnNoEffect(definition.get("driver_opts"), "without driver: add one, or remove it");
       bytes(setOrigins.get(0).node(), secret, name)
           .ifPresent(
               bytes -> {

@@ -40,6 +40,7 @@ record Refusals(Conversion stack) {
       ContainerSpec: duplicate mount|volumes|two mounts have the same target: remove one
       ContainerSpec: \\w+ in HealthConfig|healthcheck|
       EndpointSpec: duplicate|ports|a port is published twice: remove one
+      EndpointSpec: a port named|ports|
       EndpointSpec|ports|with endpoint_mode dnsrr each port needs the long form with mode: host
       invalid CredentialSpec|credential_spec|
       invalid name, only|name|

@@ -8,6 +8,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.validation.SpecDefaults;
@@ -51,7 +52,7 @@ public final class ComposeExport {
     // docker stack deploy refuses this key.
     String name = dialect == Dialect.COMPOSE ? YamlText.of(Map.of("name", stack)) : "";
     String yaml = name + YamlText.of(ComposeWriter.tree(stack, dialect, running));
-    LoadedStack reloaded = load(stack, dialect, yaml);
+    LoadedStack reloaded = load(stack, dialect, yaml, running);
     return header(dialect, reloaded, lostFields(running, reloaded)) + yaml;
   }
 
@@ -72,7 +73,7 @@ public final class ComposeExport {
         .values()
         .forEach(ComposeExport::removeEmpty);
     String yaml = YamlText.of(tree);
-    LoadedStack reloaded = load(scope, dialect, yaml);
+    LoadedStack reloaded = load(scope, dialect, yaml, running);
     Stream<String> lostFields =
         reloaded.specs().services().stream()
             .flatMap(loaded -> ApiTree.differences("", canonical(scoped), canonical(loaded)))
@@ -97,11 +98,16 @@ public final class ComposeExport {
     return ApiTree.sortLists(ApiTree.prune(ApiTree.of(filled)));
   }
 
-  private static LoadedStack load(String stack, Dialect dialect, String yaml) {
+  private static LoadedStack load(String stack, Dialect dialect, String yaml, StackSpecs running) {
     Map<String, Payload> files = Map.of(FILE, Payload.of(yaml.getBytes(StandardCharsets.UTF_8)));
     StackSource source =
         new StackSource(List.of(FILE), List.of(), List.of(), Optional.empty(), files, Map.of());
-    return ComposeLoader.load(Optional.of(stack), dialect, source, Sources.of(source));
+    // What the rules 2 add is written out, so only these ports need them.
+    int rules =
+        running.services().stream().anyMatch(ServiceSpec::hasLoopbackPort)
+            ? StackMemory.DATA_STAYS
+            : StackMemory.AS_WRITTEN;
+    return ComposeLoader.load(stack, dialect, source, Sources.of(source), Set.of(), rules);
   }
 
   private static String header(Dialect dialect, LoadedStack reloaded, Stream<String> lostFields) {

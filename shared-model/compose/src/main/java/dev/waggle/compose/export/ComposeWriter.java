@@ -4,6 +4,7 @@ import static dev.waggle.compose.export.ApiTree.at;
 import static dev.waggle.compose.export.ApiTree.text;
 
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.validation.ImageReference;
@@ -98,6 +99,7 @@ final class ComposeWriter {
               .sorted()
               .findFirst()
               .orElse("");
+      case "portName" -> portName(value.toString());
       case "source" -> source(value);
       case "secrets", "configs" -> declare(form, value.toString(), Optional.empty());
       default ->
@@ -105,6 +107,13 @@ final class ComposeWriter {
               ? list.stream().map(item -> keys(form, item)).toList()
               : keys(form, value);
     };
+  }
+
+  /** Docker would ignore the name of a loopback port and open it, but refuses {@code host_ip}. */
+  private static Object portName(String name) {
+    return name.startsWith(PortConfig.HOST_IP)
+        ? Map.of("host_ip", name.substring(PortConfig.HOST_IP.length()))
+        : Map.of("name", name);
   }
 
   private static String billionths(Object number) {

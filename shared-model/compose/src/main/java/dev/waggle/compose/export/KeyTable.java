@@ -69,7 +69,7 @@ final class KeyTable {
 
       port
       target TargetPort; published PublishedPort; protocol Protocol =tcp; mode PublishMode =ingress
-      name Name
+      << Name portName
 
       attachment
       aliases Aliases =[]; driver_opts DriverOpts

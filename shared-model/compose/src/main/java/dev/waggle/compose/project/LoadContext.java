@@ -44,7 +44,7 @@ final class LoadContext {
   }
 
   void warnDialectsDiffer(Node at, String docker, String compose) {
-    notes.warning(at, docker + ", as by docker stack deploy; dialect compose " + compose);
+    notes.warning(at, docker + ", as by docker stack deploy; --dialect compose " + compose);
   }
 
   /** The documents of a Compose file; empty after an error. */

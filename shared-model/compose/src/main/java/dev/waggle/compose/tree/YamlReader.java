@@ -46,6 +46,7 @@ public final class YamlReader {
 
   private final Map<Anchor, Node> anchors = new HashMap<>();
   private final String file;
+  private final List<String> lines;
   private final Parser parser;
   private final Budget budget;
   private final Notes notes;
@@ -56,6 +57,7 @@ public final class YamlReader {
     LoadSettings settings = LoadSettings.builder().setBufferSize(text.length() + 1).build();
     this.parser = new ParserImpl(settings, new StreamReader(settings, YamlMasks.mask(text)));
     this.file = file;
+    this.lines = text.lines().toList();
     this.budget = budget;
     this.notes = notes;
   }
@@ -83,8 +85,9 @@ public final class YamlReader {
     } catch (MarkedYamlEngineException e) {
       String problem = e.getContext() + " " + e.getProblem();
       boolean unclosed = Stream.of("a quoted", "simple key", "flow").anyMatch(problem::contains);
+      int lastRead = line;
       moveTo(unclosed ? e.getContextMark() : e.getProblemMark());
-      throw invalid(problem);
+      throw PastedText.cause(file, lines, lastRead, line).orElseGet(() -> invalid(problem));
     } catch (YamlEngineException | IllegalArgumentException e) {
       throw invalid("");
     }
@@ -119,6 +122,9 @@ public final class YamlReader {
             ? scalar(scalar)
             : collection((CollectionStartEvent) event, depth);
     budget.spend(node, 1, 0);
+    if (event instanceof ScalarEvent text && text.isPlain()) {
+      PastedText.checkText(node, lines);
+    }
     if (!TAGS.contains(node.tag()) && !node.tag().startsWith(STANDARD)) {
       notes.warning(node, "the word after ! is an unknown tag and is dropped; quote a text");
     }
@@ -163,9 +169,7 @@ public final class YamlReader {
     if (key.isMap() || key.isList()) {
       throw new LoadException(key, "a key must be text; quote a value that starts with {{");
     }
-    if (key.raw().startsWith("\u00a0")) {
-      throw new LoadException(key, "is indented with no-break spaces; use plain spaces");
-    }
+    PastedText.checkKey(key);
     if (map.has(key.raw())) {
       String advice = key.raw().equals("<<") ? "write <<: [*one, *other]" : "remove one";
       throw new LoadException(

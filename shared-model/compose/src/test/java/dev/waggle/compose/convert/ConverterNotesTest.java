@@ -37,6 +37,7 @@ class ConverterNotesTest {
       labels: {dev.waggle.cron: manual} | labels.dev.waggle.cron | deploy.labels
       healthcheck: {interval: 1ns} | healthcheck | 1ms
       ports: 80 | ports | a list
+      ports: [{target: 1, mode: host, name: dev.waggle.host-ip=127.0.0.1}] | ports | ingress mode
       ports: [hunter2] | ports[0] | 8080:80
       ports: [70000] | ports[0].target | 65535
       ports: [{published: 80}] | ports[0] | needs target
@@ -80,7 +81,12 @@ class ConverterNotesTest {
       textBlock =
           """
       build: . | web.build | pulls the image
-      links: [db] + x-own: 1 + expose: [80] | web.links | by name
+      external_links: [db] + x-own: 1 + expose: [80] | web.external_links | by name
+      links: [hunter2] | links[0] | correct the name
+      links: ["db:web"] | links[0] | choose another
+      links: [db] + network_mode: bridge | links[0] | shared network
+      ports: ["127.0.0.1:80:81", "80:80"] | ports[0] | 80/tcp twice
+      ports: ["127.0.0.1:80:80"] + deploy: {endpoint_mode: dnsrr} | ports[0] | remove deploy.endpoint_mode
       networks: {default: {ipv4_address: 10.0.0.9}} | default.ipv4_address | no effect
       ports: ["[::1]:80:80"] | ports[0] | not published
       ports: [80] + network_mode: host | ports | no effect
@@ -97,6 +103,10 @@ class ConverterNotesTest {
     assertOneNote(Note.Level.WARNING, entry, key, text);
   }
 
+  private static boolean hasKeyAndRemedy(Note note) {
+    return !note.key().isEmpty() && note.text().matches(".+[:;] [a-z-].+");
+  }
+
   private static void assertOneNote(Note.Level level, String entry, String key, String text) {
     List<Note> notes = load(COMPOSE, source(with(entry))).notes();
 
@@ -104,6 +114,7 @@ class ConverterNotesTest {
         .filteredOn(note -> note.level() != Note.Level.INFO)
         .extracting(Note::level)
         .containsExactly(level);
+    assertThat(notes.get(0)).matches(note -> note.isError() || hasKeyAndRemedy(note));
     assertThat(notes.get(0).format())
         .startsWith("compose.yaml:5: ")
         .contains(key + ": ", text)
@@ -121,7 +132,9 @@ class ConverterNotesTest {
 
       assertThat(load(Dialect.values()[seed % 2], source(yaml, "a", "a")).notes())
           .as(yaml)
-          .allMatch(note -> note.line() > 0 && !note.text().startsWith("a manager would"));
+          .allMatch(note -> note.line() > 0 && !note.text().startsWith("a manager would"))
+          .filteredOn(note -> note.level() == Note.Level.WARNING)
+          .allMatch(ConverterNotesTest::hasKeyAndRemedy);
     }
   }
 

@@ -59,9 +59,9 @@ class ConverterTest {
       group_add: [10, video] | Groups:[10,video]
       dns_opt: [use-vc] | DNSConfig:{Options:[use-vc]}
       deploy: {restart_policy: {condition: always}} | Condition:any
-      depends_on: {db: {condition: service_healthy}} | depends-on:db}
+      depends_on: {db: {condition: service_healthy}} | depends-on:db
       depends_on: {db: {condition: service_completed_successfully}} | ReplicatedJob
-      depends_on: {db: {condition: service_started}} + deploy: {labels: {dev.waggle.depends-on: /x}} | depends-on:/x,db}
+      depends_on: {db: {condition: service_started}} + deploy: {labels: {dev.waggle.depends-on: /x}} | depends-on:/x,db
       device_cgroup_rules: ["c 1:* rw"] | run:--device-cgroup-rule 'c 1:* rw'
       gpus: all + deploy: {labels: ['dev.waggle.run="--pid host"']} | run:--gpus all --pid host
       deploy: {resources: {reservations: {devices: [{device_ids: ["1"]}]}}} | --device nvidia.com/gpu=1
@@ -95,7 +95,7 @@ class ConverterTest {
       container_name: www | Aliases:[web,www]
       network_mode: host | Networks:[{Target:host}]
       privileged: true + shm_size: 1gb + devices: [/dev/a:/dev/b] | --privileged --shm-size 1gb --device /dev/a:/dev/b
-      ports: ["127.0.0.1:80:80"] | EndpointSpec:{}}]
+      ports: ["127.0.0.1:80:80"] | host-ip=127.0.0.1
       volumes: [./data:/data] | Source:/project/data,Target:/data,BindOptions:{CreateMountpoint:true}
       volumes: [{type: bind, source: /a, target: /a, bind: {recursive: disabled}}] | NonRecursive:true
       secrets: [{source: a, mode: $MODE}] + /secrets: {a: {external: true}} | Mode:288
@@ -119,7 +119,7 @@ class ConverterTest {
     StackSource two = source(yaml, "b.yaml", yaml).withCompose(List.of("compose.yaml", "b.yaml"));
 
     assertThat(json(load(DOCKER, two))).contains("demo_web").doesNotContain("depends-on");
-    assertThat(json(load(COMPOSE, two))).contains("depends-on:db}");
+    assertThat(json(load(COMPOSE, two))).contains("depends-on:db");
   }
 
   @Test

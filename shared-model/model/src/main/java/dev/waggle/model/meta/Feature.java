@@ -29,6 +29,8 @@ public enum Feature {
   STACK_REVISIONS(5, "deploying a stack with revisions"),
   // 0.4
   PULL_AHEAD(6, "pulling ahead"),
+  LOOPBACK_PORTS(6, "a port on a loopback address"),
+  OWN_NAMES(6, "the label dev.waggle.own-names"),
   LOCAL_DATA(6, "this label or setting for volumes"),
   JOB_TIMEOUT(6, "a timeout for a job"),
   STORED_IMAGES(6, "storing an image");

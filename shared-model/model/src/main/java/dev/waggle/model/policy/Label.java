@@ -22,6 +22,7 @@ public enum Label {
   VOLUMES_BINDS("volumes.binds", Owner.SERVICE, "/data"),
   VOLUMES_ANONYMOUS("volumes.anonymous", Owner.SERVICE, "keep"),
   CLIENT_ADDRESS("client-address", Owner.SERVICE, "node"),
+  OWN_NAMES("own-names", Owner.SERVICE, "api"),
   AUTOSCALE("autoscale", Owner.SERVICE, "2-10"),
   AUTOSCALE_CPU("autoscale.cpu", Owner.SERVICE, "70%"),
   AUTOSCALE_MEMORY("autoscale.memory", Owner.SERVICE, "70%"),

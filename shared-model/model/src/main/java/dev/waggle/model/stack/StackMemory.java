@@ -22,7 +22,7 @@ public record StackMemory(
   /** Rules version 1: only labels in the Compose file keep a service on its data's node. */
   public static final int AS_WRITTEN = 1;
 
-  /** Rules version 2: a deploy adds those labels automatically. */
+  /** Rules version 2: a deploy adds those labels, and gives more keys Compose's meaning. */
   public static final int DATA_STAYS = 2;
 
   public static final StackMemory NONE = new StackMemory(AS_WRITTEN, Map.of(), Map.of(), Map.of());
@@ -37,6 +37,10 @@ public record StackMemory(
     directories = Copies.of(directories);
     volumes = Copies.of(volumes);
     replaced = Copies.of(replaced);
+  }
+
+  public static int rulesOfNewStack(Dialect dialect) {
+    return dialect == Dialect.COMPOSE ? DATA_STAYS : AS_WRITTEN;
   }
 
   public boolean keepsData() {

@@ -152,6 +152,17 @@ final class ServiceRules {
             invalid(
                 "EndpointSpec: port published with ingress mode can't be used with dnsrr mode"));
       }
+      if (port.hostIp()
+          .filter(
+              ip ->
+                  !PortConfig.isLoopback(ip) || port.publishModeOrDefault() != PublishMode.INGRESS)
+          .isPresent()) {
+        return Optional.of(
+            invalid(
+                "EndpointSpec: a port named "
+                    + PortConfig.HOST_IP
+                    + "ADDRESS needs ingress mode and an address such as 127.0.0.1"));
+      }
       String key = port.publishedPortOrZero() + "/" + port.protocolOrDefault();
       if (port.publishedPortOrZero() != 0 && !published.add(key)) {
         return Optional.of(invalid("EndpointSpec: duplicate published ports provided"));

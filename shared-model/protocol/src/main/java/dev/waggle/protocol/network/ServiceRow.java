@@ -6,12 +6,15 @@ import dev.waggle.model.meta.Copies;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * A service that is on an overlay network or publishes a port on every node.
  *
  * @param stack its label {@code com.docker.stack.namespace}
  * @param keepsClientAddress false if its tasks see the ingress address of the receiving node
+ * @param loopbackPorts apart from the other ports, so that older agents leave them closed
  */
 @RecordBuilder
 public record ServiceRow(
@@ -20,11 +23,26 @@ public record ServiceRow(
     Optional<String> stack,
     boolean keepsClientAddress,
     List<Presence> networks,
-    List<MeshPort> ports)
+    List<MeshPort> ports,
+    List<LoopbackPort> loopbackPorts)
     implements ServiceRowBuilder.With {
   public ServiceRow {
     networks = Copies.of(networks);
     ports = Copies.of(ports);
+    loopbackPorts = Copies.of(loopbackPorts);
+  }
+
+  /** A port that each node serves only to its own programs, at this address. */
+  public record LoopbackPort(String address, MeshPort port) {}
+
+  public List<MeshPort> allPorts() {
+    return Stream.concat(ports.stream(), loopbackPorts.stream().map(LoopbackPort::port)).toList();
+  }
+
+  /** Calls the action with each port, and with its address if it is a loopback port. */
+  public void forEachPort(BiConsumer<MeshPort, Optional<String>> action) {
+    ports.forEach(port -> action.accept(port, Optional.empty()));
+    loopbackPorts.forEach(one -> action.accept(one.port(), Optional.of(one.address())));
   }
 
   /**

@@ -100,7 +100,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
 
   private boolean servesPorts() {
     return row.ingress()
-        && site.table().services().stream().anyMatch(service -> !service.ports().isEmpty());
+        && site.table().services().stream().anyMatch(service -> !service.allPorts().isEmpty());
   }
 
   /** Whether the network predates the upgrade to engine 28, whose firewall then blocks it. */

@@ -10,8 +10,6 @@ import dev.waggle.agent.adapter.engine.docker.translate.MountTranslator;
 import dev.waggle.agent.core.content.FilePlaces;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.Ipv6Pool;
-import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -147,9 +145,9 @@ final class TaskDns {
                 .orElse(container.substring(0, Math.min(SHORT_ID, container.length()))),
             task.task().attachmentsOrEmpty().stream()
                 .filter(TaskDns::isUserDefined)
-                .flatMap(TaskDns::addresses)
+                .flatMap(HostsFile::addresses)
                 .toList(),
-            spec(task).hosts().orElse(List.of()),
+            HostsFile.extraLines(task),
             this::hostGateways);
     try {
       pins.write(task.id(), text);
@@ -228,13 +226,6 @@ final class TaskDns {
                     bridge.subnet(),
                     attachment.network().spec().isInternal(),
                     attachment.network().spec().isIngress()));
-  }
-
-  private static Stream<String> addresses(NetworkAttachment attachment) {
-    Optional<Ipv6Pool> ipv6 = OverlayPools.of(attachment.network().ipamOptions()).ipv6();
-    return attachment.addresses().stream()
-        .map(Ipv4::withoutLength)
-        .flatMap(ip -> Stream.concat(Stream.of(ip), ipv6.map(pool -> pool.address(ip)).stream()));
   }
 
   private static boolean isUserDefined(NetworkAttachment attachment) {

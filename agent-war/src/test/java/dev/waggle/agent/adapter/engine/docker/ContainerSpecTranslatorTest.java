@@ -15,6 +15,7 @@ import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.GenericResource;
@@ -245,5 +246,26 @@ class ContainerSpecTranslatorTest {
         .containsExactly("a.test/gpu=0", "a.test/gpu=2");
     assertThat(host.at("/Devices/0/PathInContainer").asText()).isEqualTo("/dev/tty1");
     assertThatThrownBy(() -> sent(task)).isInstanceOf(EngineFailure.Fatal.class);
+  }
+
+  @Test
+  void own_names_lead_to_the_task_if_they_are_its_aliases_and_no_extra_hosts() {
+    AssignedTask task =
+        taskWith("'Hosts':['10.9.9.9 www']")
+            .withServiceLabels(Map.of(Label.OWN_NAMES.key(), "api, www,db"));
+    NetworkAttachment attachment =
+        EngineJson.log()
+            .fromJson(
+                "{'Network':{'ID':'%s'},'Addresses':['10.0.1.5/24'],'Aliases':['api','www','all']}"
+                    .formatted("n".repeat(25))
+                    .replace('\'', '"'),
+                NetworkAttachment.class);
+
+    assertThat(
+            hostConfigOf(
+                    task.withTask(
+                        task.task().withNetworksAttachments(Optional.of(List.of(attachment)))))
+                .getExtraHosts())
+        .containsExactly("www:10.9.9.9", "api:10.0.1.5");
   }
 }

@@ -145,7 +145,7 @@ record TableNetworks(NetworkTable table) {
           tasks.getOrDefault(Optional.of(service.id()), List.of());
       if (vip.isPresent() || !ownTasks.isEmpty()) {
         List<String> ports =
-            service.ports().stream()
+            service.allPorts().stream()
                 .filter(port -> row.ingress())
                 .map(port -> NetworkService.port(port.target(), port.published()))
                 .toList();

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.commands.stack.DesiredStack;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
 import dev.waggle.manager.core.commands.stack.ImagePins;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
+import dev.waggle.manager.core.commands.stack.LoopbackPorts;
 import dev.waggle.manager.core.commands.stack.SentLogins;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.StackData;
@@ -52,15 +53,17 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   public static StackFiles load(Stack stack, DeployRequest request) {
     KeptInputs.Completed inputs = KeptInputs.complete(stack, request);
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
+    int rules = request.rules().orElseGet(() -> stack.rules(dialect));
     return new StackFiles(
         stack,
-        request.withDialect(Optional.of(dialect)),
+        request.withDialect(Optional.of(dialect)).withRules(Optional.of(rules)),
         ComposeLoader.load(
             stack.name(),
             dialect,
             inputs.source(),
             Sources.of(inputs.source(), inputs.secrets(), builtImages(stack, request)),
-            stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of()));
+            stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of(),
+            rules));
   }
 
   private static BuiltImages builtImages(Stack stack, DeployRequest request) {
@@ -98,7 +101,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   /** Builds the deploy command. Queries the registries and nodes, which may take seconds. */
   public StackCommand command(HostEngine engine, NodeDisks disks) {
     Dialect dialect = request.dialect().orElseThrow();
-    int rules = request.rules().orElseGet(() -> stack.rules(dialect));
+    int rules = request.rules().orElseThrow();
     if (rules != StackMemory.AS_WRITTEN && rules != StackMemory.DATA_STAYS) {
       throw new RejectedException(Rejection.badParameter("Rules must be 1 or 2"));
     }
@@ -171,7 +174,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
     return StackCommand.deploy(
         stack.name(),
         new StackData(stack, loaded.binds(), request.directories().orElse(Map.of()), disks)
-            .applyTo(wanted),
+            .applyTo(LoopbackPorts.fit(stack, wanted)),
         new StackCommand.Options(request.check(), request.message(), request.strict()),
         new LogCodec());
   }

@@ -8,11 +8,13 @@ import dev.waggle.manager.core.state.lookup.TaskNames;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.container.DnsConfig;
 import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.template.Template;
@@ -20,6 +22,7 @@ import dev.waggle.model.template.TemplateException;
 import dev.waggle.model.template.TemplateScope;
 import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.protocol.network.MeshPort;
+import dev.waggle.protocol.network.ServiceRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Builds the network table's rows for tasks and standalone containers. */
 final class MemberRows {
@@ -129,14 +133,26 @@ final class MemberRows {
             .orElse(List.of()));
   }
 
-  /** A task of an older spec serves a port if its published or its target port matches. */
+  /** A task that was deployed for loopback serves no public port: it may lack the new password. */
   private static List<MeshPort> ports(ClusterState state, RetainedSpec spec) {
-    List<MeshPort> taskPorts =
-        ObjectRows.ports(spec.endpoint().orElse(EndpointSpec.EMPTY).portsOrEmpty());
+    List<PortConfig> own = spec.endpoint().orElse(EndpointSpec.EMPTY).portsOrEmpty();
+    Service service = state.services().get(spec.serviceId()).orElse(null);
+    if (service == null || own.isEmpty()) {
+      return List.of();
+    }
+    List<MeshPort> loopback =
+        ObjectRows.loopbackPorts(service).stream().map(ServiceRow.LoopbackPort::port).toList();
+    return Stream.concat(
+            served(ObjectRows.publishedPorts(service), ObjectRows.publicPorts(own)).stream(),
+            served(loopback, ObjectRows.ports(own)).stream())
+        .toList();
+  }
+
+  /** A task of an older spec serves a port if its published or its target port matches. */
+  private static List<MeshPort> served(List<MeshPort> published, List<MeshPort> taskPorts) {
     Set<MeshPort> exactPorts = new HashSet<>(taskPorts);
     List<MeshPort> served = new ArrayList<>();
-    for (MeshPort port :
-        state.services().get(spec.serviceId()).map(ObjectRows::publishedPorts).orElse(List.of())) {
+    for (MeshPort port : published) {
       if (exactPorts.contains(port)) {
         served.add(port);
       } else {

@@ -29,6 +29,7 @@ import dev.waggle.protocol.network.MeshPort;
 import dev.waggle.protocol.network.NetworkRow;
 import dev.waggle.protocol.network.NodeRow;
 import dev.waggle.protocol.network.ServiceRow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -215,7 +216,8 @@ final class ObjectRows {
                 !"node".equals(labels.get(Label.CLIENT_ADDRESS.key()))
                     && !mayBypassItsNode(state, service),
                 networks,
-                publishedPorts(service)));
+                publishedPorts(service),
+                loopbackPorts(service)));
   }
 
   /**
@@ -233,11 +235,27 @@ final class ObjectRows {
         .anyMatch(driver -> !driver.equals("bridge"));
   }
 
-  /** The ports that every node answers on for the service. */
+  /** The ports that every node answers on for the service, at all its addresses. */
   static List<MeshPort> publishedPorts(Service service) {
-    return ports(service.endpoint().portsOrEmpty()).stream()
+    return publicPorts(service.endpoint().portsOrEmpty()).stream()
         .filter(port -> port.published() != 0)
         .toList();
+  }
+
+  static List<MeshPort> publicPorts(List<PortConfig> all) {
+    return ports(all.stream().filter(port -> port.hostIp().isEmpty()).toList());
+  }
+
+  static List<ServiceRow.LoopbackPort> loopbackPorts(Service service) {
+    List<ServiceRow.LoopbackPort> rows = new ArrayList<>();
+    for (PortConfig port : service.endpoint().portsOrEmpty()) {
+      String address = port.hostIp().orElse("");
+      if (PortConfig.isLoopback(address) && !port.isDynamic()) {
+        ports(List.of(port))
+            .forEach(valid -> rows.add(new ServiceRow.LoopbackPort(address, valid)));
+      }
+    }
+    return rows;
   }
 
   /**

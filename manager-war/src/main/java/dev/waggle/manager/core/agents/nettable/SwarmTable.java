@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -214,8 +215,8 @@ final class SwarmTable {
   private void updateService(ClusterState state, ServiceId id) {
     Optional<ServiceRow> row =
         state.services().get(id).flatMap(service -> ObjectRows.service(state, service));
-    if (!services.set(id.value(), row).map(ServiceRow::ports).equals(row.map(ServiceRow::ports))
-        && !isNew) {
+    Function<ServiceRow, List<?>> ports = one -> List.of(one.ports(), one.loopbackPorts());
+    if (!services.set(id.value(), row).map(ports).equals(row.map(ports)) && !isNew) {
       state.tasksOf(id).forEach(task -> dirtyTasks.add(task.id()));
     }
   }

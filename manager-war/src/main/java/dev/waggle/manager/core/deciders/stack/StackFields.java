@@ -241,7 +241,8 @@ public final class StackFields {
   }
 
   private static String port(PortConfig port) {
-    return port.publishedPort().map(number -> number + ":").orElse("")
+    return port.hostIp().map(ip -> ip + ":").orElse("")
+        + port.publishedPort().map(number -> number + ":").orElse("")
         + port.targetPortOrZero()
         + "/"
         + port.protocolOrDefault().apiName();

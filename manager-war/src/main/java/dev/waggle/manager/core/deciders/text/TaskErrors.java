@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -228,7 +229,9 @@ public final class TaskErrors {
             words.stream().flatMap(TaskErrors::valueAfterEquals),
             driverOptions(spec.taskTemplate()),
             container.labels().orElse(Map.of()).values().stream(),
-            spec.serviceLabels().values().stream())
+            spec.serviceLabels().entrySet().stream()
+                .filter(label -> !label.getKey().equals(Label.OWN_NAMES.key()))
+                .map(Map.Entry::getValue))
         .flatMap(Function.identity())
         // Also hide the text between template actions, since the engine quotes expanded values.
         .flatMap(

@@ -4,12 +4,15 @@ import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PublishedPorts;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.policy.Label;
 import java.util.Optional;
 
 /** The rules of {@link SpecWrite} for updates and rollbacks. */
@@ -28,6 +31,17 @@ final class SpecRules {
         };
     return Verdict.of(
         next, ImageAdmission.refusal(write.draft().state(), image).filter(any -> isNew));
+  }
+
+  /** Keeps out older managers, whatever the cause: they would open a loopback port to everybody. */
+  static Verdict<Service> networkFeatures(SpecWrite write, Service next) {
+    boolean hasPort = next.spec().hasLoopbackPort();
+    if (write.cause() == Cause.AUTOSCALE
+        || !(hasPort || next.spec().labelsOrEmpty().containsKey(Label.OWN_NAMES.key()))) {
+      return Verdict.accepted(next);
+    }
+    Feature needed = hasPort ? Feature.LOOPBACK_PORTS : Feature.OWN_NAMES;
+    return Verdict.of(next, Features.require(write.draft(), write.context(), needed));
   }
 
   /** Chooses the spec that a rollback will restore. */

@@ -36,6 +36,7 @@ public record SpecWrite(
       List.of(
           SpecRules::storedImage,
           PolicyRules::admission,
+          SpecRules::networkFeatures,
           change(SpecRules::previousSpec),
           change(SpecRules::rollingUpdate),
           change(PolicyRules::policiesAndReplicas),

@@ -48,13 +48,15 @@ public record OpenPort(
         open.total() == 0
             ? "Not open on any node"
             : "Open on "
+                + port.hostIp().map(ip -> ip + " of ").orElse("")
                 + (open.total() == 1 ? open.names().get(0) : where)
                 + (inMesh && service.running() == 0 ? ", but no task runs" : ""));
   }
 
   /** Returns a text such as "8080→80/tcp". */
   static String brief(PortConfig port) {
-    return (port.publishedPortOrZero() == 0 ? "*" : Long.toString(port.publishedPortOrZero()))
+    return port.hostIp().map(ip -> ip + ":").orElse("")
+        + (port.publishedPortOrZero() == 0 ? "*" : Long.toString(port.publishedPortOrZero()))
         + "→"
         + port.targetPortOrZero()
         + "/"

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.state.lookup;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.Service;
-import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -21,7 +20,7 @@ public final class PublishedPorts {
   /** Returns a rejection if a service other than {@code self} has one of the spec's ports. */
   public static Optional<Rejection> conflict(
       ClusterState state, ServiceSpec spec, Optional<Service> self) {
-    List<PortConfig> wanted = ports(spec);
+    List<PortConfig> wanted = spec.portsOrEmpty();
     if (wanted.isEmpty()) {
       return Optional.empty();
     }
@@ -31,8 +30,10 @@ public final class PublishedPorts {
         .findFirst();
   }
 
-  private static Optional<Rejection> conflicts(List<PortConfig> wanted, Service other) {
-    return Stream.concat(ports(other.spec()).stream(), other.endpoint().portsOrEmpty().stream())
+  /** Returns a rejection if that service has one of the ports. */
+  public static Optional<Rejection> conflicts(List<PortConfig> wanted, Service other) {
+    return Stream.concat(
+            other.spec().portsOrEmpty().stream(), other.endpoint().portsOrEmpty().stream())
         .filter(taken -> wanted.stream().anyMatch(port -> collide(port, taken)))
         .findFirst()
         .map(taken -> refusal(taken, other));
@@ -59,9 +60,5 @@ public final class PublishedPorts {
             + other.id()
             + ") as "
             + (isIngress(taken) ? "an ingress port" : "a host-published port"));
-  }
-
-  private static List<PortConfig> ports(ServiceSpec spec) {
-    return spec.endpointSpec().map(EndpointSpec::portsOrEmpty).orElse(List.of());
   }
 }

@@ -175,6 +175,7 @@ class NetworkRequestTest {
                     Optional.empty(),
                     true,
                     List.of(new ServiceRow.Presence(ov, Optional.of("10.0.4.2"), List.of())),
+                    List.of(),
                     List.of())),
             List.of(task, task.withId("t2").withDuty(MemberRow.Duty.COMING)));
     node.agent = (path, body) -> new DockerAnswer(200, EngineJson.log().toJson(table));

@@ -14,14 +14,18 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.manager.core.state.lookup.StandaloneAttachments;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
@@ -431,5 +435,26 @@ class TableFeedsTest {
                 .withForm(Optional.of(NetworkForm.LOCAL))
                 .withTroubles(List.of("port 80 is used")));
     assertThat(swarm.remark("n1")).startsWith("port 80 is used; networks are in local mode");
+  }
+
+  @Test
+  void a_loopback_port_is_hidden_from_older_nodes_and_its_task_never_serves_a_public_one() {
+    ServiceSpec open = publishing(on("web", 1), 8080, 80);
+    PortConfig port =
+        open.portsOrEmpty().get(0).withName(Optional.of(PortConfig.HOST_IP + "127.0.0.1"));
+    swarm.create(open.withEndpointSpec(Optional.of(EndpointSpec.EMPTY.withPorts(List.of(port)))));
+    swarm.work();
+    swarm.beat();
+    MemberRow first = table("n2").members().get(0);
+    assertThat(Features.isEnabled(swarm.state(), Feature.LOOPBACK_PORTS)).isTrue();
+    assertThat(table("n2").services().get(0).ports()).isEmpty();
+    assertThat(first.ports()).hasSize(1).isEqualTo(table("n2").services().get(0).allPorts());
+
+    swarm.done(swarm.updateTo(open));
+    swarm.beat();
+    assertThat(table("n2").members())
+        .filteredOn(row -> row.id().equals(first.id()))
+        .singleElement()
+        .returns(List.of(), MemberRow::ports);
   }
 }

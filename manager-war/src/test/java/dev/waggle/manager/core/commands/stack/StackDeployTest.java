@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -17,6 +18,7 @@ import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Input;
@@ -391,5 +393,21 @@ class StackDeployTest {
     labels.put("dev.waggle.volumes", "pinned");
     world.change(draft -> draft.put(db.withSpec(db.spec().withLabels(labels))));
     return file.replace("{replicas", "{labels: {dev.waggle.volumes: pinned}, replicas");
+  }
+
+  @Test
+  void a_loopback_port_that_another_stack_has_is_left_out_with_a_warning() {
+    String file = "services: {db: {image: db, ports: ['127.0.0.1:5432:5432']}}";
+    world.submit(
+        NetworkCommands.create(
+            EngineJson.api()
+                .fromJson("{\"Name\":\"ingress\",\"Ingress\":true}", NetworkSpec.class)));
+    shop.rules = Optional.of(2);
+    shop.submit(shop.command("blog", shop.request(file)));
+
+    assertThat(shop.deploy(file).notes())
+        .anyMatch(note -> note.text().contains("service blog_db has that number"));
+    assertThat(world.stored("shop_db").spec().portsOrEmpty()).isEmpty();
+    assertThat(shop.plan(file).changes()).isEmpty();
   }
 }

@@ -4,6 +4,7 @@ import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.spec.network.PortConfig;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -120,5 +121,13 @@ public record ServiceSpec(
 
   public String imageOrEmpty() {
     return taskTemplateOrEmpty().imageOrEmpty();
+  }
+
+  public List<PortConfig> portsOrEmpty() {
+    return endpointSpec.map(EndpointSpec::portsOrEmpty).orElse(List.of());
+  }
+
+  public boolean hasLoopbackPort() {
+    return portsOrEmpty().stream().anyMatch(port -> port.hostIp().isPresent());
   }
 }

@@ -174,8 +174,7 @@ public final class ContainerSpecTranslator {
   }
 
   private void fillHostsAndDns(HostConfig host) {
-    container
-        .hosts()
+    Optional.of(HostsFile.extraLines(assigned))
         .filter(hosts -> !hosts.isEmpty())
         .map(hosts -> hosts.stream().flatMap(ContainerSpecTranslator::extraHosts))
         .ifPresent(hosts -> host.withExtraHosts(hosts.toArray(String[]::new)));

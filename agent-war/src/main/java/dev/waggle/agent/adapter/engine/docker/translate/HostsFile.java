@@ -1,7 +1,18 @@
 package dev.waggle.agent.adapter.engine.docker.translate;
 
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
+import dev.waggle.model.net.OverlayPools;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.policy.Label;
+import dev.waggle.protocol.AssignedTask;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The {@code /etc/hosts} of a task: what the engine would write, without the line for ingress. */
 public final class HostsFile {
@@ -39,5 +50,33 @@ public final class HostsFile {
     String names = dot > 0 ? hostname + " " + hostname.substring(0, dot) : hostname;
     addresses.forEach(ip -> text.append(ip).append('\t').append(names).append('\n'));
     return text.toString();
+  }
+
+  /**
+   * Returns the spec's hosts, and the task's addresses for its {@link Label#OWN_NAMES}. Only
+   * aliases count, so a one-off job with a copy of the label still reaches the service.
+   */
+  public static List<String> extraLines(AssignedTask task) {
+    List<String> lines = new ArrayList<>(task.spec().containerOrEmpty().hosts().orElse(List.of()));
+    Set<String> names =
+        new HashSet<>(
+            List.of(task.serviceLabels().getOrDefault(Label.OWN_NAMES.key(), "").split("[,\\s]+")));
+    names.remove("");
+    lines.forEach(line -> List.of(line.split("\\s+")).forEach(names::remove));
+    for (NetworkAttachment attachment : task.task().attachmentsOrEmpty()) {
+      for (String alias : attachment.aliases().orElse(List.of())) {
+        if (names.contains(alias)) {
+          addresses(attachment).forEach(ip -> lines.add(ip + " " + alias));
+        }
+      }
+    }
+    return lines;
+  }
+
+  public static Stream<String> addresses(NetworkAttachment attachment) {
+    Optional<Ipv6Pool> ipv6 = OverlayPools.of(attachment.network().ipamOptions()).ipv6();
+    return attachment.addresses().stream()
+        .map(Ipv4::withoutLength)
+        .flatMap(ip -> Stream.concat(Stream.of(ip), ipv6.map(pool -> pool.address(ip)).stream()));
   }
 }

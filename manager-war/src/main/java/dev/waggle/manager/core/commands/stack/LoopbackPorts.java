@@ -1,0 +1,68 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.decision.NodeNames;
+import dev.waggle.manager.core.state.lookup.PublishedPorts;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Note;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Fits a stack's loopback ports into the swarm, where a port number belongs to one service. */
+public final class LoopbackPorts {
+  private LoopbackPorts() {}
+
+  /** Leaves out those that another stack has: the two may come from different machines. */
+  public static DesiredStack fit(Stack stack, DesiredStack wanted) {
+    List<Note> notes = new ArrayList<>(wanted.notes());
+    List<ServiceSpec> services = new ArrayList<>();
+    for (ServiceSpec spec : wanted.services()) {
+      Note place = wanted.places().getOrDefault(spec.nameOrEmpty(), Note.warning(""));
+      services.add(
+          spec.hasLoopbackPort()
+              ? withoutTaken(
+                  stack, spec, text -> notes.add(place.withMessage(Note.Level.WARNING, text)))
+              : spec);
+    }
+    List<Node> older =
+        stack.state().nodes().stream()
+            .filter(node -> !node.supports(Feature.LOOPBACK_PORTS))
+            .toList();
+    if (!older.isEmpty() && services.stream().anyMatch(ServiceSpec::hasLoopbackPort)) {
+      notes.add(
+          Note.info(
+              "loopback ports stay closed on " + NodeNames.of(older) + ": upgrade Waggle there"));
+    }
+    return wanted.withServices(services).withNotes(notes);
+  }
+
+  private static ServiceSpec withoutTaken(Stack stack, ServiceSpec spec, Consumer<String> warn) {
+    List<Service> others =
+        stack.state().services().stream()
+            .filter(other -> !stack.name().equals(other.spec().labelsOrEmpty().get(Labels.STACK)))
+            .filter(other -> PublishedPorts.conflicts(spec.portsOrEmpty(), other).isPresent())
+            .toList();
+    List<PortConfig> free = new ArrayList<>();
+    for (PortConfig port : spec.portsOrEmpty()) {
+      others.stream()
+          .filter(
+              other ->
+                  port.hostIp().isPresent()
+                      && PublishedPorts.conflicts(List.of(port), other).isPresent())
+          .findFirst()
+          .ifPresentOrElse(
+              other ->
+                  warn.accept(
+                      "port %s is not published, because service %s has that number on all nodes: choose another under ports"
+                          .formatted(port.publishedPortOrZero(), other.name())),
+              () -> free.add(port));
+    }
+    return spec.withEndpointSpec(spec.endpointSpec().map(endpoint -> endpoint.withPorts(free)));
+  }
+}

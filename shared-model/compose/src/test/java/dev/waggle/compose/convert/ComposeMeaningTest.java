@@ -1,0 +1,81 @@
+package dev.waggle.compose.convert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.compose.ComposeLoader;
+import dev.waggle.compose.LoadedStack;
+import dev.waggle.compose.Sources;
+import dev.waggle.compose.export.ComposeExport;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.stack.StackSpecs;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The translations of the rules 2. Under the rules 1 none of them happens. */
+class ComposeMeaningTest {
+  private static LoadedStack load(String yaml, int rules) {
+    StackSource source = Stacks.source(yaml);
+    LoadedStack loaded =
+        ComposeLoader.load("demo", Dialect.COMPOSE, source, Sources.of(source), Set.of(), rules);
+    assertThat(loaded.notes()).noneMatch(Note::isError);
+    return loaded;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ports: ["127.0.0.2:53-54:63-64/udp"] | host-ip=127.0.0.2,Protocol:udp,TargetPort:64,PublishedPort:54
+      ports: ["127.0.0.1::1", "127.0.0.1::2"] | host-ip=127.0.0.1,Protocol:tcp,TargetPort:2
+      ports: [{target: 1, host_ip: 127.0.0.1, mode: host}] | TargetPort:1,PublishMode:ingress
+      links: ["db:database"] | Aliases:[database,db]
+      links: [db, web] | depends-on:db,dev
+      container_name: site + networks: {default: {aliases: [www, db]}} | own-names:web,site,www}
+      scale: 2 + container_name: site + healthcheck: {test: wget http://site:80/} | own-names:site}
+      healthcheck: {test: a, interval: 10s, retries: 5} | StartPeriod:60000000000
+      healthcheck: {test: a, interval: 2s} | StartInterval:2000000000
+      """)
+  void only_the_rules_2_add(String entry, String json) {
+    LoadedStack loaded = load(Stacks.with(entry), 2);
+    assertThat(Stacks.json(loaded)).contains(json);
+    assertThat(loaded.notes()).allMatch(note -> note.level() == Note.Level.INFO);
+    assertThat(Stacks.json(load(Stacks.with(entry), 1))).doesNotContain(json);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ports: ["10.0.0.1:80:80", "[::1]:81:80", "127.0.0.256:82:80"] | TargetPort
+      scale: 2 | own-names:web
+      healthcheck: {test: a} | StartPeriod
+      healthcheck: {interval: 1s} | StartPeriod
+      healthcheck: {test: a, interval: 1s} + deploy: {update_config: {}} | StartPeriod
+      links: [db] + depends_on: {db: {condition: service_started, required: false}} | depends-on
+      """)
+  void the_rules_2_leave_out(String entry, String json) {
+    assertThat(Stacks.json(load(Stacks.with(entry), 2))).doesNotContain(json);
+  }
+
+  @Test
+  void an_export_keeps_a_port_on_loopback() {
+    StackSpecs specs =
+        load(Stacks.with("ports: ['127.0.0.1:80:80'] + links: ['db:sql']"), 2).specs();
+    String yaml = ComposeExport.of("demo", Dialect.COMPOSE, specs);
+    assertThat(yaml).contains("host_ip").doesNotContain("host-ip", "cannot say");
+    assertThat(Stacks.json(load(yaml, 1))).doesNotContain("TargetPort");
+  }
+
+  @Test
+  void labels_for_traefik_get_a_note_that_strict_passes() {
+    assertThat(load(Stacks.with("labels: [traefik.enable=true]"), 1).notes())
+        .singleElement()
+        .matches(note -> !note.strict().isError() && note.text().contains("deploy.labels"));
+  }
+}
