@@ -3,6 +3,7 @@ package dev.waggle.cli;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Subcommand;
+import dev.waggle.cli.stack.ContainerCommand;
 import dev.waggle.model.meta.Spelling;
 import java.lang.reflect.Field;
 import java.util.Collection;
@@ -22,7 +23,8 @@ record Parser(CommandSpec model) {
         .expandAtFiles(false)
         .overwrittenOptionsAllowed(true)
         .allowOptionsAsOptionParameters(true)
-        .posixClusteredShortOptionsAllowed(false)
+        .posixClusteredShortOptionsAllowed(model.name().matches("stack (exec|run|logs)"))
+        .stopAtPositional(model.userObject() instanceof ContainerCommand)
         .unmatchedArgumentsAllowed(true)
         .endOfOptionsDelimiter("\0"); // so that options after "--" are still parsed
     ParseResult result;
@@ -38,8 +40,13 @@ record Parser(CommandSpec model) {
     if (!result.unmatched().isEmpty()) {
       throw unexpected(result.unmatched().get(0));
     }
+    int foreign =
+        model.userObject() instanceof ContainerCommand parsed ? parsed.command().size() : 0;
     for (ArgSpec argument : result.matchedArgs()) {
-      for (String value : values(argument, words)) {
+      if (argument.isPositional() && argument.paramLabel().equals("COMMAND")) {
+        continue; // a container's command may have any words
+      }
+      for (String value : values(argument, words.subList(0, words.size() - foreign))) {
         if (argument.isPositional() && value.startsWith("-")) {
           throw unexpected(value);
         }

@@ -17,10 +17,14 @@ import dev.waggle.cli.policy.ExplainCommand;
 import dev.waggle.cli.policy.SettingsCommand;
 import dev.waggle.cli.stack.ConfigCommand;
 import dev.waggle.cli.stack.DeployCommand;
+import dev.waggle.cli.stack.DockerStackCommand;
+import dev.waggle.cli.stack.ExecCommand;
 import dev.waggle.cli.stack.ExportCommand;
 import dev.waggle.cli.stack.HistoryCommand;
+import dev.waggle.cli.stack.LogsCommand;
 import dev.waggle.cli.stack.PlanCommand;
 import dev.waggle.cli.stack.RollbackCommand;
+import dev.waggle.cli.stack.RunCommand;
 import dev.waggle.cli.top.TopCommand;
 import dev.waggle.cli.up.UpCommand;
 import dev.waggle.cli.volume.VolumeCommand;
@@ -49,6 +53,13 @@ public final class Waggle {
           RollbackCommand.class,
           HistoryCommand.class,
           ExportCommand.class,
+          LogsCommand.class,
+          ExecCommand.class,
+          RunCommand.class,
+          DockerStackCommand.Ls.class,
+          DockerStackCommand.Ps.class,
+          DockerStackCommand.Services.class,
+          DockerStackCommand.Rm.class,
           TopCommand.class,
           VolumeCommand.class,
           ImageCommands.Add.class,
@@ -73,9 +84,18 @@ public final class Waggle {
   private static final String DOCKER_COMMANDS =
       "(service|secret|config|network|swarm|context|system|container|plugin)( [a-z-]+)?"
           + "|image (build|history|import|inspect|load|prune|pull|push|save|tag)"
-          + "|ps|logs|exec|run|inspect|info|events|stats|login|volume (create|inspect|rm|prune|update)"
-          + "|node (ls|list|ps|inspect|update|promote|demote|rm|remove)"
-          + "|stack (ls|list|ps|services|rm|remove|down)";
+          + "|inspect|info|events|stats|login|volume (create|inspect|rm|prune|update)"
+          + "|node (ls|list|ps|inspect|update|promote|demote|rm|remove)";
+
+  /** What to type instead of Compose's commands, keyed by a regular expression. */
+  private static final Map<String, String> COUNTERPARTS =
+      Map.of(
+          "stack (up|create|pull)", "use \"waggle stack deploy\"",
+          "stack (build|push)", "use \"waggle stack deploy --build\"",
+          "(stack )?down", "use \"waggle stack rm NAME\", which keeps the volumes",
+          "stack restart", "use \"docker service update --force STACK_SERVICE\"",
+          "stack (start|stop|scale)", "use \"docker service scale STACK_SERVICE=N\"; 0 stops it",
+          "stack (top|stats)", "use \"waggle top --stack NAME\"");
 
   private Waggle() {}
 
@@ -93,17 +113,22 @@ public final class Waggle {
     String twoWords =
         rest.size() < 2
             ? oneWord
-            : (oneWord + " " + rest.get(1)).replaceFirst("^(volume|image) list$", "$1 ls");
+            : (oneWord + " " + rest.get(1))
+                .replaceFirst("^(stack|volume|image) list$", "$1 ls")
+                .replace("stack remove", "stack rm");
     String name = commands.containsKey(twoWords) ? twoWords : oneWord;
     boolean known = commands.containsKey(name) || !commandsIn(name).isEmpty();
     Failure failure;
     try {
       for (String typed : List.of(twoWords, oneWord)) {
+        COUNTERPARTS.forEach((verbs, advice) -> Failure.require(!typed.matches(verbs), advice));
         Failure.require(
             !typed.matches(DOCKER_COMMANDS),
             "use \"docker " + typed + "\", with DOCKER_HOST or a context set to a Waggle node");
       }
-      if (known && (help || rest.contains("--help") || rest.contains("-h"))) {
+      // In "stack exec db psql -h db" the option is the container's.
+      List<String> own = name.matches("stack (exec|run)") ? rest.stream().limit(3).toList() : rest;
+      if (known && (help || own.contains("--help") || own.contains("-h"))) {
         call.terminal().out().print(Help.of(name));
         return 0;
       }

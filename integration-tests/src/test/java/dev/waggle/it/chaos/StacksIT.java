@@ -104,6 +104,12 @@ class StacksIT {
         .startsWith("migrated\nhello\n")
         .contains("tmpfs /scratch");
     assertThat(user.ids("s_app s_migrate s_db")).hasSize(3);
+    assertThat(
+            stack.run(
+                7, "", "run --stack s app sh -c 'cat /etc/greeting -; exit 7' -h <compose.yaml"))
+        .startsWith("hello\n")
+        .contains("services:");
+    assertThat(user.docker("service ls")).doesNotContain("-run-");
     assertExportChangesNothing("--resolve-image never");
 
     assertThat(stack.run(3, "READY=false", "deploy --resolve-image never s"))

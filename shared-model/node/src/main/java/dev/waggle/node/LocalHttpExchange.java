@@ -3,6 +3,7 @@ package dev.waggle.node;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -96,6 +97,33 @@ public final class LocalHttpExchange implements AutoCloseable {
       }
     }
     return part;
+  }
+
+  /** The body as it arrives, or the raw connection after an upgrade. */
+  public InputStream body() throws IOException {
+    status();
+    return remaining == UNTIL_CLOSED
+        ? in
+        : new InputStream() {
+          private InputStream part = InputStream.nullInputStream();
+
+          @Override
+          public int read() throws IOException {
+            return current().read();
+          }
+
+          @Override
+          public int read(byte[] bytes, int offset, int length) throws IOException {
+            return length == 0 ? 0 : current().read(bytes, offset, length);
+          }
+
+          private InputStream current() throws IOException {
+            if (part.available() == 0) {
+              part = new ByteArrayInputStream(LocalHttpExchange.this.read());
+            }
+            return part;
+          }
+        };
   }
 
   /** The whole response, with a body of at most 16 MiB. */

@@ -83,6 +83,10 @@ public final class Paths {
   // Writes that Docker does not have.
   public static final String APPLY = V1 + "/apply";
   public static final String STACKS = V1 + "/stacks";
+
+  /** The one-off jobs of {@code waggle stack run}, by name. */
+  public static final String RUNS = V1 + "/runs";
+
   public static final String UPDATE_SERVICE = V1 + "/services/{id}/update";
   public static final String UPDATE_NODE = V1 + "/nodes/{id}/update";
   public static final String REPLACE_SECRET = V1 + "/secrets/{id}/replace";

@@ -33,6 +33,9 @@ public interface Connection extends AutoCloseable {
     return send(method, path, json, limit, LocalHttpExchange::answer);
   }
 
+  /** Opens another connection, which the caller closes. */
+  Duplex open() throws IOException;
+
   @Override
   default void close() {}
 
@@ -110,6 +113,11 @@ public interface Connection extends AutoCloseable {
 
   /** A direct connection to a unix socket, without the docker CLI. */
   record Local(Path socket) implements Connection {
+    @Override
+    public Duplex open() throws IOException {
+      return Duplex.of(socket);
+    }
+
     @Override
     public String name() {
       return "unix://" + socket;

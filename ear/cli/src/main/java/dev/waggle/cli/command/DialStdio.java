@@ -6,6 +6,7 @@ import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,8 @@ final class DialStdio implements Connection {
   }
 
   @Override
-  public <T> T send(String method, String path, String json, Duration limit, AnswerReader<T> reader)
+  public synchronized <T> T send(
+      String method, String path, String json, Duration limit, AnswerReader<T> reader)
       throws IOException {
     Process docker = idle.isPresent() && idle.get().isAlive() ? idle.get() : start();
     idle = Optional.empty();
@@ -62,12 +64,23 @@ final class DialStdio implements Connection {
     }
   }
 
+  @Override
+  public Duplex open() throws IOException {
+    Process docker = start();
+    OutputStream out = docker.getOutputStream();
+    return new Duplex(
+        docker.getInputStream(),
+        bytes -> {
+          out.write(bytes);
+          out.flush();
+        },
+        out,
+        () -> kill(docker));
+  }
+
   private Process start() throws IOException {
-    ProcessBuilder docker = new ProcessBuilder(caller.docker(), "system", "dial-stdio");
-    docker.environment().clear();
-    docker.environment().putAll(caller.environment());
     try {
-      return docker.start();
+      return new DockerCli(caller, this).command(List.of("system", "dial-stdio")).start();
     } catch (IOException e) {
       throw new IOException("it needs the docker command on the PATH", e);
     }

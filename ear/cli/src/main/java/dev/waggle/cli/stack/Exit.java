@@ -15,5 +15,8 @@ final class Exit {
 
   static final int CHANGES = 5;
 
+  /** As in {@code docker run}: the command did not start, or its end was not seen. */
+  static final int NO_STATUS = 125;
+
   private Exit() {}
 }

@@ -9,6 +9,7 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackDefaults;
@@ -18,6 +19,7 @@ import dev.waggle.model.stack.StackStatus;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -120,7 +122,12 @@ final class StackApi {
   Optional<StackDeployed> write(String stack, String route, Object request, boolean mayPlanAgain) {
     writtenStack = stack;
     deadline = polling.start(timeout);
-    HttpAnswer answer = send("POST", stack + "/" + route, EngineJson.api().toJson(request), true);
+    HttpAnswer answer =
+        send(
+            "POST",
+            Paths.STACKS + "/" + stack + "/" + route,
+            EngineJson.api().toJson(request),
+            true);
     if (answer.status() == 409 && mayPlanAgain && !mayHaveWritten) {
       return Optional.empty();
     }
@@ -134,6 +141,22 @@ final class StackApi {
     return next;
   }
 
+  /** Sends any request that is safe to repeat. Threads take turns, as they share the deadline. */
+  synchronized String call(String method, String path, String json) {
+    deadline = polling.start(GET_TIMEOUT);
+    return body(send(method, path, json, false));
+  }
+
+  <T> List<T> list(String path, String filter, String value, Class<T> element) {
+    String filters = URLEncoder.encode("{\"%s\":[\"%s\"]}".formatted(filter, value), UTF_8);
+    return EngineJson.api()
+        .listFromJson(call("GET", path + "?filters=" + filters, "").getBytes(UTF_8), element);
+  }
+
+  List<Task> tasksOf(String service) {
+    return list("/tasks", "service", service, Task.class);
+  }
+
   /** Sends one short GET for optional details. Returns empty on any failure. */
   Optional<byte[]> tryGet(String path) {
     return connection.tryGet(path, polling.minTimeout());
@@ -143,7 +166,7 @@ final class StackApi {
     if (!mayHaveWritten) {
       deadline = polling.start(Collections.min(List.of(timeout, timeoutOf(method))));
     }
-    return send(method, stack + "/" + route, json, false);
+    return send(method, Paths.STACKS + "/" + stack + "/" + route, json, false);
   }
 
   private static Duration timeoutOf(String method) {
@@ -155,11 +178,7 @@ final class StackApi {
       String problem;
       try {
         HttpAnswer answer =
-            connection.send(
-                method,
-                Paths.STACKS + "/" + path,
-                json,
-                deadline.requestTimeout(timeoutOf(method)));
+            connection.send(method, path, json, deadline.requestTimeout(timeoutOf(method)));
         mayHaveWritten |= writes && answer.status() / 100 != 4;
         boolean retry = answer.status() >= 500 && isTransient(DockerClient.error(answer));
         hasConnected = true;

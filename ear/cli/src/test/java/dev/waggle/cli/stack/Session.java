@@ -32,6 +32,7 @@ final class Session {
 
   final Path project;
   final Map<String, String> environment = new HashMap<>();
+  final List<String> requests = new CopyOnWriteArrayList<>();
   String input = "";
   boolean onTerminal;
   Duration shortestRequest = Duration.ofMinutes(1);
@@ -102,7 +103,12 @@ final class Session {
   }
 
   private String serve(String request) {
-    String route = request.split("[ ?]", 3)[1].replace("/waggle/v1/stacks/shop/", "");
+    String route =
+        request
+            .split("[ ?]", 3)[1]
+            .replace("/waggle/v1/stacks/shop/", "")
+            .replaceAll("shop_\\w+-run-[\\w.]+", "JOB");
+    requests.add(request.split(" ", 2)[0] + " " + route);
     sent(route).add(request.split("\r\n\r\n", 2)[1]);
     List<String> all = answers.getOrDefault(route, List.of(error(404, "page not found")));
     return all.get(Math.min(sent(route).size(), all.size()) - 1);

@@ -231,7 +231,13 @@ class StackCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ps shop, docker stack ps",
+    "up -d, waggle stack deploy",
+    "down, waggle stack rm",
+    "restart web, docker service update --force",
+    "exec web, needs a command",
+    "run -p 80 web, takes no requests",
+    "run --entrypoint a|b web, shell operator",
+    "logs --since monday, like 10m",
     "apply, waggle help stack",
     "deploy --remove-orphans, use --prune",
     "deploy --timeout 5, like 90s",

@@ -23,6 +23,7 @@ import dev.waggle.manager.adapter.rest.network.NetworksResource;
 import dev.waggle.manager.adapter.rest.peer.AdmissionResource;
 import dev.waggle.manager.adapter.rest.peer.ProbeResource;
 import dev.waggle.manager.adapter.rest.peer.ShownResource;
+import dev.waggle.manager.adapter.rest.stack.RunsResource;
 import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.node.Hosting;
@@ -70,6 +71,7 @@ public class EngineApiApplication extends Application {
         SwarmResource.class,
         ExplainResource.class,
         ServiceComposeResource.class,
+        RunsResource.class,
         ServiceExplainResource.class,
         ViewResource.class,
         ShownResource.class,

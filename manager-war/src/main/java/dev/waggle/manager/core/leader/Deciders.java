@@ -19,6 +19,7 @@ import dev.waggle.manager.core.deciders.policy.StartGate;
 import dev.waggle.manager.core.deciders.policy.StartOrder;
 import dev.waggle.manager.core.deciders.policy.VolumePinner;
 import dev.waggle.manager.core.deciders.reap.HistoryTrimmer;
+import dev.waggle.manager.core.deciders.reap.OneOffReaper;
 import dev.waggle.manager.core.deciders.reap.PayloadReaper;
 import dev.waggle.manager.core.deciders.reap.SessionExpiry;
 import dev.waggle.manager.core.deciders.reap.TaskReaper;
@@ -54,7 +55,8 @@ public final class Deciders {
   public static List<Decider> inOrder(
       Dispatcher dispatcher, ControlLimits limits, Predicate<ClusterState> isSettled) {
     List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
-    List<Decider> pausable = new ArrayList<>(List.of(new Autoscaler(dispatcher.usage())));
+    List<Decider> pausable =
+        new ArrayList<>(List.of(new Autoscaler(dispatcher.usage()), new OneOffReaper()));
     pausable.addAll(
         taskDeciders(
             new CronClock(true),

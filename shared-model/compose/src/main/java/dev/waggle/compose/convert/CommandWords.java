@@ -9,7 +9,7 @@ import java.util.List;
  * comments. Only Compose supports {@code \n} and {@code \t}, keeps a command substitution in one
  * word, and stops at a shell operator.
  */
-final class CommandWords {
+public final class CommandWords {
   private final List<String> words = new ArrayList<>();
   private final StringBuilder word = new StringBuilder();
   private final String line;
@@ -19,7 +19,7 @@ final class CommandWords {
   private boolean malformed;
   private boolean truncated;
 
-  CommandWords(String line, Dialect dialect) {
+  public CommandWords(String line, Dialect dialect) {
     this.line = line;
     compose = dialect == Dialect.COMPOSE;
     while (pos < line.length() && !truncated) {
@@ -28,15 +28,15 @@ final class CommandWords {
     endWord();
   }
 
-  List<String> all() {
+  public List<String> all() {
     return words;
   }
 
-  boolean isMalformed() {
+  public boolean isMalformed() {
     return malformed;
   }
 
-  boolean isTruncated() {
+  public boolean isTruncated() {
     return truncated;
   }
 

@@ -31,6 +31,7 @@ public enum Feature {
   PULL_AHEAD(6, "pulling ahead"),
   LOOPBACK_PORTS(6, "a port on a loopback address"),
   OWN_NAMES(6, "the label dev.waggle.own-names"),
+  ONE_OFF(6, "waggle stack run"),
   LOCAL_DATA(6, "this label or setting for volumes"),
   JOB_TIMEOUT(6, "a timeout for a job"),
   STORED_IMAGES(6, "storing an image");

@@ -16,6 +16,7 @@ import dev.waggle.model.object.service.UpdateRun;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.service.ServiceSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -201,6 +202,11 @@ public record Service(
 
   public boolean isRunClosed() {
     return bookkeeping.policy().filter(PolicyState::runClosed).isPresent();
+  }
+
+  /** Whether this is the job of a {@code waggle stack run}. */
+  public boolean isOneOff() {
+    return spec.isJob() && OneOff.is(spec.labelsOrEmpty());
   }
 
   public boolean isUnscheduledJob() {

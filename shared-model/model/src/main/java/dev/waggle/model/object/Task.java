@@ -61,6 +61,15 @@ public record Task(
     return id.value();
   }
 
+  /** {@code service.slot.task}; where there is no slot, the node takes its place. */
+  public String fullName(String service) {
+    return service
+        + "."
+        + (slot > 0 ? Long.toString(slot) : nodeId.map(NodeId::value).orElse(""))
+        + "."
+        + id;
+  }
+
   public TaskState state() {
     return status.state();
   }

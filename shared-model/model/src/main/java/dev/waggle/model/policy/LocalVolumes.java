@@ -55,7 +55,7 @@ public final class LocalVolumes {
   }
 
   /** Returns the mount's source, with the slot and service name templates expanded. */
-  static String source(String service, Mount mount, long slot) {
+  public static String source(String service, Mount mount, long slot) {
     String source = mount.source().orElse("");
     return source.contains("{{")
         ? SERVICE

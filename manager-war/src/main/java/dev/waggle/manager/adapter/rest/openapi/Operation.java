@@ -22,7 +22,7 @@ final class Operation {
           "view",
           "The name of the view.",
           "name",
-          "The client's name.",
+          "The name of the client or run.",
           "stack",
           "The name of the stack.",
           "revision",

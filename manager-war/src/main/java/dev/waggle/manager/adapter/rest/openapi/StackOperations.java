@@ -1,11 +1,13 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
+import dev.waggle.manager.adapter.rest.stack.RunsResource;
 import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
@@ -14,6 +16,7 @@ import dev.waggle.protocol.Paths;
 /** The OpenAPI description of the routes for stacks. */
 final class StackOperations {
   private static final String STACK = Paths.STACKS + "/{stack}/";
+  private static final String RUN = Paths.RUNS + "/{name}/";
   private static final String REFUSED =
       "Nothing was done. For a mistake in the files the body also has Notes, and Missing: the files and variables to send.";
   private static final String CHANGED =
@@ -72,5 +75,19 @@ final class StackOperations {
             "exportService",
             "Writes one service as a Compose file, also one outside stacks.")
         .answers(ServiceComposeResource.ComposeText.class);
+    api.post(
+            RUN + "create",
+            "createRun",
+            "Creates a one-off job of this name from a service. Its task gets ready, and waits.")
+        .takes(RunRequest.class)
+        .mayAnswer(409, "Without a command it would start a second server on data in use.")
+        .answers(RunsResource.OneOffJob.class);
+    api.post(
+            RUN + "start/{id}",
+            "startRun",
+            "Starts the task with this full id. Attach to its container first.")
+        .answers(RunsResource.OneOffJob.class);
+    api.post(RUN + "renew", "renewRun", "Keeps the job from being removed for another minute.")
+        .answers(RunsResource.OneOffJob.class);
   }
 }

@@ -44,7 +44,7 @@ public final class OutdatedUsers {
         .flatMap(
             old ->
                 kind.usersOf(state, List.of(old)).stream()
-                    .filter(service -> service.updatedAt().isBefore(cutoff))
+                    .filter(service -> !service.isOneOff() && service.updatedAt().isBefore(cutoff))
                     .map(service -> warning(kind.typeName(), old.name(), service)));
   }
 

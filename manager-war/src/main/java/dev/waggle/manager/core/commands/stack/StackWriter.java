@@ -124,7 +124,7 @@ record StackWriter(
                           oldSpec.hasContentOf(newSpec) ? "Labels" : "Data", Action.UPDATE))));
       List<String> outsideUsers =
           users(secret, name).stream()
-              .filter(user -> !before.owns(user.spec().labelsOrEmpty()))
+              .filter(user -> !user.isOneOff() && !before.owns(user.spec().labelsOrEmpty()))
               .map(Service::name)
               .toList();
       if (!outsideUsers.isEmpty() && !oldSpec.hasContentOf(newSpec)) {

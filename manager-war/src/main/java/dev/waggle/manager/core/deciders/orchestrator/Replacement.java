@@ -136,6 +136,11 @@ final class Replacement {
    */
   Task newTask(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
+    if (service.isOneOff()) {
+      // It has no start time: its client starts it, after attaching to the container.
+      return factory.orderAfter(
+          earlier, factory.create(draft, context, service, place, TaskState.READY));
+    }
     StartCondition condition = rule.newTaskIn(draft.state(), earlier, context.clusterMillis());
     boolean waits = !condition.isMet(context.clusterMillis());
     TaskState desired = waits ? TaskState.READY : DesiredState.of(service);

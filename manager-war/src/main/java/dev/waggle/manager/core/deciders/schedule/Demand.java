@@ -10,6 +10,7 @@ import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.spec.network.EndpointSpec;
@@ -37,6 +38,7 @@ record Demand(
     boolean directories,
     boolean secretDrivers,
     boolean keepsAnonymous,
+    boolean closesStdin,
     boolean storedImage) {
 
   static Demand of(ClusterState state, RetainedSpec spec) {
@@ -58,6 +60,8 @@ record Demand(
         !spec.taskTemplate().containerOrEmpty().directoryTargets().isEmpty(),
         usesSecretDriver(state, spec),
         spec.policiesOrNone().volumeRules().keepsAnonymous().orElse(false),
+        OneOff.is(spec.serviceLabels())
+            && spec.taskTemplate().containerOrEmpty().openStdin().orElse(false),
         state.images().contains(spec.taskTemplate().imageOrEmpty()));
   }
 

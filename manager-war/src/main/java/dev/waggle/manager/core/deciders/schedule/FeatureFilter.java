@@ -31,6 +31,14 @@ record FeatureFilter(String name, Feature feature, Predicate<Demand> isNeeded, S
           Demand::keepsAnonymous,
           "keeping anonymous volumes needs a newer Waggle");
 
+  /** With an older agent the command would never see the end of its input. */
+  static final FeatureFilter ONE_OFF =
+      new FeatureFilter(
+          "standard input",
+          Feature.ONE_OFF,
+          Demand::closesStdin,
+          "a run without --interactive=false needs a newer Waggle");
+
   @Override
   public boolean accepts(NodeView view, Demand demand) {
     return !isNeeded.test(demand) || view.node().supports(feature);

@@ -17,6 +17,7 @@ final class Pipeline {
           FeatureFilter.SECRET_DRIVERS,
           FeatureFilter.DIRECTORIES,
           FeatureFilter.KEPT_VOLUMES,
+          FeatureFilter.ONE_OFF,
           new StoredImageFilter(),
           new HostPortFilter(),
           new MaxReplicasFilter(),

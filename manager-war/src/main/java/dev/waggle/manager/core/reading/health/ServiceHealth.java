@@ -102,6 +102,9 @@ public final class ServiceHealth {
   }
 
   private Health computeHealth() {
+    if (service.isOneOff()) {
+      return running() == 0 ? Health.IDLE : Health.OK; // its user sees a failure
+    }
     if (runFailure().isPresent()) {
       return Health.BAD;
     }

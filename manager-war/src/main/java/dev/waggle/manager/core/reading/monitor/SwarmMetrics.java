@@ -75,7 +75,10 @@ final class SwarmMetrics {
   static List<Metric> details(ClusterState state, Map<NodeId, ShownStatus> statuses) {
     HealthSurvey survey =
         new HealthSurvey(state, new RuntimeFacts(Optional.empty(), statuses, Authors.NONE));
-    List<Metric> metrics = new ArrayList<>(services(survey.services()));
+    // A one-off job reports to its user, and must raise no alert.
+    List<Metric> metrics =
+        new ArrayList<>(
+            services(survey.services().stream().filter(one -> !one.service().isOneOff()).toList()));
     metrics.addAll(networks(survey));
     metrics.add(
         gauge(

@@ -13,6 +13,7 @@ import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
 import dev.waggle.manager.core.deciders.image.ImageKeeper;
+import dev.waggle.manager.core.deciders.reap.OneOffReaper;
 import dev.waggle.manager.core.deciders.reap.PayloadReaper;
 import dev.waggle.manager.core.deciders.stack.StackKeeper;
 import dev.waggle.manager.core.deciders.update.ImagePulls;
@@ -129,7 +130,7 @@ public final class PolicyWorld {
 
   private List<Decider> newDeciders(UsageBook figures) {
     return Stream.of(
-            Stream.of(new Autoscaler(figures)),
+            Stream.of(new Autoscaler(figures), new OneOffReaper()),
             Deciders.taskDeciders(
                 new CronClock(true),
                 pulls.map(RollingUpdater::new).orElseGet(RollingUpdater::new),

@@ -228,6 +228,7 @@ class PipelineTest {
             "secret drivers need a newer Waggle on 4 nodes",
             "a sent directory needs a newer Waggle on 4 nodes",
             "keeping anonymous volumes needs a newer Waggle on 4 nodes",
+            "a run without --interactive=false needs a newer Waggle on 4 nodes",
             "stored images not supported on 4 nodes",
             "host-mode port already in use on 4 nodes",
             "max replicas per node limit exceed",

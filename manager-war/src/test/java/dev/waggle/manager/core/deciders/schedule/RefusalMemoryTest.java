@@ -125,6 +125,7 @@ class RefusalMemoryTest {
             false,
             false,
             false,
+            false,
             false);
     assertThat(memory.of(SPEC, less).isRefusedBy(nodeId("n1"))).isFalse();
   }

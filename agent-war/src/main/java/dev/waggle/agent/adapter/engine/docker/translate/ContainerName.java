@@ -27,14 +27,7 @@ public final class ContainerName {
     Task task = assigned.task();
     return task.name()
         .filter(name -> !name.isEmpty())
-        .orElseGet(
-            () -> {
-              String slotOrNode =
-                  task.slot() > 0
-                      ? Long.toString(task.slot())
-                      : task.nodeId().map(Object::toString).orElse("");
-              return assigned.serviceName() + "." + slotOrNode + "." + task.id();
-            });
+        .orElseGet(() -> task.fullName(assigned.serviceName()));
   }
 
   /** The spec's labels, then the task's, then the system's, which always win. */

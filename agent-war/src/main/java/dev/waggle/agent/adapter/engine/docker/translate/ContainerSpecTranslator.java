@@ -15,6 +15,7 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.core.content.FilePlaces;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.Healthcheck;
@@ -99,6 +100,9 @@ public final class ContainerSpecTranslator {
     container.hostname().filter(h -> !h.isEmpty()).ifPresent(request::withHostName);
     container.tty().ifPresent(request::withTty);
     container.openStdin().ifPresent(request::withStdinOpen);
+    if (OneOff.is(assigned.serviceLabels())) {
+      request.withStdInOnce(true); // or the command would never see the end of its input
+    }
     container.stopSignal().filter(s -> !s.isEmpty()).ifPresent(request::withStopSignal);
     container.healthcheck().ifPresent(check -> request.withHealthcheck(healthCheck(check)));
     // An engine that shuts down stops its containers itself, with this timeout.
@@ -133,6 +137,7 @@ public final class ContainerSpecTranslator {
     container.readOnly().ifPresent(host::withReadonlyRootfs);
     container.sysctls().ifPresent(host::withSysctls);
     MountTranslator.setRaw(host, "OomScoreAdj", container.oomScoreAdj());
+    MountTranslator.setRaw(host, "ConsoleSize", OneOff.size(assigned.serviceLabels()));
     List<Mount> mounts = new ArrayList<>();
     container.mountsOrEmpty().forEach(mount -> mounts.add(MountTranslator.translate(mount)));
     List<String> binds = new ArrayList<>();

@@ -1,0 +1,93 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Duplex;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.model.stack.RunRequest;
+import dev.waggle.node.Threads;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Copies the standard streams between the user and a container, each direction on a thread. */
+record Attachment(Duplex connection, Terminal terminal, RunRequest request) {
+  private static final int BUFFER_BYTES = 32 << 10;
+
+  /**
+   * A run cannot be attached again, so take keys that nobody types. Docker's would delay Ctrl-P.
+   */
+  private static final String DETACH_KEYS =
+      "ctrl-%5E,ctrl-%40,ctrl-%5E,ctrl-%40,ctrl-_,q,ctrl-%5E,z";
+
+  /** Returns once the engine has attached. The future ends with the output, and has its failure. */
+  CompletableFuture<Optional<Failure>> start(String containerPath) throws IOException {
+    DataInputStream output =
+        connection.request(
+            "POST",
+            containerPath
+                + "/attach?stream=1&stdout=1&stderr=1&stdin="
+                + request.openStdin()
+                + "&detachKeys="
+                + DETACH_KEYS,
+            "Connection: Upgrade",
+            "Upgrade: tcp");
+    return CompletableFuture.supplyAsync(
+        () -> copyOutput(output), work -> Threads.daemon("waggle-output", work).start());
+  }
+
+  void startInput() {
+    if (request.openStdin()) {
+      Threads.daemon("waggle-input", this::copyInput).start();
+    }
+  }
+
+  private void copyInput() {
+    Closeable end = connection.outEnd();
+    try (end) {
+      copy(terminal.in(), connection.out());
+    } catch (IOException e) {
+      // The command need not read all of its input. A lost connection also ends the output.
+    }
+  }
+
+  private Optional<Failure> copyOutput(DataInputStream output) {
+    try {
+      if (request.tty()) {
+        copy(output, bytes -> write(terminal.out(), bytes));
+      } else {
+        for (var frame = Duplex.frame(output); frame.isPresent(); frame = Duplex.frame(output)) {
+          write(frame.get().isStdout() ? terminal.out() : terminal.err(), frame.get().bytes());
+        }
+      }
+    } catch (Failure e) {
+      return Optional.of(e);
+    } catch (EOFException e) {
+      return Optional.of(
+          new Failure(Exit.NO_STATUS, "the output was cut off: the connection was lost"));
+    } catch (IOException e) {
+      // Unread input resets the connection. The container's state tells that from a lost one.
+    }
+    return Optional.empty();
+  }
+
+  private static void copy(InputStream from, Duplex.Sender to) throws IOException {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
+      to.send(Arrays.copyOf(buffer, count));
+    }
+  }
+
+  private static void write(PrintStream out, byte[] bytes) {
+    out.writeBytes(bytes);
+    if (out.checkError()) {
+      throw new Failure(
+          Exit.NO_STATUS, "cannot write the output: the pipe is closed, or the disk is full");
+    }
+  }
+}

@@ -1,0 +1,276 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Duplex;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.command.Tty;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.stack.RunRequest;
+import dev.waggle.model.task.ExitMessages;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.Threads;
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** One run, in the order that loses no byte: create, attach, start, wait, remove. */
+final class OneOffRun {
+  private static final Duration RENEWAL = Duration.ofSeconds(10);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+
+  /** A start is polled this many times as often as a rollout: every 100 ms. */
+  private static final int POLL_RATE = 5;
+
+  private static final int POLLS_PER_REPORT = 30;
+  private static final int MAX_BLOCKED_POLLS = 200;
+
+  private final RunRequest request;
+  private final StackApi api;
+  private final Terminal terminal;
+  private final Polling polling;
+  private final String name;
+  private final Tty tty = new Tty();
+  private long renewedNanos = System.nanoTime();
+  private int missedRenewals;
+  private volatile Optional<Task> started = Optional.empty();
+  private volatile boolean interrupted;
+
+  private record Container(State state) {
+    record State(String status, int exitCode) {}
+  }
+
+  OneOffRun(RunRequest request, StackApi api, Terminal terminal, Polling polling) {
+    this.request = request;
+    this.api = api;
+    this.terminal = terminal;
+    this.polling = polling;
+    // Chosen here, so that a repeated request creates no second job. A name has 63 characters.
+    name = "%.50s-run-%.8s".formatted(request.service(), UUID.randomUUID());
+  }
+
+  int run() {
+    Thread onSignal =
+        new Thread(
+            () -> {
+              interrupted = true;
+              remove();
+            });
+    Runtime.getRuntime().addShutdownHook(onSignal);
+    boolean detached = false;
+    try {
+      api.call("POST", route("create"), EngineJson.api().toJson(request));
+      Task ready = await(TaskState.READY);
+      if (!request.detach()) {
+        return runAttached(ready);
+      }
+      start(ready);
+      terminal.print(name);
+      detached = true;
+      return Exit.DONE;
+    } finally {
+      if (!detached) {
+        remove();
+      }
+      if (interrupted) {
+        // The JVM ends with the signal's status. What failed because of the signal is no news.
+        Threads.join(STOP_TIMEOUT, Thread.currentThread());
+      }
+      Runtime.getRuntime().removeShutdownHook(onSignal);
+    }
+  }
+
+  private String route(String action) {
+    return Paths.RUNS + "/" + name + "/" + action;
+  }
+
+  private void start(Task ready) {
+    started = Optional.of(ready);
+    api.call("POST", route("start/" + ready.id()), "");
+    await(TaskState.RUNNING);
+  }
+
+  private int runAttached(Task ready) {
+    String container = "/containers/" + ready.fullName(name);
+    try (Duplex connection = api.connection().open()) {
+      Attachment attachment = new Attachment(connection, terminal, request);
+      CompletableFuture<Optional<Failure>> output = attachment.start(container);
+      if (request.tty()) {
+        tty.makeRaw();
+      }
+      start(ready);
+      attachment.startInput();
+      for (String size = ""; !output.isDone(); renewIfDue()) {
+        size = request.tty() ? resize(container, size) : size;
+        output
+            .copy()
+            .completeOnTimeout(Optional.empty(), polling.pause().toNanos(), TimeUnit.NANOSECONDS)
+            .join();
+      }
+      output
+          .join()
+          .ifPresent(
+              failure -> {
+                throw failure;
+              });
+      tty.restore();
+      return exitStatus(container);
+    } catch (IOException e) {
+      throw api.connection().unreachable(e);
+    }
+  }
+
+  /** Returns the size that the container has now. */
+  private String resize(String container, String last) {
+    String size = Tty.size();
+    return !size.equals(last)
+            && trySend("POST", container + "/resize?h=" + size.replace(" ", "&w="))
+                .filter(HttpAnswer::isSuccess)
+                .isPresent()
+        ? size
+        : last;
+  }
+
+  private int exitStatus(String container) {
+    Optional<Container.State> ended =
+        tryGet(container + "/json", Container.class)
+            .map(Container::state)
+            .filter(state -> state.status().equals("exited"));
+    if (ended.isEmpty()) {
+      throw lost();
+    }
+    // A command that the swarm has stopped may exit with 0, although its work is not done.
+    if (ended.get().exitCode() == 0 && wasStopped()) {
+      throw lost();
+    }
+    started = Optional.empty();
+    return ended.get().exitCode();
+  }
+
+  private boolean wasStopped() {
+    return trySend("GET", "/services/" + name).filter(answer -> answer.status() == 404).isPresent()
+        || startedTask()
+            .filter(task -> !task.desiredState().isBefore(TaskState.SHUTDOWN))
+            .isPresent();
+  }
+
+  private Failure lost() {
+    return new Failure(
+        Exit.NO_STATUS,
+        "the run was stopped, or its connection was lost: check what the command has done before you repeat it");
+  }
+
+  /** Waits until the task has reached the state, and says what holds it up. */
+  private Task await(TaskState state) {
+    String said = "";
+    for (int polls = 1, blocked = 0; ; polls++) {
+      Optional<Task> task =
+          api.tasksOf(name).stream()
+              .filter(one -> started.map(Task::id).orElse(one.id()).equals(one.id()))
+              .max(Comparator.comparing(Task::createdAt));
+      if (task.filter(one -> one.state() == state || hasExited(one)).isPresent()) {
+        return task.get();
+      }
+      Optional<String> problem =
+          task.isEmpty()
+              ? Optional.of("the swarm starts no task: see docker info")
+              : task.get().status().err();
+      blocked = problem.isPresent() ? blocked + 1 : 0;
+      if (blocked > MAX_BLOCKED_POLLS
+          || task.filter(
+                  one ->
+                      one.state().isTerminal() || !one.desiredState().isBefore(TaskState.SHUTDOWN))
+              .isPresent()) {
+        throw problem.map(this::cannotStart).orElseGet(this::lost);
+      }
+      String doing = problem.or(() -> task.flatMap(one -> one.status().message())).orElse("");
+      if (polls % POLLS_PER_REPORT == 0 && started.isEmpty() && !doing.equals(said)) {
+        terminal.printErr("waiting: " + doing);
+        said = doing;
+      }
+      renewIfDue();
+      LockSupport.parkNanos(polling.pause().toNanos() / POLL_RATE);
+    }
+  }
+
+  private static boolean hasExited(Task task) {
+    return task.state() == TaskState.COMPLETE
+        || task.status()
+            .containerStatus()
+            .filter(
+                container ->
+                    task.status()
+                        .err()
+                        .orElse("")
+                        .startsWith(ExitMessages.exit(container.exitCode())))
+            .isPresent();
+  }
+
+  /** Has the exit status of a shell for a program that is missing or not executable. */
+  private Failure cannotStart(String why) {
+    int status =
+        !why.contains("exec: ")
+            ? Exit.NO_STATUS
+            : why.matches("(?s).*(not found|no such file).*") ? 127 : 126;
+    return new Failure(status, "cannot run " + request.service() + ": " + why);
+  }
+
+  /** Any answer will do: a swarm without a leader removes no job. */
+  private void renewIfDue() {
+    if (System.nanoTime() - renewedNanos > RENEWAL.toNanos()) {
+      renewedNanos = System.nanoTime();
+      missedRenewals =
+          trySend("POST", route("renew")).or(() -> trySend("GET", "/_ping")).isPresent()
+              ? 0
+              : missedRenewals + 1;
+      if (missedRenewals >= 3) {
+        throw lost();
+      }
+    }
+  }
+
+  /** Removes the job, and waits for its container to stop. If this fails, the lease expires. */
+  private synchronized void remove() {
+    tty.restore();
+    // Twice, because Ctrl-C also ends the docker command that carries the connection.
+    if (trySend("DELETE", "/services/" + name)
+        .or(() -> trySend("DELETE", "/services/" + name))
+        .isPresent()) {
+      Polling.Deadline deadline = polling.start(STOP_TIMEOUT);
+      for (int polls = 0;
+          startedTask().filter(task -> !task.state().isTerminal()).isPresent()
+              && deadline.awaitNextPoll();
+          polls++) {
+        if (polls == 1) {
+          terminal.printErr("stopping the container");
+        }
+      }
+    }
+    started = Optional.empty();
+  }
+
+  private Optional<Task> startedTask() {
+    return started.flatMap(task -> tryGet("/tasks/" + task.id(), Task.class));
+  }
+
+  private <T> Optional<T> tryGet(String path, Class<T> type) {
+    return trySend("GET", path)
+        .filter(HttpAnswer::isSuccess)
+        .map(answer -> EngineJson.api().fromJson(answer.body(), type));
+  }
+
+  private Optional<HttpAnswer> trySend(String method, String path) {
+    try {
+      return Optional.of(api.connection().send(method, path, "", polling.minTimeout()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.command.Tty;
+import dev.waggle.compose.convert.CommandWords;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.RunRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "stack run")
+public final class RunCommand extends ContainerCommand {
+  @Option(names = "--rm")
+  boolean remove;
+
+  @Option(names = "--no-deps")
+  boolean noDeps;
+
+  @Option(names = "--entrypoint", paramLabel = "COMMAND")
+  @Matches(regex = "(?s).*", expected = "a command")
+  Optional<String> entrypoint = Optional.empty();
+
+  @Override
+  public Map<String, String> alternatives() {
+    return Map.of(
+        "-[pP]|--publish|--service-ports|--use-aliases",
+        "a run takes no requests: deploy a service for that",
+        "-v|--volume",
+        "add the volume to the service, or pipe the data through standard input",
+        "--build|--pull",
+        "a run takes the deployed image: use waggle stack deploy first");
+  }
+
+  @Override
+  int run(Invocation call, StackApi api) {
+    List<String> program = entrypoint.map(RunCommand::split).orElse(List.of());
+    List<String> variables =
+        env.stream()
+            .flatMap(
+                entry ->
+                    entry.contains("=")
+                        ? Stream.of(entry)
+                        : Stream.ofNullable(call.caller().environment().get(entry))
+                            .map(value -> entry + "=" + value))
+            .toList();
+    boolean hasTty = hasTty(call);
+    RunRequest request =
+        new RunRequest(
+            service(call, api).name(),
+            command(),
+            program,
+            variables,
+            user,
+            workdir,
+            readsInput(),
+            hasTty,
+            hasTty ? Optional.of(Tty.size()) : Optional.empty(),
+            detach,
+            !remove);
+    return new OneOffRun(request, api, call.terminal(), polling).run();
+  }
+
+  /** One empty word tells the engine to drop the image's entrypoint. */
+  private static List<String> split(String line) {
+    CommandWords words = new CommandWords(line, Dialect.COMPOSE);
+    Failure.require(
+        !words.isMalformed() && !words.isTruncated(),
+        "--entrypoint has an open quote or a shell operator: use --entrypoint sh SERVICE -c '...'");
+    return words.all().isEmpty() ? List.of("") : words.all();
+  }
+}

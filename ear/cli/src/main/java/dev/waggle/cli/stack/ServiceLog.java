@@ -1,0 +1,96 @@
+package dev.waggle.cli.stack;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.waggle.cli.command.Duplex;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.model.object.Service;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The log stream of one service, line by line. */
+final class ServiceLog {
+  private static final Pattern LINE =
+      Pattern.compile("(\\S+) \\S*?(?<=[ ,])com\\.docker\\.swarm\\.task\\.id=(\\w+)\\S* ");
+
+  private final StackApi api;
+  private final Service service;
+  private final Duplex connection;
+  private final DataInputStream stream;
+  private final Map<String, String> slots = new HashMap<>();
+
+  /**
+   * @param task such as {@code web.2}; without a slot, the start of the task's id follows the dot
+   * @param text one character for each byte, so that no byte changes
+   */
+  record Line(ServiceLog log, String time, String task, String text) {}
+
+  ServiceLog(StackApi api, Service service, String query) {
+    this.api = api;
+    this.service = service;
+    try {
+      connection = api.connection().open();
+      stream =
+          connection.request(
+              "GET",
+              "/services/"
+                  + service.id()
+                  + "/logs?stdout=1&stderr=1&timestamps=1&details=1&"
+                  + query);
+    } catch (IOException e) {
+      throw api.connection().unreachable(e);
+    }
+  }
+
+  Optional<Line> next() {
+    try {
+      boolean tty = service.spec().taskTemplateOrEmpty().containerOrEmpty().tty().orElse(false);
+      return (tty
+              ? plainLine()
+              : Duplex.frame(stream).map(frame -> new String(frame.bytes(), ISO_8859_1)))
+          .map(this::parse);
+    } catch (IOException e) {
+      throw new Failure("lost the connection to " + api.swarm() + ": go on with --since");
+    }
+  }
+
+  private Optional<String> plainLine() throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = stream.read(); next >= 0; next = next == '\n' ? -1 : stream.read()) {
+      line.append((char) next);
+    }
+    return Optional.of(line.toString()).filter(text -> !text.isEmpty());
+  }
+
+  private Line parse(String raw) {
+    String text = raw.endsWith("\n") ? raw.substring(0, raw.length() - 1) : raw;
+    String name = StackChoice.shortName(service);
+    Matcher head = LINE.matcher(text);
+    return head.lookingAt()
+        ? new Line(
+            this, head.group(1), name + "." + slotOf(head.group(2)), text.substring(head.end()))
+        : new Line(this, "", name, text);
+  }
+
+  private String slotOf(String id) {
+    if (!slots.containsKey(id) && service.spec().isReplicated()) {
+      api.tasksOf(service.id().value())
+          .forEach(task -> slots.put(task.id().value(), Long.toString(task.slot())));
+    }
+    return slots.computeIfAbsent(id, "%.4s"::formatted);
+  }
+
+  void close() {
+    try {
+      connection.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Matches;
+import dev.waggle.compose.LoadedStack;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackName;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
+
+/** The options that name a deployed stack. By default it is the one that a deploy would write. */
+final class StackChoice {
+  @Option(names = "--stack", paramLabel = "NAME")
+  @Matches(regex = StackCommand.NAME, expected = "a name from \"waggle stack ls\"")
+  Optional<String> stack = Optional.empty();
+
+  @Option(
+      names = {"-c", "--file", "--compose-file"},
+      paramLabel = "FILE")
+  List<String> files = new ArrayList<>();
+
+  @Option(names = "--env-file", paramLabel = "FILE")
+  List<String> envFiles = new ArrayList<>();
+
+  String name(Invocation call) {
+    return stack.orElseGet(() -> nameOfProject(call));
+  }
+
+  private String nameOfProject(Invocation call) {
+    ComposeOptions options = new ComposeOptions();
+    options.files = files;
+    options.envFiles = envFiles;
+    LoadedStack loaded =
+        new Project(options, call.caller(), call.terminal().in())
+            .load(Optional.empty(), Dialect.COMPOSE);
+    if (!loaded.name().matches(StackCommand.PATH_SAFE)) {
+      call.terminal().printErr(loaded.notes());
+      throw Failure.usage("run this in the project's directory, or give --stack NAME");
+    }
+    return loaded.name();
+  }
+
+  /** Returns the services with these short or full names, or all of them for no name. */
+  List<Service> services(Invocation call, StackApi api, List<String> names) {
+    String name = name(call);
+    if (api.status(name).isEmpty()) {
+      throw new Failure(
+          "there is no stack %s: deploy it, or give --stack a name from \"waggle stack ls\""
+              .formatted(name));
+    }
+    Map<String, Service> all = new TreeMap<>();
+    api.list("/services", "label", Labels.STACK + "=" + name, Service.class)
+        .forEach(service -> all.put(shortName(service), service));
+    Set<Service> found = new LinkedHashSet<>();
+    for (String wanted : names.isEmpty() ? all.keySet() : names) {
+      Service service = all.getOrDefault(wanted, all.get(StackName.shortName(name, wanted)));
+      if (service == null) {
+        throw new Failure(
+            "stack %s has no service %s: use one of %s, or deploy it first (with its --profile)"
+                .formatted(name, wanted, String.join(", ", all.keySet())));
+      }
+      found.add(service);
+    }
+    return List.copyOf(found);
+  }
+
+  static String shortName(Service service) {
+    return StackName.shortName(service.stack().orElse(""), service.name());
+  }
+}

@@ -1,0 +1,148 @@
+package dev.waggle.cli.stack;
+
+import static dev.waggle.cli.stack.Session.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DailyCommandsTest {
+  private static final String WEB = "w".repeat(25);
+  private static final String DB = "d".repeat(25);
+  private static final String TASK = "t".repeat(25);
+  private static final String RUN = "/waggle/v1/runs/JOB/";
+
+  @TempDir Path home;
+  private Session user;
+
+  @BeforeEach
+  void deployed() throws IOException {
+    user = new Session(home);
+    String service =
+        "{'ID':'%s','Spec':{'Name':'shop_%s','Labels':{'com.docker.stack.namespace':'shop'}}}";
+    user.answer("status", Session.status(1, "converged"));
+    user.answer(
+        "/services",
+        json(200, List.of(service.formatted(WEB, "web"), service.formatted(DB, "db")).toString()));
+    user.answer("/tasks", task("running", ""));
+    for (String route : List.of(RUN + "create", RUN + "start/" + TASK, "/services/JOB")) {
+      user.answer(route, json(200, "{}"));
+    }
+    user.answer(
+        "/containers/JOB/attach",
+        "HTTP/1.1 101 UPGRADED\r\n\r\n" + frame(1, "a\0\r\n") + frame(2, "b"));
+    Files.writeString(
+            home.resolve("docker"), "#!/bin/sh\necho \"$DOCKER_HOST $*\" >\"$0.words\"; exit 7")
+        .toFile()
+        .setExecutable(true);
+  }
+
+  private static String task(String state, String error) {
+    return json(
+        200,
+        "[{'ID':'%s','Slot':2,'DesiredState':'running','Status':{'State':'%s'%s}}]"
+            .formatted(TASK, state, error.isEmpty() ? "" : ",'Err':'" + error + "'"));
+  }
+
+  private static String frame(int stream, String text) {
+    return (char) stream + "\0".repeat(6) + (char) text.length() + text;
+  }
+
+  private static String log(int... times) {
+    return "HTTP/1.1 200 OK\r\n\r\n"
+        + IntStream.of(times)
+            .mapToObj(
+                time ->
+                    frame(
+                        1, time + " a=b,com.docker.swarm.task.id=" + TASK + " line " + time + "\n"))
+            .collect(Collectors.joining());
+  }
+
+  private int runUntil(String container) {
+    user.answer("/tasks", task("ready", ""), task("complete", ""));
+    user.answer("/containers/JOB/json", json(200, "{'State':" + container + "}"));
+    return user.type("run --rm -i=false -e HOME -e UNSET web ls --rm=x -h");
+  }
+
+  @Test
+  void exec_leaves_all_words_after_the_service_to_the_command() {
+    assertThat(user.type("exec -it -u anna db psql -h db -u x --help")).as(user.err).isEqualTo(7);
+    assertThat(home.resolve("docker.words"))
+        .content()
+        .startsWith("unix://" + home)
+        .contains(
+            "--interactive=true --tty=false",
+            "--user=anna shop_db.2." + TASK + " psql -h db -u x --help");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exec --index 1 web sh, web.1 is not running", "logs wbe, 'one of db, web'"})
+  void what_is_missing_is_named(String line, String said) {
+    assertThat(user.type(line)).isEqualTo(1);
+    assertThat(user.err).contains(said);
+  }
+
+  @Test
+  void docker_stack_runs_only_against_waggle() {
+    assertThat(user.type("rm shop")).isEqualTo(1);
+    user.answer("/waggle/v1/settings", json(200, "{}"));
+    assertThat(user.type("ps -q -f name=a")).isEqualTo(7);
+    assertThat(home.resolve("docker.words"))
+        .content()
+        .contains("stack ps", "--quiet=true", "--filter=name=a")
+        .endsWith(" shop\n");
+  }
+
+  @Test
+  void logs_of_all_services_come_in_the_order_of_time() {
+    user.answer("/services/" + WEB + "/logs", log(1, 3));
+    user.answer("/services/" + DB + "/logs", log(2));
+    String[] lines = {"web.2 | line 1", "db.2  | line 2", "web.2 | line 3"};
+    assertThat(user.type("logs --since 2026-01-02")).as(user.err).isZero();
+    assertThat(user.out.lines()).containsExactly(lines);
+    assertThat(user.type("logs -f")).isZero();
+    assertThat(user.out.lines()).containsExactlyInAnyOrder(lines);
+  }
+
+  @Test
+  void run_attaches_before_the_start_and_removes_its_job() {
+    assertThat(runUntil("{'Status':'exited','ExitCode':9}")).as(user.err).isEqualTo(9);
+    assertThat(List.of(user.out, user.err)).containsExactly("a\0\r\n", "b");
+    assertThat(user.requests)
+        .containsSubsequence(
+            "POST /containers/JOB/attach", "POST " + RUN + "start/" + TASK, "DELETE /services/JOB");
+    assertThat(user.sent(RUN + "create").get(0))
+        .contains("HOME=" + home, "--rm=x")
+        .doesNotContain("UNSET");
+  }
+
+  @Test
+  void a_lost_or_stopped_run_is_no_success() {
+    assertThat(runUntil("{'Status':'running'}")).isEqualTo(125);
+    assertThat(runUntil("{'Status':'exited'}")).isZero();
+    user.answer("/services/JOB", Session.error(404, "not found"));
+    assertThat(runUntil("{'Status':'exited'}")).isEqualTo(125);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pending, no suitable node, 125",
+    "rejected, No such image, 125",
+    "failed, exec: x not found, 127"
+  })
+  void a_run_that_cannot_start_says_why(String state, String why, int status) {
+    user.answer("/tasks", task(state, why));
+    assertThat(user.type("run web x")).isEqualTo(status);
+    assertThat(user.err).contains("cannot run shop_web: " + why);
+    assertThat(user.requests).endsWith("DELETE /services/JOB");
+  }
+}

@@ -1,0 +1,47 @@
+package dev.waggle.manager.adapter.rest.stack;
+
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.adapter.rest.write.Fields;
+import dev.waggle.manager.core.commands.service.OneOffCommands;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.stack.RunRequest;
+import dev.waggle.protocol.Paths;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+
+/** The one-off jobs of {@code waggle stack run}. Docker's routes inspect and remove them. */
+@RestResource
+@Path(Paths.RUNS + "/{name}")
+public class RunsResource {
+  /** The job's service. */
+  public record OneOffJob(ServiceId id) {}
+
+  private final Proposals proposals;
+
+  @Inject
+  public RunsResource(Proposals proposals) {
+    this.proposals = proposals;
+  }
+
+  @POST
+  @Path("create")
+  public OneOffJob create(@PathParam("name") String name, byte[] body) {
+    return new OneOffJob(
+        proposals.submit(OneOffCommands.create(name, Fields.strict(body, RunRequest.class))));
+  }
+
+  @POST
+  @Path("start/{id}")
+  public OneOffJob start(@PathParam("name") String name, @PathParam("id") String task) {
+    return new OneOffJob(proposals.submit(OneOffCommands.start(name, task)));
+  }
+
+  @POST
+  @Path("renew")
+  public OneOffJob renew(@PathParam("name") String name) {
+    return new OneOffJob(proposals.submit(OneOffCommands.renew(name)));
+  }
+}

@@ -1,0 +1,200 @@
+package dev.waggle.manager.core.commands.service;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.OneOff;
+import dev.waggle.model.policy.VolumeRules;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.Healthcheck;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.service.RestartPolicy;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.stack.RunRequest;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Derives a one-off job from a service: the same container, with nothing that draws requests. */
+record OneOffSpec(ClusterState state, Service service, RunRequest request) {
+  private static final RestartPolicy NO_RESTART =
+      new RestartPolicy(
+          Optional.of("none"), Optional.empty(), Optional.empty(), Optional.empty(), Extra.NONE);
+  private static final Healthcheck NO_CHECK =
+      new Healthcheck(
+          Optional.of(List.of("NONE")),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Extra.NONE);
+
+  /** An attached run may print a database dump: keep it from the disk and the console's viewers. */
+  private static final Driver NO_LOG =
+      new Driver(Optional.of("none"), Optional.empty(), Extra.NONE);
+
+  ServiceSpec named(String name) {
+    TaskSpec template = service.spec().taskTemplateOrEmpty();
+    // The node of the data may have no room for the service's CPU and memory a second time.
+    Resources reserved =
+        new Resources(
+            Optional.empty(),
+            Optional.empty(),
+            template.reservations().genericResources(),
+            Extra.NONE);
+    TaskSpec task =
+        template
+            .withContainerSpec(container(template.containerOrEmpty()))
+            .withRestartPolicy(NO_RESTART)
+            .withPlacement(placement(template.placementOrDefault()))
+            .withResources(
+                template.resources().map(own -> own.withReservations(Optional.of(reserved))))
+            .withLogDriver(request.detach() ? template.logDriver() : Optional.of(NO_LOG))
+            .withNetworks(
+                template.networksOrEmpty().stream()
+                    .map(network -> network.withAliases(Optional.empty()))
+                    .toList());
+    return ServiceSpec.of(
+            name, task, new ServiceMode.ReplicatedJob(Optional.of(1L), Optional.of(1L)))
+        .withLabels(labels())
+        .withEndpointSpec(EndpointSpec.EMPTY.withMode("dnsrr"));
+  }
+
+  private Map<String, String> labels() {
+    Map<String, String> labels = new TreeMap<>(service.spec().labelsOrEmpty());
+    labels
+        .keySet()
+        .removeIf(key -> !key.equals(Label.RUN.key()) || service.policies().run().isEmpty());
+    labels.put(OneOff.SERVICE, service.name());
+    if (!VolumePins.followsData(service)) {
+      labels.put(Label.VOLUMES.key(), VolumeRules.PER_NODE);
+    }
+    if (request.detach()) {
+      labels.put(OneOff.DETACHED, request.keep() ? OneOff.KEEP : "remove");
+    }
+    request.size().ifPresent(size -> labels.put(OneOff.SIZE, size));
+    return labels;
+  }
+
+  private ContainerSpec container(ContainerSpec own) {
+    Map<String, String> env = new LinkedHashMap<>();
+    // A typed value is no template.
+    Stream.concat(
+            own.env().orElse(List.of()).stream(),
+            request.env().stream().map(entry -> entry.replace("{{", "{{\"{{\"}}")))
+        .forEach(entry -> env.put(entry.split("=", 2)[0], entry));
+    return own.withCommand(
+            request.entrypoint().isEmpty() ? own.command() : Optional.of(request.entrypoint()))
+        .withArgs(hasOwnCommand() ? Optional.of(request.command()) : own.args())
+        .withEnv(List.copyOf(env.values()))
+        .withUser(request.user().or(own::user))
+        .withDir(request.dir().or(own::dir))
+        .withTty(Optional.of(request.tty()))
+        .withOpenStdin(Optional.of(request.openStdin()))
+        .withHealthcheck(Optional.of(NO_CHECK))
+        .withHostname(own.hostname().filter(name -> !isNameOfService(name)))
+        .withMounts(own.mountsOrEmpty().stream().map(this::ofFirstSlot).toList());
+  }
+
+  private boolean hasOwnCommand() {
+    return !request.command().isEmpty() || !request.entrypoint().isEmpty();
+  }
+
+  /** With such a hostname, {@code run db psql -h db} would connect to itself. */
+  private boolean isNameOfService(String name) {
+    return name.equals(service.name())
+        || service.spec().taskNetworks().stream()
+            .anyMatch(network -> network.aliases().orElse(List.of()).contains(name));
+  }
+
+  private Mount ofFirstSlot(Mount mount) {
+    return mount.withSource(
+        mount.source().map(any -> LocalVolumes.source(service.name(), mount, 1)));
+  }
+
+  private Placement placement(Placement own) {
+    return own.withConstraints(
+        Stream.concat(
+                own.constraintsOrEmpty().stream(),
+                node().map(node -> "node.id==" + node.id().value()).stream())
+            .toList());
+  }
+
+  /** A node where the service has run has its image and unpinned data. Pins need no constraint. */
+  private Optional<Node> node() {
+    List<LocalData> data = DataClaims.mounted(service.spec(), 1);
+    if (VolumePins.of(state).tiedData(service, 1).stream().anyMatch(data::contains)) {
+      return Optional.empty();
+    }
+    boolean needsData = !data.isEmpty() && VolumePins.followsData(service);
+    return state.tasksOf(service.id()).stream()
+        .filter(task -> new TaskData(state, task).hasRun())
+        .sorted(
+            Comparator.comparingLong(Task::slot)
+                .thenComparingLong(task -> -task.bookkeeping().createdAtMillis()))
+        .flatMap(task -> task.nodeId().flatMap(state.nodes()::get).stream())
+        .filter(DataGroup.allowedFor(List.of(service.spec())))
+        .filter(node -> needsData || isAvailable(node))
+        .findFirst();
+  }
+
+  private static boolean isAvailable(Node node) {
+    return node.status().state() == NodeState.READY
+        && node.spec().availabilityOrDefault() == Availability.ACTIVE
+        && node.supports(Feature.ONE_OFF);
+  }
+
+  /** Returns a volume or path on which the run would start the service's program a second time. */
+  Optional<String> contestedData() {
+    boolean inUse =
+        state.services().stream()
+            .filter(
+                other ->
+                    service
+                        .name()
+                        .equals(
+                            other
+                                .spec()
+                                .labelsOrEmpty()
+                                .getOrDefault(OneOff.SERVICE, other.name())))
+            .flatMap(user -> state.streamTasksOf(user.id()))
+            .anyMatch(
+                task ->
+                    !task.state().isTerminal()
+                        || (DesiredState.isWanted(task) && task.jobIteration().isEmpty()));
+    return service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+        .filter(mount -> inUse && !hasOwnCommand() && !mount.readOnly().orElse(false))
+        .filter(
+            mount ->
+                !mount.kind().equals(Optional.of(MountType.BIND))
+                    || LocalData.of(service.name(), mount, 1).isPresent())
+        .map(mount -> LocalVolumes.source(service.name(), mount, 1))
+        .filter(source -> !source.isEmpty())
+        .findFirst();
+  }
+}

@@ -1,0 +1,33 @@
+package dev.waggle.model.policy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The labels that mark the job of a {@code waggle stack run}. Only the leader writes them. */
+public final class OneOff {
+  /** The name of the service that the job was made from. */
+  public static final String SERVICE = Label.PREFIX + "one-off";
+
+  /** Present if the job needs no client while it runs. */
+  public static final String DETACHED = SERVICE + ".detached";
+
+  /** The value of {@link #DETACHED} for a job that stays for a while after its end. */
+  public static final String KEEP = "keep";
+
+  /** The rows and columns that the terminal has at the start. */
+  public static final String SIZE = SERVICE + ".size";
+
+  private OneOff() {}
+
+  public static boolean is(Map<String, String> serviceLabels) {
+    return serviceLabels.containsKey(SERVICE);
+  }
+
+  public static Optional<List<Integer>> size(Map<String, String> serviceLabels) {
+    return Optional.ofNullable(serviceLabels.get(SIZE))
+        .filter(size -> size.matches("\\d{1,4} \\d{1,4}"))
+        .map(size -> Stream.of(size.split(" ")).map(Integer::valueOf).toList());
+  }
+}

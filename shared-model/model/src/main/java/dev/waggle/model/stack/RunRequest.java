@@ -1,0 +1,40 @@
+package dev.waggle.model.stack;
+
+import dev.waggle.model.meta.Copies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A one-off command in a new container of a service.
+ *
+ * @param command empty for the service's own; likewise the entrypoint
+ * @param size the terminal's rows and columns, such as {@code 24 80}
+ * @param detach whether the run goes on without its client once it has started
+ * @param keep whether a detached run stays for a while after its end, for its logs
+ */
+@RecordBuilder
+public record RunRequest(
+    String service,
+    List<String> command,
+    List<String> entrypoint,
+    List<String> env,
+    Optional<String> user,
+    Optional<String> dir,
+    boolean openStdin,
+    boolean tty,
+    Optional<String> size,
+    boolean detach,
+    boolean keep)
+    implements RunRequestBuilder.With {
+  public RunRequest {
+    command = Copies.of(command);
+    entrypoint = Copies.of(entrypoint);
+    env = Copies.of(env);
+  }
+
+  @Override
+  public String toString() {
+    return "RunRequest[" + service + "]"; // the rest may hold secrets
+  }
+}
