@@ -93,7 +93,9 @@ final class Networks {
         key.equals("default")
             ? stack.root.get("networks.default")
             : stack.definition("networks", key, use);
-    String name = stack.name(key, network);
+    // A swarm refuses a dot in a network's name.
+    String name =
+        stack.name(Conversion.isExternal(network) ? key : key.replace(".", "_dot_"), network);
     if (!Conversion.isExternal(network)) {
       used.put(name, network);
     }

@@ -78,4 +78,10 @@ class ComposeMeaningTest {
         .singleElement()
         .matches(note -> !note.strict().isError() && note.text().contains("deploy.labels"));
   }
+
+  @Test
+  void a_network_may_have_a_dot_in_its_key() {
+    assertThat(Stacks.json(load(Stacks.with("networks: [a.b] + /networks: {a.b: {}}"), 2)))
+        .contains("Target:demo_a_dot_b");
+  }
 }
