@@ -157,8 +157,8 @@ public final class LocalHttpExchange implements AutoCloseable {
       }
       moreChunks |= field[0].equals("transfer-encoding");
     }
-    remaining = moreChunks ? 0 : remaining;
     status = Integer.parseInt(start.substring("HTTP/1.1 ".length()));
+    remaining = moreChunks || status == 204 ? 0 : remaining;
   }
 
   private String line() throws IOException {

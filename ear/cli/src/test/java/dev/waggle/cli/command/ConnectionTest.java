@@ -73,6 +73,13 @@ class ConnectionTest {
   }
 
   @Test
+  void no_content_does_not_wait_for_the_connection_to_end() throws IOException {
+    try (Connection far = through("printf 'HTTP/1.1 204 X\\r\\n\\r\\nHTTP'; exec sleep 600")) {
+      assertThat(far.send("DELETE", "/", "", LIMIT).body()).isEmpty();
+    }
+  }
+
+  @Test
   void dockers_complaint_is_the_reason() throws IOException {
     assertThatThrownBy(() -> connection("", "far").send("GET", "/", "", LIMIT))
         .hasMessageContaining("needs the docker command");
