@@ -41,6 +41,8 @@ final class BuildArguments {
               + (isLocal(context)
                   ? existing("Dockerfile", Path.of(context).resolve(build.dockerfile()).toString())
                   : build.dockerfile()));
+    } else if (isLocal(context) && Files.notExists(Path.of(context, "dockerfile"))) {
+      existing("Dockerfile", context + "/Dockerfile");
     }
     build
         .args()

@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Terminal;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -27,7 +28,7 @@ final class BuildOptions {
    * Whether the service is still built without {@code --build}. Once it runs a built image, a
    * registry's may be older, or somebody else's.
    */
-  boolean staysBuilt(String service, String stack, Connection connection) {
+  boolean staysBuilt(String service, String stack, Connection connection, Terminal terminal) {
     if (fromRegistry) {
       return false;
     }
@@ -43,6 +44,11 @@ final class BuildOptions {
                           .map(Listed::spec))
                   .keySet());
     }
-    return running.get().contains(service);
+    boolean stays = running.get().contains(service);
+    if (stays && !noBuild) {
+      terminal.printErr(
+          service + " runs a built image, so it is built again: --from-registry pulls its image");
+    }
+    return stays;
   }
 }

@@ -39,7 +39,7 @@ final class PlanOptions extends ComposeOptions {
     Project project = new Project(this, call.caller(), terminal.in());
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
-    project.alsoBuild(service -> builds.staysBuilt(service, stack, api.connection()));
+    project.alsoBuild(service -> builds.staysBuilt(service, stack, api.connection(), terminal));
     int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
     LoadedStack loaded = project.load(stack, chosen, stackRules);
     boolean willBuild = !builds.noBuild && !loaded.builds().isEmpty();

@@ -27,6 +27,7 @@ class StackBuildTest {
   void project() throws IOException {
     user = new Session(home);
     user.file("compose.yaml", "services: {web: {build: .}}");
+    user.file("Dockerfile", "FROM scratch");
     Files.writeString(home.resolve("calls"), "");
     Path docker =
         Files.writeString(
@@ -118,6 +119,7 @@ class StackBuildTest {
       delimiter = '|',
       value = {
         "{build: gone}|its context",
+        "{build: ..}|its Dockerfile",
         "{build: {dockerfile: gone}}|its Dockerfile",
         "{imago: a}|unknown key",
         "{image: a, uts: host}|no effect"
