@@ -37,6 +37,7 @@ class DocumentationTest {
           "Err",
           "Cursor",
           "Data",
+          "Directories",
           "Directory",
           "Disconnected",
           "Down",
