@@ -206,10 +206,16 @@ record SlotUpdate(
     Optional<TaskId> replaced = created.bookkeeping().awaits().or(this::stoppedBefore);
     Task.Bookkeeping kept =
         created.bookkeeping().withAwaits(replaced, created.bookkeeping().awaitUntilMillis());
-    boolean mayComplete =
-        service.isRollingBack()
-            || wanted().stream().noneMatch(task -> task.state() == TaskState.RUNNING);
+    boolean mayComplete = service.isRollingBack() || wanted().stream().noneMatch(this::isServer);
     draft.put(MonitoredTasks.startTrial(run, created.withBookkeeping(kept), mayComplete));
+  }
+
+  /** A task whose slot keeps exiting with 0 is a one-shot, even while it runs. */
+  private boolean isServer(Task task) {
+    return task.state() == TaskState.RUNNING
+        && CrashLoop.of(state, task)
+            .filter(loop -> loop.error().equals(CrashLoop.EXITED))
+            .isEmpty();
   }
 
   /**

@@ -215,6 +215,10 @@ public final class Shop {
 
   /** The newest task of the service fails, once it runs. */
   void crash(String service) {
+    end(service, TaskState.FAILED);
+  }
+
+  void end(String service, TaskState how) {
     Supplier<Task> newest =
         () ->
             Collections.max(
@@ -224,7 +228,7 @@ public final class Shop {
       assertThat(second).isLessThan(20);
       world.pass(1);
     }
-    world.end(List.of(newest.get()), TaskState.FAILED);
+    world.end(List.of(newest.get()), how);
   }
 
   /** As {@code docker service update --image}. */

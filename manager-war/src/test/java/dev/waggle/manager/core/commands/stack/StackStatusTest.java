@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -311,5 +312,33 @@ class StackStatusTest {
     world.pass(15);
     assertThat(shop.history()).startsWith("2 deploy converged");
     assertThat(shop.status().state()).isEqualTo(Rollout.PROGRESSING);
+  }
+
+  @Test
+  void the_lines_that_opt_out_end_a_restart_loop_and_a_wait() {
+    String file =
+        """
+        services:
+          seed: {image: seed, %s}
+          db: {image: db, deploy: {placement: {constraints: [node.labels.a==b]}}}
+          web: {image: web, depends_on: {db: {%s}}}
+        """;
+    Disks.upgrade(shop.world);
+    shop.deploy(file.formatted("", ""));
+    for (int run = 0; run < 3; run++) {
+      shop.world.pass(1);
+      shop.end("shop_seed", TaskState.COMPLETE);
+    }
+    assertThat(shop.status().toString()).contains("it exited with 0", "waits for shop_db: 0 of ");
+
+    shop.world.pass(8);
+    assertThat(shop.world.running("shop_seed")).hasSize(1);
+    shop.deploy(
+        file.formatted("restart: on-failure", "condition: service_started, required: false"));
+    shop.end("shop_seed", TaskState.COMPLETE);
+    shop.world.pass(40);
+    assertThat(shop.status().services())
+        .filteredOn(part -> !part.name().equals("shop_db"))
+        .allMatch(part -> part.state() == Rollout.CONVERGED);
   }
 }
