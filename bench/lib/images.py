@@ -59,6 +59,7 @@ class Bench:
         self.compose.write_text(json.dumps({"services": {"web": {**source, **SERVICE}}}))
 
     def add(self, event: str, value: float, unit: str = "s", goal: str = "") -> None:
+        say(f"{event}: {value:.1f} {unit}")
         self.results.add(event, self.swarm.label, value, unit, goal)
 
     def docker(self, *words: str) -> str:
