@@ -3,6 +3,7 @@ package dev.waggle.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.stack.DirectoryUse;
+import dev.waggle.model.stack.Note;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,13 @@ class DirectoryUsesTest {
                 .binds())
         .extracting(bind -> bind.use().orElseThrow().code())
         .containsOnly(DirectoryUse.Code.NONE);
+  }
+
+  @Test
+  void the_line_that_decides_is_not_that_of_the_code_around_it() {
+    assertThat(use("./pgdata:/db", "volumes: [.:/app]").writers())
+        .extracting(Note::key)
+        .containsExactly("services.a.volumes[0]");
   }
 
   private static DirectoryUse use(String mounts, String other) {

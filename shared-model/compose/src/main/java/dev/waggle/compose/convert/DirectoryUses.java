@@ -159,7 +159,8 @@ final class DirectoryUses {
   private Role roleBeside(Use writer, List<Use> own) {
     boolean isOwn = writer.source().equals(own.get(0).source());
     if (!isOwn && (writer.code() == Code.CONTEXT || writer.source().equals(project))) {
-      if (own.stream().allMatch(this::isSettings)) {
+      // A writable mount of the directory itself decides, not the code around it.
+      if (own.stream().allMatch(this::isSettings) || own.stream().anyMatch(Use::writes)) {
         return Role.READ_ONLY;
       }
       return own.stream().anyMatch(use -> isNamed(DATA, use.source(), use.target()))

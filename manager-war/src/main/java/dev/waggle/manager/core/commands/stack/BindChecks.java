@@ -45,6 +45,18 @@ record BindChecks(Stack stack, DataSurvey survey, boolean pinsData, List<Note> n
                         "no node has "
                             + data.source()
                             + ", so it starts empty: if it needs files, copy them to one node first")));
+      } else if (pinsData && notes.remove(bind.notCopied())) {
+        notes.add(
+            bind.place()
+                .withMessage(
+                    Note.Level.WARNING,
+                    Printable.line(
+                        "each node has its own "
+                            + data.source()
+                            + ": put the files there on each"
+                            + (data.writable()
+                                ? ", or write :ro to send a directory that tasks only read"
+                                : ""))));
       }
       return spec;
     }

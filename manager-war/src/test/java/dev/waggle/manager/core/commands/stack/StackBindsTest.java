@@ -145,4 +145,10 @@ class StackBindsTest extends MovedProject {
     deploy(db.formatted("n2"));
     assertThat(nodesOf("db")).containsExactly("n2");
   }
+
+  @Test
+  void replicas_with_a_directory_each_are_told_its_path() {
+    assertThat(deploy("db: {image: d, scale: 2, volumes: [./x:/x]}").notes().toString())
+        .contains("each node has its own /srv/shop/x", ":ro");
+  }
 }
