@@ -104,7 +104,6 @@ class AppServersIT {
   }
 
   private void assertStoresAnImage() throws IOException {
-
     Matcher stored =
         Pattern.compile("waggle.invalid/[\\w:]+")
             .matcher(api().post("/waggle/v1/images?source=busybox", "").body());
