@@ -4,6 +4,7 @@ import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.StackSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,7 +44,7 @@ public interface Sources {
 
   /** Returns sources that hold only the files and variables of a request. */
   static Sources of(StackSource request) {
-    return of(request, Map.of(), BuiltImages.onManager(Optional.empty(), Map.of()));
+    return of(request, Map.of(), BuiltImages.onManager(Optional.empty(), List.of()));
   }
 
   static Sources of(StackSource request, Map<Input, Payload> secrets, BuiltImages images) {

@@ -3,6 +3,7 @@ package dev.waggle.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.compose.convert.Build;
+import dev.waggle.model.stack.Dialect;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,5 +106,36 @@ class BuildsTest {
         .startsWith("compose.yaml:4: services.web.build")
         .contains(cause);
     assertThat(Folder.of(yaml + "\n  image: web").load().isRefused()).isFalse();
+  }
+
+  @Test
+  void the_secret_of_a_skipped_build_stays_on_the_client() {
+    Folder folder =
+        Folder.of(
+                "services: {web: {image: a, build: {secrets: [npm]}}}\nsecrets: {npm: {file: key}}")
+            .file("key", "x");
+    assertThat(folder.load().specs().secrets()).isEmpty();
+    assertThat(folder.touched().files()).doesNotContainKey("key");
+  }
+
+  @Test
+  void an_argument_comes_from_dot_env_in_dialect_docker_too() {
+    Folder folder =
+        Folder.of("services: {web: {build: {args: [V]}}}").file(".env", "V=2").in(Dialect.DOCKER);
+    assertThat(web(folder).args().get("V").value()).contains("2");
+    assertThat(folder.load().kept().source().files()).doesNotContainKey(".env");
+  }
+
+  @Test
+  void an_override_in_the_other_syntax_adds_contexts_and_hosts() {
+    Build build =
+        web(
+            Folder.of(
+                    "services: {web: {build: {additional_contexts: {a: a}, extra_hosts: {a: 10.0.0.1}}}}")
+                .file(
+                    "compose.override.yaml",
+                    "services: {web: {build: {additional_contexts: [b=b], extra_hosts: [b=10.0.0.2]}}}"));
+    assertThat(build.contexts()).containsOnlyKeys("a", "b");
+    assertThat(build.options()).hasSize(2);
   }
 }

@@ -3,13 +3,20 @@ package dev.waggle.cli.image;
 import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.compose.convert.Build;
+import dev.waggle.model.validation.ImageReference;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The arguments and variables of one {@code docker build}, with paths of this machine. */
@@ -17,7 +24,14 @@ final class BuildArguments {
   /** Variables that would change what the docker command itself does. */
   private static final Pattern RESERVED =
       Pattern.compile(
-          "(?i)(DOCKER|BUILDX|BUILDKIT|WAGGLE|LD|DYLD|SSL|OTEL|XDG|GIT|SSH)_(?!.*(KEY|TOKEN|PASSWORD)$).*|.*(PATH|PROXY|HOME|DIR|SHELL)|(BASH_)?ENV|GO(DEBUG|GC|MAXPROCS|MEMLIMIT)|.*\\W.*");
+          "(?i)(DOCKER|BUILDX|BUILDKIT|WAGGLE|LD|DYLD|SSL|OTEL|XDG|GIT|SSH)_(?!PAT$|.*(KEY|TOKEN|(?<!ASK)PASS|SECRET|CREDENTIAL)).*|(HTTPS?|ALL|NO)_PROXY|.*(PATH|HOME|DIR|SHELL)|(BASH_)?ENV|GO(DEBUG|GC|MAXPROCS|MEMLIMIT)|.*\\W.*");
+
+  private static final Pattern BASE =
+      Pattern.compile(
+          "(?im)^\\h*(?:FROM\\h+(?:--\\S+\\h+)*|(?:COPY|RUN)\\h.*?[-,=]from=)([^\\s,]+)(?:\\h+AS\\h+(\\S+))?");
+
+  /** The images that the Dockerfile names, unless a stage or a context has that name. */
+  final List<String> bases = new ArrayList<>();
 
   final Map<String, String> environment = new HashMap<>();
   private final List<String> words;
@@ -33,17 +47,28 @@ final class BuildArguments {
     this.project = project;
     words = new ArrayList<>(build.options());
     String context = context(build.context());
-    if (!build.inline().isEmpty()) {
-      words.add("--file=-");
-    } else if (!build.dockerfile().isEmpty()) {
-      words.add(
-          "--file="
-              + (isLocal(context)
-                  ? existing("Dockerfile", Path.of(context).resolve(build.dockerfile()).toString())
-                  : build.dockerfile()));
-    } else if (isLocal(context) && Files.notExists(Path.of(context, "dockerfile"))) {
-      existing("Dockerfile", context + "/Dockerfile");
+    String text = build.inline();
+    String file = text.isEmpty() ? build.dockerfile() : "-";
+    if (text.isEmpty() && isLocal(context)) {
+      String usual =
+          Files.notExists(Path.of(context, "Dockerfile"))
+                  && Files.exists(Path.of(context, "dockerfile"))
+              ? "dockerfile"
+              : "Dockerfile";
+      String path =
+          existing(
+              "Dockerfile", Path.of(context).resolve(file.isEmpty() ? usual : file).toString());
+      file = file.isEmpty() ? "" : path;
+      try {
+        text = Files.readString(Path.of(path), StandardCharsets.ISO_8859_1);
+      } catch (IOException e) {
+        throw Failure.of("cannot read " + path, e);
+      }
     }
+    if (!file.isEmpty()) {
+      words.add("--file=" + file);
+    }
+    findBases(text, new HashSet<>(build.contexts().keySet()));
     build
         .args()
         .forEach(
@@ -53,9 +78,12 @@ final class BuildArguments {
     build
         .secretFiles()
         .forEach(
-            (id, file) ->
+            (id, source) ->
                 words.add(
-                    "--secret=" + csv("id=" + id) + "," + csv("src=" + existing("secret", file))));
+                    "--secret="
+                        + csv("id=" + id)
+                        + ","
+                        + csv("src=" + existing("secret", source))));
     build
         .ssh()
         .forEach(
@@ -63,6 +91,16 @@ final class BuildArguments {
                 words.add("--ssh=" + id + (key.isEmpty() ? "" : "=" + existing("ssh key", key))));
     build.contexts().forEach((name, other) -> contexts.put(name, context(other)));
     words.add(context);
+  }
+
+  private void findBases(String dockerfile, Set<String> defined) {
+    for (MatchResult line : BASE.matcher(dockerfile).results().toList()) {
+      String name = line.group(1).replaceFirst(":latest$", "");
+      if (defined.stream().map(ImageReference::key).noneMatch(ImageReference.key(name)::equals)) {
+        bases.add(name);
+      }
+      Optional.ofNullable(line.group(2)).ifPresent(defined::add);
+    }
   }
 
   /** Returns the arguments, given the tags of the services that were built before. */

@@ -6,10 +6,12 @@ import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.DockerCli;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.Build;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.validation.ImageReference;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -38,23 +40,38 @@ public final class ImageBuilder implements AutoCloseable {
     tags = new BuildTags(connection);
   }
 
-  private record Step(Build build, BuildArguments arguments, List<String> services) {}
+  private record Step(Build build, BuildArguments arguments, List<String> services) {
+    /** A build gets no tag from {@code image}, so that name would find an old or foreign image. */
+    void checkBases(String stack) {
+      for (String base : arguments.bases) {
+        String builder = build.builders().get(ImageReference.key(base));
+        if (builder != null && !services.contains(stack + "_" + builder)) {
+          throw new Failure(
+              "cannot build %s: it needs another service's image. Add to its build: additional_contexts: {\"%s\": \"service:%s\"}"
+                  .formatted(services.get(0), base, builder));
+        }
+      }
+    }
+  }
 
   /** Returns each service's stored image. Identical builds run once. */
-  public Map<String, String> build(Map<String, Build> builds, Path project) {
+  public Map<String, String> build(LoadedStack stack, Path project) {
     Map<Build, Step> steps = new LinkedHashMap<>();
-    builds.forEach(
-        (service, build) ->
-            steps
-                .computeIfAbsent(
-                    build,
-                    any ->
-                        new Step(
-                            build,
-                            new BuildArguments(service, build, call.caller(), project),
-                            new ArrayList<>()))
-                .services()
-                .add(service));
+    stack
+        .builds()
+        .forEach(
+            (service, build) ->
+                steps
+                    .computeIfAbsent(
+                        build,
+                        any ->
+                            new Step(
+                                build,
+                                new BuildArguments(service, build, call.caller(), project),
+                                new ArrayList<>()))
+                    .services()
+                    .add(service));
+    steps.values().forEach(step -> step.checkBases(stack.name()));
     Map<String, String> built = new HashMap<>();
     Map<String, String> stored = new TreeMap<>();
     for (Step step : steps.values()) {

@@ -1,54 +1,97 @@
 package dev.waggle.cli.stack;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
-import java.net.URLEncoder;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.validation.ImageReference;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The options that say which services a plan or deploy builds. */
 final class BuildOptions {
+  private static final String HOST_OR_DIGEST = "(localhost|[^/]*[.:A-Z][^/]*)/.*|.*@.*";
+
   @Option(names = "--no-build")
   boolean noBuild;
 
   @Option(names = "--from-registry")
   boolean fromRegistry;
 
-  private Optional<Set<String>> running = Optional.empty();
+  private final Set<String> chosen = new HashSet<>();
+  private Optional<Map<String, ServiceSpec>> deployed = Optional.empty();
 
   private record Listed(ServiceSpec spec) {}
 
   /**
-   * Whether the service is still built without {@code --build}. Once it runs a built image, a
-   * registry's may be older, or somebody else's.
+   * Whether the service is built without {@code --build}. Once it runs a built image, a registry's
+   * may be older, or somebody else's.
    */
-  boolean staysBuilt(String service, String stack, Connection connection, Terminal terminal) {
-    if (fromRegistry) {
-      return false;
-    }
-    if (running.isEmpty()) {
-      String filter = "{\"label\":[\"%s=%s\"]}".formatted(Labels.STACK, stack);
-      running =
-          Optional.of(
-              BuiltImages.runningIn(
-                      connection
-                          .list(
-                              "/services?filters=" + URLEncoder.encode(filter, UTF_8), Listed.class)
-                          .stream()
-                          .map(Listed::spec))
-                  .keySet());
-    }
-    boolean stays = running.get().contains(service);
-    if (stays && !noBuild) {
+  boolean isBuilt(String service, String stack, StackApi api, Terminal terminal) {
+    if (!fromRegistry
+        && deployed(service, stack, api).flatMap(BuiltImages::storedImage).isPresent()
+        && chosen.add(service)
+        && !noBuild) {
       terminal.printErr(
           service + " runs a built image, so it is built again: --from-registry pulls its image");
     }
-    return stays;
+    return chosen.contains(service);
+  }
+
+  /**
+   * Chooses to build the images for which the deploy would be refused, and says whether there are
+   * any. A registry's host or an existing service suggests a CI job whose push or login has failed,
+   * so that refusal stays.
+   */
+  boolean chooseRefused(
+      LoadedStack loaded, DeployRequest request, StackApi api, Terminal terminal) {
+    Map<String, List<String>> users = new TreeMap<>();
+    Set<String> images = new TreeSet<>(noBuild || fromRegistry ? List.of() : loaded.unbuilt());
+    Map<String, String> placeholders = new TreeMap<>();
+    for (ServiceSpec spec : loaded.specs().services()) {
+      String written = spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, "");
+      String image = ImageReference.familiar(written);
+      users.computeIfAbsent(image, any -> new ArrayList<>()).add(spec.nameOrEmpty());
+      BuiltImages.storedImage(spec)
+          .ifPresent(stored -> placeholders.put(spec.nameOrEmpty(), stored));
+      if (images.contains(image)
+          && (written.matches(HOST_OR_DIGEST)
+              || deployed(spec.nameOrEmpty(), loaded.name(), api).isPresent())) {
+        images.remove(image);
+      }
+    }
+    if (!images.isEmpty()) {
+      images.retainAll(
+          api.refusedImages(loaded.name(), request.withImages(Optional.of(placeholders))));
+    }
+    images.forEach(
+        image ->
+            terminal.printErr(
+                "the registry refused "
+                    + image
+                    + ", so it is built, now and at later deploys: --from-registry pulls it"));
+    users.keySet().retainAll(images);
+    return chosen.addAll(users.values().stream().flatMap(List::stream).toList());
+  }
+
+  private Optional<ServiceSpec> deployed(String service, String stack, StackApi api) {
+    if (deployed.isEmpty()) {
+      deployed =
+          Optional.of(
+              api.list("/services", "label", Labels.STACK + "=" + stack, Listed.class).stream()
+                  .map(Listed::spec)
+                  .collect(Collectors.toMap(ServiceSpec::nameOrEmpty, spec -> spec)));
+    }
+    return deployed.map(all -> all.get(service));
   }
 }

@@ -10,6 +10,7 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,19 +40,24 @@ final class PlanOptions extends ComposeOptions {
     Project project = new Project(this, call.caller(), terminal.in());
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
-    project.alsoBuild(service -> builds.staysBuilt(service, stack, api.connection(), terminal));
+    project.alsoBuild(service -> builds.isBuilt(service, stack, api, terminal));
     int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
     LoadedStack loaded = project.load(stack, chosen, stackRules);
-    boolean willBuild = !builds.noBuild && !loaded.builds().isEmpty();
-    if (loaded.isRefused() || (willBuild && notes(loaded).stream().anyMatch(Note::isError))) {
-      report(loaded, terminal); // if not refused, the plan prints the notes
+    if (loaded.isRefused()) {
+      report(loaded, terminal);
+    }
+    if (build && !loaded.unbuilt().isEmpty()) {
+      throw new Failure(
+          "cannot build the stored image "
+              + loaded.unbuilt().get(0)
+              + ": remove image from its service, or leave out --build");
     }
     project
         .outsideFiles()
         .forEach(file -> terminal.printErr("sending from outside the project: " + file));
     Optional<String> resolve = resolveImage.map(word -> word.toUpperCase(Locale.ROOT));
-    return new Request(
-        stack,
+    List<String> registries = StackSpecs.registriesOf(loaded.specs().services());
+    DeployRequest request =
         DeployRequest.of(project.usedSources())
             .withDialect(Optional.of(chosen))
             .withDirectories(
@@ -59,14 +65,22 @@ final class PlanOptions extends ComposeOptions {
                     .filter(found -> !found.isEmpty() && stackRules >= StackMemory.DATA_STAYS))
             .withRules(rules.map(Integer::valueOf))
             .withPrune(prune)
-            .withRegistryAuth(
-                logins.map(all -> all.of(StackSpecs.registriesOf(loaded.specs().services()))))
+            .withRegistryAuth(logins.map(all -> all.of(registries)))
             .withStrict(strict)
-            .withResolveImage(resolve.map(DeployRequest.ResolveImage::valueOf))
-            .withImages(
-                willBuild || builds.fromRegistry
-                    ? Optional.of(builder.build(loaded.builds(), project.directory()))
-                    : Optional.empty()));
+            .withResolveImage(resolve.map(DeployRequest.ResolveImage::valueOf));
+    while (builds.chooseRefused(loaded, request, api, terminal)) {
+      loaded = project.load(stack, chosen, stackRules);
+    }
+    boolean willBuild = !builds.noBuild && !loaded.builds().isEmpty();
+    if (willBuild && notes(loaded).stream().anyMatch(Note::isError)) {
+      report(loaded, terminal); // otherwise the plan prints the notes
+    }
+    return new Request(
+        stack,
+        request.withImages(
+            willBuild || builds.fromRegistry
+                ? Optional.of(builder.build(loaded, project.directory()))
+                : Optional.empty()));
   }
 
   private String nameOf(Project project, Terminal terminal) {

@@ -10,6 +10,7 @@ import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackDefaults;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -116,6 +118,15 @@ final class StackApi {
 
   String plan(String stack, String route, Object request) {
     return body(read("POST", stack, route, EngineJson.api().toJson(request)));
+  }
+
+  /** Returns the images that a plan's refusal blames on their registry. It may omit some. */
+  List<String> refusedImages(String stack, DeployRequest request) {
+    HttpAnswer answer = read("POST", stack, "plan", EngineJson.api().toJson(request));
+    Matcher names =
+        Pattern.compile("the registry refused (.*?): ")
+            .matcher(answer.isSuccess() ? "" : DockerClient.error(answer).getMessage());
+    return names.find() ? List.of(names.group(1).split(",? ", -1)) : List.of();
   }
 
   /** Starts the timeout. Empty if nothing was written, and the caller should plan again. */

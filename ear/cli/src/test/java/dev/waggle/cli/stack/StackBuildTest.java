@@ -174,6 +174,72 @@ class StackBuildTest {
         .containsExactly(temporary + "1-a", older);
   }
 
+  @Test
+  void credentials_with_a_tools_prefix_stay_off_the_command_line() throws IOException {
+    user.file(
+        "compose.yaml",
+        "services: {web: {build: {args: [GIT_PAT=pw!, GIT_CREDENTIALS=pw!, SSH_KEY_B64=pw!, DOCKER_PASS=pw!, GOPROXY=pw!, SSH_ASKPASS=x, https_proxy=x]}}}");
+    user.type("plan");
+    assertThat(builds().get(0)).doesNotContain("pw!").contains("SSH_ASKPASS=x", "https_proxy=x");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FROM acme:latest,,1",
+    "from --platform=a acme as b,,1",
+    "COPY --from=acme a b,,1",
+    "FROM acme,acme=service:base,0",
+    "FROM a AS acme;FROM acme,,0",
+    "# FROM acme,,0",
+    "FROM app,,0"
+  })
+  void a_build_on_another_services_image_needs_a_context(String lines, String context, int exit)
+      throws IOException {
+    user.file(
+        "compose.yaml",
+        "services: {base: {build: ., image: acme}, web: {image: app, build: {dockerfile: web, additional_contexts: [%s]}}}"
+            .formatted(context == null ? "" : context));
+    user.file("web", lines.replace(';', '\n'));
+    assertThat(user.type("plan --build")).as(user.err).isEqualTo(exit);
+    assertThat(user.err.contains("additional_contexts"))
+        .isEqualTo(builds().isEmpty())
+        .isEqualTo(exit == 1);
+  }
+
+  @Test
+  void a_stored_name_is_not_deployed_in_place_of_the_build_that_was_asked_for() throws IOException {
+    user.file("compose.yaml", BOTH.replace("app", STORED));
+    assertThat(user.type("deploy --build")).isEqualTo(1);
+    assertThat(user.err).contains("remove image");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a/app:1,a/app:1,db,deploy,1",
+    "app,'b:1, app:latest and c:1',db,plan,1",
+    "app,my-app:latest,db,deploy,0",
+    "app,app:latest,web,deploy,0",
+    "app,app:latest,jobs,deploy,0",
+    "a.example/app:1,a.example/app:1,db,deploy,0",
+    "docker.io/a/app:1,a/app:1,db,deploy,0",
+    "app,app:latest,db,deploy --no-build,0",
+    "app,app:latest,db,deploy --from-registry,0"
+  })
+  void a_refused_image_is_built_if_it_has_no_host_and_its_services_are_new(
+      String image, String refused, String existing, String line, int count) throws IOException {
+    user.file(
+        "compose.yaml",
+        "services: {web: {build: ., image: '%s'}, jobs: {image: '%s'}}".formatted(image, image));
+    user.answer("/services", Session.json(200, "[{'Spec':{'Name':'shop_" + existing + "'}}]"));
+    user.answer(
+        "plan",
+        Session.error(400, "the registry refused " + refused + ": denied"),
+        Session.plan("c1", Session.WEB));
+    user.type(line);
+    assertThat(builds()).as(user.err).hasSize(count);
+    assertThat(user.err.contains("so it is built")).isEqualTo(count == 1);
+  }
+
   private void assertRefused(String cause) {
     assertThat(user.type("deploy --strict")).isEqualTo(1);
     assertThat(user.err).contains(cause);

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param options those that need no path and no variable, such as {@code --target=app}
  * @param ssh the path of a key or socket by its id; empty for the user's agent
  * @param contexts the additional contexts. {@code service:NAME} is an earlier build
+ * @param builders the key of each built service, by the name that Compose would give its image
  */
 public record Build(
     String context,
@@ -23,7 +24,8 @@ public record Build(
     Map<String, Setting> secrets,
     Map<String, String> secretFiles,
     Map<String, String> ssh,
-    Map<String, String> contexts) {
+    Map<String, String> contexts,
+    Map<String, String> builders) {
   public static final String SERVICE = "service:";
 
   /** The value of the shell's variable if that is set, or else the given value. */

@@ -20,7 +20,7 @@ record BuildSection(Conversion stack, Value service, Value build) {
           "cache_from",
           "cache_to");
 
-  Build convert(Map<String, String> contexts) {
+  Build convert(Map<String, String> contexts, Map<String, String> builders) {
     if (build.get("dockerfile").isPresent() && build.get("dockerfile_inline").isPresent()) {
       stack.error(build, "has both dockerfile and dockerfile_inline: remove one");
     }
@@ -57,7 +57,8 @@ record BuildSection(Conversion stack, Value service, Value build) {
         secrets,
         secretFiles,
         build.get("ssh").pairs(),
-        contexts);
+        contexts,
+        builders);
   }
 
   private Build.Setting variable(Value owner, String name) {

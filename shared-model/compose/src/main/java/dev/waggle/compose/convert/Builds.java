@@ -2,6 +2,7 @@ package dev.waggle.compose.convert;
 
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,35 +11,31 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Decides which services run a built image, and in which order the images are built. */
 final class Builds {
   private final Conversion stack;
+  private final BuiltImages images;
   private final Map<String, Value> services;
   private final Map<String, String> storedByService = new HashMap<>();
-  private final Map<String, String> storedByImage = new HashMap<>();
+  private final Map<String, String> builderByImage = new HashMap<>();
   private final Map<String, Build> builds = new LinkedHashMap<>();
   private final Set<String> started = new HashSet<>();
-  private final Set<String> buildSecrets = new HashSet<>();
+
   private final List<String> unbuilt = new ArrayList<>();
 
   Builds(Conversion stack, BuiltImages images) {
     this.stack = stack;
+    this.images = images;
     services = stack.root.get("services").entries();
     List<String> inFileOrder =
         stack.root.get("services").node().entries().stream().map(Node::name).toList();
-    inFileOrder.forEach(key -> choose(key, images));
+    inFileOrder.forEach(this::choose);
     inFileOrder.stream().filter(storedByService::containsKey).forEach(this::read);
-    services
-        .values()
-        .forEach(
-            service ->
-                service
-                    .get("secrets")
-                    .items()
-                    .forEach(use -> buildSecrets.remove(use.text("source"))));
   }
 
   /** The builds by the services' names in the swarm. Each follows those that it needs. */
@@ -53,25 +50,54 @@ final class Builds {
 
   /** The secrets that only builds use. They never reach the swarm. */
   Set<String> secrets() {
-    return Set.copyOf(buildSecrets);
+    Set<String> secrets = new HashSet<>();
+    Stream.concat(services.values().stream().map(Value::node), stack.project.inactive().stream())
+        .filter(service -> stack.hasNewRules() || storedByService.containsKey(service.name()))
+        .flatMap(service -> service.get("build").stream())
+        .flatMap(Builds::secretsOf)
+        .forEach(secrets::add);
+    services.values().stream().map(Value::node).flatMap(Builds::secretsOf).forEach(secrets::remove);
+    return secrets;
+  }
+
+  private static Stream<String> secretsOf(Node owner) {
+    return owner.get("secrets").stream()
+        .flatMap(uses -> uses.items().stream())
+        .map(use -> use.get("source").orElse(use).text());
   }
 
   /** Returns the image that the service runs, and notes the keys that have no effect on it. */
   String imageOf(String key, Value service) {
     String written = service.text("image");
     String stored =
-        storedByService.getOrDefault(key, storedByImage.get(ImageReference.key(written)));
+        storedByService.getOrDefault(
+            key, storedByService.get(builderByImage.get(ImageReference.key(written))));
     if (stored != null) {
       return stored;
+    }
+    Value build = service.get("build");
+    Optional<String> current = images.deployed(stack.scoped(key)).flatMap(BuiltImages::storedImage);
+    if (current.isPresent()
+        && !build.isPresent()
+        && stack.project.inactive().stream()
+            .flatMap(this::builtNames)
+            .anyMatch(ImageReference.key(written)::equals)) {
+      stack.warning(
+          service.get("image"),
+          "is built by a service without an active profile, so this one keeps the image that it runs: --profile changes that");
+      return current.get();
     }
     for (String idle : List.of("platform", "pull_policy")) {
       stack.warnNoEffect(service.get(idle), "in a swarm" + Keys.advice(idle));
     }
-    Value build = service.get("build");
+
     boolean hasImage = service.entries().containsKey("image");
     if (build.isPresent() && hasImage) {
       stack.warnNoEffect(
-          build, "beside image, so each node pulls the image: deploy with --build to build it");
+          build,
+          StoredImageName.isReserved(written)
+              ? "beside a stored image: remove image to build it"
+              : "beside image, so each node pulls the image: deploy with --build to build it");
       unbuilt.add(ImageReference.familiar(written));
     } else if (build.isPresent()) {
       stack.error(
@@ -83,7 +109,17 @@ final class Builds {
     return written;
   }
 
-  private void choose(String key, BuiltImages images) {
+  /** The names by which other services use the image. Without one, Compose 2 or 1 would name it. */
+  private Stream<String> builtNames(Node service) {
+    String written = service.get("image").map(Node::text).orElse("");
+    return (written.isEmpty()
+            ? Stream.of(stack.project.name() + "-" + service.name(), stack.scoped(service.name()))
+            : Stream.of(written))
+        .filter(name -> service.has("build") && !StoredImageName.isReserved(name))
+        .map(ImageReference::key);
+  }
+
+  private void choose(String key) {
     Value service = service(key);
     String written = service.text("image");
     if (!service.get("build").isPresent() || StoredImageName.isReserved(written)) {
@@ -94,13 +130,17 @@ final class Builds {
         .ifPresent(
             stored -> {
               storedByService.put(key, stored);
-              // Other services may use the name that Compose 2 or 1 would give the image.
-              List<String> names =
-                  written.isEmpty()
-                      ? List.of(stack.project.name() + "-" + key, stack.scoped(key))
-                      : List.of(written);
-              names.forEach(name -> storedByImage.putIfAbsent(ImageReference.key(name), stored));
-              if (images.isKept()) {
+              builtNames(service.node()).forEach(name -> builderByImage.putIfAbsent(name, key));
+              String before =
+                  images
+                      .deployed(stack.scoped(key))
+                      .map(spec -> spec.labelsOrEmpty().get(Labels.STACK_IMAGE))
+                      .orElse(written);
+              if (images.isKept() && !written.isEmpty() && !written.equals(before)) {
+                stack.error(
+                    service.get("image"),
+                    "has changed since the service was built: use waggle stack deploy with --build, or with --from-registry to pull it");
+              } else if (images.isKept()) {
                 stack.warning(
                     service.get("build"),
                     "is not built now, so the service keeps the image that it runs: waggle stack deploy builds it");
@@ -118,8 +158,10 @@ final class Builds {
         .get("additional_contexts")
         .entries()
         .forEach((name, context) -> contexts.put(name, context(context)));
-    build.get("secrets").items().forEach(use -> buildSecrets.add(use.text("source")));
-    builds.put(stack.scoped(key), new BuildSection(stack, service(key), build).convert(contexts));
+
+    builds.put(
+        stack.scoped(key),
+        new BuildSection(stack, service(key), build).convert(contexts, Map.copyOf(builderByImage)));
   }
 
   private String context(Value context) {

@@ -87,7 +87,7 @@ public final class Converter {
   private Body service(String key, Value service) {
     Map<String, String> labels = stack.labels(service.get("deploy"));
     String image = builds.imageOf(key, service);
-    labels.put(Labels.STACK_IMAGE, image);
+    labels.put(Labels.STACK_IMAGE, service.text("image").isEmpty() ? image : service.text("image"));
     dependencies.addLabel(key, labels);
     networks.addOwnNames(key, service, labels);
     new RunLabel(stack).addLabel(service, labels);

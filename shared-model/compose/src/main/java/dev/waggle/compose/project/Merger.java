@@ -30,8 +30,9 @@ final class Merger {
       Pattern.compile("/\\w+|/services/\\*/(networks|ulimits)");
   private static final Pattern PAIRS =
       Pattern.compile(
-          "/\\w+/\\*/(environment|(deploy/|build/)?labels|build/args|annotations|sysctls)");
+          "/\\w+/\\*/(environment|(deploy/|build/)?labels|build/(args|additional_contexts)|annotations|sysctls)");
   private static final Pattern NAME_LISTS = servicePath("networks|depends_on|models");
+  private static final Pattern HOSTS = servicePath("(build/)?extra_hosts");
   private static final Pattern LISTS =
       servicePath("dns|dns_opt|dns_search|env_file|label_file|tmpfs");
   private static final Pattern REPLACED =
@@ -115,7 +116,7 @@ final class Merger {
       return concat(override, base.items(), override.items());
     } else if (NAME_LISTS.matcher(path).matches()) {
       return mergeInto(namesAsMap(base), namesAsMap(override), path);
-    } else if (path.equals(SERVICE + "/extra_hosts")) {
+    } else if (HOSTS.matcher(path).matches()) {
       return concat(
           override, Items.hosts(base, context.budget), Items.hosts(override, context.budget));
     } else if (path.equals("/networks/*/ipam/config") && override.isList()) {

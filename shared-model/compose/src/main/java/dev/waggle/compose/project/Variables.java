@@ -38,7 +38,8 @@ final class Variables {
   Optional<String> fromFiles(String name) {
     return parent
         .flatMap(including -> including.fromFiles(name))
-        .or(() -> Optional.ofNullable(fileValues.get(name)));
+        .or(() -> Optional.ofNullable(fileValues.get(name)))
+        .or(() -> context.isDocker() ? fromDotEnv(name) : Optional.empty());
   }
 
   void setStackName(String name) {
@@ -90,15 +91,21 @@ final class Variables {
 
   /** Looks up a variable as the compose dialect would. Reads {@code .env} only if it is unset. */
   Optional<String> asCompose(String name) {
-    Optional<String> value = stack.filter(unused -> name.equals(PROJECT_NAME)).or(() -> peek(name));
-    if (value.isPresent() || !context.usage.variableFiles.isEmpty()) {
-      return value;
+    return stack
+        .filter(unused -> name.equals(PROJECT_NAME))
+        .or(() -> peek(name))
+        .or(() -> fromDotEnv(name));
+  }
+
+  private Optional<String> fromDotEnv(String name) {
+    if (!context.usage.variableFiles.isEmpty()) {
+      return Optional.empty();
     }
     if (withDotEnv == null) {
       withDotEnv = child();
       withDotEnv.read(LoadContext.NO_POSITION, ".env", Need.PROBE);
     }
-    return withDotEnv.peek(name);
+    return Optional.ofNullable(withDotEnv.fileValues.get(name));
   }
 
   /** Loads an env file. With {@code PROBE}, reports no errors and does not record its use. */

@@ -74,7 +74,7 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
               "Images must name stored images, as \"waggle image ls\" prints them"));
     }
     return BuiltImages.onManager(
-        request.images(), BuiltImages.runningIn(stack.services().stream().map(Service::spec)));
+        request.images(), stack.services().stream().map(Service::spec).toList());
   }
 
   /** The body of the 400, if the files are refused. */

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -70,7 +71,9 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
 
   /** Returns the image's tag rather than its digest: the node may have an earlier build. */
   private static String image(ServiceSpec spec) {
-    return spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, Specs.image(spec));
+    return StoredImageName.isReserved(Specs.image(spec))
+        ? Specs.image(spec)
+        : spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, Specs.image(spec));
   }
 
   boolean covers(LocalData data) {

@@ -151,6 +151,7 @@ public final class FailedLookups {
         : fromRegistry.contains(true);
   }
 
+  /** The CLI reads the names from this message, to build those images. */
   private static RejectedException refusal(List<Miss> fatal) {
     Miss first = fatal.get(0);
     List<Miss> alike = fatal.stream().filter(miss -> miss.answer().equals(first.answer())).toList();

@@ -20,10 +20,12 @@ import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -157,6 +159,14 @@ record ServicesWriter(
         && wanted.target().isEmpty()
         && PolicyAdmission.writeWouldActivate(state, running.get())) {
       fields = List.of(StackFields.hidden("Policies", Action.UPDATE));
+    }
+    // A deploy without a build compares its file with this label, so it must not fall behind.
+    String written = spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, Specs.image(spec));
+    if (fields.isEmpty()
+        && StoredImageName.isReserved(Specs.image(spec))
+        && !StoredImageName.isReserved(written)
+        && !written.equals(stored.labelsOrEmpty().get(Labels.STACK_IMAGE))) {
+      fields = List.of(StackFields.hidden("Labels", Action.UPDATE));
     }
     Optional<String> login = wanted.logins().forImageOf(spec);
     if (fields.isEmpty() && login.isPresent()) {

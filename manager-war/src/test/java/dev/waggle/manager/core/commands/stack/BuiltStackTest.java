@@ -77,6 +77,28 @@ class BuiltStackTest {
     shop.registry.push("other", 'a');
     shop.registry.errors.put("", RegistryError.DENIED);
     shop.disks.missingImages.add("app:latest");
-    assertThatThrownBy(() -> shop.plan(FILE)).hasMessageContaining("--build");
+    // The CLI asks before it builds, so the other images do not exist yet.
+    DeployRequest early =
+        shop.request(FILE.replace("worker:", "new: {build: .}\n  worker:"))
+            .withImages(Optional.of(Map.of("shop_new", image(9))));
+    assertThatThrownBy(() -> shop.deploy(early))
+        .hasMessageContaining("the registry refused app:latest: ")
+        .hasMessageContaining("--build");
+  }
+
+  @Test
+  void a_borrowed_image_stays_while_its_builder_has_no_active_profile() {
+    shop.deploy(built("web", 1));
+    shop.deploy(shop.request(FILE.replace("web: {", "web: {profiles: [build], ")));
+    assertThat(shop.image("shop_worker")).isEqualTo(image(1));
+  }
+
+  @Test
+  void a_new_tag_is_not_ignored_for_the_image_that_runs() {
+    shop.deploy(built("web", 1));
+    String next = FILE.replace("app,", "'app:2',");
+    assertThatThrownBy(() -> shop.plan(next)).hasMessageContaining("has changed since");
+    shop.deploy(shop.request(next).withImages(built("web", 1).images()));
+    assertThat(shop.plan(next).changes()).isEmpty();
   }
 }
