@@ -31,7 +31,9 @@ class DirectoryUsesTest {
           ./x:/x:ro, ./x/pg:/x/pg             |                                      | READ_ONLY
           ./x/y:/y:ro                         | volumes: [/My Shop/x:/x]             | DATA
           ./x:/x:ro                           | volumes: [/:/host]                   | READ_ONLY
-          ./conf:/conf:ro                     | volumes: [.:/app]                    | READ_ONLY
+          ./conf:/etc/app:ro                  | volumes: [.:/app]                    | READ_ONLY
+          ./dist:/html:ro                     | volumes: [.:/app]                    | IN_CODE
+          ./dist:/html:ro                     | volumes: [.:/app:rw]                 | DATA
           ./static:/static:ro                 | volumes: [.:/app]                    | IN_CODE
           ./media:/media:ro                   | volumes: [.:/app]                    | DATA
           """)
@@ -44,6 +46,7 @@ class DirectoryUsesTest {
     ".:/app,.,CONTEXT",
     "..:/app,{context: ..},CONTEXT",
     "./lib:/app/lib,.,IN_CONTEXT",
+    "./lib:/app/lib:rw,.,NONE",
     "./uploads:/app/uploads,.,NONE",
     "./pg:/var/lib/pg,./pg,NONE",
     "./proxy:/etc/nginx,./proxy,NONE",

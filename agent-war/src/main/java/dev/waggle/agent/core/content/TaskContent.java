@@ -32,9 +32,6 @@ import java.util.function.Function;
 public final class TaskContent {
   private static final String GOLANG = "golang";
 
-  /** A spec does not tell whether a bind is a file, so its extension does. */
-  private static final String BOUND_FILE = "/.*[^/]\\.[a-z]{2,5}";
-
   private final AssignedTask assigned;
   private final ContainerSpec container;
   private final NodeSupply supply;
@@ -122,7 +119,8 @@ public final class TaskContent {
         .forEach(
             mount ->
                 add.accept(
-                    mount.target().orElse(""), !mount.source().orElse("").matches(BOUND_FILE)));
+                    mount.target().orElse(""),
+                    !DirectoryArchive.isNamedLikeFile(mount.source().orElse(""))));
     return archive;
   }
 

@@ -124,7 +124,15 @@ final class DirectoryReader {
           Math.max(files.size(), archive.entries().size() + 1) <= DirectoryArchive.MAX_ENTRIES,
           "has more than " + DirectoryArchive.MAX_ENTRIES + " files");
       boolean isVariables = archive.path().equals(".") && name.matches("\\.env(\\..*)?");
-      if (matches(IGNORED, file) || isVariables || use.covered().contains(name)) {
+      if (matches(IGNORED, file) || isVariables) {
+        continue;
+      }
+      if (use.covered().contains(name)) {
+        // Only corrects the agent's guess, so that nothing restarts once the engine has created it.
+        boolean isFile = !Files.isDirectory(file);
+        if (isFile != DirectoryArchive.isNamedLikeFile("/" + name)) {
+          archive.entries().put(name, Entry.empty(isFile ? Kind.FILE : Kind.DIRECTORY));
+        }
         continue;
       }
       require(

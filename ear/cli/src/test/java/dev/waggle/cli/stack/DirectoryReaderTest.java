@@ -57,6 +57,21 @@ class DirectoryReaderTest {
   }
 
   @Test
+  void a_file_with_a_writable_mount_of_its_own_stays_out_once_it_is_filled() throws IOException {
+    session.file("conf/acme.json", "key");
+    assertThat(sent("./conf:/c:ro, ./conf/acme.json:/c/acme.json"))
+        .containsExactly("a FILE", "sub DIRECTORY");
+  }
+
+  @Test
+  void a_mount_point_is_sent_if_its_name_misleads() throws IOException {
+    session.file("conf/a", "");
+    Files.createDirectories(session.project.resolve("conf/b.com/data"));
+    assertThat(sent("./conf:/c:ro, ./conf/a:/c/a, ./conf/b.com:/c/b.com"))
+        .containsExactly("a FILE", "b.com DIRECTORY", "sub DIRECTORY");
+  }
+
+  @Test
   void the_project_goes_without_its_variables_and_history() throws IOException {
     session.file(".env", "A=b");
     session.file(".git", "");

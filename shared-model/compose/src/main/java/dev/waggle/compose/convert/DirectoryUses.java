@@ -79,10 +79,7 @@ final class DirectoryUses {
   private void add(Value service, Value mount, String written) {
     String source = ProjectPaths.resolve(project, written);
     boolean isOfHost = ProjectPaths.isAbsolute(written) && !ProjectPaths.contains(project, source);
-    if (written.isEmpty()
-        || isOfHost
-        || uses.size() > MAX_BINDS
-        || payloads.isMountedFile(ProjectPaths.resolve("", written))) {
+    if (written.isEmpty() || isOfHost || uses.size() > MAX_BINDS) {
       return;
     }
     String target = ProjectPaths.resolve("/", mount.text("target"));
@@ -90,8 +87,7 @@ final class DirectoryUses {
         contextOf(service)
             .or(() -> Optional.ofNullable(contextsByImage.get(service.text("image"))))
             .filter(any -> !isNamed(DATA, source, target) && !target.startsWith("/var/lib/"))
-            .filter(
-                any -> !ETC.matcher(target).matches() && !INIT_SCRIPTS.matcher(target).matches())
+            .filter(any -> !isEtcOrInit(target) && !saysRw(mount))
             .map(
                 context ->
                     ProjectPaths.contains(source, context)
@@ -138,7 +134,10 @@ final class DirectoryUses {
         continue;
       }
       Role beside = roleBeside(other, own);
-      if (beside != Role.READ_ONLY) {
+      // A file that became a config is read-only. It counts as covered all the same, because the
+      // client cannot tell whether the manager keeps it as a bind.
+      if (beside != Role.READ_ONLY
+          && !payloads.isMountedFile(ProjectPaths.resolve("", other.mount().text("source")))) {
         role = Collections.max(List.of(role, beside));
         writers.add(other.mount().node().note(Note.Level.INFO, ""));
       }
@@ -157,21 +156,31 @@ final class DirectoryUses {
 
   /** The role of a directory that the writer reaches. */
   private Role roleBeside(Use writer, List<Use> own) {
+    if (saysRw(writer.mount())) {
+      return Role.DATA;
+    }
     boolean isOwn = writer.source().equals(own.get(0).source());
     if (!isOwn && (writer.code() == Code.CONTEXT || writer.source().equals(project))) {
       // A writable mount of the directory itself decides, not the code around it.
-      if (own.stream().allMatch(this::isSettings) || own.stream().anyMatch(Use::writes)) {
+      if (own.stream().allMatch(use -> isSettings(use) && isEtcOrInit(use.target()))
+          || own.stream().anyMatch(Use::writes)) {
         return Role.READ_ONLY;
       }
       return own.stream().anyMatch(use -> isNamed(DATA, use.source(), use.target()))
           ? Role.DATA
           : Role.IN_CODE;
     }
-    // Who writes rw, or ro on only some mounts, means the others to write.
-    boolean isMeant =
-        writer.mount().get("read_only").isPresent()
-            || (isOwn && own.stream().anyMatch(use -> use.mount().get("read_only").is(true)));
+    // Who writes ro on only some mounts means the others to write.
+    boolean isMeant = isOwn && own.stream().anyMatch(use -> use.mount().get("read_only").is(true));
     return isSettings(writer) && !isMeant ? Role.SETTINGS : Role.DATA;
+  }
+
+  private static boolean saysRw(Value mount) {
+    return mount.get("read_only").is(false);
+  }
+
+  private static boolean isEtcOrInit(String target) {
+    return ETC.matcher(target).matches() || INIT_SCRIPTS.matcher(target).matches();
   }
 
   private boolean isSettings(Use use) {

@@ -105,6 +105,11 @@ public record DirectoryArchive(String path, SortedMap<String, Entry> entries) {
         && (slash < 0 || Entry.empty(Kind.DIRECTORY).equals(entries.get(name.substring(0, slash))));
   }
 
+  /** Guesses the kind of a mount point that the archive lacks: a spec does not tell it. */
+  public static boolean isNamedLikeFile(String source) {
+    return source.matches("/.*[^/]\\.[a-z]{2,5}");
+  }
+
   private static boolean isPath(String text) {
     return text.matches("[^\\x00]{1,2000}");
   }

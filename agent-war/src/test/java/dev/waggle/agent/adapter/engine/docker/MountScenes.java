@@ -15,6 +15,8 @@ import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.model.spec.container.FileTarget;
+import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.node.SharedSocket;
 import dev.waggle.protocol.AssignedTask;
 import java.io.IOException;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +78,33 @@ abstract class MountScenes extends EngineContractTest {
             "hunter2");
     assertThat(ended(task).exitCode()).isZero();
     assertThat(sourcesOf(task)).as("files of ended tasks").allMatch(f -> f.toFile().length() == 0);
+  }
+
+  @Test
+  void a_sent_directory_is_read_only_and_takes_a_writable_mount() {
+    var archive = new DirectoryArchive("conf", new TreeMap<>());
+    archive.entries().put("cache", DirectoryArchive.Entry.empty(DirectoryArchive.Kind.DIRECTORY));
+    archive
+        .entries()
+        .put(
+            "run",
+            new DirectoryArchive.Entry(
+                DirectoryArchive.Kind.EXECUTABLE,
+                Payload.of(SCRIPT.getBytes(StandardCharsets.UTF_8))));
+    AssignedTask task =
+        task(
+            shellWith(
+                "! touch /c/new && touch /c/cache/new && /c/run",
+                """
+                "Mounts": [{"Type": "tmpfs", "Target": "/c/cache"}],
+                "Configs": [{"ConfigID": "1", "File": {"Name": "/c", "Mode": %d}}]
+                """
+                    .formatted(FileTarget.DIRECTORY_MODE)));
+    engine().create(task);
+    engine()
+        .start(
+            task, List.of(new ContainerFile(0, 0, 0, 0555, archive.pack(), Optional.of(archive))));
+    assertThat(ended(task).exitCode()).isEqualTo(7);
   }
 
   /** Runs a script that uses the files to its end, on another engine than the one of this class. */

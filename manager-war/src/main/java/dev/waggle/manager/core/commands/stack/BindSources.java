@@ -46,12 +46,16 @@ final class BindSources {
   }
 
   /** Returns the path's base directory, or that of a known path above or below it. */
-  private static Optional<String> baseDir(Map<String, String> storedDirs, String path) {
+  private Optional<String> baseDir(Map<String, String> storedDirs, String path) {
     return Optional.ofNullable(storedDirs.get(path))
         .or(
             () ->
                 storedDirs.entrySet().stream()
-                    .filter(other -> LocalData.overlap(other.getKey(), path))
+                    .filter(
+                        other ->
+                            LocalData.overlap(
+                                ProjectPaths.resolve(directory, other.getKey()),
+                                ProjectPaths.resolve(directory, path)))
                     .map(Map.Entry::getValue)
                     .findFirst());
   }

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.stack;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.stack.ClientDirectory;
@@ -14,8 +15,12 @@ import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackMemory.Replacement;
 import dev.waggle.protocol.data.DataReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a relative bind stays one, or its files come from a config or the image.
@@ -66,12 +71,12 @@ record DirectoryChoice(
         && use.role() == Role.READ_ONLY
         && !hasOtherWriter()
         && (!wasBound || isClientsOwnCopy())) {
-      return sent();
+      return warnOfHidden(sent(), "the absolute path");
     }
     // A node also has the project's directory if the engine has only created ./pgdata in it.
     DataCopies copies =
         copies(
-            isCode && !hasArchive && !wasBound
+            isCode && !hasArchive && !wasBound && writtenBy(any -> true).noneMatch(source::equals)
                 ? source + "/" + found.get().codeFile().orElseThrow()
                 : source);
     if (copies.copies() > 0) {
@@ -92,7 +97,7 @@ record DirectoryChoice(
       return sent();
     }
     if (isCode) {
-      return leftOut();
+      return warnOfHidden(leftOut(), ":rw");
     }
     return copies.silent().isEmpty()
         ? bind(
@@ -122,7 +127,25 @@ record DirectoryChoice(
     return new Outcome(
         Optional.of(Replacement.IMAGE),
         Note.Level.WARNING,
-        "is not mounted, because an empty directory would hide the image's code. COPY the code in the Dockerfile, and remove this mount. What tasks write there ends with them: give that a volume");
+        "is not mounted, because an empty directory would hide the image's code. COPY the code in the Dockerfile, and remove this mount. What tasks write there ends with them: give that a volume, or write :rw if all of it is data");
+  }
+
+  /** Names the copies on nodes that a new replacement hides. */
+  private Outcome warnOfHidden(Outcome outcome, String remedy) {
+    Map<NodeId, String> hidden = new TreeMap<>(copies(source).filled());
+    if (!wasBound()) {
+      hidden
+          .values()
+          .removeIf(copy -> copy.equals(found.orElseThrow().identity()) || isClientsOwnCopy());
+    }
+    return hidden.isEmpty()
+        ? outcome
+        : new Outcome(
+            outcome.replacement(),
+            Note.Level.WARNING,
+            "%s. Tasks will not see the files in %s on %s, nor changes there. To mount those, write %s"
+                .formatted(
+                    outcome.text(), source, Locator.names(stack.state(), hidden.keySet()), remedy));
   }
 
   private Outcome onNode(DataCopies copies, boolean hasArchive) {
@@ -169,10 +192,15 @@ record DirectoryChoice(
     return survey.of(stack.state(), LocalData.path(absolute));
   }
 
-  /** Whether tasks of this stack may have written to it on a node. */
+  /** Whether tasks of this stack may have written to it on a node, since it was last replaced. */
   private boolean wasBound() {
-    return stack.memory().directories().keySet().stream()
-            .anyMatch(bound -> ProjectPaths.contains("/" + bound, "/" + path))
+    return (!stack.memory().replaced().containsKey(path)
+            && stack.memory().directories().entrySet().stream()
+                .anyMatch(
+                    bound ->
+                        ProjectPaths.contains(
+                            ProjectPaths.resolve(bound.getValue(), bound.getKey()),
+                            ProjectPaths.resolve(bound.getValue(), path))))
         || stack.services().stream()
             .flatMap(service -> Specs.mounts(service.spec()).stream())
             .anyMatch(mount -> mount.source().equals(Optional.of(source)));
@@ -190,11 +218,23 @@ record DirectoryChoice(
                         && copy.identity().equals(found.orElseThrow().identity()));
   }
 
+  /**
+   * A mount of the whole project or more, such as {@code /:/host}, does not count for its parts.
+   */
   private boolean hasOtherWriter() {
+    int projectLength = source.length() - path.length();
+    return writtenBy(project -> !project.equals(stack.name()))
+        .filter(other -> other.length() > projectLength && LocalData.overlap(other, source))
+        .anyMatch(other -> !use.covered().contains(ProjectPaths.relative(source, other)));
+  }
+
+  /** The sources of the writable mounts of these projects' containers. */
+  private Stream<String> writtenBy(Predicate<String> projects) {
     return survey.inventory().reports().values().stream()
         .flatMap(report -> report.containers().stream())
-        .filter(container -> !container.project().equals(stack.name()))
+        .filter(container -> projects.test(container.project()))
         .flatMap(container -> container.mounts().stream())
-        .anyMatch(mount -> mount.writable() && mount.source().equals(source));
+        .filter(DataReport.UsedMount::writable)
+        .map(DataReport.UsedMount::source);
   }
 }

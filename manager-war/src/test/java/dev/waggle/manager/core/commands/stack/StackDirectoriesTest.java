@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.protocol.data.DataReport;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StackDirectoriesTest extends MovedProject {
   private static final String READER = web("./conf:/conf:ro");
@@ -134,9 +138,15 @@ class StackDirectoriesTest extends MovedProject {
     assertThat(isSent()).isTrue();
   }
 
-  @Test
-  void what_another_project_writes_stays_a_bind() {
-    disks.fill("/srv/shop/conf", "n2");
+  @ParameterizedTest
+  @CsvSource({
+    "/srv/shop/tls/conf,false",
+    "/srv/shop/tls,false",
+    "/srv/shop/tls/conf/a,false",
+    "/srv,true"
+  })
+  void what_another_project_writes_stays_a_bind(String written, boolean sent) {
+    disks.fill("/srv/shop/tls/conf", "n2");
     disks.containers.put(
         "n2",
         List.of(
@@ -146,10 +156,11 @@ class StackDirectoriesTest extends MovedProject {
                 "",
                 "",
                 "",
-                List.of(new DataReport.UsedMount("/srv/shop/conf", "/c", true, false)))));
+                List.of(new DataReport.UsedMount(written, "/c", true, false)))));
     conf("n2", "a=1");
-    deploy(READER);
-    assertThat(isSent()).isFalse();
+    directories.put("tls/conf", Objects.requireNonNull(directories.remove("conf")));
+    deploy(web("./tls/conf:/conf:ro"));
+    assertThat(isSent()).isEqualTo(sent);
   }
 
   @Test
@@ -175,10 +186,13 @@ class StackDirectoriesTest extends MovedProject {
   void a_directory_without_the_code_does_not_hide_that_of_the_image() {
     disks.fill("/srv/shop", "n2");
     unread(".", "");
-    assertThat(deploy(BUILT).notes().toString()).contains("is not mounted");
+    assertThat(deploy(BUILT).notes().toString())
+        .contains("is not mounted", "files in /srv/shop on n2", ":rw");
     assertThat(mounts("web")).isEmpty();
     directories.clear();
     assertThat(deploy(BUILT).changes()).isEmpty();
+    deploy(BUILT.replace("/app", "/app:rw"));
+    assertThat(mounts("web")).hasSize(1);
   }
 
   @Test
@@ -204,5 +218,58 @@ class StackDirectoriesTest extends MovedProject {
     shop.files.put("conf/key", "1");
     assertThat(deploy(READER + "\nsecrets: {key: {file: conf/key}}").notes().toString())
         .contains("holds the secret conf/key");
+  }
+
+  @Test
+  void code_that_compose_has_mounted_stays_although_the_client_has_newer_files() {
+    compose("n2", false, "/srv/shop");
+    unread(".", "");
+    deploy(BUILT);
+    assertThat(mounts("web")).hasSize(1);
+  }
+
+  @Test
+  void a_new_mount_in_the_bound_project_uses_the_nodes_files() {
+    String app = "app: {image: a, volumes: ['.:/app']}";
+    disks.fill("/srv/shop", "n2");
+    disks.fill("/srv/shop/conf", "n2");
+    deploy(app);
+    directory = "/home/me/shop";
+    conf("laptop", "a=old");
+    deploy(app, web("./conf:/etc/app:ro"));
+    assertThat(mounts("web"))
+        .extracting(Mount::source)
+        .containsExactly(Optional.of("/srv/shop/conf"));
+  }
+
+  @Test
+  void the_first_plan_names_the_other_copies_on_nodes() {
+    disks.fill("/srv/shop/conf", "n1", "n2");
+    conf("n1", "a=1");
+    assertThat(deploy(READER).notes().toString()).contains("files in /srv/shop/conf on n2");
+    strict = true;
+    assertThat(deploy(READER).changes()).isEmpty();
+  }
+
+  @Test
+  void a_bind_that_was_filled_later_is_sent_with_a_warning() {
+    conf("n2");
+    deploy(READER);
+    disks.fill("/srv/shop/conf", "n2");
+    conf("n2", "a=1");
+    assertThat(deploy(READER).notes().toString())
+        .contains("WARNING", "files in /srv/shop/conf on n2", "absolute path");
+  }
+
+  @Test
+  void a_replaced_bind_does_not_return_after_the_stack_was_removed() {
+    disks.fill("/srv/shop/conf", "n2");
+    conf("n2", "a=1");
+    deploy(WRITER);
+    deploy(READER);
+    remove();
+    conf("laptop", "a=2");
+    deploy(READER);
+    assertThat(isSent()).isTrue();
   }
 }
