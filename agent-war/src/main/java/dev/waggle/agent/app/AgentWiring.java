@@ -15,6 +15,7 @@ import dev.waggle.agent.adapter.managerlink.IdleConnections;
 import dev.waggle.agent.adapter.managerlink.ImageDownloads;
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
 import dev.waggle.agent.adapter.managerlink.NodeTls;
+import dev.waggle.agent.adapter.managerlink.PullSpace;
 import dev.waggle.agent.adapter.mesh.HostSurvey;
 import dev.waggle.agent.adapter.mesh.MeshPlane;
 import dev.waggle.agent.adapter.observe.AgentCondition;
@@ -170,7 +171,11 @@ public class AgentWiring {
                 DataFrame.CALL_TYPE,
                 data));
     managers.setCallHandler(standby);
-    dockerEngine.ifPresent(docker -> docker.pullStoredImagesFrom(new ImageDownloads(standby)));
+    dockerEngine.ifPresent(
+        docker ->
+            docker.pullStoredImagesFrom(
+                new ImageDownloads(
+                    standby, new PullSpace(standby, config.dataDir(), docker::directories))));
     ManagerClient managerClient = guarded(ManagerClient.class, managers);
     UsageMeter meter = new UsageMeter(gaugesOf(runtime), UsageReport.PERIOD);
     usage = Optional.of(meter);

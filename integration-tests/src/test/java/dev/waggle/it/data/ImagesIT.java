@@ -122,11 +122,8 @@ class ImagesIT {
     manager.run(
         "docker service create -d --name copy --stop-signal KILL --constraint node.role==worker %s sleep 100000"
             .formatted(release.image()));
-    manager.await(
-        "docker service ps --no-trunc copy",
-        "Preparing",
-        "waiting for a manager with the image",
-        "has no copy");
+    // The task waits, or is rejected if the managers have noticed the loss.
+    manager.await("docker service ps --no-trunc copy", "has no copy");
 
     Files.write(file(2, release), layer);
 

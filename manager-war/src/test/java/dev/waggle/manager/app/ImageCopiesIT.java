@@ -90,12 +90,13 @@ class ImageCopiesIT {
     aMajorityIsEnoughAndTheThirdCatchesUp();
     aDamagedFileIsFetchedAgain();
     aLostImageComesBack();
+    partialCopiesMakeAWholeOne();
     aDemotedManagerKeepsAndReadsNothing();
 
     nodes.get(1).lifecycle().leave(true);
-    awaitEmpty(1);
     swarm.leader().current().submit(ImageCommands.remove(name.toString()));
     awaitEmpty(0);
+    assertThat(file(1)).as("a forced leave is a step of recovery").exists();
   }
 
   private void aFailedAddLeavesNothing() throws IOException {
@@ -139,7 +140,15 @@ class ImageCopiesIT {
     Files.write(file(2), LAYER);
     awaitHolders(3);
     loseAllCopies();
+    await().until(() -> get(1, 0, Paths.MANIFEST).status() == 410);
     add();
+    awaitHolders(3);
+  }
+
+  private void partialCopiesMakeAWholeOne() throws IOException {
+    loseAllCopies();
+    Files.delete(file(2).resolveSibling(image.id().replace("sha256:", "")));
+    Files.write(file(2), LAYER);
     awaitHolders(3);
   }
 
@@ -167,12 +176,15 @@ class ImageCopiesIT {
   }
 
   private Answer read(int caller, int holder, String... headers) throws IOException {
+    return get(caller, holder, "sha256:" + Sha256.hex(LAYER), headers);
+  }
+
+  private Answer get(int caller, int holder, String part, String... headers) throws IOException {
     try (Wire wire =
         Wire.tls(
             Addressing.socketAddress(nodes.get(holder).clusterAddress()),
             nodes.get(caller).clientTls())) {
-      return wire.get(
-          Paths.AGENT_IMAGES + "/" + name.hash() + "/sha256:" + Sha256.hex(LAYER), headers);
+      return wire.get(Paths.AGENT_IMAGES + "/" + name.hash() + "/" + part, headers);
     }
   }
 

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * error numbers, only the C library's message in the language of the process.
  */
 public final class DiskSpace {
+  /** What stored images leave free for the Raft log: 2 GB, and what writers add between checks. */
+  public static final long IMAGE_RESERVE_BYTES = 2_010_000_000;
+
   private static final long LOW_BYTES = 1_000_000_000;
   private static final String NO_SPACE = "no space left on device";
 

@@ -104,6 +104,11 @@ public final class IdleConnections {
     return managers;
   }
 
+  synchronized boolean isManager() {
+    return dialers.keySet().stream()
+        .anyMatch(manager -> self.map(Self::id).equals(Optional.of(manager.nodeId())));
+  }
+
   /** Connects the socket for another purpose, with the current certificate. */
   Socket dial(Socket plain, ManagerAddress manager) throws IOException {
     connect(plain, manager);

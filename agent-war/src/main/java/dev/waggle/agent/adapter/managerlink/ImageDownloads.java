@@ -30,6 +30,7 @@ import java.util.function.Consumer;
  */
 public final class ImageDownloads implements ImageRelay.Opener {
   private static final Logger LOG = System.getLogger(ImageDownloads.class.getName());
+  private static final String LOST = "has no copy, nor has another manager";
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 5_000;
 
@@ -41,6 +42,7 @@ public final class ImageDownloads implements ImageRelay.Opener {
 
   private final IdleConnections connections;
   private final Duration readTimeout;
+  private final PullSpace space;
   private final Map<ManagerAddress, Long> failedNanos = new ConcurrentHashMap<>();
 
   /** Takes a file from managers' answers. */
@@ -54,22 +56,24 @@ public final class ImageDownloads implements ImageRelay.Opener {
     void receive(ManagerAddress from, LocalHttpExchange answer) throws IOException;
   }
 
-  public ImageDownloads(IdleConnections connections) {
-    this(connections, Duration.ofSeconds(10));
+  public ImageDownloads(IdleConnections connections, PullSpace space) {
+    this(connections, space, Duration.ofSeconds(10));
   }
 
-  ImageDownloads(IdleConnections connections, Duration readTimeout) {
+  ImageDownloads(IdleConnections connections, PullSpace space, Duration readTimeout) {
+    this.space = space;
     this.connections = connections;
     this.readTimeout = readTimeout;
   }
 
   @Override
   public ImageRelay open(StoredImageName image) {
-    return new LoopbackRegistry(new RelayedImage(image, this));
+    return new LoopbackRegistry(new RelayedImage(image, this, space));
   }
 
   /**
-   * Tries until the receiver has the file. No answer is final, not even 404: a follower may lag.
+   * Tries until the receiver has the file. Only 410 for a manifest is final. 404 is not: a follower
+   * may lag.
    *
    * @param onWait gets the reasons each time that all managers have failed
    */
@@ -84,6 +88,9 @@ public final class ImageDownloads implements ImageRelay.Opener {
           return;
         }
         reasons.add(manager.addr() + " " + failure.get());
+      }
+      if (reasons.stream().anyMatch(reason -> reason.endsWith(LOST))) {
+        throw new ImageRelay.Lost();
       }
       onWait.accept(reasons.isEmpty() ? "this node has no session" : String.join(", ", reasons));
       Thread.sleep(pause);
@@ -120,6 +127,7 @@ public final class ImageDownloads implements ImageRelay.Opener {
           return Optional.of(
               switch (answer.status()) {
                 case 404 -> "does not offer it to this node";
+                case 410 -> LOST;
                 case 503 -> "has no copy";
                 default -> "answers " + answer.status();
               });

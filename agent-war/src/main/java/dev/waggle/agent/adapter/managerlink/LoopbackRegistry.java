@@ -87,6 +87,7 @@ final class LoopbackRegistry implements ImageRelay {
   @Override
   public void close() {
     threads.close();
+    image.release();
     try {
       server.close();
     } catch (IOException e) {

@@ -29,12 +29,14 @@ final class RelayedImage {
 
   private final StoredImageName name;
   private final ImageDownloads downloads;
+  private final PullSpace space;
   private final Map<String, Blob> blobs = new ConcurrentHashMap<>();
   private final Map<String, String> troubleByFile = new ConcurrentHashMap<>();
   private volatile byte[] manifest = {};
   private volatile Optional<String> damage = Optional.empty();
 
-  RelayedImage(StoredImageName name, ImageDownloads downloads) {
+  RelayedImage(StoredImageName name, ImageDownloads downloads, PullSpace space) {
+    this.space = space;
     this.name = name;
     this.downloads = downloads;
   }
@@ -68,23 +70,35 @@ final class RelayedImage {
   }
 
   Optional<String> trouble() {
-    return troubleByFile.values().stream()
-        .min(Comparator.naturalOrder())
-        .or(() -> damage)
-        .map(why -> "waiting for a manager with the image: " + why + ": see \"waggle image ls\"");
+    return troubleByFile.values().stream().min(Comparator.naturalOrder()).or(() -> damage);
+  }
+
+  private static String waiting(String why) {
+    return "waiting for a manager with the image: " + why + ": see \"waggle image ls\"";
+  }
+
+  void release() {
+    space.release(this);
   }
 
   /**
-   * Copies the blob from the offset on, and waits while no manager sends it.
+   * Copies the blob from the offset on, and waits while there is no space or no manager sends it.
    *
    * @throws UncheckedIOException if {@code out} fails
    */
   void copy(Blob blob, long offset, OutputStream out) throws InterruptedException {
+    while (!space.admit(this, blob)) {
+      troubleByFile.put(
+          blob.digest(),
+          "waiting for disk space: the image would leave this manager less than 2 GB: free some space");
+      Thread.sleep(1_000);
+    }
     download(blob.digest(), new Copy(blob, offset, out));
   }
 
   private void download(String file, ImageDownloads.Receiver receiver) throws InterruptedException {
-    downloads.download(name.hash() + "/" + file, receiver, why -> troubleByFile.put(file, why));
+    downloads.download(
+        name.hash() + "/" + file, receiver, why -> troubleByFile.put(file, waiting(why)));
     troubleByFile.remove(file);
   }
 
@@ -136,7 +150,7 @@ final class RelayedImage {
     private void checkDigest(ManagerAddress sender) {
       if (!blob.digest().endsWith(HexFormat.of().formatHex(sum.digest()))) {
         downloads.avoid(sender);
-        damage = Optional.of(sender.addr() + " " + DAMAGED);
+        damage = Optional.of(waiting(sender.addr() + " " + DAMAGED));
       }
     }
   }

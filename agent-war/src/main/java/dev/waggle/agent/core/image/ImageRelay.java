@@ -8,6 +8,15 @@ public interface ImageRelay extends AutoCloseable {
   /** The repository of every relay. It marks the names that a crash leaves in the engine. */
   String REPOSITORY = "waggle.invalid";
 
+  /** Ends {@link #awaitName} if no manager holds the image. */
+  final class Lost extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public Lost() {
+      super("the image is lost, and this node has no copy: build and deploy again");
+    }
+  }
+
   /** Opens a relay without blocking. */
   @FunctionalInterface
   interface Opener {
@@ -25,7 +34,7 @@ public interface ImageRelay extends AutoCloseable {
   /** The value of {@code X-Registry-Auth} for the pull. */
   String registryAuth();
 
-  /** Why the managers do not deliver. Any thread may ask, also after the relay is closed. */
+  /** Why the pull waits. Any thread may ask, also after the relay is closed. */
   Optional<String> trouble();
 
   @Override

@@ -34,6 +34,7 @@ public final class ImageManagers implements AutoCloseable {
     NONE,
     UNKNOWN,
     NO_COPY,
+    LOST,
     OTHER_MANIFEST,
     FROZEN,
     CUT,
@@ -42,6 +43,8 @@ public final class ImageManagers implements AutoCloseable {
 
   /** The manager's number, and whole or rest, for each request for a layer. */
   public final List<String> layerRequests = new CopyOnWriteArrayList<>();
+
+  volatile long freeBytes = Long.MAX_VALUE;
 
   private final Map<String, byte[]> files = new ConcurrentHashMap<>();
   private final List<HttpServer> servers = new ArrayList<>();
@@ -57,7 +60,7 @@ public final class ImageManagers implements AutoCloseable {
 
   /** Returns a client that has seen no manager fail. */
   public ImageDownloads client(Duration readTimeout) {
-    return new ImageDownloads(connections, readTimeout);
+    return new ImageDownloads(connections, new PullSpace(() -> freeBytes), readTimeout);
   }
 
   public void answer(Fault first, Fault second) {
@@ -137,6 +140,10 @@ public final class ImageManagers implements AutoCloseable {
     Fault fault = faults.get(number);
     byte[] file =
         files.get(exchange.getRequestURI().getPath().substring(Paths.AGENT_IMAGES.length() + 1));
+    if (fault == Fault.LOST) {
+      exchange.sendResponseHeaders(410, -1);
+      return;
+    }
     if (file == null || fault == Fault.UNKNOWN || fault == Fault.NO_COPY) {
       exchange.sendResponseHeaders(fault == Fault.NO_COPY ? 503 : 404, -1);
       return;

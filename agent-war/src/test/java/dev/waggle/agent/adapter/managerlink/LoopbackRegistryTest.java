@@ -10,7 +10,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.managerlink.ImageManagers.Fault;
 import dev.waggle.agent.core.image.ImageRelay;
 import dev.waggle.model.api.RegistryAuth;
+import dev.waggle.model.image.Blob;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.node.DiskSpace;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttpExchange;
 import java.io.IOException;
@@ -47,6 +49,7 @@ class LoopbackRegistryTest {
   @CsvSource({
     "UNKNOWN, 1 whole",
     "NO_COPY, 1 whole",
+    "LOST, 1 whole",
     "OTHER_MANIFEST, 1 whole",
     "FROZEN, 1 rest",
     "CUT, 1 rest"
@@ -71,17 +74,36 @@ class LoopbackRegistryTest {
   }
 
   @Test
-  void a_layer_waits_for_a_holder() throws Exception {
+  void a_layer_waits_for_space_and_for_a_holder() throws Exception {
+    managers.freeBytes = DiskSpace.IMAGE_RESERVE_BYTES + layer.length;
     listen();
     managers.answer(Fault.UNKNOWN, Fault.NO_COPY);
     FutureTask<HttpAnswer> answer = new FutureTask<>(() -> get(layer, login()));
     new Thread(answer).start();
 
+    await().until(() -> relay.trouble().orElse("").contains("disk space"));
+    managers.freeBytes = Long.MAX_VALUE;
     await().until(() -> relay.trouble().orElse("").contains("has no copy"));
     managers.answer(Fault.UNKNOWN, Fault.NONE);
 
     assertThat(answer.get().body()).isEqualTo(layer);
     assertThat(relay.trouble()).isEmpty();
+  }
+
+  @Test
+  void a_lost_image_ends_the_wait() {
+    managers.answer(Fault.LOST, Fault.NO_COPY);
+    assertThatThrownBy(this::listen).hasMessageContaining("is lost");
+  }
+
+  @Test
+  void pulls_share_the_space() {
+    PullSpace space = new PullSpace(() -> DiskSpace.IMAGE_RESERVE_BYTES + 30);
+    Blob second = new Blob(ImageManagers.digest(new byte[0]), 10);
+    assertThat(space.admit("a", new Blob(ImageManagers.digest(layer), 10))).isTrue();
+    assertThat(space.admit("b", second)).isFalse();
+    space.release("a");
+    assertThat(space.admit("b", second)).isTrue();
   }
 
   @Test

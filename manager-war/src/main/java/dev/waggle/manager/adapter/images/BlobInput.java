@@ -8,9 +8,6 @@ import java.security.MessageDigest;
 
 /** Reads a stored blob, and deletes it if it turns out damaged. */
 final class BlobInput extends BlockInput {
-  static final class Damaged extends IOException {
-    private static final long serialVersionUID = 1L;
-  }
 
   private final BlobStore store;
   private final Blob blob;
@@ -37,22 +34,19 @@ final class BlobInput extends BlockInput {
       return -1;
     }
     int count = (int) Math.min(length, remaining);
-    if (!readIntact(bytes, offset, count)) {
-      store.discard(blob);
-      throw new Damaged();
-    }
-    return count;
-  }
-
-  private boolean readIntact(byte[] bytes, int offset, int count) {
     try {
       file.readFully(bytes, offset, count);
     } catch (IOException e) {
-      return false; // a bad sector, or the file was truncated
+      store.suspect(blob); // the error may pass, or an operator is copying the file in
+      throw e;
     }
     hash.update(bytes, offset, count);
     remaining -= count;
-    return remaining > 0 || !fromStart || BlobStore.digest(hash).equals(blob.digest());
+    if (remaining == 0 && fromStart && !BlobStore.digest(hash).equals(blob.digest())) {
+      store.discard(blob);
+      throw new IOException(blob.digest() + " is damaged");
+    }
+    return count;
   }
 
   @Override

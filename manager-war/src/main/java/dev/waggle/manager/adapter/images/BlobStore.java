@@ -11,7 +11,6 @@ import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
@@ -21,7 +20,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -41,9 +40,6 @@ public final class BlobStore {
   private static final Logger LOG = System.getLogger(BlobStore.class.getName());
   static final String SHA256 = "sha256:";
   static final int BUFFER_BYTES = 64 << 10;
-
-  /** Above 2 GB by more than all concurrent writers can add between two checks. */
-  static final long RESERVE_BYTES = 2_010_000_000;
 
   /** An fsync of the Raft log may have to wait for all dirty pages of its disk. */
   private static final long MAX_DIRTY_BYTES = 8 << 20;
@@ -59,12 +55,15 @@ public final class BlobStore {
   /** The modification time of each file when this process last hashed and fsynced it. */
   private final Map<Path, FileTime> verified = new ConcurrentHashMap<>();
 
+  private final Set<Blob> suspects = ConcurrentHashMap.newKeySet();
+  private final AtomicLong hashedBytes = new AtomicLong();
+
   /** The first write creates the directory. */
   public BlobStore(Path directory) {
     this(directory, () -> DiskSpace.free(directory).orElse(Long.MAX_VALUE));
   }
 
-  BlobStore(Path directory, LongSupplier freeBytes) {
+  public BlobStore(Path directory, LongSupplier freeBytes) {
     this.directory = directory;
     this.freeBytes = freeBytes;
   }
@@ -94,33 +93,52 @@ public final class BlobStore {
    * Whether the file is intact and fsynced. Reads it only if it is new to this process or was
    * modified. Deletes a damaged file, but not a short one: an operator may be copying it in.
    */
-  boolean verify(Blob blob) throws IOException {
+  boolean verify(Blob blob) {
     if (!has(blob)) {
       return false;
     }
     Path file = file(blob);
-    FileTime modified = Files.getLastModifiedTime(file);
-    if (!modified.equals(verified.get(file))) {
-      try (InputStream in = open(blob, 0)) {
-        in.transferTo(OutputStream.nullOutputStream());
-      } catch (BlobInput.Damaged e) {
-        return false;
+    try {
+      FileTime modified = Files.getLastModifiedTime(file);
+      if (!modified.equals(verified.get(file))) {
+        drain(open(blob, 0));
+        fsync(file);
+        verified.put(file, modified);
       }
-      fsync(file);
-      verified.put(file, modified);
+      suspects.remove(blob);
+      return true;
+    } catch (IOException e) {
+      return false; // a fetch replaces it
     }
-    return true;
+  }
+
+  private void drain(InputStream in) throws IOException {
+    try (in) {
+      byte[] buffer = new byte[BUFFER_BYTES];
+      for (int count; (count = in.read(buffer)) > 0; ) {
+        hashedBytes.addAndGet(count);
+      }
+    }
+  }
+
+  /** Grows while files are verified or written. */
+  public long hashedBytes() {
+    return hashedBytes.get();
   }
 
   /** The image's blobs that fail {@link #verify}. */
-  public List<Blob> missing(ImageContent content) throws IOException {
-    List<Blob> missing = new ArrayList<>();
-    for (Blob blob : content.blobs()) {
-      if (!verify(blob)) {
-        missing.add(blob);
-      }
-    }
-    return missing;
+  public List<Blob> missing(ImageContent content) {
+    return content.blobs().stream().filter(blob -> !verify(blob)).toList();
+  }
+
+  /** Like {@link #has}, but reads the file again after a read error. */
+  public boolean isReadable(Blob blob) {
+    return suspects.contains(blob) ? verify(blob) : has(blob);
+  }
+
+  void suspect(Blob blob) {
+    verified.remove(file(blob));
+    suspects.add(blob);
   }
 
   /**
@@ -152,9 +170,7 @@ public final class BlobStore {
     try (InputStream rest =
         offset < blob.size() ? source.open(offset) : InputStream.nullInputStream()) {
       if (offset > 0) {
-        try (InputStream start = new DigestInputStream(Files.newInputStream(partial), hash)) {
-          start.transferTo(OutputStream.nullOutputStream());
-        }
+        drain(new DigestInputStream(Files.newInputStream(partial), hash));
       }
       append(partial, rest, hash);
     }
@@ -178,6 +194,7 @@ public final class BlobStore {
         requireSpace(count);
         out.write(buffer, 0, count);
         hash.update(buffer, 0, count);
+        hashedBytes.addAndGet(count);
         dirty += count;
         if (dirty >= MAX_DIRTY_BYTES) {
           out.getChannel().force(false);
@@ -187,8 +204,8 @@ public final class BlobStore {
     }
   }
 
-  private void requireSpace(long bytes) throws IOException {
-    if (freeBytes.getAsLong() - bytes < RESERVE_BYTES) {
+  public void requireSpace(long bytes) throws IOException {
+    if (freeBytes.getAsLong() - bytes < DiskSpace.IMAGE_RESERVE_BYTES) {
       throw new IOException(
           "less than 2 GB would stay free in "
               + directory
@@ -231,13 +248,13 @@ public final class BlobStore {
 
   /**
    * Deletes unlisted blobs, and the spool that a crash left. Files with other names stay. Does
-   * nothing during an add.
+   * nothing during an add, and then returns false.
    *
    * @param listed the digests to keep, or empty for all. It is read while no add runs
    */
-  public void sweep(Supplier<Optional<Set<String>>> listed) throws IOException {
+  public boolean sweep(Supplier<Optional<Set<String>>> listed) throws IOException {
     if (!sweeping.writeLock().tryLock()) {
-      return;
+      return false;
     }
     try {
       Optional<Set<String>> keep = listed.get();
@@ -251,6 +268,7 @@ public final class BlobStore {
           delete(directory.resolve(name));
         }
       }
+      return true;
     } finally {
       sweeping.writeLock().unlock();
     }

@@ -14,11 +14,13 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.NodeIdentity;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,11 +28,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,23 +49,25 @@ final class CopyKeeper implements AutoCloseable {
   private static final long IDLE_MILLIS = 30_000;
 
   private final BlobStore store;
+  private final KeptFiles kept;
   private final CurrentManager manager;
   private final ImagePeers peers;
   private final Supplier<Optional<NodeIdentity>> identity;
   private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
   private final Thread thread = Threads.daemon("waggle-image-copies", this::run);
-  private final AtomicLong received = new AtomicLong();
+
   private final Map<String, Long> copied = new ConcurrentHashMap<>();
   private final Map<String, String> errors = new ConcurrentHashMap<>();
-  private volatile @Nullable Object seenImages;
-  private volatile boolean hasLeft;
+  private volatile @Nullable ClusterState lastState;
 
   CopyKeeper(
       BlobStore store,
+      KeptFiles kept,
       CurrentManager manager,
       ImagePeers peers,
       Supplier<Optional<NodeIdentity>> identity) {
     this.store = store;
+    this.kept = kept;
     this.manager = manager;
     this.peers = peers;
     this.identity = identity;
@@ -75,14 +79,13 @@ final class CopyKeeper implements AutoCloseable {
   }
 
   private void stateChanged() {
-    Object images = manager.localState().map(ClusterState::images).orElse(null);
-    // Being in no swarm is not enough to delete: the files may be there for a restore.
-    if (images == null
-        && identity.get().filter(self -> self.stage() == NodeIdentity.Stage.LEAVING).isPresent()) {
-      hasLeft = true;
+    ClusterState before = lastState;
+    ClusterState state = manager.localState().orElse(null);
+    if (state != null) {
+      lastState = state;
     }
-    if (images == null || images != seenImages) {
-      seenImages = images;
+    Object images = state == null ? null : state.images();
+    if (before == null || images != before.images()) {
       wake();
     }
   }
@@ -93,7 +96,7 @@ final class CopyKeeper implements AutoCloseable {
 
   Images.CopyStatus status(String name) {
     return new Images.CopyStatus(
-        copied.getOrDefault(name, 0L), received.get(), errors.getOrDefault(name, ""));
+        copied.getOrDefault(name, 0L), store.hashedBytes(), errors.getOrDefault(name, ""));
   }
 
   private void run() {
@@ -132,15 +135,25 @@ final class CopyKeeper implements AutoCloseable {
 
   private void sweep() throws IOException {
     store.sweep(
-        () -> {
-          if (hasLeft || identity.get().filter(self -> self.role() == Role.WORKER).isPresent()) {
-            hasLeft = false;
-            if (!manager.isManager()) {
-              return Optional.of(Set.of());
-            }
-          }
-          return manager.caughtUpState().flatMap(ImageCopies::digestsToKeep);
-        });
+        () ->
+            manager
+                .caughtUpState()
+                .flatMap(state -> kept.onManager(state, ImageStore.nowMillis())));
+    ClusterState last = lastState;
+    Optional<NodeIdentity> self = identity.get();
+    if (last != null
+        && !manager.isManager()
+        && self.stream().allMatch(node -> node.role() == Role.WORKER)) {
+      Optional<Set<String>> keep = self.flatMap(node -> KeptFiles.onWorker(last, node.nodeId()));
+      if (store.sweep(() -> keep)) {
+        lastState = null;
+        if (last.images().size() > 0 && keep.filter(Set::isEmpty).isEmpty()) {
+          LOG.log(
+              Level.WARNING,
+              "\"images\" in the data directory may have last copies: copy it to a manager, or delete it");
+        }
+      }
+    }
   }
 
   private void reconcile() {
@@ -151,7 +164,7 @@ final class CopyKeeper implements AutoCloseable {
       NodeId self = id.get();
       for (StoredImage image : state.get().images().stream().toList()) {
         if (image.holders().contains(self)
-            && !image.content().blobs().stream().allMatch(store::has)) {
+            && !image.content().blobs().stream().allMatch(store::isReadable)) {
           tried.add(image.key());
           attempt(
               image.key(), () -> peers.submit(new ImageChange.SetHolder(image.key(), self, false)));
@@ -180,38 +193,63 @@ final class CopyKeeper implements AutoCloseable {
   }
 
   private void copy(StoredImage image, NodeId self) throws IOException {
-    List<Node> holders = new ArrayList<>(ImageCopies.holders(manager.stale(), image));
-    holders.sort(Comparator.comparing(holder -> !manager.isReachable(holder.id())));
-    String why = "no manager has a copy: add the image again, or copy its files back";
-    for (List<Blob> missing; !(missing = store.missing(image.content())).isEmpty(); ) {
-      if (holders.isEmpty()) {
-        throw new IOException(why);
-      }
-      Node holder = holders.remove(0);
-      try {
-        fetch(image, missing, holder);
-      } catch (IOException e) {
-        why = "cannot copy from " + holder.displayName() + ": " + e.getMessage();
-      }
+    ClusterState state = manager.stale();
+    List<Node> sources = new ArrayList<>(ImageCopies.holders(state, image));
+    if (store.has(image.content().manifest())) {
+      sources.addAll(ImageCopies.lacking(state, image)); // partial copies may add up
+    }
+    sources.removeIf(source -> source.id().equals(self));
+    sources.sort(Comparator.comparing(source -> !manager.isReachable(source.id())));
+    List<Blob> missing = store.missing(image.content());
+    copied.put(image.key(), image.content().size() - missing.stream().mapToLong(Blob::size).sum());
+    for (Blob blob : missing) {
+      fetch(image, blob, sources, self);
     }
     store.sync();
     peers.submit(new ImageChange.SetHolder(image.key(), self, true));
   }
 
-  private void fetch(StoredImage image, List<Blob> missing, Node holder) throws IOException {
-    copied.put(image.key(), image.content().size() - missing.stream().mapToLong(Blob::size).sum());
-    LongConsumer count = bytes -> copied.merge(image.key(), bytes, Long::sum);
-    try (Socket socket = peers.connect(holder)) {
-      for (Blob blob : missing) {
+  /** Asks each source once, and moves those that fail to the end of the list. */
+  private void fetch(StoredImage image, Blob blob, List<Node> sources, NodeId self)
+      throws IOException {
+    StringJoiner why =
+        new StringJoiner("; ")
+            .setEmptyValue("no manager has a copy: add the image again, or copy its files back");
+    long before = copied.getOrDefault(image.key(), 0L);
+    for (int left = sources.size(); left > 0; left--) {
+      CopyPace pace =
+          new CopyPace(
+              sources.subList(1, left).stream().anyMatch(other -> canSend(other.id(), image)),
+              () -> newerImageWaits(image, self));
+      LongConsumer count =
+          bytes -> {
+            copied.merge(image.key(), bytes, Long::sum);
+            pace.onBytes(bytes, ImageStore.nowMillis());
+          };
+      try (Socket socket = peers.connect(sources.get(0))) {
         store.fetch(
             blob,
             offset -> {
-              count.accept(offset);
-              return new BodyInput(
-                  ImagePeers.get(socket, image, blob, offset), count.andThen(received::addAndGet));
+              copied.put(image.key(), before + offset);
+              return new BodyInput(ImagePeers.get(socket, image, blob, offset), count);
             });
+        return;
+      } catch (IOException | UncheckedIOException e) {
+        why.add("cannot copy from " + sources.get(0).displayName() + ": " + e.getMessage());
+        Collections.rotate(sources, -1);
       }
     }
+    throw new IOException(why.toString());
+  }
+
+  private boolean newerImageWaits(StoredImage image, NodeId self) {
+    return ImageCopies.toFetch(manager.stale(), self).stream()
+        .filter(other -> other.createdAt().isAfter(image.createdAt()))
+        .anyMatch(newer -> newer.holders().stream().anyMatch(manager::isReachable));
+  }
+
+  private boolean canSend(NodeId node, StoredImage image) {
+    return image.holders().contains(node) && manager.isReachable(node);
   }
 
   @Override

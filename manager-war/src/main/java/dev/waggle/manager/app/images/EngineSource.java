@@ -50,6 +50,7 @@ final class EngineSource {
   /** Asks for an archive only if the store lacks a file of the image. */
   ImageContent read(String source, ClusterState state, Images.Progress progress)
       throws IOException {
+    store.requireSpace(0); // first, for the check before a build
     Object image = inspect(source);
     String id = JsonTree.text(image, "Id");
     String traits =

@@ -10,6 +10,7 @@ import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.commands.image.ImageChange;
 import dev.waggle.manager.core.commands.image.ImageCommands;
 import dev.waggle.manager.core.deciders.image.ImageAccess;
+import dev.waggle.manager.core.deciders.image.ImageCopies;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -42,6 +44,7 @@ public final class ImageStore implements Images, AutoCloseable {
   private final Optional<EngineSource> engine;
   private final ImagePeers peers;
   private final CopyKeeper keeper;
+  private final KeptFiles kept = new KeptFiles();
 
   public ImageStore(
       NodeHome home,
@@ -55,7 +58,7 @@ public final class ImageStore implements Images, AutoCloseable {
     this.store = new BlobStore(home.directory().resolve("images"));
     this.engine = engine.map(socket -> new EngineSource(socket, store));
     this.peers = new ImagePeers(manager, http);
-    this.keeper = new CopyKeeper(store, manager, peers, home::identity);
+    this.keeper = new CopyKeeper(store, kept, manager, peers, home::identity);
   }
 
   public void start() {
@@ -76,6 +79,7 @@ public final class ImageStore implements Images, AutoCloseable {
       if (refusal.isPresent()) {
         throw new RejectedException(refusal.get());
       }
+
       ImageContent content =
           engine
               .orElseThrow(
@@ -117,10 +121,12 @@ public final class ImageStore implements Images, AutoCloseable {
   private ImageAdded publish(ImageChange.Add add, Progress progress) throws InterruptedException {
     String name = StoredImageName.of(add.repository(), add.content().config().digest()).toString();
     MajorityWait wait = new MajorityWait(peers::copyStatus, progress, nowMillis());
+    kept.submitted(add.content(), nowMillis());
     long index = commit(add, wait, progress);
     while (true) {
       ClusterState state = manager.stale();
       if (state.appliedIndex() >= index) {
+        kept.applied(add.content());
         StoredImage image =
             state
                 .images()
@@ -157,7 +163,7 @@ public final class ImageStore implements Images, AutoCloseable {
     }
   }
 
-  private static long nowMillis() {
+  static long nowMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
@@ -175,8 +181,36 @@ public final class ImageStore implements Images, AutoCloseable {
   }
 
   @Override
-  public void check() {
-    keeper.wake();
+  public boolean isLost(Blob manifest) {
+    return manager
+        .caughtUpState()
+        .filter(
+            state -> {
+              List<StoredImage> names =
+                  state.images().stream()
+                      .filter(image -> image.content().manifest().equals(manifest))
+                      .toList();
+              // Files that were just copied back are served before they count.
+              return !names.isEmpty()
+                  && names.stream().allMatch(image -> ImageCopies.isLost(state, image.key()))
+                  && !names.get(0).content().blobs().stream().allMatch(store::isReadable);
+            })
+        .isPresent();
+  }
+
+  @Override
+  public void check(Blob blob) {
+    // Only a holder: two managers that ask each other for a lost file would never pause.
+    if (manager.localState().stream()
+        .flatMap(state -> state.images().stream())
+        .filter(image -> image.content().blobs().contains(blob))
+        .anyMatch(
+            image ->
+                home.identity()
+                    .filter(self -> image.holders().contains(self.nodeId()))
+                    .isPresent())) {
+      keeper.wake();
+    }
   }
 
   @Override

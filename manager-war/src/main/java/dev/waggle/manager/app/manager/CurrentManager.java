@@ -38,6 +38,7 @@ import dev.waggle.protocol.AgentMessage.Statuses;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.ManagerMessage;
 import dev.waggle.protocol.SessionId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -101,9 +102,11 @@ public final class CurrentManager
     return runtime.map(ManagerRuntime::state);
   }
 
-  /** Like {@link #localState}, but also empty until this manager has caught up with a leader. */
+  /** Like {@link #localState}, but also empty if it may be over ten seconds behind. */
   public Optional<ClusterState> caughtUpState() {
-    return runtime.filter(ManagerRuntime::hasCaughtUp).map(ManagerRuntime::state);
+    return runtime
+        .filter(running -> running.group().wasCaughtUpWithin(Duration.ofSeconds(10)))
+        .map(ManagerRuntime::state);
   }
 
   /** Returns the Raft group; empty on a worker. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.model.image.Blob;
 import dev.waggle.model.meta.Sha256;
+import dev.waggle.node.DiskSpace;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +50,7 @@ class BlobStoreTest {
   void a_copy_stops_when_others_use_the_space_and_resumes_later() throws IOException {
     BlobStore.Source whileDiskFills =
         offset -> {
-          free = BlobStore.RESERVE_BYTES + 100_000;
+          free = DiskSpace.IMAGE_RESERVE_BYTES + 100_000;
           return source(offset);
         };
     assertThatThrownBy(() -> store.fetch(BLOB, whileDiskFills)).hasMessageContaining("2 GB");
@@ -84,6 +85,7 @@ class BlobStoreTest {
     assertThat(file).exists();
     Files.write(file, BYTES);
     assertThat(store.verify(BLOB)).isTrue();
+    assertThat(store.hashedBytes()).isEqualTo(BYTES.length);
   }
 
   @Test
@@ -100,5 +102,17 @@ class BlobStoreTest {
     assertThat(dir.toFile().list()).containsOnly("notes", Sha256.hex(BYTES));
     store.sweep(() -> Optional.of(Set.of()));
     assertThat(dir.toFile().list()).containsOnly("notes");
+  }
+
+  @Test
+  void a_read_error_deletes_nothing() throws IOException {
+    store.fetch(BLOB, this::source);
+    try (InputStream in = store.open(BLOB, 0)) {
+      Files.write(store.file(BLOB), new byte[0]);
+      assertThatThrownBy(in::read).isInstanceOf(IOException.class);
+    }
+    assertThat(store.file(BLOB)).exists();
+    Files.write(store.file(BLOB), new byte[BYTES.length]);
+    assertThat(store.isReadable(BLOB)).as("read again").isFalse();
   }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.manager.adapter.images.SavedImage.Layout;
 import dev.waggle.model.image.Blob;
 import dev.waggle.model.image.ImageContent;
+import dev.waggle.node.DiskSpace;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,7 +164,7 @@ class ImageArchivesTest {
 
   @Test
   void the_reserve_stays_free() throws IOException {
-    free = BlobStore.RESERVE_BYTES + TOP.length - 1;
+    free = DiskSpace.IMAGE_RESERVE_BYTES + TOP.length - 1;
     assertRefused("less than 2 GB would stay free");
   }
 

@@ -24,9 +24,8 @@ import org.junit.jupiter.api.Test;
 
 class MajorityWaitTest {
   private static final Blob BLOB = new Blob("sha256:" + "0".repeat(64), 100);
-  private static final ClusterState STATE =
-      Clusters.clusterWith(manager("a"), manager("b"), manager("c"));
-  private static final StoredImage IMAGE =
+  static final ClusterState STATE = Clusters.clusterWith(manager("a"), manager("b"), manager("c"));
+  static final StoredImage IMAGE =
       new StoredImage(
           StoredImageName.of("app", BLOB.digest()),
           Version.NONE,
@@ -49,7 +48,7 @@ class MajorityWaitTest {
               lines.add(id + " " + status + " " + current + "/" + total),
           0);
 
-  private static Clusters.Part manager(String name) {
+  static Clusters.Part manager(String name) {
     Node node = Clusters.node(name).build();
     return () ->
         Stream.of(node.withBookkeeping(node.bookkeeping().withRaftId(Optional.of(name + ".1"))));

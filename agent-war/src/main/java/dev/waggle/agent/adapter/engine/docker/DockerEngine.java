@@ -213,6 +213,11 @@ public final class DockerEngine
     return EngineAnswers.facts(info, containerd);
   }
 
+  /** Where the engine keeps images and containers. */
+  public List<Path> directories() {
+    return EngineAnswers.directories(cachedInfo.orElseGet(queries::info), containerd);
+  }
+
   @Override
   public void ping(Duration timeout) {
     clients.ping(timeout);

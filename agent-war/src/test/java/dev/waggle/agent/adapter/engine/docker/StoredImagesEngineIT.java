@@ -83,6 +83,7 @@ class StoredImagesEngineIT {
     onlyTheChangedLayerTravels();
     aPruneBeforeTheCreateIsNoFailure();
     tasksAndAgentsWaitForAHolder();
+    aLostImageFailsOnlyWhereItIsMissing();
     whatACrashLeavesIsFoundAndHealed();
     anEngineWithAnotherLoopbackFailsTheTask();
     cleanUpRemovesThemAll();
@@ -141,6 +142,15 @@ class StoredImagesEngineIT {
       create.get();
     }
     assertThat(names()).noneMatch(ImageRelay::isRelayed);
+  }
+
+  private void aLostImageFailsOnlyWhereItIsMissing() throws Exception {
+    managers.answer(Fault.LOST, Fault.LOST);
+    pull(managers.add("pruned"));
+    assertThatThrownBy(() -> pull(managers.add("lost")))
+        .isInstanceOf(EngineFailure.Fatal.class)
+        .hasMessageContainingAll("No such image", "is lost");
+    managers.answer(Fault.NONE, Fault.NONE);
   }
 
   private void whatACrashLeavesIsFoundAndHealed() throws Exception {

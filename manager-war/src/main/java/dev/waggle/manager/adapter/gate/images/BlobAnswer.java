@@ -79,6 +79,10 @@ final class BlobAnswer implements Responder {
   private void read() {
     try {
       if (file == null) {
+        if (images.isLost(blob)) {
+          refuse(410, "no manager has a copy of the image");
+          return;
+        }
         file = images.open(blob, offset);
       }
       byte[] block = new byte[(int) Math.min(remaining, BLOCK_BYTES)];
@@ -89,14 +93,13 @@ final class BlobAnswer implements Responder {
       IOUtils.closeQuietly(file); // the gate has closed
     } catch (IOException | RuntimeException e) {
       IOUtils.closeQuietly(file);
-      images.check();
-      client
-          .loop()
-          .execute(
-              () ->
-                  client.finishWith(
-                      DockerAnswer.error(503, "this manager has no copy of the image")));
+      images.check(blob);
+      refuse(503, "this manager has no copy of the image");
     }
+  }
+
+  private void refuse(int status, String why) {
+    client.loop().execute(() -> client.finishWith(DockerAnswer.error(status, why)));
   }
 
   private void write(byte[] block) {

@@ -17,7 +17,7 @@ public interface Images {
   /**
    * How far a manager is with its copy of an image.
    *
-   * @param received the bytes of all images, which also grow while this one waits its turn
+   * @param received the bytes hashed for all images, which also grow while this one waits its turn
    * @param error why the last attempt failed, or ""
    */
   record CopyStatus(long bytes, long received, String error) {}
@@ -38,7 +38,10 @@ public interface Images {
   InputStream open(Blob blob, long offset) throws IOException;
 
   /** Asks for a check of the files, because one could not be read. Does not block. */
-  void check();
+  void check(Blob blob);
+
+  /** Whether this is the manifest of an image without a holder, not even an unreachable one. */
+  boolean isLost(Blob manifest);
 
   /** Does not block. */
   CopyStatus copyStatus(String name);

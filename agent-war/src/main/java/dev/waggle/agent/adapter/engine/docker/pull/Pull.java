@@ -75,6 +75,8 @@ final class Pull {
   private void run(WantedImage image) {
     try {
       error.complete(stored.isPresent() ? stored.get().run(this) : request(image));
+    } catch (ImageRelay.Lost e) {
+      error.complete(Optional.ofNullable(e.getMessage()));
     } catch (IOException e) {
       error.completeExceptionally(new UncheckedIOException(e));
     } catch (InterruptedException | RuntimeException | Error e) {
