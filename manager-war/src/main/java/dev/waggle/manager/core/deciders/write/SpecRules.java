@@ -33,15 +33,18 @@ final class SpecRules {
         next, ImageAdmission.refusal(write.draft().state(), image).filter(any -> isNew));
   }
 
-  /** Keeps out older managers, whatever the cause: they would open a loopback port to everybody. */
+  /** Keeps out older managers: they would open a loopback port to everybody. */
   static Verdict<Service> networkFeatures(SpecWrite write, Service next) {
     boolean hasPort = next.spec().hasLoopbackPort();
-    if (write.cause() == Cause.AUTOSCALE
-        || !(hasPort || next.spec().labelsOrEmpty().containsKey(Label.OWN_NAMES.key()))) {
+    if (!(hasPort || next.spec().labelsOrEmpty().containsKey(Label.OWN_NAMES.key()))) {
       return Verdict.accepted(next);
     }
     Feature needed = hasPort ? Feature.LOOPBACK_PORTS : Feature.OWN_NAMES;
-    return Verdict.of(next, Features.require(write.draft(), write.context(), needed));
+    return switch (write.cause()) {
+      case AUTOSCALE -> Verdict.accepted(next);
+      case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
+          Verdict.of(next, Features.require(write.draft(), write.context(), needed));
+    };
   }
 
   /** Chooses the spec that a rollback will restore. */
