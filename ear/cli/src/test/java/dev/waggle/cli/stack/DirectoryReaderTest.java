@@ -93,4 +93,23 @@ class DirectoryReaderTest {
     deploy("./conf:/c:ro");
     assertThat(session.sent("deploy").get(0)).doesNotContain("Directories");
   }
+
+  @Test
+  void of_what_tasks_write_only_tracked_files_are_sent() throws Exception {
+    session.file("conf/logo", "\0");
+    session.file("conf/app.sqlite3", "rows");
+    session.file("conf/sub/.gitkeep", "");
+    assertThat(
+            new ProcessBuilder("sh", "-c", "git init -q && git add -f conf")
+                .directory(session.project.toFile())
+                .start()
+                .waitFor())
+        .isZero();
+    session.file("conf/sub/upload", "private");
+    assertThat(sent("./conf:/c:rw"))
+        .containsExactly("a FILE", "logo FILE", "sub DIRECTORY")
+        .isEqualTo(sent("./conf:/c"));
+    assertThat(sent("./conf/a:/a:rw")).containsExactly("a FILE");
+    assertThat(sent("./conf/sub:/s:rw, ./conf/sub/upload:/u:rw")).isEmpty();
+  }
 }

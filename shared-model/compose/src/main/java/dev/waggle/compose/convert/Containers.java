@@ -27,7 +27,10 @@ record Containers(Conversion stack) {
     Set<String> dropped = new TreeSet<>(capabilities(service.get("cap_drop")));
     added.forEach(dropped::remove);
     List<String> entrypoint = words(service.get("entrypoint"));
-    if (entrypoint.isEmpty()) {
+    if (entrypoint.isEmpty() && service.get("entrypoint").isPresent() && stack.followsCompose()) {
+      // One empty word tells the engine to drop the image's entrypoint.
+      entrypoint = List.of("");
+    } else if (entrypoint.isEmpty()) {
       stack.warnNoEffect(
           service.get("entrypoint"), "in a swarm if it is empty: move the command here");
     }

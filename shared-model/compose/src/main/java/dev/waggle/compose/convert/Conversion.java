@@ -32,7 +32,7 @@ final class Conversion {
     this.rules = rules;
     this.project = project;
     countSize(project.root());
-    reader = new ValueReader(project.notes(), project.dialect());
+    reader = new ValueReader(project.notes(), project.dialect(), hasNewRules());
     root = reader.read(project.root(), "root");
   }
 

@@ -55,7 +55,7 @@ final class DirectoryUses {
     }
     List<Value> services = new ArrayList<>(stack.root.get("services").entries().values());
     // A service of an inactive profile, such as certbot, writes when it is run.
-    ValueReader quiet = new ValueReader(new Notes(), stack.project.dialect());
+    ValueReader quiet = new ValueReader(new Notes(), stack.project.dialect(), stack.hasNewRules());
     stack.project.inactive().forEach(service -> services.add(quiet.read(service, "service")));
     services.forEach(
         service ->

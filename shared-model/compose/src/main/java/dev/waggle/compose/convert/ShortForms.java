@@ -1,7 +1,6 @@
 package dev.waggle.compose.convert;
 
 import dev.waggle.compose.tree.Node;
-import dev.waggle.compose.tree.Notes;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,10 +31,10 @@ final class ShortForms {
   }
 
   /** Returns the long form, or the node itself if it is not a short form. */
-  static Node expand(Node text, String section, Notes notes) {
+  static Node expand(Node text, String section, ValueReader reader) {
     return switch (section) {
       case "port" -> port(text);
-      case "mount" -> mount(text, notes);
+      case "mount" -> mount(text, reader);
       case "reference" -> set(text.empty(Node.Kind.MAP), "source", text.raw());
       default -> text;
     };
@@ -53,7 +52,7 @@ final class ShortForms {
     return set(port, "protocol", Objects.requireNonNullElse(parts.group(4), "tcp"));
   }
 
-  private static Node mount(Node text, Notes notes) {
+  private static Node mount(Node text, ValueReader reader) {
     Matcher parts = MOUNT.matcher(text.raw());
     if (!parts.matches()) {
       return text;
@@ -65,15 +64,15 @@ final class ShortForms {
     set(mount, "target", parts.group(source.isEmpty() ? 1 : 2));
     for (String option : Objects.requireNonNullElse(parts.group(3), "").split(",", MAX_OPTIONS)) {
       switch (option) {
-        // The consistency means nothing on Linux.
+          // The consistency means nothing on Linux.
         case "", "cached", "delegated", "consistent" -> {}
         case "ro", "rw" -> set(mount, "read_only", String.valueOf(option.equals("ro")));
         case "nocopy" -> mount.put("volume", set(text.empty(Node.Kind.MAP), option, "true"));
         case "private", "rprivate", "shared", "rshared", "slave", "rslave" ->
             mount.put("bind", set(text.empty(Node.Kind.MAP), "propagation", option));
-        case "z", "Z" ->
-            notes.warning(text, "z and Z have no effect in a swarm" + Keys.advice("selinux"));
-        default -> notes.warning(text, "an unknown option has no effect: use ro, rw or nocopy");
+        case "z", "Z" -> reader.noteSelinux(text, "z and Z have");
+        default ->
+            reader.notes().warning(text, "an unknown option has no effect: use ro, rw or nocopy");
       }
     }
     return mount;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Checks a tree against {@link Keys}, and notes each key that will have no effect. */
-record ValueReader(Notes notes, Dialect dialect) {
+record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
   static final String DROPPED =
       "has no effect, as with docker stack deploy: use --dialect compose to honour it";
 
@@ -75,7 +75,7 @@ record ValueReader(Notes notes, Dialect dialect) {
   }
 
   private Value section(Node written, String type) {
-    Node node = written.isScalar() ? ShortForms.expand(written, type, notes) : written;
+    Node node = written.isScalar() ? ShortForms.expand(written, type, this) : written;
     if (!node.isMap() && !node.isNull()) {
       return reject(node, ShortForms.expectedSyntax(type));
     }
@@ -109,6 +109,8 @@ record ValueReader(Notes notes, Dialect dialect) {
   private boolean hasEffect(Node entry, Keys.Key key) {
     if (key.type().equals("refused") && !entry.text().equals("false")) {
       notes.error(entry, "is not supported" + Keys.advice(entry.name()));
+    } else if (entry.name().equals("selinux")) {
+      noteSelinux(entry, "has");
     } else if (key.type().equals("idle") || key.type().equals("refused")) {
       notes.warning(entry, "has no effect in a swarm" + Keys.advice(entry.name()));
     } else if (key.droppedByDocker() && dialect == Dialect.DOCKER) {
@@ -117,6 +119,14 @@ record ValueReader(Notes notes, Dialect dialect) {
       return true;
     }
     return false;
+  }
+
+  /** Most engines run without SELinux, where the label means nothing under Compose either. */
+  void noteSelinux(Node at, String subject) {
+    notes.add(
+        hasNewRules ? Note.Level.INFO : Note.Level.WARNING,
+        at,
+        subject + " no effect in a swarm" + Keys.advice("selinux"));
   }
 
   private void reportUnknownKey(Node entry, String type) {

@@ -34,6 +34,7 @@ class ComposeMeaningTest {
       ports: ["127.0.0.1::1", "127.0.0.1::2"] | host-ip=127.0.0.1,Protocol:tcp,TargetPort:2
       ports: [{target: 1, host_ip: 127.0.0.1, mode: host}] | TargetPort:1,PublishMode:ingress
       links: ["db:database"] | Aliases:[database,db]
+      entrypoint: [] | Command:[]
       links: [db, web] | depends-on:db,dev
       container_name: site + networks: {default: {aliases: [www, db]}} | own-names:web,site,www}
       scale: 2 + container_name: site + healthcheck: {test: wget http://site:80/} | own-names:site}
@@ -83,5 +84,15 @@ class ComposeMeaningTest {
   void a_network_may_have_a_dot_in_its_key() {
     assertThat(Stacks.json(load(Stacks.with("networks: [a.b] + /networks: {a.b: {}}"), 2)))
         .contains("Target:demo_a_dot_b");
+  }
+
+  @Test
+  void a_label_for_selinux_is_no_warning() {
+    String yaml =
+        Stacks.with("volumes: [/a:/a:Z, {type: bind, source: /b, target: /b, bind: {selinux: z}}]");
+    assertThat(load(yaml, 2).notes()).extracting(Note::level).containsOnly(Note.Level.INFO);
+    assertThat(load(yaml, 1).notes())
+        .filteredOn(note -> note.level() == Note.Level.WARNING)
+        .hasSize(2);
   }
 }

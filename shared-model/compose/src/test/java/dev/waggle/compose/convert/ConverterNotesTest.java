@@ -91,8 +91,6 @@ class ConverterNotesTest {
       ports: ["[::1]:80:80"] | ports[0] | not published
       ports: [80] + network_mode: host | ports | no effect
       command: a; hunter2 | command | sh -c
-      entrypoint: [] | entrypoint | no effect
-      volumes: [/a:/a:Z] | volumes[0] | no effect
       volumes: [data] | volumes[0] | slash
       tmpfs: /a:uid=1 | tmpfs | only the options
       depends_on: [a] + /  a: {image: a, scale: 0} | depends_on[0] | 0 replicas

@@ -30,7 +30,9 @@ public record StackMemory(
   /** Where tasks get a directory's files from, instead of a bind. */
   public enum Replacement {
     CONFIG,
-    IMAGE
+    IMAGE,
+    /** The bind stays, and the agent copies the files of a config into it. */
+    COPY
   }
 
   public StackMemory {

@@ -28,7 +28,7 @@ final class ProcessRules {
   static List<String> command(AssignedTask task) {
     ContainerSpec container = container(task);
     return Stream.concat(
-            container.command().orElse(List.of()).stream(),
+            container.command().orElse(List.of()).stream().dropWhile(String::isEmpty),
             container.args().orElse(List.of()).stream())
         .toList();
   }
