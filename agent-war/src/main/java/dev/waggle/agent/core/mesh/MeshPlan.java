@@ -54,6 +54,13 @@ public record MeshPlan(
       this(protocol, number, Optional.empty());
     }
 
+    /** Returns the ports that could take a flow to one of the host's addresses. */
+    static List<HostPort> of(PortProtocol protocol, Flow flow) {
+      return List.of(
+          new HostPort(protocol, flow.port()),
+          new HostPort(protocol, flow.port(), Optional.of(flow.original())));
+    }
+
     /** Returns the port as a key of an nftables set or map. */
     String key() {
       return protocol.apiName() + " . " + number;

@@ -2,6 +2,7 @@ package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.model.spec.network.PortProtocol;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -29,10 +30,10 @@ public final class TcpFlows {
    */
   public boolean isStale(Flow tracked, Predicate<String> isLocal) {
     Flow flow = tracked.inIpv4(before.ipv6Pools());
-    HostPort port = new HostPort(PortProtocol.TCP, flow.port());
+    List<HostPort> ports = HostPort.of(PortProtocol.TCP, flow);
     return released.contains(flow.translated())
         && (before.virtuals().stream().anyMatch(virtual -> virtual.ip().equals(flow.original()))
             || (isLocal.test(tracked.original())
-                && before.published().stream().anyMatch(one -> one.port().equals(port))));
+                && before.published().stream().anyMatch(one -> ports.contains(one.port()))));
   }
 }

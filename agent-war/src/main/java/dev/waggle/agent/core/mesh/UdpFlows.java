@@ -1,5 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
+import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
 import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.spec.network.PortProtocol;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ public final class UdpFlows {
   public static final UdpFlows NONE = new UdpFlows();
 
   private final Map<String, List<String>> byVip = new HashMap<>();
-  private final Map<Integer, List<MeshPlan.Backend>> byPort = new HashMap<>();
+  private final Map<HostPort, List<MeshPlan.Backend>> byPort = new HashMap<>();
   private final List<Ipv6Pool> ipv6 = new ArrayList<>();
 
   private UdpFlows() {}
@@ -29,7 +30,7 @@ public final class UdpFlows {
     plan.virtuals().forEach(one -> byVip.put(one.ip(), one.targets()));
     plan.published().stream()
         .filter(one -> one.port().protocol() == PortProtocol.UDP)
-        .forEach(one -> byPort.put(one.port().number(), one.backends()));
+        .forEach(one -> byPort.put(one.port(), one.backends()));
   }
 
   /** Returns the address families in use, as {@code conntrack} names them. */
@@ -74,9 +75,12 @@ public final class UdpFlows {
     if (byVip.containsKey(flow.original()) || before.byVip.containsKey(flow.original())) {
       return !byVip.getOrDefault(flow.original(), List.of()).contains(flow.translated());
     }
-    return (byPort.containsKey(flow.port()) || before.byPort.containsKey(flow.port()))
+    List<HostPort> ports = HostPort.of(PortProtocol.UDP, flow);
+    return ports.stream()
+            .anyMatch(port -> byPort.containsKey(port) || before.byPort.containsKey(port))
         && isLocal.test(flow.original())
-        && byPort.getOrDefault(flow.port(), List.of()).stream()
+        && ports.stream()
+            .flatMap(port -> byPort.getOrDefault(port, List.of()).stream())
             .noneMatch(task -> task.ip().equals(flow.translated()));
   }
 }

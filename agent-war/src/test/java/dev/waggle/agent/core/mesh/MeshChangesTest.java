@@ -197,4 +197,36 @@ class MeshChangesTest {
         .filteredOn(flow -> now.isStale(flow, before, "10.71.0.1"::equals))
         .containsOnly(stranded);
   }
+
+  @Test
+  void connections_through_a_loopback_port_are_stranded_too() {
+    NetworkTable table = Shop.onLoopback(Shop.TABLE, "127.0.0.2");
+    TcpFlows flows =
+        new TcpFlows(plan(table), plan(table.apply(NetworkTable.EMPTY, List.of(Shop.id("web2")))));
+
+    assertThat(List.of("127.0.0.2", "10.71.0.1"))
+        .filteredOn(ip -> flows.isStale(new Flow(ip, 8080, "10.200.0.12"), any -> true))
+        .containsOnly("127.0.0.2");
+  }
+
+  @Test
+  void a_udp_port_that_moves_to_loopback_drops_its_outside_senders() {
+    assertThat(staleOnLoopback(Shop.TABLE, Shop.TABLE)).containsOnly("10.71.0.1");
+  }
+
+  @Test
+  void a_udp_port_on_loopback_leaves_the_other_addresses_to_the_host() {
+    assertThat(
+            staleOnLoopback(
+                Shop.onLoopback(Shop.TABLE, "127.0.0.1"), Shop.with("web2", Duty.LEAVING)))
+        .containsOnly("127.0.0.1");
+  }
+
+  private static Stream<String> staleOnLoopback(NetworkTable old, NetworkTable next) {
+    UdpFlows before = new UdpFlows(plan(old));
+    UdpFlows now = new UdpFlows(plan(Shop.onLoopback(next, "127.0.0.1")));
+    assertThat(now.mayHaveStale(before)).isTrue();
+    return Stream.of("127.0.0.1", "10.71.0.1")
+        .filter(ip -> now.isStale(new Flow(ip, 8080, "10.200.0.12"), before, any -> true));
+  }
 }

@@ -1,6 +1,7 @@
 package dev.waggle.compose.convert;
 
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Policies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -92,13 +93,32 @@ final class Dependencies {
         || isStopped(Objects.requireNonNull(services.get(link.target())))) {
       return;
     }
-    Set<String> awaited = new HashSet<>();
-    visit(link.target(), new ArrayList<>(), awaited);
-    if (awaited.contains(link.from())) {
+    if (awaited(link.from()).size() >= Policies.MAX_DEPENDENCIES) {
+      stack.info(link.at(), "gives no start order, because the service waits for too many already");
+    } else if (leadsTo(link.target(), link.from(), new HashSet<>())) {
       stack.info(link.at(), "gives no start order, because the services would wait for each other");
     } else {
       dependsOn.computeIfAbsent(link.from(), any -> new TreeSet<>()).add(link.target());
     }
+  }
+
+  private boolean leadsTo(String from, String to, Set<String> seen) {
+    return from.equals(to)
+        || (services.containsKey(from)
+            && seen.add(from)
+            && awaited(from).stream().anyMatch(next -> leadsTo(next, to, seen)));
+  }
+
+  /** Returns a service's dependencies so far, with those that the file put into the label. */
+  private Set<String> awaited(String key) {
+    Set<String> names = new HashSet<>(dependsOn.getOrDefault(key, Set.of()));
+    String written =
+        stack
+            .labels(Objects.requireNonNull(services.get(key)).get("deploy"))
+            .getOrDefault(Label.DEPENDS_ON.key(), "");
+    names.addAll(List.of(written.replace("/" + stack.scoped(""), "").split("[,\\s]+")));
+    names.remove("");
+    return names;
   }
 
   private void refuseCycle() {

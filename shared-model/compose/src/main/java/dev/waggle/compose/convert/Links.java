@@ -17,14 +17,15 @@ final class Links {
   private final Map<String, Value> services;
   private final List<Link> links = new ArrayList<>();
 
-  /** The services that have each name, before and through links. */
-  private final Map<String, Set<String>> owners = new HashMap<>();
+  /**
+   * For each name, the services that have it, each with all networks of those who may call it so.
+   */
+  private final Map<String, Map<String, Set<String>>> owners = new HashMap<>();
 
   Links(Conversion stack) {
     this.stack = stack;
     services = stack.root.get("services").entries();
-    services.forEach(
-        (key, service) -> Networks.names(key, service).forEach(name -> claim(name, key)));
+    services.forEach(this::claimNames);
     services.forEach((key, service) -> read(key, service.get("links")));
     for (Link link : links) {
       if (isAmbiguous(link)) {
@@ -51,13 +52,17 @@ final class Links {
 
   /** Whether several services have this name. */
   boolean isShared(String name) {
-    return owners.getOrDefault(name, Set.of()).size() > 1;
+    return owners.getOrDefault(name, Map.of()).size() > 1;
   }
 
+  /** Whether the alias would reach a service that knows another by that name. */
   private boolean isAmbiguous(Link link) {
     return !link.alias().equals(link.target())
-        && owners.getOrDefault(link.alias(), Set.of()).stream()
-            .anyMatch(owner -> !owner.equals(link.target()) && meet(owner, link.from()));
+        && owners.getOrDefault(link.alias(), Map.of()).entrySet().stream()
+            .filter(owner -> !owner.getKey().equals(link.target()))
+            .flatMap(owner -> owner.getValue().stream())
+            .filter(networks(link.from())::contains)
+            .anyMatch(networks(link.target())::contains);
   }
 
   private void read(String key, Value written) {
@@ -82,13 +87,24 @@ final class Links {
               "gives no name without a shared network: list one under networks of both, without network_mode");
         }
         links.add(link);
-        claim(link.alias(), link.target());
+        claim(link.alias(), link.target(), networks(key));
       }
     }
   }
 
-  private void claim(String name, String service) {
-    owners.computeIfAbsent(name, any -> new HashSet<>()).add(service);
+  private void claimNames(String key, Value service) {
+    Set<String> reach = new HashSet<>();
+    services.keySet().stream()
+        .filter(other -> meet(key, other))
+        .forEach(other -> reach.addAll(networks(other)));
+    Networks.names(key, service).forEach(name -> claim(name, key, reach));
+  }
+
+  private void claim(String name, String service, Set<String> networks) {
+    owners
+        .computeIfAbsent(name, any -> new HashMap<>())
+        .computeIfAbsent(service, any -> new HashSet<>())
+        .addAll(networks);
   }
 
   private boolean meet(String one, String other) {

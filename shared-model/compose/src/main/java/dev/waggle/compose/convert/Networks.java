@@ -18,6 +18,12 @@ final class Networks {
   static final Pattern NAME = Pattern.compile("\\w[\\w.-]*");
   private static final Set<String> PREDEFINED = Set.of("host", "bridge", "none");
 
+  /** A host in a command: after what announces one, or before a port. A URL's user is none. */
+  private static final Pattern HOST =
+      Pattern.compile(
+          "(?<=//|@|/tcp/| -h ?|host[= ]|(?:curl|wget)[^|;&]{0,80} )[\\w.-]++(?![^ /]{0,80}@)"
+              + "|(?<![\\w./-])[\\w.-]++(?=[: ]\\d)");
+
   private final Conversion stack;
   private final Links links;
   private final Map<String, Value> used = new TreeMap<>();
@@ -40,17 +46,20 @@ final class Networks {
   /**
    * Lets a task find itself by its service's names, as under Compose: the virtual IP cannot be
    * bound, and leads to no task before one is healthy. Replicas may look for each other by these
-   * names, so they get only those that their health check calls.
+   * names, so they get only those that their health check calls. So does dnsrr, which is made for
+   * that: a task keeps its names when the service grows.
    */
   void addOwnNames(String key, Value service, Map<String, String> labels) {
     Value replicas = service.get("deploy.replicas").or(service.get("scale"));
     boolean isAlone =
         (!replicas.isPresent() || replicas.is(1L))
             && !service.text("deploy.mode").startsWith("global")
+            && !service.get("deploy.endpoint_mode").is("dnsrr")
             && !labels.containsKey(Label.AUTOSCALE.key());
     Value test = service.get("healthcheck.test");
+    String command = test.text() + " " + String.join(" ", test.texts());
     Set<String> called =
-        NAME.matcher(test.text() + test.texts())
+        HOST.matcher(command.replaceAll("[\"']", ""))
             .results()
             .map(MatchResult::group)
             .collect(Collectors.toSet());

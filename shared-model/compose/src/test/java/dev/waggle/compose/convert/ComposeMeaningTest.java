@@ -10,10 +10,14 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The translations of the rules 2. Under the rules 1 none of them happens. */
 class ComposeMeaningTest {
@@ -55,6 +59,7 @@ class ComposeMeaningTest {
           """
       ports: ["10.0.0.1:80:80", "[::1]:81:80", "127.0.0.256:82:80"] | TargetPort
       scale: 2 | own-names:web
+      deploy: {endpoint_mode: dnsrr} | own-names:web
       healthcheck: {test: a} | StartPeriod
       healthcheck: {interval: 1s} | StartPeriod
       healthcheck: {test: a, interval: 1s} + deploy: {update_config: {}} | StartPeriod
@@ -94,5 +99,68 @@ class ComposeMeaningTest {
     assertThat(load(yaml, 1).notes())
         .filteredOn(note -> note.level() == Note.Level.WARNING)
         .hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      curl localhost/web/1 | false
+      web members | false
+      pg_isready -U web | false
+      psql web://web:123@localhost/web | false
+      psql sql://me@web/db | true
+      [CMD, pg_isready, -h, web] | true
+      mysqladmin ping --host="web" | true
+      nc -z web 80 | true
+      probe -addr=web:80 | true
+      curl -f web/health | true
+      echo >/dev/tcp/web/80 | true
+      """)
+  void replicas_get_a_name_only_if_their_check_calls_it_as_a_host(String test, boolean calls) {
+    String json = Stacks.json(load(Stacks.with("scale: 2 + healthcheck: +   test: " + test), 2));
+    assertThat(json.contains("own-names:web")).isEqualTo(calls);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db2, db2:sql, false", "sql, sql, false", "db2, db2, true"})
+  void an_alias_never_misleads_a_third_service(String other, String link, boolean isGiven) {
+    String yaml =
+        """
+        networks: {n1: {}, n2: {}}
+        services:
+          a: {image: a, networks: [n1], links: ['db1:sql']}
+          b: {image: b, networks: [n1, n2], links: ['%2$s']}
+          c: {image: c, networks: [n2], links: ['%1$s:sql']}
+          db1: {image: db, networks: [n1]}
+          %1$s: {image: db, networks: [n2]}
+        """
+            .formatted(other, link);
+    String json = Stacks.json(load(yaml, 2));
+    assertThat(json.contains("Aliases:[sql,db1]")).isEqualTo(isGiven);
+    assertThat(json).contains("demo_n2,Aliases:[sql");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "/demo_a"})
+  void a_link_closes_no_cycle_with_a_written_label(String name) {
+    String yaml =
+        "services: {a: {image: a, links: [b]}, b: {image: b, deploy: {labels: {dev.waggle.depends-on: %s}}}}"
+            .formatted(name);
+    assertThat(Stacks.json(load(yaml, 2))).doesNotContain("depends-on:b");
+  }
+
+  @Test
+  void links_beyond_the_limit_give_no_start_order() {
+    List<String> names = IntStream.rangeClosed(1, 20).mapToObj(i -> "s" + i).toList();
+    String yaml =
+        Stacks.with("deploy: {labels: {dev.waggle.depends-on: db}} + links: " + names)
+            + names.stream()
+                .map(name -> "\n  " + name + ": {image: a}")
+                .collect(Collectors.joining());
+    assertThat(load(yaml, 2).notes())
+        .singleElement()
+        .matches(note -> note.text().contains("no start order"));
   }
 }

@@ -25,6 +25,7 @@ public record Policies(
     Optional<VolumeRules> volumes,
     Optional<Duration> timeout)
     implements PoliciesBuilder.With {
+  public static final int MAX_DEPENDENCIES = 20;
   public static final Policies NONE =
       new Policies(
           Optional.empty(),

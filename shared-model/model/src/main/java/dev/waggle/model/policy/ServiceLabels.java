@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Turns the labels of a service into its {@link Policies}. */
 final class ServiceLabels {
-  private static final int MAX_DEPENDENCIES = 20;
+
   private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
   private static final Pattern SERVICE = Pattern.compile("/?[a-zA-Z0-9][\\w-]{0,62}");
   private static final Duration DEFAULT_LATE = Duration.ofHours(1);
@@ -70,7 +70,8 @@ final class ServiceLabels {
             .distinct()
             .toList();
     BadValue.unless(
-        names.size() <= MAX_DEPENDENCIES, "it names more than " + MAX_DEPENDENCIES + " services");
+        names.size() <= Policies.MAX_DEPENDENCIES,
+        "it names more than " + Policies.MAX_DEPENDENCIES + " services");
     BadValue.unless(
         names.stream().noneMatch(spec.nameOrEmpty()::equalsIgnoreCase),
         spec.nameOrEmpty() + " would wait for itself");

@@ -12,13 +12,14 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Fits a stack's loopback ports into the swarm, where a port number belongs to one service. */
 public final class LoopbackPorts {
   private LoopbackPorts() {}
 
-  /** Leaves out those that another stack has: the two may come from different machines. */
+  /** Leaves out those that cannot be published: the stack works without them. */
   public static DesiredStack fit(Stack stack, DesiredStack wanted) {
     List<Note> notes = new ArrayList<>(wanted.notes());
     List<ServiceSpec> services = new ArrayList<>();
@@ -26,8 +27,11 @@ public final class LoopbackPorts {
       Note place = wanted.places().getOrDefault(spec.nameOrEmpty(), Note.warning(""));
       services.add(
           spec.hasLoopbackPort()
-              ? withoutTaken(
-                  stack, spec, text -> notes.add(place.withMessage(Note.Level.WARNING, text)))
+              ? withoutClosed(
+                  stack,
+                  wanted,
+                  spec,
+                  text -> notes.add(place.withMessage(Note.Level.WARNING, text)))
               : spec);
     }
     List<Node> older =
@@ -42,27 +46,46 @@ public final class LoopbackPorts {
     return wanted.withServices(services).withNotes(notes);
   }
 
-  private static ServiceSpec withoutTaken(Stack stack, ServiceSpec spec, Consumer<String> warn) {
+  private static ServiceSpec withoutClosed(
+      Stack stack, DesiredStack wanted, ServiceSpec spec, Consumer<String> warn) {
     List<Service> others =
         stack.state().services().stream()
-            .filter(other -> !stack.name().equals(other.spec().labelsOrEmpty().get(Labels.STACK)))
             .filter(other -> PublishedPorts.conflicts(spec.portsOrEmpty(), other).isPresent())
+            .filter(
+                other ->
+                    !stack.name().equals(other.spec().labelsOrEmpty().get(Labels.STACK))
+                        || isLeftOver(wanted, other.name()))
             .toList();
     List<PortConfig> free = new ArrayList<>();
     for (PortConfig port : spec.portsOrEmpty()) {
-      others.stream()
-          .filter(
-              other ->
-                  port.hostIp().isPresent()
-                      && PublishedPorts.conflicts(List.of(port), other).isPresent())
-          .findFirst()
+      port.hostIp()
+          .flatMap(any -> whyClosed(stack, port, others))
           .ifPresentOrElse(
-              other ->
+              why ->
                   warn.accept(
-                      "port %s is not published, because service %s has that number on all nodes: choose another under ports"
-                          .formatted(port.publishedPortOrZero(), other.name())),
+                      "port " + port.publishedPortOrZero() + " is not published, because " + why),
               () -> free.add(port));
     }
     return spec.withEndpointSpec(spec.endpointSpec().map(endpoint -> endpoint.withPorts(free)));
+  }
+
+  private static boolean isLeftOver(DesiredStack wanted, String name) {
+    return wanted.inactive().contains(name)
+        || (!wanted.prune()
+            && wanted.services().stream().noneMatch(spec -> spec.nameOrEmpty().equals(name)));
+  }
+
+  private static Optional<String> whyClosed(Stack stack, PortConfig port, List<Service> others) {
+    if (stack.state().holdings().ingress().isEmpty()) {
+      return Optional.of(
+          "the swarm has no ingress network: run \"docker network create -d overlay --ingress ingress\"");
+    }
+    return others.stream()
+        .filter(other -> PublishedPorts.conflicts(List.of(port), other).isPresent())
+        .findFirst()
+        .map(
+            other ->
+                "service %s has that number on all nodes: choose another under ports, or remove that service"
+                    .formatted(other.name()));
   }
 }

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.commands.service.StackService;
 import dev.waggle.manager.core.deciders.image.ImageAdmission;
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.Migrations;
+import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -25,6 +26,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -38,6 +40,7 @@ import dev.waggle.model.validation.SpecValidator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -235,11 +238,27 @@ record ServicesWriter(
     if (wanted.target().isEmpty()) {
       step.running().flatMap(this::runningJobTask).ifPresent(task -> warnOfWait(name, task));
     }
+    step.running().ifPresent(this::noteOwnNames);
     ImageAdmission.warnings(draft.state(), step.spec()).stream()
         .map(Note::warning)
         .filter(note -> !notes.contains(note))
         .forEach(notes::add);
     changes.add(new Change("service", name, action, step.fields()));
+  }
+
+  /** The label changes with the replicas, and scaling must not restart tasks. */
+  private void noteOwnNames(Service old) {
+    Service now = draft.state().serviceNamed(old.name()).orElseThrow();
+    String label = Label.OWN_NAMES.key();
+    if (!Objects.equals(
+            old.spec().labelsOrEmpty().get(label), now.spec().labelsOrEmpty().get(label))
+        && !now.spec().isJob()
+        && TaskStaleness.isSameButForPlacement(old, now)) {
+      notes.add(
+          Note.info(
+              "%s changes only for new tasks: \"docker service update --force %s\" replaces the others"
+                  .formatted(label, old.name())));
+    }
   }
 
   private void warnOfWait(String name, Task running) {

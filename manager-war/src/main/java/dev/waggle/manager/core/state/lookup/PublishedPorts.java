@@ -59,6 +59,14 @@ public final class PublishedPorts {
             + "' ("
             + other.id()
             + ") as "
-            + (isIngress(taken) ? "an ingress port" : "a host-published port"));
+            + (isIngress(taken) ? "an ingress port" : "a host-published port")
+            + taken
+                .hostIp()
+                .map(
+                    ip ->
+                        " on "
+                            + ip
+                            + ", which takes the number at all addresses: give one of them another number")
+                .orElse(""));
   }
 }

@@ -395,19 +395,63 @@ class StackDeployTest {
     return file.replace("{replicas", "{labels: {dev.waggle.volumes: pinned}, replicas");
   }
 
-  @Test
-  void a_loopback_port_that_another_stack_has_is_left_out_with_a_warning() {
-    String file = "services: {db: {image: db, ports: ['127.0.0.1:5432:5432']}}";
+  private String loopbackFile(boolean ingress) {
     world.submit(
         NetworkCommands.create(
             EngineJson.api()
-                .fromJson("{\"Name\":\"ingress\",\"Ingress\":true}", NetworkSpec.class)));
+                .fromJson("{\"Name\":\"net\",\"Ingress\":" + ingress + "}", NetworkSpec.class)));
     shop.rules = Optional.of(2);
+    return "services: {db: {image: db, ports: ['127.0.0.1:5432:5432']}}";
+  }
+
+  @Test
+  void a_loopback_port_that_another_stack_has_is_left_out_with_a_warning() {
+    String file = loopbackFile(true);
     shop.submit(shop.command("blog", shop.request(file)));
 
     assertThat(shop.deploy(file).notes())
         .anyMatch(note -> note.text().contains("service blog_db has that number"));
     assertThat(world.stored("shop_db").spec().portsOrEmpty()).isEmpty();
     assertThat(shop.plan(file).changes()).isEmpty();
+  }
+
+  @Test
+  void a_loopback_port_is_left_out_without_an_ingress_network() {
+    assertThat(shop.deploy(loopbackFile(false)).notes())
+        .anyMatch(note -> note.text().contains("--ingress"));
+  }
+
+  @Test
+  void a_renamed_service_gets_its_loopback_port_when_the_old_one_is_pruned() {
+    String file = loopbackFile(true);
+    shop.deploy(file);
+    String renamed = file.replace("{db:", "{sql:");
+
+    assertThat(shop.deploy(renamed).notes())
+        .anyMatch(note -> note.text().contains("service shop_db has that number"));
+    shop.deploy(shop.request(renamed).withPrune(true));
+    assertThat(world.stored("shop_sql").spec().hasLoopbackPort()).isTrue();
+    assertThat(shop.plan(renamed).changes()).isEmpty();
+  }
+
+  @Test
+  void a_refused_public_port_names_the_loopback_port_in_its_way() {
+    String file = loopbackFile(true);
+    shop.submit(shop.command("blog", shop.request(file)));
+
+    assertThatThrownBy(() -> shop.deploy(file.replace("127.0.0.1:", "")))
+        .hasMessageContainingAll("blog_db", "127.0.0.1", "another number");
+  }
+
+  @Test
+  void scaling_keeps_the_tasks_and_says_how_to_renew_their_own_names() {
+    shop.rules = Optional.of(2);
+    shop.deploy("services: {db: {image: db}}");
+    String remedy = "docker service update --force shop_db";
+
+    assertThat(shop.plan("services: {db: {image: other, scale: 3}}").notes())
+        .noneMatch(note -> note.text().contains(remedy));
+    assertThat(shop.deploy("services: {db: {image: db, scale: 3}}").notes())
+        .anyMatch(note -> note.text().contains(remedy) && !note.strict().isError());
   }
 }
