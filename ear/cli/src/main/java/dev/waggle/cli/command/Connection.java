@@ -41,10 +41,13 @@ public interface Connection extends AutoCloseable {
 
   /** Sends a GET for optional details. Returns empty on any failure. */
   default Optional<byte[]> tryGet(String path, Duration limit) {
+    return trySend("GET", path, limit).filter(HttpAnswer::isSuccess).map(HttpAnswer::body);
+  }
+
+  /** Returns empty if there is no answer. */
+  default Optional<HttpAnswer> trySend(String method, String path, Duration limit) {
     try {
-      return Optional.of(send("GET", path, "", limit))
-          .filter(HttpAnswer::isSuccess)
-          .map(HttpAnswer::body);
+      return Optional.of(send(method, path, "", limit));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -87,11 +90,8 @@ public interface Connection extends AutoCloseable {
     // Longer than a manager waits for a leader, so that the user sees the manager's error.
     Duration limit = Duration.ofMinutes(1);
     try {
-      HttpAnswer answer = send(method, path, json, limit);
-      if (answer.isSuccess()) {
-        return new String(answer.body(), UTF_8);
-      }
-      DockerClient.ErrorResponse error = DockerClient.error(answer);
+      return new String(DockerClient.bodyOf(send(method, path, json, limit)), UTF_8);
+    } catch (DockerClient.ErrorResponse error) {
       String reason = isOtherProduct(error, limit) ? notWaggle() : Failure.of(error).line();
       throw new Failure(error.isTemporary() ? reason + advice : reason);
     } catch (IOException e) {

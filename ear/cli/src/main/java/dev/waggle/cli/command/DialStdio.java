@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +67,23 @@ final class DialStdio implements Connection {
   }
 
   @Override
+  @SuppressWarnings("InputStreamSlowMultibyteRead")
   public Duplex open() throws IOException {
     Process docker = start();
     OutputStream out = docker.getOutputStream();
+    // Only docker's error text tells a failed or killed ssh from the end of the stream.
+    InputStream end =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            if (readStderr(docker).matches("(?s).*exited with (exit status 255|signal).*")) {
+              throw new EOFException("ssh has ended");
+            }
+            return -1;
+          }
+        };
     return new Duplex(
-        docker.getInputStream(),
+        new SequenceInputStream(docker.getInputStream(), end),
         bytes -> {
           out.write(bytes);
           out.flush();

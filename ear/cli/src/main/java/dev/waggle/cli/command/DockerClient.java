@@ -118,7 +118,7 @@ public final class DockerClient {
     return new ErrorResponse(answer.status(), message.filter(text -> !text.isBlank()));
   }
 
-  private static byte[] bodyOf(HttpAnswer answer) throws ErrorResponse {
+  static byte[] bodyOf(HttpAnswer answer) throws ErrorResponse {
     if (!answer.isSuccess()) {
       throw error(answer);
     }

@@ -55,13 +55,17 @@ public record Duplex(InputStream in, Sender out, Closeable outEnd, Closeable who
     if (kind < 0) {
       return Optional.empty();
     }
-    stream.readFully(new byte[3]);
-    int size = stream.readInt() & Integer.MAX_VALUE;
-    byte[] bytes = stream.readNBytes(size);
-    if (bytes.length < size) {
-      throw new EOFException();
+    try {
+      stream.readFully(new byte[3]);
+      int size = stream.readInt() & Integer.MAX_VALUE;
+      byte[] bytes = stream.readNBytes(size);
+      if (bytes.length < size) {
+        throw new EOFException();
+      }
+      return Optional.of(new Frame(kind == 1, bytes));
+    } catch (IOException e) {
+      throw new EOFException("the stream broke inside a frame");
     }
-    return Optional.of(new Frame(kind == 1, bytes));
   }
 
   /** A piece of standard output or standard error. */

@@ -5,7 +5,6 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.node.Threads;
-import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Copies the standard streams between the user and a container, each direction on a thread. */
-record Attachment(Duplex connection, Terminal terminal, RunRequest request) {
+final class Attachment {
   private static final int BUFFER_BYTES = 32 << 10;
 
   /**
@@ -25,7 +24,19 @@ record Attachment(Duplex connection, Terminal terminal, RunRequest request) {
   private static final String DETACH_KEYS =
       "ctrl-%5E,ctrl-%40,ctrl-%5E,ctrl-%40,ctrl-_,q,ctrl-%5E,z";
 
-  /** Returns once the engine has attached. The future ends with the output, and has its failure. */
+  private final Duplex connection;
+  private final Terminal terminal;
+  private final RunRequest request;
+  private final CompletableFuture<Optional<Failure>> end = new CompletableFuture<>();
+  private volatile boolean sentInput;
+
+  Attachment(Duplex connection, Terminal terminal, RunRequest request) {
+    this.connection = connection;
+    this.terminal = terminal;
+    this.request = request;
+  }
+
+  /** Returns once the engine has attached. The future ends with the output, or with a failure. */
   CompletableFuture<Optional<Failure>> start(String containerPath) throws IOException {
     DataInputStream output =
         connection.request(
@@ -37,7 +48,7 @@ record Attachment(Duplex connection, Terminal terminal, RunRequest request) {
                 + DETACH_KEYS,
             "Connection: Upgrade",
             "Upgrade: tcp");
-    return CompletableFuture.supplyAsync(
+    return end.completeAsync(
         () -> copyOutput(output), work -> Threads.daemon("waggle-output", work).start());
   }
 
@@ -48,18 +59,32 @@ record Attachment(Duplex connection, Terminal terminal, RunRequest request) {
   }
 
   private void copyInput() {
-    Closeable end = connection.outEnd();
-    try (end) {
-      copy(terminal.in(), connection.out());
+    try {
+      for (byte[] bytes = readInput(); bytes.length > 0; bytes = readInput()) {
+        sentInput = true;
+        connection.out().send(bytes);
+      }
+      connection.outEnd().close();
     } catch (IOException e) {
       // The command need not read all of its input. A lost connection also ends the output.
+    }
+  }
+
+  private byte[] readInput() throws IOException {
+    try {
+      return read(terminal.in());
+    } catch (IOException e) {
+      end.complete(Optional.of(Failure.of("cannot read the input", e)));
+      throw e;
     }
   }
 
   private Optional<Failure> copyOutput(DataInputStream output) {
     try {
       if (request.tty()) {
-        copy(output, bytes -> write(terminal.out(), bytes));
+        for (byte[] bytes = read(output); bytes.length > 0; bytes = read(output)) {
+          write(terminal.out(), bytes);
+        }
       } else {
         for (var frame = Duplex.frame(output); frame.isPresent(); frame = Duplex.frame(output)) {
           write(frame.get().isStdout() ? terminal.out() : terminal.err(), frame.get().bytes());
@@ -67,20 +92,18 @@ record Attachment(Duplex connection, Terminal terminal, RunRequest request) {
       }
     } catch (Failure e) {
       return Optional.of(e);
-    } catch (EOFException e) {
-      return Optional.of(
-          new Failure(Exit.NO_STATUS, "the output was cut off: the connection was lost"));
     } catch (IOException e) {
       // Unread input resets the connection. The container's state tells that from a lost one.
+      if (e instanceof EOFException || !sentInput) {
+        return Optional.of(new Failure("the output was cut off"));
+      }
     }
     return Optional.empty();
   }
 
-  private static void copy(InputStream from, Duplex.Sender to) throws IOException {
+  private static byte[] read(InputStream from) throws IOException {
     byte[] buffer = new byte[BUFFER_BYTES];
-    for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
-      to.send(Arrays.copyOf(buffer, count));
-    }
+    return Arrays.copyOf(buffer, Math.max(0, from.read(buffer)));
   }
 
   private static void write(PrintStream out, byte[] bytes) {

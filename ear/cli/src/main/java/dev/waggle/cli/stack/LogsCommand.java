@@ -63,9 +63,7 @@ public final class LogsCommand extends StackCommand {
   int run(Invocation call, StackApi api) {
     String query = "follow=%s&tail=%s&since=%s".formatted(follow, tail, sinceSeconds());
     List<Service> services = stack.services(call, api, names);
-    int width =
-        services.stream().mapToInt(one -> StackChoice.shortName(one).length()).max().orElse(0)
-            + ".1".length();
+    int width = services.stream().mapToInt(ServiceLog::taskWidth).max().orElse(0);
     Predicate<ServiceLog.Line> print = line -> print(line, width, call.terminal());
     List<ServiceLog> logs = new ArrayList<>();
     try {

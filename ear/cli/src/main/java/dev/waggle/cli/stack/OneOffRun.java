@@ -75,6 +75,15 @@ final class OneOffRun {
       terminal.print(name);
       detached = true;
       return Exit.DONE;
+    } catch (Failure e) {
+      if (started.isEmpty() || e.status != Exit.REFUSED) {
+        throw e;
+      }
+      // The command may be running well, and a detached one needs no client.
+      detached = request.detach();
+      throw new Failure(
+          Exit.NO_STATUS,
+          "%s: %s; check what the command has done before you repeat it".formatted(name, e.line()));
     } finally {
       if (!detached) {
         remove();
@@ -114,12 +123,9 @@ final class OneOffRun {
             .completeOnTimeout(Optional.empty(), polling.pause().toNanos(), TimeUnit.NANOSECONDS)
             .join();
       }
-      output
-          .join()
-          .ifPresent(
-              failure -> {
-                throw failure;
-              });
+      if (output.join().isPresent()) {
+        throw output.join().get();
+      }
       tty.restore();
       return exitStatus(container);
     } catch (IOException e) {
@@ -139,32 +145,37 @@ final class OneOffRun {
   }
 
   private int exitStatus(String container) {
-    Optional<Container.State> ended =
-        tryGet(container + "/json", Container.class)
-            .map(Container::state)
-            .filter(state -> state.status().equals("exited"));
-    if (ended.isEmpty()) {
-      throw lost();
+    // A manager that does not answer has also dropped the stream.
+    HttpAnswer answer = trySend("GET", container + "/json").orElseThrow(this::lost);
+    int code = 0;
+    // With 503 the stream was whole, but the node is busy or away. A broken stream gives 502.
+    if (answer.status() != 503) {
+      code =
+          Optional.of(answer)
+              .filter(HttpAnswer::isSuccess)
+              .map(found -> EngineJson.api().fromJson(found.body(), Container.class).state())
+              .filter(state -> state.status().equals("exited"))
+              .orElseThrow(this::lost)
+              .exitCode();
     }
-    // A command that the swarm has stopped may exit with 0, although its work is not done.
-    if (ended.get().exitCode() == 0 && wasStopped()) {
-      throw lost();
+    if (code == 0) {
+      Task task = await(TaskState.COMPLETE);
+      code = task.status().containerStatus().map(status -> (int) status.exitCode()).orElse(0);
+      // A command that the swarm has stopped may exit with 0, although its work is not done.
+      if (code == 0 && isStopped(task)) {
+        throw lost();
+      }
     }
     started = Optional.empty();
-    return ended.get().exitCode();
+    return code;
   }
 
-  private boolean wasStopped() {
-    return trySend("GET", "/services/" + name).filter(answer -> answer.status() == 404).isPresent()
-        || startedTask()
-            .filter(task -> !task.desiredState().isBefore(TaskState.SHUTDOWN))
-            .isPresent();
+  private static boolean isStopped(Task task) {
+    return !task.desiredState().isBefore(TaskState.SHUTDOWN);
   }
 
   private Failure lost() {
-    return new Failure(
-        Exit.NO_STATUS,
-        "the run was stopped, or its connection was lost: check what the command has done before you repeat it");
+    return new Failure("the run was stopped, or its connection was lost");
   }
 
   /** Waits until the task has reached the state, and says what holds it up. */
@@ -184,11 +195,11 @@ final class OneOffRun {
               : task.get().status().err();
       blocked = problem.isPresent() ? blocked + 1 : 0;
       if (blocked > MAX_BLOCKED_POLLS
-          || task.filter(
-                  one ->
-                      one.state().isTerminal() || !one.desiredState().isBefore(TaskState.SHUTDOWN))
-              .isPresent()) {
-        throw problem.map(this::cannotStart).orElseGet(this::lost);
+          || task.filter(one -> one.state().isTerminal() || isStopped(one)).isPresent()) {
+        throw problem
+            .filter(any -> state != TaskState.COMPLETE)
+            .map(this::cannotStart)
+            .orElseGet(this::lost);
       }
       String doing = problem.or(() -> task.flatMap(one -> one.status().message())).orElse("");
       if (polls % POLLS_PER_REPORT == 0 && started.isEmpty() && !doing.equals(said)) {
@@ -227,7 +238,10 @@ final class OneOffRun {
     if (System.nanoTime() - renewedNanos > RENEWAL.toNanos()) {
       renewedNanos = System.nanoTime();
       missedRenewals =
-          trySend("POST", route("renew")).or(() -> trySend("GET", "/_ping")).isPresent()
+          api.connection()
+                  .trySend("POST", route("renew"), polling.minTimeout())
+                  .or(() -> api.connection().trySend("GET", "/_ping", polling.minTimeout()))
+                  .isPresent()
               ? 0
               : missedRenewals + 1;
       if (missedRenewals >= 3) {
@@ -239,9 +253,8 @@ final class OneOffRun {
   /** Removes the job, and waits for its container to stop. If this fails, the lease expires. */
   private synchronized void remove() {
     tty.restore();
-    // Twice, because Ctrl-C also ends the docker command that carries the connection.
     if (trySend("DELETE", "/services/" + name)
-        .or(() -> trySend("DELETE", "/services/" + name))
+        .filter(answer -> answer.isSuccess() || answer.status() == 404)
         .isPresent()) {
       Polling.Deadline deadline = polling.start(STOP_TIMEOUT);
       for (int polls = 0;
@@ -252,25 +265,22 @@ final class OneOffRun {
           terminal.printErr("stopping the container");
         }
       }
+    } else if (started.isPresent()) {
+      terminal.printErr("the command may still run: stop it with docker service rm " + name);
     }
     started = Optional.empty();
   }
 
   private Optional<Task> startedTask() {
-    return started.flatMap(task -> tryGet("/tasks/" + task.id(), Task.class));
+    return started
+        .flatMap(task -> api.tryGet("/tasks/" + task.id()))
+        .map(json -> EngineJson.api().fromJson(json, Task.class));
   }
 
-  private <T> Optional<T> tryGet(String path, Class<T> type) {
-    return trySend("GET", path)
-        .filter(HttpAnswer::isSuccess)
-        .map(answer -> EngineJson.api().fromJson(answer.body(), type));
-  }
-
+  /** Tries twice: a reused connection may be dead, as after Ctrl-C, which also ends docker. */
   private Optional<HttpAnswer> trySend(String method, String path) {
-    try {
-      return Optional.of(api.connection().send(method, path, "", polling.minTimeout()));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return api.connection()
+        .trySend(method, path, polling.minTimeout())
+        .or(() -> api.connection().trySend(method, path, polling.minTimeout()));
   }
 }

@@ -78,6 +78,11 @@ final class ServiceLog {
         : new Line(this, "", name, text);
   }
 
+  static int taskWidth(Service service) {
+    String slot = service.spec().isReplicated() ? "." + service.spec().replicas() : ".abcd";
+    return (StackChoice.shortName(service) + slot).length();
+  }
+
   private String slotOf(String id) {
     if (!slots.containsKey(id) && service.spec().isReplicated()) {
       api.tasksOf(service.id().value())

@@ -42,9 +42,15 @@ final class StackChoice {
     LoadedStack loaded =
         new Project(options, call.caller(), call.terminal().in())
             .load(Optional.empty(), Dialect.COMPOSE);
-    if (!loaded.name().matches(StackCommand.PATH_SAFE)) {
+    // A file that was not read may have named another stack. The environment overrides all files.
+    boolean inDoubt =
+        !loaded.name().equals(call.caller().environment().get("COMPOSE_PROJECT_NAME"))
+            && loaded.notes().stream()
+                .anyMatch(note -> note.isError() && note.key().matches("|name"));
+    if (inDoubt || !loaded.name().matches(StackCommand.PATH_SAFE)) {
       call.terminal().printErr(loaded.notes());
-      throw Failure.usage("run this in the project's directory, or give --stack NAME");
+      throw Failure.usage(
+          "cannot tell the stack: correct the error, run this in the project's directory, or give --stack NAME");
     }
     return loaded.name();
   }

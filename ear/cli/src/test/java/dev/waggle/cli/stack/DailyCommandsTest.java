@@ -20,6 +20,7 @@ class DailyCommandsTest {
   private static final String DB = "d".repeat(25);
   private static final String TASK = "t".repeat(25);
   private static final String RUN = "/waggle/v1/runs/JOB/";
+  private static final String COMPLETE = task("complete", "");
 
   @TempDir Path home;
   private Session user;
@@ -67,9 +68,13 @@ class DailyCommandsTest {
             .collect(Collectors.joining());
   }
 
-  private int runUntil(String container) {
-    user.answer("/tasks", task("ready", ""), task("complete", ""));
-    user.answer("/containers/JOB/json", json(200, "{'State':" + container + "}"));
+  private static String container(String status, int code) {
+    return json(200, "{'State':{'Status':'%s','ExitCode':%d}}".formatted(status, code));
+  }
+
+  private int runUntil(String lastTask, String... inspects) {
+    user.answer("/tasks", task("ready", ""), task("running", ""), lastTask);
+    user.answer("/containers/JOB/json", inspects);
     return user.type("run --rm -i=false -e HOME -e UNSET web ls --rm=x -h");
   }
 
@@ -115,7 +120,7 @@ class DailyCommandsTest {
 
   @Test
   void run_attaches_before_the_start_and_removes_its_job() {
-    assertThat(runUntil("{'Status':'exited','ExitCode':9}")).as(user.err).isEqualTo(9);
+    assertThat(runUntil(COMPLETE, container("exited", 9))).as(user.err).isEqualTo(9);
     assertThat(List.of(user.out, user.err)).containsExactly("a\0\r\n", "b");
     assertThat(user.requests)
         .containsSubsequence(
@@ -127,10 +132,64 @@ class DailyCommandsTest {
 
   @Test
   void a_lost_or_stopped_run_is_no_success() {
-    assertThat(runUntil("{'Status':'running'}")).isEqualTo(125);
-    assertThat(runUntil("{'Status':'exited'}")).isZero();
-    user.answer("/services/JOB", Session.error(404, "not found"));
-    assertThat(runUntil("{'Status':'exited'}")).isEqualTo(125);
+    for (String inspect :
+        List.of(container("running", 0), Session.error(502, "cut"), Session.LOST)) {
+      assertThat(runUntil(COMPLETE, inspect)).as(inspect).isEqualTo(125);
+    }
+    for (String task :
+        List.of(
+            task("shutdown", ""),
+            COMPLETE.replace("running\"", "remove\" "),
+            Session.error(404, "not found"))) {
+      assertThat(runUntil(task, container("exited", 0))).as(task).isEqualTo(125);
+    }
+  }
+
+  @Test
+  void a_finished_run_keeps_its_status_if_an_inspect_fails() {
+    assertThat(runUntil(COMPLETE, Session.error(503, "too many streams"))).isZero();
+    assertThat(runUntil(COMPLETE, Session.LOST, container("exited", 9))).isEqualTo(9);
+  }
+
+  @Test
+  void a_run_that_may_have_started_is_named_and_stays_if_detached() {
+    user.answer("/tasks", task("ready", ""), Session.error(500, "trouble"));
+    assertThat(user.type("run -d web x")).isEqualTo(125);
+    assertThat(user.err).contains("shop_web-run-", "trouble", "before you repeat");
+    assertThat(user.requests).doesNotContain("DELETE /services/JOB");
+    user.answer("/services/JOB", Session.error(503, "no leader"));
+    assertThat(user.type("run web x")).isEqualTo(125);
+    assertThat(user.err).contains("docker service rm shop_web-run-");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--env-file stagin.env", "-c stagin.yaml"})
+  void a_missing_file_does_not_select_the_stack_of_the_directory(String option) {
+    assertThat(user.type("exec " + option + " web sh")).isEqualTo(2);
+    assertThat(user.err).contains("stagin.");
+  }
+
+  @Test
+  void errors_that_cannot_change_the_name_are_ignored() throws IOException {
+    user.file("compose.yaml", "services: {web: {image: '${TAG:?}', env_file: gone.env}}");
+    assertThat(user.type("exec web sh")).as(user.err).isEqualTo(7);
+    Files.delete(user.project.resolve("compose.yaml"));
+    user.environment.put("COMPOSE_PROJECT_NAME", "shop");
+    assertThat(user.type("exec web sh")).as(user.err).isEqualTo(7);
+  }
+
+  @Test
+  void the_prefix_of_a_job_fits_the_column() {
+    user.answer(
+        "/services",
+        json(
+            200,
+            "[{'ID':'%s','Spec':{'Name':'web'}},{'ID':'%s','Spec':{'Name':'db','Mode':{'ReplicatedJob':{}}}}]"
+                .formatted(WEB, DB)));
+    user.answer("/services/" + WEB + "/logs", log(1));
+    user.answer("/services/" + DB + "/logs", log(2));
+    user.type("logs");
+    assertThat(user.out.lines()).containsExactly("web.2   | line 1", "db.tttt | line 2");
   }
 
   @ParameterizedTest

@@ -16,6 +16,9 @@ public final class OneOff {
   /** The value of {@link #DETACHED} for a job that stays for a while after its end. */
   public static final String KEEP = "keep";
 
+  /** Present if the job runs the service's own command on writable data. */
+  public static final String SERVER = SERVICE + ".server";
+
   /** The rows and columns that the terminal has at the start. */
   public static final String SIZE = SERVICE + ".size";
 

@@ -1,5 +1,6 @@
 package dev.waggle.model.validation;
 
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -105,5 +106,12 @@ public final class ImageReference {
 
   private static boolean hasTag(String named) {
     return named.lastIndexOf(':') > named.lastIndexOf('/');
+  }
+
+  public static boolean haveSameRepository(TaskSpec one, TaskSpec other) {
+    return one.containerOrEmpty()
+        .image()
+        .flatMap(ImageReference::repository)
+        .equals(other.containerOrEmpty().image().flatMap(ImageReference::repository));
   }
 }

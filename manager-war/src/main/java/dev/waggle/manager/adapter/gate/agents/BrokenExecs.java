@@ -4,9 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Remembers execs whose connection to the node broke. The client sees a normal end of stream and
- * asks for the exit code, which is 0 while the process still runs. Without this record, truncated
- * output would look like success. Thread-safe.
+ * Remembers execs, and the tasks of one-off runs, whose connection to the node broke. The client
+ * sees a normal end of stream and asks for the exit code, which is 0 while the process still runs.
+ * Without this record, truncated output would look like success. Thread-safe.
  */
 final class BrokenExecs {
   /** A client asks for the exit code at once or never, so the oldest ids may be dropped. */

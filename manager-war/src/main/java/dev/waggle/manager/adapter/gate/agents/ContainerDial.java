@@ -52,6 +52,10 @@ final class ContainerDial {
     if (target.operation() == ContainerOperation.EXEC_INSPECT
         && target.exec().filter(target.context().brokenExecs()::consume).isPresent()) {
       fail("was lost while the command ran: its output may be cut short, and it may still run");
+    } else if (target.operation() == ContainerOperation.INSPECT
+        && target.context().brokenExecs().consume(target.task().value())) {
+      ready.tryFailure(
+          target.failure(502, "lost the stream of this run: its input or output may be cut short"));
     } else {
       poll();
     }

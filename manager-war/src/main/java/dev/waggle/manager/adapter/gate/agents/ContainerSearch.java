@@ -14,6 +14,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.lookup.TaskNames;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.OneOff;
 import dev.waggle.protocol.exec.ContainerOperation;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
@@ -114,8 +115,9 @@ public final class ContainerSearch implements Handler {
     NodeId node = task.nodeId().orElseThrow();
     String host = state.nodes().get(node).map(it -> it.hostname()).orElse(node.value());
     String location = "container " + TaskNames.of(state, task) + " belongs to node " + host;
+    boolean oneOff = state.specOf(task).filter(spec -> OneOff.is(spec.serviceLabels())).isPresent();
     return new NextHop.ToNode(
-        new RemoteContainer(context, caller, node, task.id(), operation, exec, location));
+        new RemoteContainer(context, caller, node, task.id(), oneOff, operation, exec, location));
   }
 
   private static NextHop refused(int status, String message) {

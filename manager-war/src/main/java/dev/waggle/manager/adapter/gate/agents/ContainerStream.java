@@ -55,6 +55,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
   private EngineDialect dialect = EngineDialect.UNKNOWN;
   private boolean awaitsFrame;
   private boolean finished;
+  private boolean endedWithClient;
   private boolean inputPending;
   private int silentSeconds;
   private int secondsWithoutClient;
@@ -173,6 +174,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     } else if (kind == ExecFrame.DATA && open) {
       ctx.fireChannelRead(content.retain());
     } else if (kind == ExecFrame.END && open) {
+      endedWithClient = !isDisconnected(client);
       ctx.channel().close();
     } else if (kind == ExecFrame.DELIVERED && open) {
       inputPending = false;
@@ -230,6 +232,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
   /** Bypasses TLS, whose close would wait behind input that the process does not read. */
   @Override
   public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
+    markBrokenRun();
     finished = true;
     ctx.pipeline().firstContext().close(promise);
   }
@@ -257,10 +260,22 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
 
   /** Records a broken exec, unless the gate closed the connection, as it does on success. */
   private void markBroken() {
+    markBrokenRun();
     if (!finished && ready.isSuccess() && target.operation() == ContainerOperation.EXEC_START) {
       target.exec().ifPresent(brokenExecs::add);
     }
     finished = true;
+  }
+
+  /** A break on either side ends the input of a one-off run, which may then exit with 0. */
+  private void markBrokenRun() {
+    if (!finished
+        && !endedWithClient
+        && ready.isSuccess()
+        && target.oneOff()
+        && target.operation() == ContainerOperation.ATTACH) {
+      brokenExecs.add(target.task().value());
+    }
   }
 
   private void protocolError(ChannelHandlerContext ctx) {

@@ -24,6 +24,7 @@ record RemoteContainer(
     Caller caller,
     NodeId node,
     TaskId task,
+    boolean oneOff,
     ContainerOperation operation,
     Optional<String> exec,
     String location)

@@ -45,8 +45,8 @@ public final class OneOffCommands {
             .map(
                 data ->
                     Rejection.conflict(
-                        "%s is using %s, and a second server could damage the data: give a command, or use waggle stack exec"
-                            .formatted(service.name(), data)))
+                        "%s, and a second server could damage the data: give a command, or use waggle stack exec"
+                            .formatted(data)))
             .or(() -> Features.require(draft, context, Feature.ONE_OFF));
     return Verdict.of(job.named(name), refusal)
         .then(

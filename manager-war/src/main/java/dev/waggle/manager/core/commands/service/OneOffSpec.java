@@ -31,6 +31,7 @@ import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.stack.RunRequest;
+import dev.waggle.model.validation.ImageReference;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +98,9 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
     if (request.detach()) {
       labels.put(OneOff.DETACHED, request.keep() ? OneOff.KEEP : "remove");
     }
+    if (!servedData().isEmpty()) {
+      labels.put(OneOff.SERVER, "true");
+    }
     request.size().ifPresent(size -> labels.put(OneOff.SIZE, size));
     return labels;
   }
@@ -117,19 +121,13 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         .withTty(Optional.of(request.tty()))
         .withOpenStdin(Optional.of(request.openStdin()))
         .withHealthcheck(Optional.of(NO_CHECK))
-        .withHostname(own.hostname().filter(name -> !isNameOfService(name)))
+        // A hostname is also a DNS name, and would draw the service's requests.
+        .withHostname(Optional.empty())
         .withMounts(own.mountsOrEmpty().stream().map(this::ofFirstSlot).toList());
   }
 
   private boolean hasOwnCommand() {
     return !request.command().isEmpty() || !request.entrypoint().isEmpty();
-  }
-
-  /** With such a hostname, {@code run db psql -h db} would connect to itself. */
-  private boolean isNameOfService(String name) {
-    return name.equals(service.name())
-        || service.spec().taskNetworks().stream()
-            .anyMatch(network -> network.aliases().orElse(List.of()).contains(name));
   }
 
   private Mount ofFirstSlot(Mount mount) {
@@ -169,32 +167,47 @@ record OneOffSpec(ClusterState state, Service service, RunRequest request) {
         && node.supports(Feature.ONE_OFF);
   }
 
-  /** Returns a volume or path on which the run would start the service's program a second time. */
+  /** Says who runs the same image on data that the run would serve, as "db is using data". */
   Optional<String> contestedData() {
-    boolean inUse =
-        state.services().stream()
-            .filter(
-                other ->
-                    service
-                        .name()
-                        .equals(
-                            other
-                                .spec()
-                                .labelsOrEmpty()
-                                .getOrDefault(OneOff.SERVICE, other.name())))
-            .flatMap(user -> state.streamTasksOf(user.id()))
-            .anyMatch(
-                task ->
-                    !task.state().isTerminal()
-                        || (DesiredState.isWanted(task) && task.jobIteration().isEmpty()));
-    return service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
-        .filter(mount -> inUse && !hasOwnCommand() && !mount.readOnly().orElse(false))
+    List<String> served = servedData();
+    return state.tasks().stream()
+        .filter(
+            task ->
+                !task.state().isTerminal()
+                    || (DesiredState.isWanted(task) && task.jobIteration().isEmpty()))
+        .flatMap(
+            task ->
+                state.specOf(task).stream()
+                    .filter(
+                        spec ->
+                            spec.serviceId().equals(service.id())
+                                || ImageReference.haveSameRepository(
+                                    spec.taskTemplate(), service.spec().taskTemplateOrEmpty()))
+                    .flatMap(
+                        spec ->
+                            writableData(spec.serviceName(), spec.taskTemplate(), task.slot())
+                                .stream()
+                                .filter(served::contains)
+                                .map(data -> spec.serviceName() + " is using " + data)))
+        .findFirst();
+  }
+
+  /** The volumes and paths on which the run starts the service's own program. */
+  private List<String> servedData() {
+    return hasOwnCommand()
+        ? List.of()
+        : writableData(service.name(), service.spec().taskTemplateOrEmpty(), 1);
+  }
+
+  private static List<String> writableData(String service, TaskSpec task, long slot) {
+    return task.containerOrEmpty().mountsOrEmpty().stream()
+        .filter(mount -> !mount.readOnly().orElse(false))
         .filter(
             mount ->
                 !mount.kind().equals(Optional.of(MountType.BIND))
-                    || LocalData.of(service.name(), mount, 1).isPresent())
-        .map(mount -> LocalVolumes.source(service.name(), mount, 1))
+                    || LocalData.of(service, mount, slot).isPresent())
+        .map(mount -> LocalVolumes.source(service, mount, slot))
         .filter(source -> !source.isEmpty())
-        .findFirst();
+        .toList();
   }
 }

@@ -64,7 +64,8 @@ final class Specs {
   }
 
   static boolean haveSameRepository(ServiceSpec one, ServiceSpec other) {
-    return ImageReference.repository(image(one)).equals(ImageReference.repository(image(other)));
+    return ImageReference.haveSameRepository(
+        one.taskTemplateOrEmpty(), other.taskTemplateOrEmpty());
   }
 
   static Set<String> writableSources(List<ServiceSpec> services) {

@@ -14,7 +14,9 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -157,7 +159,10 @@ final class PinnedPlacement {
   private boolean precedes(Task old, Task task) {
     TaskData earlier = new TaskData(state, old);
     if (!old.serviceId().equals(task.serviceId())) {
-      return earlier.service().isEmpty();
+      return earlier.service().isEmpty()
+          || (earlier.service().get().spec().labelsOrEmpty().containsKey(OneOff.SERVER)
+              && new TaskData(state, task).service().filter(own -> !own.spec().isJob()).isPresent()
+              && ImageReference.haveSameRepository(state.templateOf(old), state.templateOf(task)));
     }
     if (old.slot() != task.slot()) {
       return !DesiredState.isWanted(old)

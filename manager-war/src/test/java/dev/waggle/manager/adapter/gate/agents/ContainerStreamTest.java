@@ -18,8 +18,10 @@ import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.node.Threads;
 import dev.waggle.protocol.Headers;
@@ -197,6 +199,44 @@ class ContainerStreamTest {
         agent.answer("HTTP/1.1 200 OK\r\nContent-Length: 14\r\n\r\n{\"ExitCode\":0}");
       }
       assertAnswer(again.answer(), status, whole ? "ExitCode" : "may be cut short");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, nobody, 200", "true, node, 502", "true, client, 502", "false, node, 200"})
+  void only_a_run_whose_stream_came_to_its_end_has_an_exit_code(
+      boolean oneOff, String lost, int status) throws IOException {
+    var web = service("web").build();
+    ClusterState run =
+        clusterWith(
+            () ->
+                Stream.of(
+                    web,
+                    TaskFactory.retainedSpec(web).withServiceLabels(Map.of(OneOff.SERVICE, "app"))),
+            node("w"),
+            in("abcdef01", task("web", 1).named("t").on("w").build()));
+    manager.gate.setStateSource(() -> Optional.of(oneOff ? run : STATE));
+    try (CalledAgent agent = attached()) {
+      if (lost.equals("client")) {
+        client.send("in").close();
+        agent.next(ExecFrame.DATA);
+        agent.next(ExecFrame.END);
+      }
+      if (!lost.equals("node")) {
+        agent.end();
+        agent.assertHungUp();
+      }
+    }
+    if (lost.equals("node")) {
+      assertThat(client.in.read()).isNegative();
+    }
+    try (CalledAgent agent = standby();
+        Wire again = manager.connect()) {
+      again.request("GET", WEB + "/json");
+      if (status == 200) {
+        agent.answer("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+      }
+      assertThat(again.answer().status()).isEqualTo(status);
     }
   }
 

@@ -92,7 +92,7 @@ class OneOffTest {
         """
     {"Name":"web","Labels":{"com.docker.stack.namespace":"shop","traefik.enable":"true","dev.waggle.run":"--shm-size 1g"},
      "EndpointSpec":{"Ports":[{"TargetPort":80,"PublishMode":"host"}]},
-     "TaskTemplate":{"ContainerSpec":{"Image":"web","Args":["serve"],"Hostname":"web","Env":["A=1","B=2"]},
+     "TaskTemplate":{"ContainerSpec":{"Image":"web","Args":["serve"],"Hostname":"www","Env":["A=1","B=2"]},
       "Resources":{"Reservations":{"MemoryBytes":10000000}}}}
     """;
     world.submit(
@@ -151,5 +151,27 @@ class OneOffTest {
     run(DUMP.withDetach(true));
     world.submit(ServiceCommands.remove("db"));
     assertThat(existsAfter(0)).isFalse();
+  }
+
+  @Test
+  void no_second_server_starts_beside_a_renamed_service() {
+    world.scale("db", 0);
+    world.deploy(world.stored("db").spec().withName("db2"));
+    world.scale("db2", 1);
+    world.pass(10);
+    assertThatThrownBy(() -> create(BARE)).hasMessageContaining("db2 is using data-1");
+  }
+
+  @Test
+  void the_service_waits_for_a_run_of_its_own_command() {
+    world.scale("db", 0);
+    world.pass(5);
+    run(BARE);
+    world.scale("db", 1);
+    world.pass(10);
+    assertThat(world.running("db")).isEmpty();
+    world.end(world.running("once"), TaskState.COMPLETE);
+    world.pass(10);
+    assertThat(world.running("db")).hasSize(1);
   }
 }
