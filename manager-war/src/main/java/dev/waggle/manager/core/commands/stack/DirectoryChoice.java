@@ -146,7 +146,7 @@ record DirectoryChoice(
     return new Outcome(
         Optional.of(Replacement.COPY),
         level,
-        "is writable%s, so only what Git tracks is copied to %s on the service's node. A file that a task changes is never replaced. To send nothing, write the absolute path"
+        "is writable%s, so only what Git tracks is copied to %s on the service's node: \"git add\" a file to send it. A file that a task changes is never replaced. To send nothing, write the absolute path"
             .formatted(writer(), source));
   }
 
