@@ -1,9 +1,8 @@
 package dev.waggle.agent.adapter.managerlink;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.waggle.agent.core.image.ImageRelay;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.protocol.Paths;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Downloads the files of stored images from one manager after another. Each request has its own
@@ -113,14 +113,17 @@ public final class ImageDownloads implements ImageRelay.Opener {
   private Optional<String> request(ManagerAddress manager, String file, Receiver receiver)
       throws InterruptedException {
     long offset = receiver.offset();
-    String request =
-        "GET %s/%s HTTP/1.1\r\nHost: manager\r\nConnection: close\r\n%s\r\n"
-            .formatted(
-                Paths.AGENT_IMAGES, file, offset == 0 ? "" : "Range: bytes=" + offset + "-\r\n");
+    Stream<String> range = offset == 0 ? Stream.empty() : Stream.of("Range: bytes=" + offset + "-");
+    byte[] request =
+        LocalHttp.request(
+            "GET",
+            Paths.AGENT_IMAGES + "/" + file,
+            "",
+            Stream.concat(Stream.of("Connection: close"), range));
     // An interrupt ends the reads of a channel, but not those of a plain socket.
     try (SocketChannel channel = SocketChannel.open()) {
       Socket socket = connections.dial(channel.socket(), manager);
-      socket.getOutputStream().write(request.getBytes(US_ASCII));
+      socket.getOutputStream().write(request);
       socket.setSoTimeout((int) readTimeout.toMillis());
       try (var answer = new LocalHttpExchange(socket.getInputStream(), NO_LIMIT, late -> {})) {
         if (answer.status() != (offset == 0 ? 200 : 206)) {

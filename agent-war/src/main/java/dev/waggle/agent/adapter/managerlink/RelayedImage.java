@@ -48,7 +48,7 @@ final class RelayedImage {
   /** The name vouches for the config. The engine checks the layers against that. */
   private void accept(byte[] json) throws IOException {
     JsonNode root = JSON.readTree(json);
-    if (!root.at("/config/digest").asText("").startsWith("sha256:" + name.hash())) {
+    if (!root.at("/config/digest").asText("").startsWith(Blob.DIGEST_PREFIX + name.hash())) {
       throw new ProtocolException("the manifest is that of another image");
     }
     Stream.concat(Stream.of(root.path("config")), root.path("layers").valueStream())
@@ -62,7 +62,7 @@ final class RelayedImage {
   }
 
   String digest() {
-    return "sha256:" + Sha256.hex(manifest);
+    return Blob.DIGEST_PREFIX + Sha256.hex(manifest);
   }
 
   Optional<Blob> blob(String digest) {

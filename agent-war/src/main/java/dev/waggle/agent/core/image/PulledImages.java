@@ -101,7 +101,7 @@ final class PulledImages {
         imageByTask.remove(task.id());
         continue;
       }
-      String name = task.assigned().spec().containerOrEmpty().image().orElse("");
+      String name = task.assigned().spec().imageOrEmpty();
       Image image = byKey.get(keys.computeIfAbsent(name, ImageReference::key));
       if (image != null) {
         markUsed(image, nowMillis);

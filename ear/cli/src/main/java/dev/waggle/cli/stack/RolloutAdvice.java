@@ -1,5 +1,6 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackStatus;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,10 +14,10 @@ final class RolloutAdvice {
   private RolloutAdvice() {}
 
   static Optional<String> of(String stack, StackStatus.Part part) {
-    String key = key(stack, part.name());
+    String key = StackName.shortName(stack, part.name());
     Matcher wait = WAIT.matcher(part.text());
     if (wait.find()) {
-      String other = key(stack, wait.group(1));
+      String other = StackName.shortName(stack, wait.group(1));
       return Optional.of(
           "%1$s waits until %2$s is healthy. To start without it, give %1$s this entry (it needs --rules 2, the default of a new stack): depends_on: {%2$s: {condition: service_started, required: false}}"
               .formatted(key, other));
@@ -32,9 +33,5 @@ final class RolloutAdvice {
         ? Optional.of(
             "If " + key + " only starts slowly, give its healthcheck more time: start_period: 5m")
         : Optional.empty();
-  }
-
-  private static String key(String stack, String service) {
-    return service.startsWith(stack + "_") ? service.substring(stack.length() + 1) : service;
   }
 }

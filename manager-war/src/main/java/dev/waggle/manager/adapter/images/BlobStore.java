@@ -38,7 +38,6 @@ import java.util.regex.Pattern;
 /** A directory of layers, configs and manifests, each named by its SHA-256. Thread-safe. */
 public final class BlobStore {
   private static final Logger LOG = System.getLogger(BlobStore.class.getName());
-  static final String SHA256 = "sha256:";
   static final int BUFFER_BYTES = 64 << 10;
 
   /** An fsync of the Raft log may have to wait for all dirty pages of its disk. */
@@ -73,14 +72,14 @@ public final class BlobStore {
   }
 
   static String digest(MessageDigest hash) {
-    return SHA256 + HexFormat.of().formatHex(hash.digest());
+    return Blob.DIGEST_PREFIX + HexFormat.of().formatHex(hash.digest());
   }
 
   Path file(Blob blob) {
     if (!isDigest(blob.digest())) {
       throw new IllegalArgumentException("not a digest: " + blob.digest());
     }
-    return directory.resolve(blob.digest().substring(SHA256.length()));
+    return directory.resolve(blob.digest().substring(Blob.DIGEST_PREFIX.length()));
   }
 
   /** Whether a file of the right size exists. Does not read it. */
@@ -261,7 +260,9 @@ public final class BlobStore {
       for (String name : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
         String hex = name.replace(PARTIAL, "");
         boolean isUnlisted =
-            isDigest(SHA256 + hex) && keep.isPresent() && !keep.get().contains(SHA256 + hex);
+            isDigest(Blob.DIGEST_PREFIX + hex)
+                && keep.isPresent()
+                && !keep.get().contains(Blob.DIGEST_PREFIX + hex);
         boolean isSuperseded =
             name.endsWith(PARTIAL) && verified.containsKey(directory.resolve(hex));
         if (isUnlisted || isSuperseded || name.startsWith(SPOOL)) {

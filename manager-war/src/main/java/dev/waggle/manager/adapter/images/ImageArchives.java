@@ -72,7 +72,7 @@ public final class ImageArchives {
 
   /** The digest that the name {@code blobs/sha256/HEX} or {@code HEX.json} claims. */
   private static String digestIn(String name) {
-    return BlobStore.SHA256 + name.replaceFirst("^blobs/sha256/|\\.json$", "");
+    return Blob.DIGEST_PREFIX + name.replaceFirst("^blobs/sha256/|\\.json$", "");
   }
 
   private static ImageContent content(Map<String, Blob> files, Spool spool) throws IOException {

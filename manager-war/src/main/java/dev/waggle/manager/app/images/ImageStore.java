@@ -104,7 +104,7 @@ public final class ImageStore implements Images, AutoCloseable {
 
   /** Checks the source. The default is its repository without the registry. */
   private static String repository(String source, String given) {
-    boolean isId = source.matches("(sha256:)?[0-9a-f]{64}");
+    boolean isId = ImageReference.isFullId(source);
     if (!isId && !ImageReference.isWellFormed(source)) {
       throw new Refusal(
           400, "invalid reference format: the source must be an image's name, such as app:1");

@@ -31,8 +31,7 @@ public record BuiltImages(
   }
 
   public static Optional<String> storedImage(ServiceSpec spec) {
-    return Optional.of(spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty())
-        .filter(StoredImageName::isReserved);
+    return Optional.of(spec.imageOrEmpty()).filter(StoredImageName::isReserved);
   }
 
   Optional<ServiceSpec> deployed(String service) {

@@ -29,9 +29,7 @@ public record StackSpecs(
   /** Returns the hosts of the registries that these services pull from. */
   public static List<String> registriesOf(List<ServiceSpec> services) {
     return services.stream()
-        .map(
-            spec ->
-                RegistryPrefix.hostOf(spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty()))
+        .map(spec -> RegistryPrefix.hostOf(spec.imageOrEmpty()))
         .filter(host -> !host.isEmpty())
         .distinct()
         .sorted()

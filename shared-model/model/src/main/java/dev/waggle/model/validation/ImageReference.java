@@ -19,6 +19,7 @@ public final class ImageReference {
   private static final Pattern REFERENCE =
       Pattern.compile("(?:" + DOMAIN + "/)?" + PATH + TAG + DIGEST);
   private static final Pattern BARE_ID = Pattern.compile("[a-f0-9]{64}");
+  private static final Pattern FULL_ID = Pattern.compile("(?:sha256:)?[a-f0-9]{64}");
   private static final Pattern ID = Pattern.compile("(?:sha256:)?([a-f0-9]{12})[a-f0-9]{0,52}");
   private static final int MAX_LENGTH = 1024;
   private static final String HUB = "docker.io";
@@ -31,6 +32,11 @@ public final class ImageReference {
         && !BARE_ID.matcher(text).matches()
         && REFERENCE.matcher(text).matches()
         && isLowerCasePath(text);
+  }
+
+  /** Whether {@code text} is an image's id in its full length. */
+  public static boolean isFullId(String text) {
+    return FULL_ID.matcher(text).matches();
   }
 
   private static boolean isLowerCasePath(String text) {

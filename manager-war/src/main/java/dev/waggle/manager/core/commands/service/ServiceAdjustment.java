@@ -107,7 +107,7 @@ public record ServiceAdjustment(
   }
 
   private Optional<Rejection> otherRepository(Service service) {
-    Optional<String> currentRepo = ImageReference.repository(imageOf(service.spec()));
+    Optional<String> currentRepo = ImageReference.repository(service.spec().imageOrEmpty());
     return image
         .filter(wanted -> !ImageReference.repository(wanted).equals(currentRepo))
         .map(
@@ -125,7 +125,7 @@ public record ServiceAdjustment(
   }
 
   private ServiceSpec withImage(ServiceSpec spec) {
-    if (image.isEmpty() || isSameImage(image.get(), imageOf(spec))) {
+    if (image.isEmpty() || isSameImage(image.get(), spec.imageOrEmpty())) {
       return spec;
     }
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
@@ -147,9 +147,5 @@ public record ServiceAdjustment(
     return force
         ? spec.withTaskTemplate(task.withForceUpdate(Optional.of(task.forceUpdateOrZero() + 1)))
         : spec;
-  }
-
-  static String imageOf(ServiceSpec spec) {
-    return spec.imageOrEmpty();
   }
 }

@@ -71,8 +71,8 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
   }
 
   private static boolean isSameRepository(ServiceSpec one, ServiceSpec other) {
-    String image = ServiceAdjustment.imageOf(one);
-    String otherImage = ServiceAdjustment.imageOf(other);
+    String image = one.imageOrEmpty();
+    String otherImage = other.imageOrEmpty();
     Optional<String> repository = ImageReference.repository(image);
     return image.equals(otherImage)
         || (repository.isPresent() && repository.equals(ImageReference.repository(otherImage)));

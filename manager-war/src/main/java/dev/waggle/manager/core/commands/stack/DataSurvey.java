@@ -71,9 +71,9 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
 
   /** Returns the image's tag rather than its digest: the node may have an earlier build. */
   private static String image(ServiceSpec spec) {
-    return StoredImageName.isReserved(Specs.image(spec))
-        ? Specs.image(spec)
-        : spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, Specs.image(spec));
+    return StoredImageName.isReserved(spec.imageOrEmpty())
+        ? spec.imageOrEmpty()
+        : spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, spec.imageOrEmpty());
   }
 
   boolean covers(LocalData data) {

@@ -79,10 +79,10 @@ public final class FailedLookups {
       if (pins.lookup(spec).map(answers::get).orElse(null) instanceof Failed failed) {
         misses.add(
             new Miss(
-                Specs.image(spec),
+                spec.imageOrEmpty(),
                 failed,
-                pins.deployedWithImage(spec).map(Specs::image),
-                unbuilt.contains(Specs.image(spec))));
+                pins.deployedWithImage(spec).map(ServiceSpec::imageOrEmpty),
+                unbuilt.contains(spec.imageOrEmpty())));
       }
     }
   }

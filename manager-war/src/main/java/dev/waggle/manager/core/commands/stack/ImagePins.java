@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.commands.stack;
 
-import static dev.waggle.manager.core.commands.stack.Specs.image;
-
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.update.RegistryLogin;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
@@ -44,7 +42,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
     boolean needsLookup =
         mode == ResolveImage.ALWAYS
             || (mode == ResolveImage.CHANGED && deployedWithImage(spec).isEmpty());
-    return Optional.of(image(spec))
+    return Optional.of(spec.imageOrEmpty())
         .filter(image -> needsLookup && ImageReference.repository(image).isPresent())
         .filter(image -> !StoredImageName.isReserved(image))
         .map(image -> new Lookup(image, logins(spec)));
@@ -63,7 +61,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
   }
 
   private Optional<String> secretLogin(ServiceSpec spec) {
-    return RegistryPrefix.covering(image(spec)).stream()
+    return RegistryPrefix.covering(spec.imageOrEmpty()).stream()
         .flatMap(
             prefix ->
                 Stream.concat(
@@ -72,7 +70,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
                     stack.state().registrySecret(prefix).map(Secret::spec).stream()))
         .flatMap(secret -> secret.data().stream())
         .findFirst()
-        .map(data -> RegistryAccount.of(data).authFor(image(spec)));
+        .map(data -> RegistryAccount.of(data).authFor(spec.imageOrEmpty()));
   }
 
   /** Adds the digests. If a lookup failed, an unchanged image keeps its deployed digest. */
@@ -87,9 +85,9 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
                         manifest ->
                             withDigest(
                                 spec,
-                                ImageReference.hasDigest(image(spec))
-                                    ? image(spec)
-                                    : image(spec) + "@" + manifest.digest(),
+                                ImageReference.hasDigest(spec.imageOrEmpty())
+                                    ? spec.imageOrEmpty()
+                                    : spec.imageOrEmpty() + "@" + manifest.digest(),
                                 manifest.platforms()))
                     .or(
                         () ->
@@ -98,7 +96,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
                                     deployed ->
                                         withDigest(
                                             spec,
-                                            image(deployed),
+                                            deployed.imageOrEmpty(),
                                             deployed
                                                 .taskTemplateOrEmpty()
                                                 .placementOrDefault()
@@ -122,7 +120,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode, SentLo
     return stack
         .service(spec.nameOrEmpty())
         .map(Service::spec)
-        .filter(deployed -> (image(deployed) + "@").startsWith(image(spec) + "@"));
+        .filter(deployed -> (deployed.imageOrEmpty() + "@").startsWith(spec.imageOrEmpty() + "@"));
   }
 
   private static ServiceSpec withDigest(ServiceSpec spec, String image, List<Platform> platforms) {

@@ -26,7 +26,7 @@ public record RestoredImages(Stack stack, StackPlan plan, SentLogins logins) {
             .filter(
                 spec ->
                     changed.contains(spec.nameOrEmpty())
-                        && ImageReference.hasDigest(Specs.image(spec)))
+                        && ImageReference.hasDigest(spec.imageOrEmpty()))
             .toList();
     StackSpecs specs = new StackSpecs(restored, List.of(), List.of(), List.of());
     return new ImagePins(stack, specs, DeployRequest.ResolveImage.CHANGED, logins).lookups();

@@ -40,7 +40,7 @@ public final class SentLogins {
   }
 
   Optional<String> forImageOf(ServiceSpec spec) {
-    return Optional.ofNullable(byHost.get(RegistryPrefix.hostOf(Specs.image(spec))));
+    return Optional.ofNullable(byHost.get(RegistryPrefix.hostOf(spec.imageOrEmpty())));
   }
 
   SentLogins checkedFor(Set<String> services) {

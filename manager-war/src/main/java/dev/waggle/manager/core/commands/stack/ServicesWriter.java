@@ -164,9 +164,9 @@ record ServicesWriter(
       fields = List.of(StackFields.hidden("Policies", Action.UPDATE));
     }
     // A deploy without a build compares its file with this label, so it must not fall behind.
-    String written = spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, Specs.image(spec));
+    String written = spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, spec.imageOrEmpty());
     if (fields.isEmpty()
-        && StoredImageName.isReserved(Specs.image(spec))
+        && StoredImageName.isReserved(spec.imageOrEmpty())
         && !StoredImageName.isReserved(written)
         && !written.equals(stored.labelsOrEmpty().get(Labels.STACK_IMAGE))) {
       fields = List.of(StackFields.hidden("Labels", Action.UPDATE));

@@ -59,10 +59,6 @@ final class Specs {
     return spec.withLabels(labels);
   }
 
-  static String image(ServiceSpec spec) {
-    return spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
-  }
-
   static boolean haveSameRepository(ServiceSpec one, ServiceSpec other) {
     return ImageReference.haveSameRepository(
         one.taskTemplateOrEmpty(), other.taskTemplateOrEmpty());

@@ -125,7 +125,7 @@ public final class SwarmEvents {
   }
 
   private static String image(Service service) {
-    return service.spec().taskTemplateOrEmpty().containerOrEmpty().image().orElse("");
+    return service.spec().imageOrEmpty();
   }
 
   private void addNode(Node old, Node next, boolean byClient) {

@@ -126,7 +126,7 @@ class OperatorChangesTest {
 
     if (same) {
       runner.done(image(wanted));
-      assertThat(ServiceAdjustment.imageOf(web().spec())).isEqualTo(wanted);
+      assertThat(web().spec().imageOrEmpty()).isEqualTo(wanted);
     } else {
       assertThat(runner.refused(() -> image(wanted))).startsWith("invalid Image: ");
     }

@@ -104,6 +104,13 @@ class PipelineTest {
     assertThat(refusal(node("n1").withoutPlatform(), platform("", ""))).isEqualTo(PLATFORM);
   }
 
+  @Test
+  void an_armv7l_node_runs_arm_images_but_not_arm64() {
+    NodeFixture node = node("n1").platform("armv7l", "linux");
+    assertThat(refusal(node, platform("arm", "linux"))).isEqualTo(NOTHING);
+    assertThat(refusal(node, platform("arm64", "linux"))).isEqualTo(PLATFORM);
+  }
+
   private static ServiceFixture platform(String architecture, String os) {
     Platform platform = new Platform(Optional.of(architecture), Optional.of(os), Extra.NONE);
     return service("web").placement(p -> p.withPlatforms(List.of(platform)));

@@ -1,5 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker.translate;
 
+import dev.waggle.model.validation.ImageReference;
+
 /**
  * An image as a spec names it.
  *
@@ -17,7 +19,7 @@ public record ImageRef(String name) {
 
   /** Whether the name is a local image id, which cannot be pulled. */
   public boolean isBareId() {
-    return name.matches("(sha256:)?[0-9a-f]{64}");
+    return ImageReference.isFullId(name);
   }
 
   public boolean hasDigest() {
