@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.process;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.host.FileTrees;
 import dev.waggle.agent.adapter.engine.host.ProcStat;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
@@ -11,12 +12,9 @@ import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.node.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +24,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of one task that runs as a process: its settings, pids and exit code. Its
@@ -191,7 +188,7 @@ final class TaskDirectory {
     }
     try {
       Files.deleteIfExists(path.resolve(NODE)); // first, so a half-deleted directory is no task
-      Files.walkFileTree(path, new DeleteVisitor());
+      FileTrees.delete(path);
     } catch (IOException e) {
       throw EngineFailure.temporary("deleting " + path + ": " + e.getMessage(), e);
     }
@@ -235,24 +232,6 @@ final class TaskDirectory {
       return Optional.empty();
     } catch (IOException e) {
       throw EngineFailure.temporary("reading " + file + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static final class DeleteVisitor extends SimpleFileVisitor<Path> {
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      Files.deleteIfExists(file);
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure)
-        throws IOException {
-      if (failure != null) {
-        throw failure;
-      }
-      Files.deleteIfExists(directory);
-      return FileVisitResult.CONTINUE;
     }
   }
 }
