@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -129,7 +130,8 @@ class ImageCopiesIT {
   }
 
   private void aDamagedFileIsFetchedAgain() throws IOException {
-    Files.write(file(0), new byte[LAYER.length]);
+    // In place: the manager would notice a truncated file without a read.
+    Files.write(file(0), new byte[LAYER.length], StandardOpenOption.WRITE);
     assertThatThrownBy(() -> read(1, 0)).isInstanceOf(IOException.class);
     await().untilAsserted(() -> assertThat(file(0)).hasBinaryContent(LAYER));
     awaitHolders(3);
@@ -152,14 +154,22 @@ class ImageCopiesIT {
     awaitHolders(3);
   }
 
-  private void loseAllCopies() throws IOException {
+  /** Repeats, because a manager may fetch its file again before the last one is deleted. */
+  private void loseAllCopies() {
     for (int i = 0; i < 3; i++) {
-      Files.delete(file(i));
+      assertThat(file(i)).exists();
     }
-    for (int i = 0; i < 3; i++) {
-      assertThat(read(1, i).status()).isEqualTo(503);
-    }
-    awaitHolders(0);
+    await()
+        .untilAsserted(
+            () -> {
+              for (int i = 0; i < 3; i++) {
+                Files.deleteIfExists(file(i));
+              }
+              for (int i = 0; i < 3; i++) {
+                assertThat(read(1, i).status()).isEqualTo(503);
+              }
+              assertHolders(0);
+            });
   }
 
   private void aDemotedManagerKeepsAndReadsNothing() throws IOException {
@@ -197,17 +207,11 @@ class ImageCopiesIT {
   }
 
   private void awaitHolders(int count) {
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        swarm
-                            .leader()
-                            .state()
-                            .images()
-                            .get(name.toString())
-                            .orElseThrow()
-                            .holders())
-                    .hasSize(count));
+    await().untilAsserted(() -> assertHolders(count));
+  }
+
+  private void assertHolders(int count) {
+    assertThat(swarm.leader().state().images().get(name.toString()).orElseThrow().holders())
+        .hasSize(count);
   }
 }

@@ -34,7 +34,7 @@ class LoopbackRegistryTest {
   private final ImageManagers managers = new ImageManagers();
   private final StoredImageName image = managers.add("app");
   private final byte[] layer = ImageManagers.layer("app");
-  private final ImageRelay relay = managers.client(Duration.ofSeconds(2)).open(image);
+  private ImageRelay relay = managers.client(Duration.ofMinutes(1)).open(image);
   private int port;
 
   LoopbackRegistryTest() throws IOException {}
@@ -51,7 +51,6 @@ class LoopbackRegistryTest {
     "NO_COPY, 1 whole",
     "LOST, 1 whole",
     "OTHER_MANIFEST, 1 whole",
-    "FROZEN, 1 rest",
     "CUT, 1 rest"
   })
   void the_next_manager_goes_on(Fault fault, String request) throws Exception {
@@ -60,6 +59,22 @@ class LoopbackRegistryTest {
 
     assertThat(get(layer, login()).body()).isEqualTo(layer);
     assertThat(managers.layerRequests).contains(request);
+    assertThat(relay.trouble()).isEmpty();
+  }
+
+  /** Repeats, because a slow machine may reach the short timeout before the layer begins. */
+  @Test
+  void the_next_manager_goes_on_after_silence() {
+    managers.answer(Fault.FROZEN, Fault.NONE);
+    await()
+        .until(
+            () -> {
+              relay.close();
+              relay = managers.client(Duration.ofSeconds(1)).open(image);
+              listen();
+              assertThat(get(layer, login()).body()).isEqualTo(layer);
+              return managers.layerRequests.contains("1 rest");
+            });
     assertThat(relay.trouble()).isEmpty();
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryArchive;
@@ -99,12 +100,14 @@ class DirectoryReaderTest {
     session.file("conf/logo", "\0");
     session.file("conf/app.sqlite3", "rows");
     session.file("conf/sub/.gitkeep", "");
-    assertThat(
-            new ProcessBuilder("sh", "-c", "git init -q && git add -f conf")
-                .directory(session.project.toFile())
-                .start()
-                .waitFor())
-        .isZero();
+    var git =
+        new ProcessBuilder("sh", "-c", "git init -q && git add -f conf")
+            .directory(session.project.toFile());
+    // In a hook these name the developer's repository.
+    git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+    int status = git.start().waitFor();
+    assumeTrue(status != 127, "git is not installed");
+    assertThat(status).isZero();
     session.file("conf/sub/upload", "private");
     assertThat(sent("./conf:/c:rw"))
         .containsExactly("a FILE", "logo FILE", "sub DIRECTORY")

@@ -136,7 +136,8 @@ class StoredImagesEngineIT {
               }));
     }
 
-    assertThat(reports.take().trouble().orElseThrow()).startsWith("waiting for a manager");
+    assertThat(await().until(() -> reports.take().trouble(), Optional::isPresent).orElseThrow())
+        .startsWith("waiting for a manager");
     managers.answer(Fault.UNKNOWN, Fault.NONE);
     for (Future<?> create : creates) {
       create.get();
