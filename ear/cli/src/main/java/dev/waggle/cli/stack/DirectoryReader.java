@@ -10,7 +10,6 @@ import dev.waggle.model.stack.DirectoryArchive.Kind;
 import dev.waggle.model.stack.DirectoryUse;
 import dev.waggle.model.stack.DirectoryUse.Code;
 import dev.waggle.model.stack.DirectoryUse.Role;
-import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.WrittenBind;
 import dev.waggle.node.host.BootId;
 import java.io.IOException;
@@ -28,10 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,15 +41,11 @@ final class DirectoryReader {
       Pattern.compile("\\.(gitkeep|keep|gitignore|placeholder|DS_Store)");
   private static final Pattern CODE =
       Pattern.compile(".*\\.(py|[jt]sx?|vue|go|rb|php|java|rs|cs|ex)");
-  private static final Pattern DATA =
-      Pattern.compile(".*\\.(db|sqlite3?|rdb|aof|ibd|log)(-wal|-shm)?|acme\\.json");
   private static final int CODE_DEPTH = 4;
 
   private final Path root;
   private final DirectoryUse use;
   private final DirectoryArchive archive;
-  private Predicate<String> isWanted = name -> true;
-  private boolean isTextOnly;
   private int bytesLeft = DirectoryArchive.MAX_BYTES;
 
   private DirectoryReader(Path root, String path, DirectoryUse use) {
@@ -61,10 +54,7 @@ final class DirectoryReader {
     archive = new DirectoryArchive(path, new TreeMap<>());
   }
 
-  /**
-   * Returns the sources of the binds that are directories or writable files, by their relative
-   * paths.
-   */
+  /** Returns the sources of the binds that are directories, by their relative paths. */
   static Map<String, ClientDirectory> readAll(Project project, List<WrittenBind> binds) {
     Map<String, DirectoryUse> uses = new TreeMap<>();
     binds.forEach(
@@ -79,9 +69,7 @@ final class DirectoryReader {
     Map<String, ClientDirectory> found = new TreeMap<>();
     uses.forEach(
         (path, use) -> {
-          if (path.indexOf(0) < 0
-              && (Files.isDirectory(project.onDisk(path))
-                  || (use.role() == Role.DATA && Files.isRegularFile(project.onDisk(path))))) {
+          if (path.indexOf(0) < 0 && Files.isDirectory(project.onDisk(path))) {
             found.put(
                 path,
                 new DirectoryReader(Target.realPath(project.onDisk(path)), path, use)
@@ -92,12 +80,9 @@ final class DirectoryReader {
     ToIntFunction<String> size =
         path -> Objects.requireNonNull(found.get(path)).archive().map(Payload::size).orElse(0);
     long total = 0;
-    Comparator<String> trackedLast =
-        Comparator.comparing(path -> Objects.requireNonNull(found.get(path)).tracked());
-    for (String path :
-        found.keySet().stream().sorted(trackedLast.thenComparingInt(size)).toList()) {
+    for (String path : found.keySet().stream().sorted(Comparator.comparingInt(size)).toList()) {
       total += size.applyAsInt(path);
-      if (total > DirectoryArchive.MAX_PACKED_BYTES && size.applyAsInt(path) > 0) {
+      if (total > DirectoryArchive.MAX_PACKED_BYTES) {
         String problem =
             "takes %s compressed, and all directories of a stack may take %s"
                 .formatted(
@@ -111,27 +96,19 @@ final class DirectoryReader {
   }
 
   private ClientDirectory read(boolean isOutside) {
-    ClientDirectory found =
-        new ClientDirectory(Optional.empty(), "", false, "", Optional.empty(), false);
+    ClientDirectory found = new ClientDirectory(Optional.empty(), "", false, "", Optional.empty());
     try {
       found =
           found
               .withIdentity(BootId.read().orElse("") + attributes(root).fileKey())
               .withCodeFile(codeFile(root, CODE_DEPTH));
-      found =
-          found.withEmpty(
-              Files.isRegularFile(root)
-                  ? Files.size(root) == 0
-                  : list(root).stream().allMatch(file -> matches(PLACEHOLDER, file)));
+      found = found.withEmpty(list(root).stream().allMatch(file -> matches(PLACEHOLDER, file)));
       require(!isOutside, "is outside the project");
-      if (use.role() != Role.DATA) {
-        isTextOnly = use.role() == Role.SETTINGS;
-        if (addAll(root)) {
-          return found.withArchive(Optional.of(archive.pack()));
-        }
+      if (use.role() == Role.DATA) {
+        return found;
       }
-      Optional<Payload> tracked = found.codeFile().isPresent() ? Optional.empty() : packTracked();
-      return found.withArchive(tracked).withTracked(tracked.isPresent());
+      addAll(root);
+      return found.withArchive(Optional.of(archive.pack()));
     } catch (FileSystemException e) {
       return found.withProblem(use.role() == Role.DATA ? "" : "cannot be read at " + e.getFile());
     } catch (IOException | UncheckedIOException e) {
@@ -139,35 +116,7 @@ final class DirectoryReader {
     }
   }
 
-  /** Packs the project's own files in what may also hold data. Empty if it has none. */
-  private Optional<Payload> packTracked() throws IOException {
-    boolean isFile = Files.isRegularFile(root);
-    Path directory = isFile ? Objects.requireNonNull(root.getParent()) : root;
-    Set<String> names = GitFiles.tracked(directory, isFile ? root.getFileName().toString() : ".");
-    names.removeIf(
-        name ->
-            Stream.of(PLACEHOLDER, DATA)
-                .anyMatch(
-                    skipped ->
-                        skipped.matcher(name.substring(name.lastIndexOf('/') + 1)).matches()));
-    if (names.isEmpty()) {
-      return Optional.empty();
-    }
-    require(!isFile || root.endsWith(Path.of(archive.path()).getFileName()), "is a link");
-    var reader =
-        new DirectoryReader(
-            directory, isFile ? ProjectPaths.resolve(archive.path(), "..") : archive.path(), use);
-    reader.isWanted = names::contains;
-    reader.addAll(directory);
-    return Optional.of(reader.archive)
-        .filter(
-            own ->
-                own.entries().values().stream().anyMatch(entry -> entry.kind() != Kind.DIRECTORY))
-        .map(DirectoryArchive::pack);
-  }
-
-  /** Returns false at the first sign of data among what should be settings. */
-  private boolean addAll(Path directory) throws IOException {
+  private void addAll(Path directory) throws IOException {
     List<Path> files = list(directory);
     for (Path file : files) {
       String name = root.relativize(file).toString();
@@ -190,17 +139,13 @@ final class DirectoryReader {
           archive.canAdd(name) && root.resolve(name).equals(file),
           "has a name that is too long or not UTF-8: " + name);
       Entry entry = entry(file, name);
-      if (isTextOnly && (entry.text().indexOf(0) >= 0 || name.endsWith(".log"))) {
-        return false;
-      }
       bytesLeft -= entry.bytes().size();
       require(bytesLeft >= 0, "has more than " + Words.bytes(DirectoryArchive.MAX_BYTES));
       archive.entries().put(name, entry);
-      if (entry.kind() == Kind.DIRECTORY && !addAll(file)) {
-        return false;
+      if (entry.kind() == Kind.DIRECTORY) {
+        addAll(file);
       }
     }
-    return true;
   }
 
   private Entry entry(Path file, String name) throws IOException {
@@ -215,20 +160,23 @@ final class DirectoryReader {
           Payload.owning(Files.readSymbolicLink(file).toString().getBytes(StandardCharsets.UTF_8)));
     }
     try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-      return new Entry(
-          attributes.permissions().contains(PosixFilePermission.OWNER_EXECUTE)
-              ? Kind.EXECUTABLE
-              : Kind.FILE,
-          Payload.owning(in.readNBytes(bytesLeft + 1)));
+      Entry entry =
+          new Entry(
+              attributes.permissions().contains(PosixFilePermission.OWNER_EXECUTE)
+                  ? Kind.EXECUTABLE
+                  : Kind.FILE,
+              Payload.owning(in.readNBytes(bytesLeft + 1)));
+      // No problem of its own: the manager says that it may be data.
+      require(
+          use.role() != Role.SETTINGS || (entry.text().indexOf(0) < 0 && !name.endsWith(".log")),
+          "");
+      return entry;
     }
   }
 
   /** Finds a file of a build's code. Any file shows a whole context. */
   private Optional<String> codeFile(Path directory, int depth) throws IOException {
-    if (use.code() == Code.NONE
-        || depth == 0
-        || !Files.isDirectory(directory)
-        || !Files.isReadable(directory)) {
+    if (use.code() == Code.NONE || depth == 0 || !Files.isReadable(directory)) {
       return Optional.empty();
     }
     List<Path> files =
@@ -252,13 +200,9 @@ final class DirectoryReader {
     return found;
   }
 
-  private List<Path> list(Path directory) throws IOException {
+  private static List<Path> list(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(file -> isWanted.test(root.relativize(file).toString()))
-          .limit(DirectoryArchive.MAX_ENTRIES + 1L)
-          .sorted()
-          .toList();
+      return files.limit(DirectoryArchive.MAX_ENTRIES + 1L).sorted().toList();
     }
   }
 

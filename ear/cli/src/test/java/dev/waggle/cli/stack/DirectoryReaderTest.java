@@ -1,7 +1,6 @@
 package dev.waggle.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryArchive;
@@ -93,26 +92,5 @@ class DirectoryReaderTest {
     session.answer("defaults", Session.error(404, "page not found"));
     deploy("./conf:/c:ro");
     assertThat(session.sent("deploy").get(0)).doesNotContain("Directories");
-  }
-
-  @Test
-  void of_what_tasks_write_only_tracked_files_are_sent() throws Exception {
-    session.file("conf/logo", "\0");
-    session.file("conf/app.sqlite3", "rows");
-    session.file("conf/sub/.gitkeep", "");
-    var git =
-        new ProcessBuilder("sh", "-c", "git init -q && git add -f conf")
-            .directory(session.project.toFile());
-    // In a hook these name the developer's repository.
-    git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
-    int status = git.start().waitFor();
-    assumeTrue(status != 127, "git is not installed");
-    assertThat(status).isZero();
-    session.file("conf/sub/upload", "private");
-    assertThat(sent("./conf:/c:rw"))
-        .containsExactly("a FILE", "logo FILE", "sub DIRECTORY")
-        .isEqualTo(sent("./conf:/c"));
-    assertThat(sent("./conf/a:/a:rw")).containsExactly("a FILE");
-    assertThat(sent("./conf/sub:/s:rw, ./conf/sub/upload:/u:rw")).isEmpty();
   }
 }

@@ -22,24 +22,16 @@ final class Binds {
    */
   Binds(Conversion stack, Set<String> priorBinds) {
     this.stack = stack;
-    boolean obeysRw = stack.followsCompose() && !stack.project.directory().orElse("").isEmpty();
     writablePaths =
         stack.root.get("services").entries().values().stream()
             .flatMap(service -> service.get("volumes").items().stream())
             .filter(mount -> mount.text("type").equals("bind") && !mount.get("read_only").is(true))
-            .filter(
-                mount ->
-                    priorBinds.contains(pathOf(mount))
-                        || (obeysRw && mount.get("read_only").is(false)))
-            .map(Binds::pathOf)
+            .map(mount -> ProjectPaths.resolve("", mount.text("source")))
+            .filter(priorBinds::contains)
             .collect(Collectors.toSet());
   }
 
-  private static String pathOf(Value mount) {
-    return ProjectPaths.resolve("", mount.text("source"));
-  }
-
-  /** Whether tasks may write to the path, which must then stay a writable bind mount. */
+  /** Whether tasks may have written to the path, which must then stay a writable bind mount. */
   boolean staysWritable(String path) {
     return writablePaths.contains(path);
   }

@@ -101,11 +101,7 @@ final class Payloads {
       stack.info(mount, "becomes a config, so that it reaches every node");
     } else {
       stack.warning(
-          mount,
-          "becomes a config, which is read-only: add ro, or "
-              + (stack.followsCompose() && !mount.get("read_only").isPresent()
-                  ? "write :rw if tasks write it"
-                  : "use a volume to write"));
+          mount, "becomes a config, which is read-only: add ro, or use a volume to write");
     }
     return Optional.of(
         Body.of("ConfigName", name).put("File", file(mount.text("target"), modes.get(path))));

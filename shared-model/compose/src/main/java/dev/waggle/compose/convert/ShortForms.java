@@ -64,7 +64,7 @@ final class ShortForms {
     set(mount, "target", parts.group(source.isEmpty() ? 1 : 2));
     for (String option : Objects.requireNonNullElse(parts.group(3), "").split(",", MAX_OPTIONS)) {
       switch (option) {
-          // The consistency means nothing on Linux.
+        // The consistency means nothing on Linux.
         case "", "cached", "delegated", "consistent" -> {}
         case "ro", "rw" -> set(mount, "read_only", String.valueOf(option.equals("ro")));
         case "nocopy" -> mount.put("volume", set(text.empty(Node.Kind.MAP), option, "true"));

@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param empty whether it has only placeholders such as {@code .gitkeep}
  * @param identity boot id and inode, as a node would report them for this very directory
  * @param codeFile a file in it, if it holds the code of a build. A node with that file has the code
- * @param tracked whether it may hold data, so that the archive has only the files that Git tracks
  */
 @RecordBuilder
 public record ClientDirectory(
@@ -20,6 +19,5 @@ public record ClientDirectory(
     String problem,
     boolean empty,
     String identity,
-    Optional<String> codeFile,
-    boolean tracked)
+    Optional<String> codeFile)
     implements ClientDirectoryBuilder.With {}

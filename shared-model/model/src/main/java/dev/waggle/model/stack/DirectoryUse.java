@@ -23,7 +23,7 @@ public record DirectoryUse(
     IN_CODE,
     /** Writable, but named like settings. Is sent if it is all text, unless a node has it. */
     SETTINGS,
-    /** Only the files that Git tracks are read. */
+    /** Is never read. */
     DATA
   }
 

@@ -30,9 +30,7 @@ public record StackMemory(
   /** Where tasks get a directory's files from, instead of a bind. */
   public enum Replacement {
     CONFIG,
-    IMAGE,
-    /** The bind stays, and the agent copies the files of a config into it. */
-    COPY
+    IMAGE
   }
 
   public StackMemory {

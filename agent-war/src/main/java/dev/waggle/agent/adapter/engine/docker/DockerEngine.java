@@ -270,7 +270,6 @@ public final class DockerEngine
       return found;
     }
     dataOf(task).ifPresent(GuardedData::beforeStart);
-    disks.fillBinds(task.spec().containerOrEmpty(), contents);
     files.write(ref, found.id(), contents, security(contents.size()).forTask(task));
     starting.add(ref.task());
     try {

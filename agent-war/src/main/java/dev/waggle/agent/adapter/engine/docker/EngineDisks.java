@@ -5,28 +5,17 @@ import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
-import dev.waggle.agent.adapter.engine.host.CopiedFiles;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
-import dev.waggle.agent.adapter.engine.host.HostPaths;
-import dev.waggle.agent.core.content.ContainerFile;
-import dev.waggle.agent.core.content.FilePlaces;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.LocalVolumes;
-import dev.waggle.model.spec.container.ContainerSpec;
-import dev.waggle.model.spec.container.FileTarget;
-import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.spec.volume.MountType;
-import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.stack.StackName;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.DataUser;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.protocol.data.DataReport.VolumeCopy;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -242,37 +231,5 @@ final class EngineDisks {
     }
     mounts.sort(Comparator.comparing(UsedMount::target));
     return mounts;
-  }
-
-  /** Copies the project's files that came with the task into the sources of its binds. */
-  void fillBinds(ContainerSpec container, List<ContainerFile> files) {
-    List<String> targets = FilePlaces.of(container);
-    for (ContainerFile file : files) {
-      for (Mount mount : container.mountsOrEmpty()) {
-        for (boolean isFile : List.of(false, true)) {
-          if (file.directory().isPresent()
-              && mount.type().orElse("").equals(MountType.BIND.apiName())
-              && targets
-                  .get(file.place())
-                  .equals(FileTarget.originalOf(mount.target().orElse(""), isFile))) {
-            fill(mount.source().orElseThrow(), isFile, file.directory().get());
-          }
-        }
-      }
-    }
-  }
-
-  private void fill(String source, boolean isFile, DirectoryArchive archive) {
-    try {
-      HostPaths host =
-          HostPaths.containing(Path.of(queries.info().path("DockerRootDir").asText("")))
-              .orElseThrow(() -> new IOException("the node cannot see the engine's files"));
-      CopiedFiles.update(host, source, isFile, archive);
-    } catch (IOException e) {
-      throw EngineFailure.temporary(
-          "cannot copy the project's files to %s (%s): let the node write there, or mount an absolute path"
-              .formatted(source, e),
-          e);
-    }
   }
 }

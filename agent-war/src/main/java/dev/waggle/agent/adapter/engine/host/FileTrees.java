@@ -56,7 +56,7 @@ public final class FileTrees {
   }
 
   /** Goes through a URI, because {@code Path.of(text)} takes only ASCII in the locale POSIX. */
-  static Path pathOf(String text) {
+  private static Path pathOf(String text) {
     String escaped =
         HexFormat.of().withPrefix("%").formatHex(text.getBytes(StandardCharsets.UTF_8));
     Path absolute =

@@ -106,22 +106,6 @@ public final class HostPaths {
     }
   }
 
-  /**
-   * Creates a directory with its parents, and returns the path by which this process reaches it.
-   */
-  Path createDirectories(Path path) throws IOException {
-    Path real = TOP;
-    for (Path name : path) {
-      Path next = underRoot(real.resolve(name));
-      if (!Files.exists(next, LinkOption.NOFOLLOW_LINKS)) {
-        Files.setAttribute(
-            Files.createDirectory(next), "unix:mode", 0755, LinkOption.NOFOLLOW_LINKS);
-      }
-      real = resolve(real, name, new AtomicInteger());
-    }
-    return underRoot(real);
-  }
-
   /** Resolves symlinks itself: the kernel would start absolute ones at this process's root. */
   private Path resolve(Path directory, Path name, AtomicInteger links) throws IOException {
     Path next = directory.resolve(name).normalize();

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.manager.core.commands.payload.StackPayloads;
 import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -44,21 +43,7 @@ record DirectoryChoice(
   Outcome decide() {
     Replacement earlier =
         stack.state().hasStack(stack.name()) ? stack.memory().replaced().get(path) : null;
-    boolean hasFiles = found.flatMap(ClientDirectory::archive).isPresent();
-    boolean hasArchive = hasFiles && !found.orElseThrow().tracked();
-    // The copies outlast the stack, so this choice does too.
-    if (stack.memory().replaced().get(path) == Replacement.COPY
-        && (found.isEmpty() || !isClientsOwnCopy())) {
-      if (hasFiles) {
-        return copied(Note.Level.INFO);
-      }
-      if (StackPayloads.current(stack.state(), false, use.config()).isPresent()) {
-        return new Outcome(
-            Optional.of(Replacement.COPY),
-            found.isEmpty() ? Note.Level.INFO : Note.Level.WARNING,
-            "keeps the files that were sent last" + (found.isEmpty() ? "" : ": it " + obstacle()));
-      }
-    }
+    boolean hasArchive = found.flatMap(ClientDirectory::archive).isPresent();
     if (earlier == Replacement.CONFIG && use.role() != Role.DATA) {
       if (found.isEmpty()) {
         return new Outcome(
@@ -98,8 +83,7 @@ record DirectoryChoice(
       return onNode(copies, hasArchive);
     }
     boolean maySend = hasArchive && !hasOtherWriter() && !(wasBound && use.role() == Role.SETTINGS);
-    boolean mayCopy = hasFiles && !hasArchive && !hasOtherWriter();
-    if (!copies.silent().isEmpty() && (maySend || mayCopy || isCode)) {
+    if (!copies.silent().isEmpty() && (maySend || isCode)) {
       return bind(
           wasBound ? Note.Level.INFO : Note.Level.ERROR,
           "may be data on a node that cannot tell (%s). Deploy when it can%s"
@@ -114,9 +98,6 @@ record DirectoryChoice(
     }
     if (isCode) {
       return warnOfHidden(leftOut(), ":rw");
-    }
-    if (mayCopy) {
-      return copied(Note.Level.WARNING);
     }
     return copies.silent().isEmpty()
         ? bind(
@@ -140,14 +121,6 @@ record DirectoryChoice(
             Optional.of(Replacement.CONFIG),
             Note.Level.INFO,
             "is sent as a config, so that it reaches every node");
-  }
-
-  private Outcome copied(Note.Level level) {
-    return new Outcome(
-        Optional.of(Replacement.COPY),
-        level,
-        "is writable%s, so only what Git tracks is copied to %s on the service's node: \"git add\" a file to send it. A file that a task changes is never replaced. To send nothing, write the absolute path"
-            .formatted(writer(), source));
   }
 
   private static Outcome leftOut() {
@@ -201,11 +174,7 @@ record DirectoryChoice(
     }
     return use.writers().isEmpty()
         ? "may be data"
-        : "is writable, so it may be data. If tasks only read it, write :ro"
-            + writer()
-            + (found.orElseThrow().tracked() || use.code() != Code.NONE
-                ? ""
-                : ". If they also write, \"git add\" the files to send");
+        : "is writable, so it may be data. If tasks only read it, write :ro" + writer();
   }
 
   private String writer() {

@@ -103,15 +103,15 @@ final class SentDirectories {
               replaced.put(path, replacement);
               Optional<ConfigSpec> config =
                   Optional.of(use.config())
-                      .filter(any -> replacement != Replacement.IMAGE)
+                      .filter(any -> replacement == Replacement.CONFIG)
                       .map(name -> configs.computeIfAbsent(name, any -> config(bind, name)));
               specs.replaceAll(
                   spec ->
                       spec.nameOrEmpty().equals(bind.service())
-                          ? replaceIn(spec, bind, config, replacement)
+                          ? withoutBind(spec, bind.target(), config)
                           : spec);
             });
-    return outcome.replacement().filter(one -> one != Replacement.COPY).isPresent();
+    return outcome.replacement().isPresent();
   }
 
   Collection<ConfigSpec> configs() {
@@ -178,22 +178,11 @@ final class SentDirectories {
         Extra.NONE);
   }
 
-  private static ServiceSpec replaceIn(
-      ServiceSpec spec, WrittenBind bind, Optional<ConfigSpec> config, Replacement replacement) {
+  private static ServiceSpec withoutBind(
+      ServiceSpec spec, String target, Optional<ConfigSpec> config) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     List<Mount> mounts = new ArrayList<>(Specs.mounts(spec));
-    String target = bind.target();
-    if (replacement == Replacement.COPY) {
-      // A single file comes in an archive of its parent.
-      Optional<String> packed =
-          config
-              .flatMap(ConfigSpec::data)
-              .flatMap(DirectoryArchive::unpack)
-              .map(DirectoryArchive::path);
-      target = FileTarget.originalOf(target, !packed.equals(bind.relative()));
-    } else {
-      Specs.mountAt(spec, target).ifPresent(mounts::remove);
-    }
+    Specs.mountAt(spec, target).ifPresent(mounts::remove);
     List<ConfigReference> references = new ArrayList<>(task.containerOrEmpty().configsOrEmpty());
     FileTarget file =
         new FileTarget(

@@ -28,7 +28,7 @@ public final class ReleaseRules {
   static Service lastGood(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case CREATE, AUTO_ROLLBACK, AUTOSCALE -> next;
-        // The user rejects the spec that they leave, however well its tasks run.
+      // The user rejects the spec that they leave, however well its tasks run.
       case ROLLBACK, STACK_ROLLBACK ->
           isLastGood(TaskFactory.lastReleased(write.origin())) && !isLastGood(next)
               ? next.withLastGood(Optional.empty())

@@ -26,7 +26,7 @@ final class SpecRules {
         switch (write.cause()) {
           case CREATE, UPDATE, ADJUST, STACK_ROLLBACK ->
               write.isNew() || !image.equals(write.before().spec().imageOrEmpty());
-            // The image stays, or is one that cannot have been removed.
+          // The image stays, or is one that cannot have been removed.
           case REPLACE_SECRET, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK -> false;
         };
     return Verdict.of(
@@ -51,10 +51,10 @@ final class SpecRules {
   static Service previousSpec(SpecWrite write, Service next) {
     return switch (write.cause()) {
       case CREATE, AUTOSCALE -> next;
-        // Skip a spec that still waits for its dependencies, because it has never run.
+      // Skip a spec that still waits for its dependencies, because it has never run.
       case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
           write.isNew() ? next : withPrevious(next, TaskFactory.lastReleased(write.origin()));
-        // As in Docker, a second rollback undoes the first.
+      // As in Docker, a second rollback undoes the first.
       case ROLLBACK -> withPrevious(next, write.before());
       case AUTO_ROLLBACK -> withoutPrevious(next);
     };
@@ -88,7 +88,7 @@ final class SpecRules {
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET ->
           write.isNew() ? updated : updated.withoutUpdateStatus();
       case ROLLBACK -> Statuses.rollbackRequested(updated, write.context());
-        // Mark it as a rollback, so that a failure pauses instead of restoring the bad spec.
+      // Mark it as a rollback, so that a failure pauses instead of restoring the bad spec.
       case STACK_ROLLBACK ->
           needsUpdate
               ? Statuses.rollbackRequested(updated, write.context())
@@ -104,7 +104,7 @@ final class SpecRules {
     long version =
         switch (write.cause()) {
           case CREATE, AUTOSCALE -> old.specVersion();
-            // Keep the version if nothing that tasks use has changed, as when scaling.
+          // Keep the version if nothing that tasks use has changed, as when scaling.
           case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
               TaskFactory.retainedSpec(next).equals(TaskFactory.retainedSpec(write.origin()))
                   ? old.specVersion()
@@ -122,9 +122,9 @@ final class SpecRules {
     ClusterState state = write.draft().state();
     Optional<Rejection> refusal =
         switch (write.cause()) {
-            // The command has checked a full spec, and a partial change adds no port or network.
+          // The command has checked a full spec, and a partial change adds no port or network.
           case CREATE, UPDATE, ADJUST, REPLACE_SECRET, AUTOSCALE -> Optional.empty();
-            // Admission has checked the labels, but a pin outlasts its label.
+          // Admission has checked the labels, but a pin outlasts its label.
           case STACK_ROLLBACK ->
               PolicyAdmission.conflict(state, write.before(), next.spec(), next.policies());
           case ROLLBACK ->
@@ -133,7 +133,7 @@ final class SpecRules {
                       () ->
                           PolicyAdmission.conflict(
                               state, write.before(), next.spec(), next.policies()));
-            // Ignore policy conflicts, because a refusal would leave the failed spec running.
+          // Ignore policy conflicts, because a refusal would leave the failed spec running.
           case AUTO_ROLLBACK -> unavailable(state, next);
         };
     return Verdict.of(next, refusal);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
-import dev.waggle.model.spec.container.FileTarget;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DirectoryArchive;
@@ -42,14 +41,13 @@ class StackDirectoriesTest extends MovedProject {
     directories.put(
         "conf",
         new ClientDirectory(
-            Optional.of(archive.pack()), "", files.length == 0, machine, Optional.empty(), false));
+            Optional.of(archive.pack()), "", files.length == 0, machine, Optional.empty()));
   }
 
   private void unread(String path, String problem) {
     directories.put(
         path,
-        new ClientDirectory(
-            Optional.empty(), problem, false, "laptop", Optional.of("app.py"), false));
+        new ClientDirectory(Optional.empty(), problem, false, "laptop", Optional.of("app.py")));
   }
 
   private boolean isSent() {
@@ -273,40 +271,5 @@ class StackDirectoriesTest extends MovedProject {
     conf("laptop", "a=2");
     deploy(READER);
     assertThat(isSent()).isTrue();
-  }
-
-  private void tracked(String file) {
-    conf("laptop", file);
-    directories.replaceAll((path, found) -> found.withTracked(true));
-  }
-
-  @Test
-  void tracked_files_keep_coming_to_their_pinned_bind() {
-    String web = web("./conf:/conf:rw");
-    tracked("a=1");
-    assertThat(deploy(web).notes().toString()).contains("writable at compose.yaml:2", "Git tracks");
-    assertThat(mounts("web")).hasSize(1);
-    assertThat(
-            Specs.hasDirectoryAt(
-                world.stored("shop_web").spec(), FileTarget.originalOf("/conf", false)))
-        .isTrue();
-    disks.fill("/srv/shop/conf", nodesOf("web").get(0));
-    tracked("a=2");
-    assertThat(files(deploy(web))).containsExactly("update conf/a");
-    directories.clear();
-    assertThat(deploy(web).changes()).isEmpty();
-    remove();
-    tracked("b=1");
-    assertThat(files(deploy(web))).contains("create conf/b");
-  }
-
-  @Test
-  void tracked_files_stay_out_of_what_a_node_has_or_may_have() {
-    tracked("a=1");
-    disks.silent.add("n3");
-    assertThatThrownBy(() -> deploy(WRITER)).hasMessageContaining("n3");
-    disks.silent.clear();
-    disks.fill("/srv/shop/conf", "n3");
-    assertThat(files(deploy(WRITER))).isEmpty();
   }
 }

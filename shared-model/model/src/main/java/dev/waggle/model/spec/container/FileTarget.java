@@ -1,8 +1,6 @@
 package dev.waggle.model.spec.container;
 
 import dev.waggle.model.meta.Extra;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** The file as which a container sees a secret or config. The mode is a decimal number. */
@@ -17,11 +15,5 @@ public record FileTarget(
 
   public boolean isDirectory() {
     return mode.orElse(0L) == DIRECTORY_MODE;
-  }
-
-  /** The target of a directory config whose files the agent copies into a bind's source. */
-  public static String originalOf(String bindTarget, boolean isFile) {
-    return (isFile ? "/.waggle/file" : "/.waggle/directory")
-        + URLEncoder.encode(bindTarget, StandardCharsets.UTF_8);
   }
 }
