@@ -1,7 +1,6 @@
 package dev.waggle.agent.adapter.localnet;
 
 import dev.waggle.agent.core.localnet.Forwarding;
-import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.spec.network.PortProtocol;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,15 +23,24 @@ final class PortClaim {
 
   /** The claim lasts until the channel is closed. Empty if another node has it. */
   static Optional<DatagramChannel> tryClaim(Forwarding.ListenPort entrance) throws IOException {
-    String first = entrance.protocol() == PortProtocol.TCP ? "127.187.0.0" : "127.188.0.0";
     int port = FIRST_PORT + Math.floorMod(entrance.swarm().value().hashCode(), PORTS);
     DatagramChannel claim = DatagramChannel.open(StandardProtocolFamily.INET);
     try {
-      claim.bind(new InetSocketAddress(Ipv4.text(Ipv4.number(first) + entrance.port()), port));
+      claim.bind(new InetSocketAddress(address(entrance), port));
       return Optional.of(claim);
     } catch (IOException taken) {
       claim.close();
       return Optional.empty();
     }
+  }
+
+  private static String address(Forwarding.ListenPort entrance) {
+    int network = entrance.protocol() == PortProtocol.TCP ? 187 : 188;
+    int high = entrance.port() / 256;
+    int low = entrance.port() % 256;
+    // Java refuses to bind a loopback address that ends in 255.
+    return low == 255
+        ? "127." + (network + 2) + "." + high + ".0"
+        : "127." + network + "." + high + "." + low;
   }
 }

@@ -23,7 +23,6 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.DatagramChannel;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -55,16 +54,9 @@ class ForwarderTest {
         new Forwarding("web", targets, tasks.length > 0));
   }
 
-  private ServerSocket wanted() throws IOException {
+  private ServerSocket served() throws IOException {
     ServerSocket task = net.listen(0);
     forwarder.serve(to(TCP, task.getLocalPort()));
-    return task;
-  }
-
-  private ServerSocket served() throws IOException {
-    ServerSocket task = wanted();
-    // A process that is just being spawned may still hold the socket that found the port free.
-    await().pollDelay(Duration.ZERO).until(() -> forwarder.troubles().isEmpty());
     return task;
   }
 
@@ -141,7 +133,7 @@ class ForwarderTest {
   @Test
   void a_port_of_another_program_is_told_and_taken_once_it_is_free() throws IOException {
     ServerSocket program = net.listen(port);
-    ServerSocket task = wanted();
+    ServerSocket task = served();
     assertThat(forwarder.troubles())
         .singleElement()
         .asString()
@@ -198,12 +190,7 @@ class ForwarderTest {
     DatagramSocket two = net.udp();
     DatagramSocket client = net.udp();
     forwarder.serve(to(UDP, two.getLocalPort(), one.getLocalPort()));
-    // Only the first datagram may be lost: the forwarder retries a port that it could not bind.
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .pollDelay(Duration.ZERO)
-        .ignoreException(SocketTimeoutException.class)
-        .untilAsserted(() -> echo(client, one));
+
     assertThat(echo(client, one)).isEqualTo(echo(client, one));
     forwarder.serve(to(UDP, two.getLocalPort()));
     SocketAddress before = echo(client, two);
