@@ -1,28 +1,30 @@
 package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.LocalData;
 import java.util.List;
 
 /**
- * Copies local data between nodes. An item is a volume's name or an absolute path, and items may
+ * Copies local data between nodes. The paths of the items must not
  * contain each other. Calls block. They throw a {@code RejectedException} that names the node and
  * says what to do. The source is never written.
  */
 public interface DataTransport {
   /** Refuses what the nodes cannot move. Changes nothing, and tasks may still run. */
-  Estimate measure(Node from, Node to, List<String> items, Progress progress);
+  Estimate measure(Node from, Node to, List<LocalData> items, Progress progress);
 
   /**
    * Copies the items into staging directories, syncs and compares them. The target discards any
    * earlier staged copy of them, so that it can no longer be installed.
    */
-  StagedCopy copy(Node from, Node to, List<String> items, Progress progress);
+  StagedCopy copy(Node from, Node to, List<LocalData> items, Progress progress);
 
   /**
    * @param bytes the disk usage of all items
    * @param occupied the items of which the target has other data, which it would set aside
+   * @param missing the items that the source lacks, and that cannot be copied
    */
-  record Estimate(long bytes, List<String> occupied) {}
+  record Estimate(long bytes, List<String> occupied, List<String> missing) {}
 
   /** A compared copy. The target discards it when it is closed, or when this manager is lost. */
   interface StagedCopy extends AutoCloseable {
