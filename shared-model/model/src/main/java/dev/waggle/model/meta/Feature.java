@@ -34,7 +34,8 @@ public enum Feature {
   ONE_OFF(6, "waggle stack run"),
   LOCAL_DATA(6, "this label or setting for volumes"),
   JOB_TIMEOUT(6, "a timeout for a job"),
-  STORED_IMAGES(6, "storing an image");
+  STORED_IMAGES(6, "storing an image"),
+  VOLUME_MOVES(6, "moving a volume");
 
   private static final long NO_FORMAT = 0;
 
