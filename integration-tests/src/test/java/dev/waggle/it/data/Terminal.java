@@ -17,22 +17,22 @@ import java.time.Duration;
 import java.util.List;
 
 /** A shell on one machine, whose commands speak to one socket. */
-record Terminal(Hosts hosts, int host, Path socket) {
+public record Terminal(Hosts hosts, int host, Path socket) {
   /** A log of all commands and their output, as a user would see them. */
   static final Path TRANSCRIPT = Path.of("target", "data-transcript.txt");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
-  static Terminal ofEngine(Hosts hosts, int host) {
+  public static Terminal ofEngine(Hosts hosts, int host) {
     return new Terminal(hosts, host, hosts.engineSocket(host));
   }
 
-  String run(String line) {
+  public String run(String line) {
     return run(0, line);
   }
 
   /** Runs a shell command, asserts its exit code and returns its output. */
-  String run(int exit, String line) {
+  public String run(int exit, String line) {
     WaggleBuild build = Swarms.present();
     String script =
         "export DOCKER_HOST=unix://%s WAGGLE_HOME=%s PATH=%s:$PATH; exec 2>&1; %s"
@@ -51,7 +51,7 @@ record Terminal(Hosts hosts, int host, Path socket) {
   }
 
   /** Repeats the command until it prints all of these. */
-  void await(String line, String... words) {
+  public void await(String line, String... words) {
     FaultSwarm.eventually(line)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(2))
@@ -60,7 +60,7 @@ record Terminal(Hosts hosts, int host, Path socket) {
   }
 
   /** Puts a file of {@code resources/data} into that directory, as its Compose file. */
-  void checkOut(String file, String directory) {
+  public void checkOut(String file, String directory) {
     run("install -D -m 644 src/test/resources/data/%s %s/compose.yaml".formatted(file, directory));
   }
 }

@@ -1,0 +1,59 @@
+package dev.waggle.it.examples;
+
+import dev.waggle.it.chaos.FaultSwarm;
+import dev.waggle.it.compat.Command;
+import dev.waggle.it.compat.Hosts;
+import dev.waggle.it.compat.Swarms;
+import dev.waggle.it.data.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** A swarm for an example. Its machines have no route out, so they get stand-ins for images. */
+record ExampleSwarm(FaultSwarm swarm) implements AutoCloseable {
+  static final Path EXAMPLES = Path.of("../ear/dist/src/examples").toAbsolutePath().normalize();
+
+  /** The first use of a stand-in downloads its programs. */
+  private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(15);
+
+  /** Starts the swarm. Its first machines are the managers. */
+  static ExampleSwarm of(String prefix, String network, int managers, int workers)
+      throws IOException {
+    Hosts.require("micromamba", "curl");
+    return new ExampleSwarm(
+        FaultSwarm.of(Swarms.ofWaggle(Swarms.hosts(prefix, network)), managers, workers));
+  }
+
+  /** Loads images of {@code tools/stand-in} on these machines. No other tag can be pulled. */
+  void load(List<Integer> machines, String... images) {
+    for (int host : machines) {
+      String line =
+          "tools/stand-in %s | docker -H unix://%s load"
+              .formatted(String.join(" ", images), hosts().engineSocket(host));
+      new Command(List.of("bash", "-o", "pipefail", "-c", line), Map.of())
+          .run(LOAD_TIMEOUT)
+          .required();
+    }
+  }
+
+  Hosts hosts() {
+    return swarm.hosts();
+  }
+
+  /** Returns a shell on the machine whose commands speak to its node. */
+  Terminal node(int host) {
+    return new Terminal(hosts(), host, swarm.nodes().socket(host));
+  }
+
+  /** Returns a shell on the machine whose commands speak to its engine. */
+  Terminal engine(int host) {
+    return Terminal.ofEngine(hosts(), host);
+  }
+
+  @Override
+  public void close() {
+    swarm.close();
+  }
+}

@@ -1,0 +1,2 @@
+/** Runs the examples that ship, with their real programs. */
+package dev.waggle.it.examples;
