@@ -1,0 +1,25 @@
+---
+- name: Check the command line
+  ansible.builtin.assert:
+    that:
+      - package | default('') | expanduser | realpath is file
+      - not ansible_check_mode
+    fail_msg: "{{ '--check is not supported.' if ansible_check_mode else 'Name an existing file: -e package=waggle_VERSION_amd64.deb' }}"
+    quiet: true
+
+- name: Install Python
+  ansible.builtin.script: install
+  register: python
+  changed_when: "'installed' in python.stdout_lines"
+
+- name: Make a directory for the package
+  ansible.builtin.file: {path: "{{ cache }}", state: directory, mode: "0755"}
+
+- name: Copy the package
+  ansible.builtin.copy:
+    src: "{{ package | expanduser | realpath }}"
+    dest: "{{ cache }}/waggle.deb"
+    mode: "0644"
+
+- name: Survey the machines
+  ansible.builtin.import_tasks: survey.yml

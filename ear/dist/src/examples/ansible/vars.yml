@@ -1,0 +1,29 @@
+---
+# Names for the tasks. The settings are listed in waggle.yml.
+
+# Secrets reach a module on its standard input, and not in a file.
+ansible_pipelining: true
+ansible_python_interpreter: "{{ ansible_playbook_python if on_laptop | default(false) else '/usr/bin/python3' }}"
+
+cache: /var/cache/waggle-ansible
+swarm_key_dir: "{{ key_dir | default('~/.config/waggle') | expanduser | realpath }}/{{ swarms[0] }}"
+passphrase_file: /etc/waggle-backup.passphrase
+
+# waggle_node is what files/survey has last said about a machine.
+nodes: "{{ groups.all | map('extract', hostvars) | selectattr('waggle_node', 'defined') | map(attribute='waggle_node') }}"
+members: "{{ nodes | selectattr('swarm') }}"
+swarms: "{{ members | map(attribute='swarm') | unique }}"
+outdated: "{{ (nodes | selectattr('upgrading') + nodes | rejectattr('current')) | unique }}"
+manager: "{{ nodes | selectattr('has_leader') | first }}"
+docker: docker -H unix://{{ waggle_node.socket }}
+docker_of_manager: docker -H unix://{{ manager.socket }}
+
+ssh_host: >-
+  {{ ansible_host | default(inventory_hostname) | regex_replace('^(.*:.*)$', '[\1]')
+  }}{{ ':' ~ ansible_port if ansible_port | default(22, true) | int != 22 else '' }}
+# The machine's own end of the connection, so behind NAT its private address.
+ssh_address: "{{ (ansible_facts.env.SSH_CONNECTION | default('')).split()[2] | default('') }}"
+address: >-
+  {{ advertise | default(waggle_node.advertise) or (
+       ssh_address if ssh_address in ansible_facts.all_ipv4_addresses or '[' in ssh_host
+       else ansible_facts.default_ipv4.address | default(ssh_address)) }}

@@ -1,0 +1,68 @@
+---
+# Makes the listed machines one swarm, or upgrades it. Safe to repeat. Always list all machines of the swarm.
+#
+#   ansible-playbook -u root -i 10.0.0.1,10.0.0.2,10.0.0.3 waggle.yml -e package=waggle_VERSION_amd64.deb
+#
+#   -e advertise=eth1     the interface or address for the swarm's traffic
+#   -e autolock=true      turns autolock on
+#   -e key_dir=DIR        where to keep the backups' passphrase and the unlock key (~/.config/waggle)
+#   --tags install        only installs and starts the nodes, as a restore needs them
+#
+# Machines in the inventory's group `workers` join as workers, all others as managers.
+- name: Install Waggle
+  hosts: all
+  tags: install
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_files: vars.yml
+  tasks:
+    - name: Check the machines and the package
+      ansible.builtin.import_tasks: tasks/check.yml
+    - name: Install and start the nodes
+      ansible.builtin.import_tasks: tasks/install.yml
+
+- name: Form the swarm
+  hosts: all
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_files: vars.yml
+  tasks:
+    - name: Find or create the swarm
+      ansible.builtin.import_tasks: tasks/swarm.yml
+    - name: Join the new machines
+      ansible.builtin.import_tasks: tasks/join.yml
+    - name: Set up backups
+      ansible.builtin.import_tasks: tasks/backup.yml
+    - name: List the machines to upgrade
+      ansible.builtin.set_fact:
+        waggle_queue: "{{ outdated | sort(attribute='role') | sort(attribute='upgrading', reverse=true) | map(attribute='host') }}"
+
+- name: Upgrade one machine at a time
+  # The machine at which an earlier run stopped, then the managers, then the workers.
+  hosts: "{{ hostvars.values() | selectattr('waggle_queue', 'defined') | map(attribute='waggle_queue') | first | default('!all', true) }}"
+  serial: 1
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_files: vars.yml
+  tasks:
+    - name: Upgrade
+      ansible.builtin.import_tasks: tasks/upgrade.yml
+
+- name: Check the swarm
+  hosts: all
+  gather_facts: false
+  become: true
+  any_errors_fatal: true
+  vars_files: vars.yml
+  tasks:
+    - name: Run the doctor
+      ansible.builtin.import_tasks: tasks/doctor.yml
+    - name: Say how to go on
+      when: inventory_hostname == manager.host
+      ansible.builtin.debug:
+        msg:
+          - The swarm is ready. Keep a copy of {{ swarm_key_dir }}, or you cannot restore its backups.
+          - export DOCKER_HOST=ssh://{{ ansible_facts.user_id }}@{{ ssh_host }}
